@@ -7,7 +7,7 @@ namespace Actors.Api;
 /// starts a cell after each of its own separators. So an apostrophe is inserted before a formula character at the
 /// start of a value, and also after every possible separator or line break inside it.
 /// </summary>
-/// <remarks>Workbooks need no escaping, because <see cref="Workbook.TextOf"/> writes text cells.</remarks>
+/// <remarks>Workbooks need no escaping, because <see cref="Workbook.CreateTextCell"/> writes text cells.</remarks>
 internal static class CsvFormulas
 {
     /// <summary>Every control character counts as a separator too, including tab, CR and LF.</summary>

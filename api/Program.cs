@@ -25,7 +25,7 @@ if (Arguments.Read(Commands.Root, args, out var code) is not { } arguments)
 
 if (arguments.Command == Commands.Vapid)
 {
-    return ToolCommands.Vapid();
+    return ToolCommands.PrintVapidKeys();
 }
 
 if (arguments.Command == ChaosCommand.Command)
@@ -53,8 +53,8 @@ if (builder.AddSettings() is { Count: > 0 } problems)
 builder.AddLogs(arguments.Command == Commands.Demo ? LogLevel.Warning : LogLevel.Information);
 builder.AddKestrel();
 builder.AddApiTelemetry();
-builder.AddGrains(arguments.Serves());
-builder.Services.AddFront();
+builder.AddGrains(arguments.StartsServer());
+builder.Services.AddHttpPipeline();
 builder.Services.AddProblems();
 builder.Services.AddTokens();
 builder.Services.AddAudit();
@@ -68,10 +68,10 @@ builder.Services.AddMeetingsServices();
 builder.Services.AddNotificationsServices();
 builder.Services.AddPermitsServices();
 builder.Services.AddWebhooksServices();
-builder.Services.AddDemo(arguments.Serves());
+builder.Services.AddDemo(arguments.StartsServer());
 builder.Services.AddApiDocs();
 
-return await Runner.RunAsync(arguments, builder, app =>
+return await CommandRunner.RunAsync(arguments, builder, app =>
 {
     app.UseProxies();
     app.UseTerminalSockets();
@@ -79,7 +79,7 @@ return await Runner.RunAsync(arguments, builder, app =>
     app.UseRequestLog();
     app.UseSecurityHeaders();
     app.UseProblems();
-    app.UseWrittenPaths();
+    app.UseDotSegmentRejection();
     app.UseStrictTransport();
     app.UseResponseCompression();
     app.UsePages();
@@ -87,16 +87,16 @@ return await Runner.RunAsync(arguments, builder, app =>
     app.UseDemoSwitch();
     app.UseHeadAsGet();
     app.UseRouting();
-    app.UseOtherOrigins();
-    app.UsePrintingOrigins();
+    app.UseConfiguredCors();
+    app.UsePrintingCors();
     app.UseMeetingsOrigins();
-    app.UsePermitsOrigins();
+    app.UsePermitCheckCors();
     app.UseBodyBudget();
-    app.UseBodyTimes();
+    app.UseBodyTimeouts();
     app.UseAuthentication();
     app.UseAuthorization();
-    app.UseUsers();
-    app.UseKnownEncodings();
+    app.UseUserAuthentication();
+    app.UseEncodingValidation();
 
     app.MapPage("/", "index.html");
     app.MapTrust();

@@ -15,13 +15,14 @@ internal static class SnakeJson
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    public static IResult Of(object value, int status = StatusCodes.Status200OK) => new SnakeJsonResult(value, status);
+    public static IResult ToResult(object value, int status = StatusCodes.Status200OK) =>
+        new SnakeJsonResult(value, status);
 
-    public static byte[] Bytes(object value) => JsonSerializer.SerializeToUtf8Bytes(value, Options);
+    public static byte[] Serialize(object value) => JsonSerializer.SerializeToUtf8Bytes(value, Options);
 
     public static async Task WriteAsync(HttpContext context, object value)
     {
-        var body = Bytes(value);
+        var body = Serialize(value);
         context.Response.ContentType = "application/json";
         context.Response.ContentLength = body.Length;
         await context.Response.BodyWriter.WriteAsync(body, context.RequestAborted);

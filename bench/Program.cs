@@ -159,7 +159,7 @@ if (args is [var name, .. var rest] && scenarios.FirstOrDefault(scenario => scen
 Console.WriteLine("Usage: dotnet run -c Release --project bench -- <scenario>");
 foreach (var scenario in scenarios)
 {
-    Console.WriteLine($"  {scenario.Name, -16} {scenario.What}");
+    Console.WriteLine($"  {scenario.Name, -16} {scenario.Description}");
 }
 
 return args is [] ? 0 : 2;

@@ -36,17 +36,17 @@ public static class GrainKeys
         grains.GetGrain<IMetadataQuotaGrain>($"reader:{reader:N}");
 
     public static ICertificateGrain GetCertificateGrain(this IGrainFactory grains, Guid id) =>
-        grains.GetGrainQuickly<ICertificateGrain>($"certificate:{id:N}");
+        grains.GetGrainCached<ICertificateGrain>($"certificate:{id:N}");
 
     public static IProbeGrain GetProbeGrain(this IGrainFactory grains, Guid id) =>
         grains.GetGrain<IProbeGrain>($"probe:{id:N}");
 
     public static IReaderGrain GetReaderGrain(this IGrainFactory grains, Guid id) =>
-        grains.GetGrainQuickly<IReaderGrain>($"reader:{id:N}");
+        grains.GetGrainCached<IReaderGrain>($"reader:{id:N}");
 
     /// <summary>Gets a print file by its pin, ignoring case.</summary>
     public static IPrintFileGrain GetPrintFileGrain(this IGrainFactory grains, string pin) =>
-        grains.GetGrainQuickly<IPrintFileGrain>("print-file:" + pin.ToUpperInvariant());
+        grains.GetGrainCached<IPrintFileGrain>("print-file:" + pin.ToUpperInvariant());
 
     /// <summary>Gets a terminal by the public id of the token that it authenticates with.</summary>
     public static ITerminalGrain GetTerminalGrain(this IGrainFactory grains, string id) =>
@@ -100,10 +100,10 @@ public static class GrainKeys
 
     /// <summary>Gets the shard that counts a caller's failed attempts.</summary>
     /// <param name="kind">The kind of secret that is being guessed.</param>
-    /// <param name="guesser">Identifies the caller, or null for the global count across all callers.</param>
-    public static IAttemptCounterGrain GetAttemptCounterGrain(this IGrainFactory grains, string kind, string? guesser)
+    /// <param name="caller">Identifies the caller, or null for the global count across all callers.</param>
+    public static IAttemptCounterGrain GetAttemptCounterGrain(this IGrainFactory grains, string kind, string? caller)
     {
-        var shard = guesser is null ? Shards : guesser.Sum(static character => character) % Shards;
+        var shard = caller is null ? Shards : caller.Sum(static character => character) % Shards;
         return grains.GetGrain<IAttemptCounterGrain>(
             string.Create(CultureInfo.InvariantCulture, $"attempts:{kind}:{shard}")
         );
@@ -148,17 +148,17 @@ public readonly record struct PushQueueKey(string Origin, int Part)
 /// <param name="Month">The first day of the month.</param>
 public readonly record struct ReportKey(string Group, DateOnly Month)
 {
-    private const string MonthForm = "yyyy-MM";
+    private const string MonthFormat = "yyyy-MM";
 
     /// <summary>Parses a grain id of the form <c>{yyyy-MM}:{group}</c>.</summary>
     public static ReportKey Parse(string id) =>
         new(
-            id[(MonthForm.Length + 1)..],
-            DateOnly.ParseExact(id.AsSpan(0, MonthForm.Length), MonthForm, CultureInfo.InvariantCulture)
+            id[(MonthFormat.Length + 1)..],
+            DateOnly.ParseExact(id.AsSpan(0, MonthFormat.Length), MonthFormat, CultureInfo.InvariantCulture)
         );
 
     public override string ToString() =>
-        $"permit-report:{Month.ToString(MonthForm, CultureInfo.InvariantCulture)}:{Group}";
+        $"permit-report:{Month.ToString(MonthFormat, CultureInfo.InvariantCulture)}:{Group}";
 }
 
 /// <summary>Creates references to grains that are called hundreds of times per second.</summary>
@@ -168,10 +168,10 @@ internal static class GrainReferences
     /// Gets a grain reference using a cached grain type. <c>GetGrain</c> resolves the type by reflection on every call,
     /// which took about 7% of the time of a scan.
     /// </summary>
-    public static TGrain GetGrainQuickly<TGrain>(this IGrainFactory grains, string key)
+    public static TGrain GetGrainCached<TGrain>(this IGrainFactory grains, string key)
         where TGrain : IGrainWithStringKey
     {
-        if (Known<TGrain>.Type is var (type, interfaceType))
+        if (TypeCache<TGrain>.Type is var (type, interfaceType))
         {
             return (TGrain)grains.GetGrain(GrainId.Create(type, key), interfaceType);
         }
@@ -179,13 +179,13 @@ internal static class GrainReferences
         var grain = grains.GetGrain<TGrain>(key);
         if (grain is GrainReference reference)
         {
-            Known<TGrain>.Type = Tuple.Create(reference.GrainId.Type, reference.InterfaceType);
+            TypeCache<TGrain>.Type = Tuple.Create(reference.GrainId.Type, reference.InterfaceType);
         }
 
         return grain;
     }
 
-    private static class Known<TGrain>
+    private static class TypeCache<TGrain>
     {
         public static volatile Tuple<GrainType, GrainInterfaceType>? Type;
     }

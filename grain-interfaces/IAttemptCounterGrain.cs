@@ -8,14 +8,14 @@ namespace Actors;
 public interface IAttemptCounterGrain : IGrainWithStringKey
 {
     /// <summary>Returns a caller's recent failed attempts.</summary>
-    /// <param name="guesser">Identifies the caller. Empty for the global count.</param>
+    /// <param name="caller">Identifies the caller. Empty for the global count.</param>
     [ReadOnly, Alias("count"), Idempotent]
-    Task<AttemptTally> CountAsync(string guesser);
+    Task<AttemptTally> CountAsync(string caller);
 
     /// <summary>Records a failed attempt. A retry may count it twice, which only makes the limit stricter.</summary>
-    /// <param name="guesser">Identifies the caller. Empty for the global count.</param>
+    /// <param name="caller">Identifies the caller. Empty for the global count.</param>
     [Alias("add"), Idempotent]
-    Task AddAsync(string guesser);
+    Task AddAsync(string caller);
 }
 
 /// <summary>A sliding window count of failed attempts, estimated from two consecutive fixed windows.</summary>

@@ -10,11 +10,11 @@ internal sealed class AttemptCounterGrain(TimeProvider time) : Grain, IAttemptCo
     private const int Capacity = 10_000;
     private readonly AttemptTable _failedAttempts = new(time, Capacity);
 
-    public Task<AttemptTally> CountAsync(string guesser) => Task.FromResult(_failedAttempts.Count(guesser));
+    public Task<AttemptTally> CountAsync(string caller) => Task.FromResult(_failedAttempts.Count(caller));
 
-    public Task AddAsync(string guesser)
+    public Task AddAsync(string caller)
     {
-        _failedAttempts.Add(guesser);
+        _failedAttempts.Add(caller);
         return Task.CompletedTask;
     }
 }
@@ -27,49 +27,49 @@ internal sealed class AttemptTable(TimeProvider time, int capacity)
 
     private readonly Dictionary<string, Entry> _entries = new(StringComparer.Ordinal);
 
-    public AttemptTally Count(string guesser)
+    public AttemptTally Count(string caller)
     {
-        var (window, elapsed) = Position();
-        return _entries.GetValueOrDefault(guesser).At(window, elapsed);
+        var (window, elapsed) = GetCurrentWindow();
+        return _entries.GetValueOrDefault(caller).At(window, elapsed);
     }
 
     /// <summary>Records a failed attempt.</summary>
-    /// <param name="isKept">
+    /// <param name="isPinned">
     /// Whether the entry is exempt from eviction when the table is full, like a global count.
     /// </param>
-    public void Add(string guesser, bool isKept = false)
+    public void Add(string caller, bool isPinned = false)
     {
-        var (window, elapsed) = Position();
+        var (window, elapsed) = GetCurrentWindow();
         if (_entries.Count >= capacity)
         {
-            Forget(window);
+            Evict(window);
         }
 
-        var count = _entries.GetValueOrDefault(guesser).At(window, elapsed);
-        _entries[guesser] = new Entry(window, count.Before, count.Now + 1, isKept);
+        var count = _entries.GetValueOrDefault(caller).At(window, elapsed);
+        _entries[caller] = new Entry(window, count.Before, count.Now + 1, isPinned);
     }
 
-    private void Forget(long window)
+    private void Evict(long window)
     {
-        foreach (var (guesser, entry) in _entries)
+        foreach (var (caller, entry) in _entries)
         {
             // Evicting a live entry is safe: with this many callers, the global limit already applies.
             var isExpired = entry.Window < window - 1;
-            if (isExpired || (_entries.Count >= capacity && !entry.IsKept))
+            if (isExpired || (_entries.Count >= capacity && !entry.IsPinned))
             {
-                _entries.Remove(guesser);
+                _entries.Remove(caller);
             }
         }
     }
 
-    private (long Window, double Elapsed) Position()
+    private (long Window, double Elapsed) GetCurrentWindow()
     {
         var (window, rest) = Math.DivRem(time.GetUtcNow().Ticks, Window.Ticks);
         return (window, rest / (double)Window.Ticks);
     }
 
     [StructLayout(LayoutKind.Auto)]
-    private readonly record struct Entry(long Window, int Before, int Now, bool IsKept)
+    private readonly record struct Entry(long Window, int Before, int Now, bool IsPinned)
     {
         public AttemptTally At(long window, double elapsed) =>
             (window - Window) switch

@@ -12,16 +12,16 @@ namespace Actors;
 /// </summary>
 internal sealed partial class Charset(Encoding? declared)
 {
-    public const string Unreadable =
+    public const string UnreadableMessage =
         "The text is not in UTF-8 or the declared charset. Save it as UTF-8, or specify its charset in Content-Type.";
 
-    private static readonly Encoding s_western = CodePagesEncodingProvider.Instance.GetEncoding(1252)!;
+    private static readonly Encoding s_windows1252 = CodePagesEncodingProvider.Instance.GetEncoding(1252)!;
 
     /// <summary>
     /// Creates a converter for a charset name, or returns null if the name is unknown. A null or empty name means that
     /// no charset was declared.
     /// </summary>
-    public static Charset? Named(string? name)
+    public static Charset? FromName(string? name)
     {
         try
         {
@@ -34,7 +34,7 @@ internal sealed partial class Charset(Encoding? declared)
                 ? null
                 : CodePagesEncodingProvider.Instance.GetEncoding(name) ?? Encoding.GetEncoding(name);
             // The WHATWG Encoding Standard treats both names as Windows-1252.
-            return new(encoding?.WebName is "iso-8859-1" or "us-ascii" ? s_western : encoding);
+            return new(encoding?.WebName is "iso-8859-1" or "us-ascii" ? s_windows1252 : encoding);
         }
         catch (Exception exception) when (exception is ArgumentException or NotSupportedException)
         {
@@ -74,9 +74,9 @@ internal sealed partial class Charset(Encoding? declared)
             return true;
         }
 
-        var text = (declared ?? s_western).GetString(bytes.Span);
+        var text = (declared ?? s_windows1252).GetString(bytes.Span);
         utf8 = Encoding.UTF8.GetBytes(text);
-        return declared?.IsSingleByte ?? !NotWestern().IsMatch(text);
+        return declared?.IsSingleByte ?? !MisdecodedText().IsMatch(text);
     }
 
     /// <summary>
@@ -104,5 +104,5 @@ internal sealed partial class Charset(Encoding? declared)
             + @"|[a-z]{3}[³¹]|[A-Z][ŽŸ][a-z]|[a-z][ŽŠŸ‚]|Ã[\u00A0-¿]",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture
     )]
-    private static partial Regex NotWestern();
+    private static partial Regex MisdecodedText();
 }

@@ -13,7 +13,7 @@ internal sealed class FanOut(int limit)
     /// <summary>No more calls start after this many failures. Bad items do not count.</summary>
     public const int MaxFailures = 100;
 
-    private Exception? _first;
+    private Exception? _firstException;
     private int _failures;
     private int _outages;
     private long _count;
@@ -30,11 +30,11 @@ internal sealed class FanOut(int limit)
     {
         var calls = new FanOut(limit);
         await calls.RunAsync(items, call, cancellationToken);
-        return calls.End();
+        return calls.Complete();
     }
 
     /// <summary>Processes items one at a time. Failures are thrown after the last item.</summary>
-    public static Task EachAsync<T>(
+    public static Task ForEachAsync<T>(
         IReadOnlyCollection<T> items,
         Func<T, Task> call,
         CancellationToken cancellationToken
@@ -51,16 +51,16 @@ internal sealed class FanOut(int limit)
         );
 
     /// <summary>Runs the independent steps of a sweep in order. Failures are thrown after the last step.</summary>
-    public static Task StepsAsync(IReadOnlyCollection<Func<Task>> steps, CancellationToken cancellationToken) =>
-        EachAsync(steps, step => step(), cancellationToken);
+    public static Task RunStepsAsync(IReadOnlyCollection<Func<Task>> steps, CancellationToken cancellationToken) =>
+        ForEachAsync(steps, step => step(), cancellationToken);
 
     /// <summary>
     /// Processes a stream of items concurrently, preserving the order of items that have the same key. Stops at the
     /// first failure.
     /// </summary>
-    public static Task InOrderAsync<T, TKey>(
+    public static Task ForEachByKeyAsync<T, TKey>(
         IAsyncEnumerable<T> items,
-        Func<T, TKey> keyOf,
+        Func<T, TKey> keySelector,
         int limit,
         Func<T, Task> call,
         CancellationToken cancellationToken
@@ -70,7 +70,7 @@ internal sealed class FanOut(int limit)
         var latest = new ConcurrentDictionary<TKey, Task>();
         var started = items.Select(item =>
         {
-            var key = keyOf(item);
+            var key = keySelector(item);
             var task = AfterAsync(latest.GetValueOrDefault(key), item);
             latest[key] = task;
             return KeyValuePair.Create(key, task);
@@ -97,7 +97,7 @@ internal sealed class FanOut(int limit)
     }
 
     /// <summary>
-    /// Runs a call for each item. Failures are collected and thrown by <see cref="End"/>, unless they reach
+    /// Runs a call for each item. Failures are collected and thrown by <see cref="Complete"/>, unless they reach
     /// <see cref="MaxFailures"/>, in which case this method throws.
     /// </summary>
     public async Task RunAsync<T>(
@@ -110,7 +110,7 @@ internal sealed class FanOut(int limit)
         await Task.WhenAll(Enumerable.Range(0, Math.Min(limit, items.Count)).Select(_ => WorkAsync()));
         if (_outages >= MaxFailures)
         {
-            End();
+            Complete();
         }
 
         async Task WorkAsync()
@@ -128,7 +128,7 @@ internal sealed class FanOut(int limit)
                 catch (Exception exception)
                     when (exception is not OutOfMemoryException && !cancellationToken.IsCancellationRequested)
                 {
-                    Interlocked.CompareExchange(ref _first, exception, comparand: null);
+                    Interlocked.CompareExchange(ref _firstException, exception, comparand: null);
                     Interlocked.Increment(ref _failures);
                     if (!Failures.IsBadItem(exception))
                     {
@@ -143,22 +143,22 @@ internal sealed class FanOut(int limit)
     /// <exception cref="InvalidOperationException">
     /// Several calls failed. If only one failed, its exception is rethrown instead.
     /// </exception>
-    public long End()
+    public long Complete()
     {
         if (_failures > 1)
         {
             throw new InvalidOperationException(
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"{_failures} éléments ont échoué, le premier ainsi : {_first!.Message}"
+                    $"{_failures} éléments ont échoué, le premier ainsi : {_firstException!.Message}"
                 ),
-                _first
+                _firstException
             );
         }
 
-        if (_first is not null)
+        if (_firstException is not null)
         {
-            ExceptionDispatchInfo.Throw(_first);
+            ExceptionDispatchInfo.Throw(_firstException);
         }
 
         return _count;

@@ -10,11 +10,11 @@ internal static class GrainStateExtensions
     public static Task StoreAsync<TState>(this IGrainBase grain, IPersistentState<TState> state, TState next)
     {
         state.State = next;
-        return grain.OrDeactivateAsync(state.WriteStateAsync);
+        return grain.WriteOrDeactivateAsync(state.WriteStateAsync);
     }
 
     /// <summary>Runs a write and deactivates the grain if it fails, because its outcome is then unknown.</summary>
-    public static async Task OrDeactivateAsync(this IGrainBase grain, Func<Task> write)
+    public static async Task WriteOrDeactivateAsync(this IGrainBase grain, Func<Task> write)
     {
         try
         {

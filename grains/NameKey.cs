@@ -13,7 +13,7 @@ internal static class NameKey
     private const string PlainCyrillic = "ЕИІУЕИГК";
 
     /// <summary>Returns the comparison key of a name. Text without letters or digits is only trimmed.</summary>
-    public static string Of(string text)
+    public static string From(string text)
     {
         var key = new StringBuilder(text.Length);
         foreach (var letter in text.EnumerateRunes().Where(Rune.IsLetterOrDigit).Select(Rune.ToUpperInvariant))
@@ -40,7 +40,7 @@ internal static class NameKey
         return key.Length > 0 ? key.ToString() : text.Trim();
     }
 
-    public static bool AreSame(string one, string other) => Of(one) == Of(other);
+    public static bool AreSame(string one, string other) => From(one) == From(other);
 
     /// <summary>
     /// Returns whether a letter is Latin or Greek, including extended, ligature and full-width forms.

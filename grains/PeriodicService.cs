@@ -5,12 +5,12 @@ namespace Actors;
 /// <summary>
 /// The base class for background jobs that run on a timer. A failed run is logged and the job continues.
 /// </summary>
-/// <param name="first">The delay before the first run, or null to wait for one interval.</param>
+/// <param name="initialDelay">The delay before the first run, or null to wait for one interval.</param>
 internal abstract partial class PeriodicService(
     TimeSpan interval,
     TimeProvider time,
-    ILogger log,
-    TimeSpan? first = null
+    ILogger logger,
+    TimeSpan? initialDelay = null
 ) : BackgroundService
 {
     private const int FailuresBeforeReport = 3;
@@ -18,14 +18,14 @@ internal abstract partial class PeriodicService(
     private static readonly TimeSpan s_stalledAfter = TimeSpan.FromMinutes(15);
 
     private volatile JobProblem? _failing;
-    private volatile JobProblem? _currentRound;
+    private volatile JobProblem? _currentRun;
 
     /// <summary>Describes a stalled run or repeated failures. Null if the job is healthy.</summary>
     public JobProblem? CurrentProblem
     {
         get
         {
-            if (_currentRound is { } round && time.GetUtcNow() - round.Since > s_stalledAfter)
+            if (_currentRun is { } round && time.GetUtcNow() - round.Since > s_stalledAfter)
             {
                 return round;
             }
@@ -36,19 +36,19 @@ internal abstract partial class PeriodicService(
 
     protected TimeProvider Time => time;
 
-    protected ILogger Log => log;
+    protected ILogger Logger => logger;
 
     protected abstract Task RunOnceAsync(CancellationToken cancellationToken);
 
     protected sealed override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var timer = new PeriodicTimer(first ?? interval, time);
+        using var timer = new PeriodicTimer(initialDelay ?? interval, time);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
             timer.Period = interval;
             try
             {
-                _currentRound = new(GetType().Name, JobProblemKind.Stalled, time.GetUtcNow(), Count: 0, Error: null);
+                _currentRun = new(GetType().Name, JobProblemKind.Stalled, time.GetUtcNow(), Count: 0, Error: null);
                 await RunOnceAsync(stoppingToken);
                 _failing = null;
             }
@@ -65,11 +65,11 @@ internal abstract partial class PeriodicService(
                     timer.Period = s_retryDelay;
                 }
 
-                LogFailed(log, exception, timer.Period);
+                LogFailed(logger, exception, timer.Period);
             }
             finally
             {
-                _currentRound = null;
+                _currentRun = null;
             }
         }
     }

@@ -6,23 +6,23 @@ namespace Actors;
 /// </summary>
 internal static class Retry
 {
-    private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(20);
-    private static readonly TimeSpan LongestPause = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan s_initialDelay = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan s_maxDelay = TimeSpan.FromMilliseconds(250);
 
     /// <summary>
     /// Retries a call after transient errors until it succeeds or the timeout expires. The last error is then thrown,
     /// and the API reports it as 503.
     /// </summary>
     /// <param name="command">Makes the call. Every attempt must send the same command with the same id.</param>
-    public static async Task<T> UntilAnsweredAsync<T>(
+    public static async Task<T> ExecuteAsync<T>(
         Func<CancellationToken, Task<T>> command,
-        TimeSpan deadline,
+        TimeSpan timeout,
         TimeProvider time,
         CancellationToken cancellationToken
     )
     {
-        var end = time.GetUtcNow() + deadline;
-        for (var delay = FirstPause; ; delay = TimeSpan.FromTicks(Math.Min(delay.Ticks * 2, LongestPause.Ticks)))
+        var end = time.GetUtcNow() + timeout;
+        for (var delay = s_initialDelay; ; delay = TimeSpan.FromTicks(Math.Min(delay.Ticks * 2, s_maxDelay.Ticks)))
         {
             try
             {
@@ -31,7 +31,7 @@ internal static class Retry
                 return await command(cancellationToken)
                     .WaitAsync(remaining > TimeSpan.Zero ? remaining : TimeSpan.Zero, time, cancellationToken);
             }
-            catch (Exception exception) when (IsUnknown(exception) && time.GetUtcNow() + delay < end)
+            catch (Exception exception) when (IsTransient(exception) && time.GetUtcNow() + delay < end)
             {
                 // Wait for 50% to 100% of the delay, so that callers do not all retry at the same moment.
                 var jitter = (1 + Random.Shared.NextDouble()) / 2;
@@ -41,5 +41,5 @@ internal static class Retry
     }
 
     /// <summary>Returns whether an error is transient. The failed call may or may not have been executed.</summary>
-    public static bool IsUnknown(Exception exception) => exception is TimeoutException or OrleansException;
+    public static bool IsTransient(Exception exception) => exception is TimeoutException or OrleansException;
 }

@@ -11,7 +11,7 @@ internal static class Times
     private const int MaxFractionDigits = 7;
     private const int MaxTextLength = 40;
 
-    private static readonly string[] Formats =
+    private static readonly string[] s_formats =
     [
         "yyyy-MM-dd",
         "yyyyMMdd'T'HHmmssK",
@@ -40,14 +40,14 @@ internal static class Times
         time?.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
 
     /// <summary>Converts an instant to local time in a time zone.</summary>
-    public static DateTime LocalOf(this TimeZoneInfo zone, DateTimeOffset time) =>
+    public static DateTime ToLocalTime(this TimeZoneInfo zone, DateTimeOffset time) =>
         TimeZoneInfo.ConvertTime(time, zone).DateTime;
 
     /// <summary>
     /// Converts a local time to an instant. A time skipped by daylight saving time moves one hour forward, and an
     /// ambiguous time resolves to its second occurrence.
     /// </summary>
-    public static DateTimeOffset InstantOf(this TimeZoneInfo zone, DateTime local)
+    public static DateTimeOffset ToInstant(this TimeZoneInfo zone, DateTime local)
     {
         var real = zone.IsInvalidTime(local) ? local.AddHours(1) : local;
         return new DateTimeOffset(
@@ -60,12 +60,12 @@ internal static class Times
     /// Parses an ISO 8601 time from 1970 onwards. A date without a time means midnight, and empty text yields null.
     /// </summary>
     /// <param name="zone">The time zone to assume if the text has no offset.</param>
-    /// <param name="more">Additional formats to accept.</param>
+    /// <param name="extraFormats">Additional formats to accept.</param>
     public static bool TryParse(
         string? text,
         TimeZoneInfo zone,
         out DateTimeOffset? time,
-        params ReadOnlySpan<string> more
+        params ReadOnlySpan<string> extraFormats
     )
     {
         time = null;
@@ -81,7 +81,7 @@ internal static class Times
         var decimals = point < 0 ? 0 : text.Skip(point + 1).TakeWhile(char.IsAsciiDigit).Count();
         var excessDigits = decimals - MaxFractionDigits;
         var exact = excessDigits > 0 ? text.Remove(point + 1 + MaxFractionDigits, excessDigits) : text;
-        string[] formats = [.. Formats, .. more];
+        string[] formats = [.. s_formats, .. extraFormats];
         if (
             text.Length > MaxTextLength
             || !DateTime.TryParseExact(
@@ -102,14 +102,14 @@ internal static class Times
             return parsed == DateTime.MinValue;
         }
 
-        var instant = parsed.Kind is DateTimeKind.Utc ? new DateTimeOffset(parsed) : zone.InstantOf(parsed);
+        var instant = parsed.Kind is DateTimeKind.Utc ? new DateTimeOffset(parsed) : zone.ToInstant(parsed);
         time = instant < DateTimeOffset.UnixEpoch ? DateTimeOffset.UnixEpoch : instant;
         return true;
     }
 }
 
 /// <summary>
-/// Reads and writes JSON times by the rules of <see cref="Times"/>. Use <see cref="In"/> to set the default time zone.
+/// Reads and writes JSON times by the rules of <see cref="Times"/>. Use <see cref="WithTimeZone"/> to set the default time zone.
 /// </summary>
 internal sealed class TimeConverter : JsonConverter<DateTimeOffset?>
 {
@@ -118,7 +118,7 @@ internal sealed class TimeConverter : JsonConverter<DateTimeOffset?>
     private TimeZoneInfo Zone { get; init; } = TimeZoneInfo.Utc;
 
     /// <summary>Returns a resolver whose converters interpret times without an offset in the given zone.</summary>
-    public static IJsonTypeInfoResolver In(TimeZoneInfo zone, IJsonTypeInfoResolver contracts) =>
+    public static IJsonTypeInfoResolver WithTimeZone(TimeZoneInfo zone, IJsonTypeInfoResolver contracts) =>
         contracts.WithAddedModifier(type =>
         {
             foreach (var property in type.Properties.Where(property => property.CustomConverter is TimeConverter))

@@ -3,18 +3,18 @@ using Orleans.Utilities;
 namespace Actors;
 
 /// <summary>The observers that are subscribed to a grain. A subscription expires unless it is renewed.</summary>
-internal sealed class Watchers(TimeProvider time, ILogger log)
+internal sealed class Watchers(TimeProvider time, ILogger logger)
 {
     /// <summary>How long a subscription lasts without renewal.</summary>
     public static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(1);
 
-    private readonly ObserverManager<IPushObserver> _observers = new(Lifetime, log)
+    private readonly ObserverManager<IPushObserver> _observers = new(Lifetime, logger)
     {
         GetDateTime = () => time.GetUtcNow().UtcDateTime,
     };
 
     /// <summary>A random id that lets subscribers detect that the grain was reactivated.</summary>
-    public Guid Activation { get; } = Guid.NewGuid();
+    public Guid ActivationId { get; } = Guid.NewGuid();
 
     public bool Any
     {

@@ -23,7 +23,7 @@ internal static class AuditExtensions
             .WithTags("Tokens")
             .WithName("readAudit")
             .WithSummary("Reads the audit log: invalid credentials, administrative actions and personal data access.")
-            .Produces<AuditAnswer>()
+            .Produces<AuditResponse>()
             .ProducesProblem(StatusCodes.Status400BadRequest);
         app.MapGet("/api/audit/search", SearchAsync)
             .RequireScope(Scopes.AuditRead)
@@ -33,7 +33,7 @@ internal static class AuditExtensions
             .ProducesProblem(StatusCodes.Status400BadRequest);
     }
 
-    private static Task<ListPage<AuditLine>> SearchAsync(
+    private static Task<ListPage<AuditEntry>> SearchAsync(
         Caller caller,
         AuditTrail trail,
         [AsParameters] ListQuery query,
@@ -51,7 +51,7 @@ internal static class AuditExtensions
         return trail.SearchAsync(caller, query, start, end, refused ?? false, http.RequestAborted);
     }
 
-    private static async Task<AuditAnswer> ReadAsync(
+    private static async Task<AuditResponse> ReadAsync(
         Caller caller,
         AuditTrail trail,
         string? cursor,
@@ -75,8 +75,8 @@ internal static class AuditExtensions
         var size = limit ?? DefaultPageSize;
         var events = await trail.ReadAsync(caller, after, size + 1, cancellationToken);
         var page = events.Take(size).ToList();
-        return new AuditAnswer(
-            [.. page.Select(AuditLine.Of)],
+        return new AuditResponse(
+            [.. page.Select(AuditEntry.From)],
             Cursors.Format(page is [.., var last] ? last.Position : after, kind: 'a'),
             events.Length > page.Count
         );
@@ -122,7 +122,7 @@ internal sealed class AuditTrail(AuditLog store, AuditOptions options, TimeProvi
         Caller caller,
         string scope,
         string about,
-        Func<Task<T>> act,
+        Func<Task<T>> operation,
         Func<T, string>? describe = null,
         [CallerMemberName] string action = ""
     )
@@ -131,8 +131,8 @@ internal sealed class AuditTrail(AuditLog store, AuditOptions options, TimeProvi
         var outcome = StatusCodes.Status500InternalServerError;
         try
         {
-            caller.Needs(scope);
-            var result = await act();
+            caller.EnsureScope(scope);
+            var result = await operation();
             if (describe is null)
             {
                 outcome = StatusCodes.Status200OK;
@@ -148,7 +148,7 @@ internal sealed class AuditTrail(AuditLog store, AuditOptions options, TimeProvi
         catch (Exception exception)
         {
             // The meetings API reports some errors with status 200, but the log must show them as failures.
-            outcome = Math.Max(ProblemServices.Status(exception), StatusCodes.Status400BadRequest);
+            outcome = Math.Max(ProblemServices.GetStatusCode(exception), StatusCodes.Status400BadRequest);
             throw;
         }
         finally
@@ -175,12 +175,12 @@ internal sealed class AuditTrail(AuditLog store, AuditOptions options, TimeProvi
         Caller caller,
         string scope,
         string about,
-        Func<Task<T>> act,
+        Func<Task<T>> operation,
         [CallerMemberName] string action = ""
     ) =>
-        caller.IsAtConsole || !caller.HasScope(scope)
-            ? DoAsync(caller, scope, about, act, describe: null, action)
-            : act();
+        caller.IsConsole || !caller.HasScope(scope)
+            ? DoAsync(caller, scope, about, operation, describe: null, action)
+            : operation();
 
     /// <summary>
     /// Like <see cref="DoRoutineAsync"/>, but an API client's first call is logged and its later calls are counted.
@@ -191,24 +191,28 @@ internal sealed class AuditTrail(AuditLog store, AuditOptions options, TimeProvi
         string scope,
         string collection,
         string about,
-        Func<Task<T>> act,
+        Func<Task<T>> operation,
         [CallerMemberName] string action = ""
     )
     {
-        if (caller.IsAtConsole || !caller.HasScope(scope))
+        if (caller.IsConsole || !caller.HasScope(scope))
         {
-            return await DoAsync(caller, scope, about, act, describe: null, action);
+            return await DoAsync(caller, scope, about, operation, describe: null, action);
         }
 
         try
         {
-            var result = await act();
+            var result = await operation();
             await AddAccessAsync(caller, collection);
             return result;
         }
         catch (Exception exception)
         {
-            await AddAsync(caller, Math.Max(ProblemServices.Status(exception), StatusCodes.Status400BadRequest), about);
+            await AddAsync(
+                caller,
+                Math.Max(ProblemServices.GetStatusCode(exception), StatusCodes.Status400BadRequest),
+                about
+            );
             throw;
         }
     }
@@ -232,7 +236,7 @@ internal sealed class AuditTrail(AuditLog store, AuditOptions options, TimeProvi
             _routine,
             auditEvent,
             GetEventKind(caller, auditEvent, collection),
-            Masking.Keys(subject)
+            Masking.MaskSecrets(subject)
         );
     }
 
@@ -253,11 +257,11 @@ internal sealed class AuditTrail(AuditLog store, AuditOptions options, TimeProvi
         CancellationToken cancellationToken
     )
     {
-        caller.Needs(Scopes.AuditRead);
+        caller.EnsureScope(Scopes.AuditRead);
         return store.ReadAsync(after, limit, cancellationToken);
     }
 
-    public async Task<ListPage<AuditLine>> SearchAsync(
+    public async Task<ListPage<AuditEntry>> SearchAsync(
         Caller caller,
         ListQuery query,
         DateTimeOffset? from,
@@ -266,8 +270,8 @@ internal sealed class AuditTrail(AuditLog store, AuditOptions options, TimeProvi
         CancellationToken cancellationToken
     )
     {
-        caller.Needs(Scopes.AuditRead);
-        return (await store.SearchAsync(query, from, before, refused, cancellationToken)).Select(AuditLine.Of);
+        caller.EnsureScope(Scopes.AuditRead);
+        return (await store.SearchAsync(query, from, before, refused, cancellationToken)).Select(AuditEntry.From);
     }
 
     /// <summary>Records an administrative action. If the write fails, it is retried in the background.</summary>
@@ -284,7 +288,7 @@ internal sealed class AuditTrail(AuditLog store, AuditOptions options, TimeProvi
     }
 
     /// <summary>Records an invalid credential or a wrong guess. A flood is summarized by Who, What, Outcome.</summary>
-    public Task AddProblemAsync(AuditEvent auditEvent) =>
+    public Task AddFailedAttemptAsync(AuditEvent auditEvent) =>
         AddOrCountAsync(_failedAttempts, auditEvent, auditEvent with { About = "" });
 
     public override async Task StopAsync(CancellationToken cancellationToken)
@@ -307,12 +311,12 @@ internal sealed class AuditTrail(AuditLog store, AuditOptions options, TimeProvi
 
         if (!isWritable)
         {
-            throw new IOException("Audit events are waiting for the database.", _writer.LastFailure);
+            throw new IOException("Audit events are waiting for the database.", _writer.LastException);
         }
 
         if (now >= _cleanUpAt)
         {
-            await store.ForgetAsync(now - options.Retention, cancellationToken);
+            await store.DeleteBeforeAsync(now - options.Retention, cancellationToken);
             _cleanUpAt = now + s_cleanUpPeriod;
         }
     }
@@ -321,13 +325,13 @@ internal sealed class AuditTrail(AuditLog store, AuditOptions options, TimeProvi
     private static Caller WithAction(Caller caller, string action)
     {
         var name = action.Replace("Async", "", StringComparison.Ordinal);
-        return caller.IsAtConsole ? caller with { Via = $"{name} {caller.Via}".TrimEnd(), Route = name } : caller;
+        return caller.IsConsole ? caller with { Via = $"{name} {caller.Via}".TrimEnd(), Route = name } : caller;
     }
 
     private static AuditEvent CreateEvent(Caller caller, int outcome, string about)
     {
-        about = Masking.Keys(about);
-        var isInPath = !caller.IsAtConsole && caller.Via.Contains(about, StringComparison.Ordinal);
+        about = Masking.MaskSecrets(about);
+        var isInPath = !caller.IsConsole && caller.Via.Contains(about, StringComparison.Ordinal);
         return new AuditEvent(
             $"{caller.Name} ({caller.Id})",
             caller.Address,
@@ -371,7 +375,7 @@ internal sealed class AuditTrail(AuditLog store, AuditOptions options, TimeProvi
 /// <param name="Events">The events, oldest first.</param>
 /// <param name="Cursor">The value to pass as the cursor parameter to get the next page.</param>
 /// <param name="More">Whether more events are already available.</param>
-public sealed record AuditAnswer(IReadOnlyList<AuditLine> Events, string Cursor, bool More);
+public sealed record AuditResponse(IReadOnlyList<AuditEntry> Events, string Cursor, bool More);
 
 /// <summary>A security-relevant event.</summary>
 /// <param name="Time">When the event was written.</param>
@@ -383,7 +387,7 @@ public sealed record AuditAnswer(IReadOnlyList<AuditLine> Events, string Cursor,
 /// events begins with their count and period: <c>150 more from … to …</c>.
 /// </param>
 /// <param name="Outcome">An HTTP status code, or <c>wrong</c> for a wrong guess.</param>
-public sealed record AuditLine(
+public sealed record AuditEntry(
     DateTimeOffset Time,
     string Who,
     string Address,
@@ -392,7 +396,7 @@ public sealed record AuditLine(
     string Outcome
 )
 {
-    internal static AuditLine Of((long Position, AuditEvent Event) logged) =>
+    internal static AuditEntry From((long Position, AuditEvent Event) logged) =>
         new(
             DateTimeOffset.UnixEpoch.AddTicks(logged.Position * TimeSpan.TicksPerMicrosecond),
             logged.Event.Who,

@@ -80,7 +80,7 @@ internal sealed class AuditSummaries(int allowance, int maxKinds)
 
     private Period GetOrAddPeriod(AuditEvent kind, DateTimeOffset now)
     {
-        var key = kind with { Address = "", What = AuditWriter.Clean(kind.What) };
+        var key = kind with { Address = "", What = AuditWriter.Sanitize(kind.What) };
         if (_periods.Count >= maxKinds && !_periods.ContainsKey(key))
         {
             key = new AuditEvent(Who: "", Address: "", "other events", About: "", kind.Outcome);

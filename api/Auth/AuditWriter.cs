@@ -16,12 +16,12 @@ internal sealed partial class AuditWriter(AuditLog store, TimeProvider time, ILo
     public int Backlog => Volatile.Read(ref _backlog);
 
     /// <summary>The exception of the most recent failed write.</summary>
-    public Exception? LastFailure { get; private set; }
+    public Exception? LastException { get; private set; }
 
     /// <summary>Strips NUL characters and lone surrogates, which PostgreSQL rejects, and truncates the text.</summary>
-    public static string Clean(string text)
+    public static string Sanitize(string text)
     {
-        var valid = Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(ColumnText.Cut(text, MaxLength)));
+        var valid = Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(ColumnText.Truncate(text, MaxLength)));
         return text.Length > MaxLength ? $"{valid}…" : valid;
     }
 
@@ -30,10 +30,10 @@ internal sealed partial class AuditWriter(AuditLog store, TimeProvider time, ILo
     {
         Interlocked.Increment(ref _backlog);
         var clean = new AuditEvent(
-            Clean(auditEvent.Who),
-            Clean(auditEvent.Address),
-            Clean(auditEvent.What),
-            Clean(auditEvent.About),
+            Sanitize(auditEvent.Who),
+            Sanitize(auditEvent.Address),
+            Sanitize(auditEvent.What),
+            Sanitize(auditEvent.About),
             auditEvent.Outcome
         );
 
@@ -73,7 +73,7 @@ internal sealed partial class AuditWriter(AuditLog store, TimeProvider time, ILo
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
             _failed.Enqueue(forRetry);
-            LastFailure = exception;
+            LastException = exception;
             return false;
         }
     }

@@ -57,7 +57,7 @@ internal sealed class FreshLogin(SessionStore store, TimeProvider time)
             throw new AuthenticationFailureException("The provider reused a login that was already used here.");
         }
 
-        var sid = OpenIdConnect.SidOf(idToken);
+        var sid = OpenIdConnect.GetSid(idToken);
         return new ProviderLogin(idToken.EncodedToken, sid, authTime);
     }
 }

@@ -15,21 +15,21 @@ internal sealed partial class OpenConnections(
 ) : BackgroundService
 {
     private const int MaxConcurrentChecks = 32;
-    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(1);
 
     private readonly ConcurrentDictionary<string, (Credential Credential, Action Close)> _open = new(
         StringComparer.Ordinal
     );
 
     /// <summary>Starts tracking a connection.</summary>
-    /// <param name="end">Closes the connection. It is called when the credential is no longer valid.</param>
-    public void Add(string connection, Credential credential, Action end) => _open[connection] = (credential, end);
+    /// <param name="close">Closes the connection. It is called when the credential is no longer valid.</param>
+    public void Add(string connection, Credential credential, Action close) => _open[connection] = (credential, close);
 
     public void Remove(string connection) => _open.TryRemove(connection, out _);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var timer = new PeriodicTimer(Interval, time);
+        using var timer = new PeriodicTimer(s_interval, time);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
             var credentials = _open.Values.Select(connection => connection.Credential).ToHashSet();
@@ -62,9 +62,9 @@ internal sealed partial class OpenConnections(
     {
         try
         {
-            await check().WaitAsync(Interval, time);
+            await check().WaitAsync(s_interval, time);
         }
-        catch (Exception exception) when (Outages.Include(exception))
+        catch (Exception exception) when (Outages.IsOutage(exception))
         {
             LogNotChecked(exception.Message);
         }
@@ -72,7 +72,7 @@ internal sealed partial class OpenConnections(
 
     private async Task CheckTokensAsync(IReadOnlyCollection<string> ids)
     {
-        var invalid = await tokens.FindEndedAsync(ids, CancellationToken.None);
+        var invalid = await tokens.FindInactiveAsync(ids, CancellationToken.None);
         CloseConnections(invalid.Select(id => new TokenCredential(id)));
     }
 
@@ -86,7 +86,7 @@ internal sealed partial class OpenConnections(
     {
         var isValid = credential switch
         {
-            ReaderCredential { Reader: var reader } => ReaderRules.MayOpen(
+            ReaderCredential { Reader: var reader } => ReaderRules.GetOpenStatus(
                 await grains.GetReaderGrain(reader).GetAsync(),
                 time.GetUtcNow()
             ) is ReaderStatus.Usable,

@@ -45,7 +45,7 @@ internal sealed class OidcOptions : ISettings
     /// </summary>
     public bool ReturnAfterSignOut { get; set; }
 
-    public ImmutableArray<string> ScopesOf(ClaimsPrincipal user) =>
+    public ImmutableArray<string> GetScopes(ClaimsPrincipal user) =>
         [
             .. Roles
                 .Select(Parse)
@@ -54,7 +54,7 @@ internal sealed class OidcOptions : ISettings
                 .Distinct(),
         ];
 
-    public IEnumerable<string> Problems()
+    public IEnumerable<string> Validate()
     {
         if (Authority is { Scheme: not "https", IsLoopback: false })
         {
@@ -97,9 +97,9 @@ internal sealed class OidcOptions : ISettings
 internal static class OpenIdConnect
 {
     public const string Scheme = "Oidc";
-    public const string Failed = SessionService.SignInPath + "?problem=provider";
+    public const string FailureUrl = SessionService.SignInPath + "?problem=provider";
 
-    public static void AddProvider(this IServiceCollection services, OidcOptions provider) =>
+    public static void AddOidcProvider(this IServiceCollection services, OidcOptions provider) =>
         services
             .AddAuthentication()
             .AddOpenIdConnect(Scheme, oidc =>
@@ -135,7 +135,7 @@ internal static class OpenIdConnect
                     {
                         var site = context
                             .HttpContext.RequestServices.GetRequiredService<PublicAddress>()
-                            .Of(context.Request);
+                            .GetBaseUrl(context.Request);
                         context.ProtocolMessage.RedirectUri = site + oidc.CallbackPath;
                         context.HttpContext.RequestServices.GetRequiredService<FreshLogin>().Begin(context.Properties);
                         return Task.CompletedTask;
@@ -144,28 +144,30 @@ internal static class OpenIdConnect
                     OnRemoteFailure = async context =>
                     {
                         await RecordFailureAsync(context.HttpContext, context.Failure);
-                        context.Response.Redirect(Failed);
+                        context.Response.Redirect(FailureUrl);
                         context.HandleResponse();
                     },
                 };
             });
 
-    public static string CallerIdOf(string subject) => ColumnText.Cut($"oidc:{subject}");
+    public static string GetCallerId(string subject) => ColumnText.Truncate($"oidc:{subject}");
 
     /// <summary>Returns the provider's session id from an ID token or logout token, or null.</summary>
-    public static string? SidOf(JsonWebToken token) =>
-        token.TryGetPayloadValue("sid", out string? sid) && !string.IsNullOrEmpty(sid) ? ColumnText.Cut(sid) : null;
+    public static string? GetSid(JsonWebToken token) =>
+        token.TryGetPayloadValue("sid", out string? sid) && !string.IsNullOrEmpty(sid)
+            ? ColumnText.Truncate(sid)
+            : null;
 
     /// <summary>Writes the reason for a failure to the audit log. The user sees only a generic error.</summary>
     public static Task RecordFailureAsync(HttpContext http, Exception? exception) =>
         http
             .RequestServices.GetRequiredService<AuditTrail>()
-            .AddProblemAsync(
+            .AddFailedAttemptAsync(
                 new AuditEvent(
                     "",
                     http.Connection.RemoteIpAddress?.ToString() ?? "",
                     "OpenID Connect",
-                    ColumnText.Cut(exception?.Message ?? ""),
+                    ColumnText.Truncate(exception?.Message ?? ""),
                     "401"
                 )
             );
@@ -179,14 +181,18 @@ internal static class OpenIdConnect
             ?? user.FindFirstValue("preferred_username")
             ?? user.FindFirstValue("email")
             ?? subject;
-        var caller = new Caller(CallerIdOf(subject), ColumnText.Cut(name), provider.ScopesOf(user));
+        var caller = new Caller(GetCallerId(subject), ColumnText.Truncate(name), provider.GetScopes(user));
         context.HandleResponse();
         if (caller.Scopes.IsEmpty)
         {
             var claimValues = string.Join(", ", user.FindAll(provider.RoleClaim).Select(claim => claim.Value));
             await http
                 .RequestServices.GetRequiredService<AuditTrail>()
-                .AddAsync(caller.At(http), StatusCodes.Status403Forbidden, $"{provider.RoleClaim}: {claimValues}");
+                .AddAsync(
+                    caller.WithRequest(http),
+                    StatusCodes.Status403Forbidden,
+                    $"{provider.RoleClaim}: {claimValues}"
+                );
             http.Response.Redirect(SessionService.SignInPath + "?problem=role");
             return;
         }
@@ -201,8 +207,8 @@ internal static class OpenIdConnect
         catch (AuthenticationFailureException exception)
         {
             var audit = http.RequestServices.GetRequiredService<AuditTrail>();
-            await audit.AddAsync(caller.At(http), StatusCodes.Status401Unauthorized, exception.Message);
-            http.Response.Redirect(Failed);
+            await audit.AddAsync(caller.WithRequest(http), StatusCodes.Status401Unauthorized, exception.Message);
+            http.Response.Redirect(FailureUrl);
         }
     }
 }

@@ -51,7 +51,7 @@ internal sealed class ProviderLogout(
         var query = new Dictionary<string, string?> { ["id_token_hint"] = idToken, ["client_id"] = provider.ClientId };
         if (provider.ReturnAfterSignOut)
         {
-            query["post_logout_redirect_uri"] = address.Of(http.Request) + SessionService.SignInPath;
+            query["post_logout_redirect_uri"] = address.GetBaseUrl(http.Request) + SessionService.SignInPath;
         }
 
         return QueryHelpers.AddQueryString(configuration.EndSessionEndpoint, query);
@@ -62,13 +62,13 @@ internal sealed class ProviderLogout(
     public async Task EndSessionsAsync(HttpContext http, string logoutToken)
     {
         var token = await ValidateAsync(logoutToken);
-        var subject = string.IsNullOrEmpty(token.Subject) ? "" : OpenIdConnect.CallerIdOf(token.Subject);
-        var sid = OpenIdConnect.SidOf(token) ?? "";
+        var subject = string.IsNullOrEmpty(token.Subject) ? "" : OpenIdConnect.GetCallerId(token.Subject);
+        var sid = OpenIdConnect.GetSid(token) ?? "";
         var issuedAt = token.GetPayloadValue<long>("iat");
         var ended = await sessions.DeleteByProviderLogoutAsync(subject, sid, issuedAt, CancellationToken.None);
         foreach (var session in ended)
         {
-            var user = new Caller(session.Subject, session.Name, []).At(http);
+            var user = new Caller(session.Subject, session.Name, []).WithRequest(http);
             await audit.AddAsync(user, StatusCodes.Status200OK, $"session {session.Id}");
         }
     }
@@ -108,7 +108,7 @@ internal sealed class ProviderLogout(
         Require(token.TryGetPayloadValue("iat", out long issuedAt), "has no iat");
         Require(issuedAt >= now - MaxAgeSeconds && issuedAt <= now + MaxAgeSeconds, "was not issued recently");
         Require(!string.IsNullOrEmpty(token.Id), "has no jti");
-        Require(!string.IsNullOrEmpty(token.Subject) || OpenIdConnect.SidOf(token) is not null, "has no sub or sid");
+        Require(!string.IsNullOrEmpty(token.Subject) || OpenIdConnect.GetSid(token) is not null, "has no sub or sid");
         Require(HasLogoutEvent(token), "has no logout event");
         Require(!token.TryGetClaim("nonce", out _), "has a nonce");
         return token;

@@ -157,6 +157,6 @@ internal static class AuthExtensions
     }
 
     /// <summary>Adds a Basic authentication challenge, so that a browser prompts for a token as the password.</summary>
-    public static TBuilder AsksForPassword<TBuilder>(this TBuilder builder)
+    public static TBuilder WithBasicChallenge<TBuilder>(this TBuilder builder)
         where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new BasicPassword());
 }

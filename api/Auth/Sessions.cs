@@ -21,13 +21,13 @@ internal sealed partial class SessionService(
 {
     public const string SignInPath = "/console/sign-in";
     public const string AddressClaim = "address";
-    public const string SiteClaim = "site";
+    public const string BaseUrlClaim = "site";
     private static readonly TimeSpan s_lifetime = TimeSpan.FromHours(12);
 
     /// <summary>An open page records activity at most this often: once a minute by default.</summary>
     public TimeSpan ActivityInterval => options.IdleTimeout / 30;
 
-    public static string? IdOf(ClaimsPrincipal user) => user.FindFirst(ClaimTypes.Sid)?.Value;
+    public static string? GetSessionId(ClaimsPrincipal user) => user.FindFirst(ClaimTypes.Sid)?.Value;
 
     /// <summary>Returns the user of the session cookie, or null.</summary>
     /// <remarks>
@@ -49,7 +49,7 @@ internal sealed partial class SessionService(
             && route.GetMetadata<HubMetadata>() is null
             && request.Headers["Sec-Fetch-Site"].ToString() is "" or "none" or "same-origin";
         var isConsole = route?.GetMetadata<RequiresSession>() is not null;
-        if (!(isSameOriginRead || isConsole) || IsFromAnotherSite(request))
+        if (!(isSameOriginRead || isConsole) || IsCrossSite(request))
         {
             return null;
         }
@@ -66,13 +66,13 @@ internal sealed partial class SessionService(
             await RecordActivityAsync(session.Id);
         }
 
-        var caller = new Caller(session.Subject, session.Name, [.. session.Scopes]).At(http);
+        var caller = new Caller(session.Subject, session.Name, [.. session.Scopes]).WithRequest(http);
         var user = caller.ToPrincipal("Session");
         user.Identities.First()
             .AddClaims([
                 new(ClaimTypes.Sid, session.Id),
                 new(AddressClaim, caller.Address),
-                new(SiteClaim, caller.Site),
+                new(BaseUrlClaim, caller.BaseUrl),
             ]);
         return user;
     }
@@ -84,15 +84,15 @@ internal sealed partial class SessionService(
         {
             await store.ExtendAsync(id, time.GetUtcNow() + options.IdleTimeout, CancellationToken.None);
         }
-        catch (Exception exception) when (Outages.Include(exception))
+        catch (Exception exception) when (Outages.IsOutage(exception))
         {
             LogActivityNotRecorded(exception.Message);
         }
     }
 
     /// <summary>Detects a cross-site request. Public:Url is accepted too, in case a proxy rewrites the host.</summary>
-    public bool IsFromAnotherSite(HttpRequest request) =>
-        BasicPassword.IsSentByAnotherSite(request) && request.Headers.Origin != address.Of(request);
+    public bool IsCrossSite(HttpRequest request) =>
+        BasicPassword.IsCrossSite(request) && request.Headers.Origin != address.GetBaseUrl(request);
 
     public async Task SignInAsync(HttpContext http, Caller caller, ProviderLogin? login = null)
     {
@@ -114,7 +114,7 @@ internal sealed partial class SessionService(
         };
         await store.InsertAsync(session, [.. TokenSecret.Hash(secret)], login, http.RequestAborted);
         await audit.AddAsync(
-            caller.At(http),
+            caller.WithRequest(http),
             StatusCodes.Status200OK,
             $"session {session.Id}: {string.Join(' ', caller.Scopes)}"
         );
@@ -124,20 +124,20 @@ internal sealed partial class SessionService(
     /// <summary>Ends the request's session and returns the ID token that opened it, if there is one.</summary>
     public async Task<string?> SignOutAsync(HttpContext http)
     {
-        if (IdOf(http.User) is not { } id)
+        if (GetSessionId(http.User) is not { } id)
         {
             return null;
         }
 
         var idToken = await store.DeleteAndGetIdTokenAsync(id, http.RequestAborted);
-        await audit.AddAsync(Caller.Of(http.User).At(http), StatusCodes.Status200OK, $"session {id}");
+        await audit.AddAsync(Caller.From(http.User).WithRequest(http), StatusCodes.Status200OK, $"session {id}");
         http.Response.Cookies.Delete(GetCookieName(http.Request), Cookie(http.Request));
         return idToken;
     }
 
     public Task<ListPage<StaffSession>> ListAsync(Caller caller, ListQuery query, CancellationToken cancellationToken)
     {
-        caller.Needs(Scopes.Admin);
+        caller.EnsureScope(Scopes.Admin);
         return store.ListAsync(query, cancellationToken);
     }
 
@@ -148,7 +148,8 @@ internal sealed partial class SessionService(
         );
 
     /// <summary>Returns true for HTTPS, also if a proxy that is not listed in Proxy:Known terminates TLS.</summary>
-    private bool IsSecure(HttpRequest request) => request.IsHttps || address.Of(request) == $"https://{request.Host}";
+    private bool IsSecure(HttpRequest request) =>
+        request.IsHttps || address.GetBaseUrl(request) == $"https://{request.Host}";
 
     /// <summary>The prefix keeps sibling hosts and plain HTTP from setting the cookie (RFC 6265bis, 4.1.3).</summary>
     private string GetCookieName(HttpRequest request) => IsSecure(request) ? "__Host-actors-session" : "actors-session";

@@ -113,7 +113,7 @@ internal sealed class TokenAuthenticationHandler(
 
         if (BasicPassword.Read(header) is { Length: > 0 } password)
         {
-            return BasicPassword.IsSentByAnotherSite(request) ? null : password;
+            return BasicPassword.IsCrossSite(request) ? null : password;
         }
 
         var isBareToken = header.Length > 0 && !header.Contains(' ', StringComparison.Ordinal);
@@ -136,7 +136,7 @@ internal sealed record BasicPassword
     /// Detects a cross-site request, to which a browser would add the password automatically. The check uses Fetch
     /// Metadata, or the Origin header for older browsers. Following a link is the user's own action and is allowed.
     /// </summary>
-    public static bool IsSentByAnotherSite(HttpRequest request)
+    public static bool IsCrossSite(HttpRequest request)
     {
         var site = request.Headers["Sec-Fetch-Site"].ToString();
         if (site.Length > 0)

@@ -17,22 +17,27 @@ internal sealed class TokenUses(TokenStore store, TimeProvider time, ILogger<Tok
         _unsaved[token] = (Time.GetUtcNow(), $"{request.Method} {request.Path.Value}");
 
     /// <summary>Returns the stored token, updated with any unsaved use in this process.</summary>
-    public ApiToken Complete(ApiToken token) =>
+    public ApiToken WithLatestUse(ApiToken token) =>
         _unsaved.TryGetValue(token.Id, out var use)
             ? token with
             {
                 UsedAt = use.At,
-                UsedFor = ColumnText.Cut(Masking.Keys(use.What)),
+                UsedFor = ColumnText.Truncate(Masking.MaskSecrets(use.What)),
             }
             : token;
 
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        await FanOut.EachAsync(
+        await FanOut.ForEachAsync(
             _unsaved.ToArray(),
             async use =>
             {
-                await store.RecordUseAsync(use.Key, use.Value.At, Masking.Keys(use.Value.What), cancellationToken);
+                await store.RecordUseAsync(
+                    use.Key,
+                    use.Value.At,
+                    Masking.MaskSecrets(use.Value.What),
+                    cancellationToken
+                );
                 _unsaved.TryRemove(use);
             },
             cancellationToken

@@ -18,7 +18,7 @@ internal sealed class TokenService(
     /// How long a validated token is cached to avoid a database read per request. Other API processes may accept a
     /// revoked token for this long.
     /// </summary>
-    public static readonly TimeSpan CacheTime = TimeSpan.FromSeconds(1);
+    public static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(1);
     public const int MaxNameLength = 100;
     private const int MaxCached = 10_000;
     private readonly ConcurrentDictionary<string, (Caller Caller, DateTimeOffset Until)> _cache = new(
@@ -60,7 +60,7 @@ internal sealed class TokenService(
         }
 
         var caller = new Caller(token.Id, token.Name, token.Scopes);
-        var cacheUntil = now + CacheTime;
+        var cacheUntil = now + CacheDuration;
         _cache[key] = (caller, token.ExpiresAt < cacheUntil ? token.ExpiresAt.Value : cacheUntil);
         return caller;
     }
@@ -73,7 +73,7 @@ internal sealed class TokenService(
     }
 
     /// <summary>Validates a token name. Line breaks are not allowed, because lists show one token per line.</summary>
-    public static bool IsName(string name) =>
+    public static bool IsValidName(string name) =>
         !string.IsNullOrWhiteSpace(name) && name.Length <= MaxNameLength && !name.Any(char.IsControl);
 
     /// <summary>Creates a token for an administrator and records it in the audit log.</summary>
@@ -148,11 +148,11 @@ internal sealed class TokenService(
     /// <summary>Lists the active tokens for an administrator.</summary>
     public async Task<IReadOnlyList<TokenInfo>> ListAsync(Caller caller, CancellationToken cancellationToken)
     {
-        caller.Needs(Auth.Scopes.Admin);
+        caller.EnsureScope(Auth.Scopes.Admin);
         return
         [
             .. (await ListAsync(cancellationToken))
-                .Select(uses.Complete)
+                .Select(uses.WithLatestUse)
                 .Select(token => new TokenInfo(
                     token.Id,
                     token.Name,
@@ -178,10 +178,10 @@ internal sealed class TokenService(
     public ValueTask<bool> RenameAsync(string id, string name, CancellationToken cancellationToken) =>
         store.RenameAsync(id, name, cancellationToken);
 
-    public ValueTask<ImmutableArray<string>> FindEndedAsync(
+    public ValueTask<ImmutableArray<string>> FindInactiveAsync(
         IReadOnlyCollection<string> ids,
         CancellationToken cancellationToken
-    ) => store.FindEndedAsync(ids, cancellationToken);
+    ) => store.FindInactiveAsync(ids, cancellationToken);
 
     /// <summary>Revokes a token and evicts it from the local cache. Returns false if it was not found.</summary>
     public async ValueTask<bool> RevokeAsync(string id, CancellationToken cancellationToken)
@@ -204,7 +204,7 @@ internal sealed class TokenService(
             .Scopes.Where(scope => !Auth.Scopes.IsKnown(scope))
             .Select(scope => $"There is no scope '{scope}'.")
             .ToArray();
-        if (!IsName(token.Name))
+        if (!IsValidName(token.Name))
         {
             return new() { ["name"] = [$"The name must be 1 to {MaxNameLength} characters on one line."] };
         }
@@ -247,26 +247,26 @@ internal sealed class TokenService(
 /// <summary>The identity behind a request: an API token or a user who is signed in to the console.</summary>
 /// <param name="Address">The client's IP address, or empty.</param>
 /// <param name="Via">The HTTP method and path for the audit log, with secret keys masked, or empty.</param>
-/// <param name="Site">The base URL of the API as this caller reaches it, without a trailing slash.</param>
+/// <param name="BaseUrl">The base URL of the API as this caller reaches it, without a trailing slash.</param>
 internal sealed record Caller(
     string Id,
     string Name,
     ImmutableArray<string> Scopes,
     string Address = "",
     string Via = "",
-    string Site = ""
+    string BaseUrl = ""
 )
 {
     private const string ScopeClaim = "scope";
 
     /// <summary>Whether the call comes from a console page. <see cref="Via"/> is then the page's path.</summary>
-    public bool IsAtConsole { get; init; }
+    public bool IsConsole { get; init; }
 
     /// <summary>The method and the route template. Unlike <see cref="Via"/>, it has a fixed set of values.</summary>
     public string Route { get; init; } = "";
 
     /// <summary>Hides the path from the audit log. Use it if the path has a user id, which may be personal.</summary>
-    public Caller WithoutPath() => this with { Via = IsAtConsole ? "" : Route };
+    public Caller WithoutPath() => this with { Via = IsConsole ? "" : Route };
 
     public ClaimsPrincipal ToPrincipal(string scheme) =>
         new(
@@ -282,28 +282,28 @@ internal sealed record Caller(
 
     /// <summary>Binds the caller as an endpoint parameter. An anonymous caller has no scopes.</summary>
     public static ValueTask<Caller?> BindAsync(HttpContext http) =>
-        ValueTask.FromResult<Caller?>(Of(http.User).At(http));
+        ValueTask.FromResult<Caller?>(From(http.User).WithRequest(http));
 
-    public static Caller Of(ClaimsPrincipal user) =>
+    public static Caller From(ClaimsPrincipal user) =>
         new(
-            IdOf(user) ?? "",
+            GetId(user) ?? "",
             user.FindFirst(ClaimTypes.Name)?.Value ?? "",
             [.. user.FindAll(ScopeClaim).Select(claim => claim.Value)]
         );
 
     /// <summary>Returns a copy with the IP address, path, route and base URL of a request.</summary>
-    public Caller At(HttpContext http) =>
+    public Caller WithRequest(HttpContext http) =>
         this with
         {
             Address = http.Connection.RemoteIpAddress?.ToString() ?? "",
-            Via = $"{http.Request.Method} {Masking.Keys(http.Request.Path.Value ?? "")}",
+            Via = $"{http.Request.Method} {Masking.MaskSecrets(http.Request.Path.Value ?? "")}",
             Route = GetRoute(http),
-            Site = http.RequestServices.GetRequiredService<PublicAddress>().Of(http.Request),
+            BaseUrl = http.RequestServices.GetRequiredService<PublicAddress>().GetBaseUrl(http.Request),
         };
 
     /// <summary>Throws unless the caller has this scope or the admin scope.</summary>
     /// <exception cref="ProblemException">The caller lacks the scope.</exception>
-    public void Needs(string scope)
+    public void EnsureScope(string scope)
     {
         if (!HasScope(scope))
         {
@@ -317,7 +317,7 @@ internal sealed record Caller(
     public static bool HasScope(ClaimsPrincipal user, string scope) =>
         user.HasClaim(ScopeClaim, scope) || user.HasClaim(ScopeClaim, Auth.Scopes.Admin);
 
-    public static string? IdOf(ClaimsPrincipal user) => user.FindFirst(ClaimTypes.NameIdentifier)?.Value;
+    public static string? GetId(ClaimsPrincipal user) => user.FindFirst(ClaimTypes.NameIdentifier)?.Value;
 
     private static string GetRoute(HttpContext http)
     {
@@ -374,7 +374,7 @@ internal sealed class AdminToken(TokenService tokens, DataOptions data, AdminOpt
     private const string FileName = "admin-token";
 
     /// <summary>Deletes the token file after a restore if the restored database does not contain its token.</summary>
-    public static async Task ForgetUnknownAsync(DataOptions data, TokenStore store)
+    public static async Task DeleteStaleFileAsync(DataOptions data, TokenStore store)
     {
         var path = Path.Combine(data.FullPath, FileName);
         if (!File.Exists(path))

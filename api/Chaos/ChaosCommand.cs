@@ -13,7 +13,7 @@ internal static class ChaosCommand
     private const string TokenVariable = "ACTORS_TOKEN";
 
     /// <summary>The number of acknowledged scans per reader after which the cluster counts as recovered.</summary>
-    private const int ScansAfter = 20;
+    private const int ScansForRecovery = 20;
 
     private static readonly Option<string[]> s_urls = new("--url")
     {
@@ -26,14 +26,19 @@ internal static class ChaosCommand
         Required = true,
     };
 
-    private static readonly Option<int> s_rounds = Number("--rounds", "Number of times to run the faults.", 1, 1_000);
-    private static readonly Option<int> s_doors = Number(
+    private static readonly Option<int> s_rounds = CreateNumberOption(
+        "--rounds",
+        "Number of times to run the faults.",
+        1,
+        1_000
+    );
+    private static readonly Option<int> s_doors = CreateNumberOption(
         "--doors",
         "Number of concurrent readers. Each scans up to 60 times per second.",
         8,
         500
     );
-    private static readonly Option<int> s_timeout = Number(
+    private static readonly Option<int> s_timeout = CreateNumberOption(
         "--timeout",
         "Seconds allowed for each fault and the recovery from it.",
         600,
@@ -127,7 +132,7 @@ internal static class ChaosCommand
             var faults = Enumerable
                 .Repeat(parsed.GetRequiredValue(s_faults), parsed.GetValue(s_rounds))
                 .SelectMany(round => round);
-            problem = await MakeFaultsAsync(load, faults, TimeSpan.FromSeconds(parsed.GetValue(s_timeout)), gaps);
+            problem = await RunFaultsAsync(load, faults, TimeSpan.FromSeconds(parsed.GetValue(s_timeout)), gaps);
             gaps.Add(history.Gaps.TakeLongest().Length);
         }
 
@@ -147,7 +152,7 @@ internal static class ChaosCommand
     /// Runs each fault, prints its statistics and records its longest service gap. Returns the reason if the run
     /// stopped early, otherwise null.
     /// </summary>
-    private static async Task<string?> MakeFaultsAsync(
+    private static async Task<string?> RunFaultsAsync(
         ScanLoad load,
         IEnumerable<string> faults,
         TimeSpan timeout,
@@ -165,7 +170,7 @@ internal static class ChaosCommand
         });
         try
         {
-            await load.UntilServedAsync(ScansAfter, stop.Token);
+            await load.WaitForAcknowledgementsAsync(ScansForRecovery, stop.Token);
             Console.WriteLine("  seconds  requests    failed  longest gap  fault");
             foreach (var fault in faults)
             {
@@ -179,7 +184,7 @@ internal static class ChaosCommand
                     return $"The fault '{fault}' ended with code {exitCode}.";
                 }
 
-                await load.UntilServedAsync(ScansAfter, stop.Token);
+                await load.WaitForAcknowledgementsAsync(ScansForRecovery, stop.Token);
                 var gap = load.History.Gaps.TakeLongest().Length;
                 gaps.Add(gap);
                 var seconds = TimeProvider.System.GetElapsedTime(started).TotalSeconds;
@@ -213,7 +218,7 @@ internal static class ChaosCommand
         }
     }
 
-    private static Option<int> Number(string name, string description, int defaultValue, int max) =>
+    private static Option<int> CreateNumberOption(string name, string description, int defaultValue, int max) =>
         new(name)
         {
             Description = description,

@@ -8,60 +8,62 @@ namespace Actors.Api.Chaos;
 internal static class HistoryChecker
 {
     /// <summary>Returns the violations of the invariants.</summary>
-    /// <param name="answers">Every response that a client received, excluding unconfirmed ones.</param>
+    /// <param name="responses">Every response that a client received, excluding unconfirmed ones.</param>
     /// <param name="log">Every scan in the log, read after the last response.</param>
     public static ImmutableArray<Violation> Check(
-        IReadOnlyCollection<AnsweredScan> answers,
+        IReadOnlyCollection<ObservedScan> responses,
         IReadOnlyCollection<StoredScan> log
     )
     {
         var stored = log.ToLookup(scan => scan.Event);
         return
         [
-            .. DoubleFirsts(
+            .. FindDoubleFirsts(
                 "the responses",
-                answers
-                    .Where(answer => answer.IsOnline)
-                    .Select(answer => (answer.Certificate, answer.Event, answer.Outcome))
+                responses
+                    .Where(response => response.IsOnline)
+                    .Select(response => (response.Certificate, response.Event, response.Outcome))
             ),
-            .. DoubleFirsts("the log", log.Select(scan => (scan.Certificate, scan.Event, scan.Outcome))),
+            .. FindDoubleFirsts("the log", log.Select(scan => (scan.Certificate, scan.Event, scan.Outcome))),
             .. stored
                 .Where(rows => rows.Count() > 1)
                 .Select(rows => new Violation(
                     ViolationKind.StoredTwice,
                     $"Scan {rows.Key} is in the log {rows.Count()} times."
                 )),
-            .. answers.GroupBy(answer => answer.Event).SelectMany(scan => CheckScan([.. scan], [.. stored[scan.Key]])),
+            .. responses
+                .GroupBy(response => response.Event)
+                .SelectMany(scan => CheckScan([.. scan], [.. stored[scan.Key]])),
         ];
     }
 
-    private static IEnumerable<Violation> DoubleFirsts(
-        string place,
+    private static IEnumerable<Violation> FindDoubleFirsts(
+        string source,
         IEnumerable<(Guid Certificate, Guid Event, string Outcome)> scans
     ) =>
         from scan in scans
-        where scan.Outcome == AnsweredScan.First
+        where scan.Outcome == ObservedScan.First
         group scan.Event by scan.Certificate into certificate
         let events = certificate.Distinct().ToList()
         where events.Count > 1
         select new Violation(
             ViolationKind.DoubleFirst,
-            $"In {place}, certificate {certificate.Key} has several first scans: {string.Join(", ", events)}."
+            $"In {source}, certificate {certificate.Key} has several first scans: {string.Join(", ", events)}."
         );
 
-    private static IEnumerable<Violation> CheckScan(AnsweredScan[] answers, StoredScan[] rows)
+    private static IEnumerable<Violation> CheckScan(ObservedScan[] responses, StoredScan[] rows)
     {
-        var id = answers[0].Event;
-        var certificate = answers[0].Certificate;
+        var id = responses[0].Event;
+        var certificate = responses[0].Certificate;
         if (!Array.Exists(rows, row => row.Certificate == certificate))
         {
             yield return new Violation(
                 ViolationKind.LostWrite,
-                $"Scan {id} of certificate {certificate} returned {answers[0].Outcome} but is not in the log."
+                $"Scan {id} of certificate {certificate} returned {responses[0].Outcome} but is not in the log."
             );
         }
 
-        var returned = answers.Select(answer => answer.Outcome).Distinct().ToList();
+        var returned = responses.Select(response => response.Outcome).Distinct().ToList();
         var stored = rows.Select(row => row.Outcome).Distinct().ToList();
         if (returned.Count > 1 || stored.Except(returned).Any())
         {
@@ -79,7 +81,7 @@ internal static class HistoryChecker
 /// <param name="Event">The scan's event ID, which stays the same across retries.</param>
 /// <param name="Outcome">The wire name of the outcome.</param>
 /// <param name="IsOnline">True for a live scan, false for an offline scan that was uploaded later.</param>
-internal sealed record AnsweredScan(Guid Certificate, Guid Event, string Outcome, bool IsOnline)
+internal sealed record ObservedScan(Guid Certificate, Guid Event, string Outcome, bool IsOnline)
 {
     /// <summary>The outcome that admits the attendee.</summary>
     public const string First = "first";
@@ -91,7 +93,7 @@ internal sealed record AnsweredScan(Guid Certificate, Guid Event, string Outcome
 /// <summary>A scan as stored in the event log.</summary>
 /// <param name="Certificate">The scanned certificate.</param>
 /// <param name="Event">The scan's event ID.</param>
-/// <param name="Outcome">The outcome, or <see cref="AnsweredScan.Unconfirmed"/> if it is undecided.</param>
+/// <param name="Outcome">The outcome, or <see cref="ObservedScan.Unconfirmed"/> if it is undecided.</param>
 internal sealed record StoredScan(Guid Certificate, Guid Event, string Outcome);
 
 /// <summary>The ways in which an invariant can be violated.</summary>
@@ -110,16 +112,16 @@ internal enum ViolationKind
     OutcomeChanged,
 
     /// <summary>A response was neither a success nor a retryable error.</summary>
-    BadAnswer,
+    BadResponse,
 
     /// <summary>No response arrived within the reader page's timeout.</summary>
-    NoAnswer,
+    NoResponse,
 }
 
 /// <summary>An observed violation of an invariant.</summary>
 /// <param name="Kind">The kind of violation.</param>
-/// <param name="What">The details needed to diagnose it.</param>
-internal sealed record Violation(ViolationKind Kind, string What)
+/// <param name="Details">The details needed to diagnose it.</param>
+internal sealed record Violation(ViolationKind Kind, string Details)
 {
-    public override string ToString() => $"{Kind}: {What}";
+    public override string ToString() => $"{Kind}: {Details}";
 }

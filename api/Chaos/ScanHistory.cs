@@ -5,13 +5,13 @@ namespace Actors.Api.Chaos;
 /// <summary>A thread-safe record of the responses and failures that load clients observe.</summary>
 internal sealed class ScanHistory
 {
-    private readonly ConcurrentQueue<AnsweredScan> _answers = new();
-    private readonly ConcurrentQueue<Violation> _badAnswers = new();
+    private readonly ConcurrentQueue<ObservedScan> _responses = new();
+    private readonly ConcurrentQueue<Violation> _violations = new();
     private readonly ConcurrentQueue<string> _failures = new();
     private long _requests;
 
     /// <summary>All acknowledgements received so far.</summary>
-    public IReadOnlyCollection<AnsweredScan> Answers => _answers;
+    public IReadOnlyCollection<ObservedScan> Responses => _responses;
 
     /// <summary>The number of requests sent, including retries.</summary>
     public long Requests => Volatile.Read(ref _requests);
@@ -20,30 +20,30 @@ internal sealed class ScanHistory
     public IReadOnlyCollection<string> Failures => _failures;
 
     /// <summary>Tracks the time between consecutive acknowledgements for each reader.</summary>
-    public Gaps Gaps { get; } = new();
+    public GapTracker Gaps { get; } = new();
 
     public void CountRequest() => Interlocked.Increment(ref _requests);
 
     /// <summary>Records a failed request.</summary>
     /// <param name="violation">The kind of violation, or null if the failure is acceptable during an outage.</param>
-    public void Fail(string why, ViolationKind? violation = null)
+    public void RecordFailure(string reason, ViolationKind? violation = null)
     {
-        _failures.Enqueue($"{TimeProvider.System.GetUtcNow():HH:mm:ss.fff}Z {why}");
+        _failures.Enqueue($"{TimeProvider.System.GetUtcNow():HH:mm:ss.fff}Z {reason}");
         if (violation is { } kind)
         {
-            _badAnswers.Enqueue(new Violation(kind, why));
+            _violations.Enqueue(new Violation(kind, reason));
         }
     }
 
     /// <summary>Records the response to a scan. Returns false, and records nothing, if it is unconfirmed.</summary>
-    public bool Answer(AnsweredScan answer)
+    public bool RecordResponse(ObservedScan response)
     {
-        if (answer.Outcome == AnsweredScan.Unconfirmed)
+        if (response.Outcome == ObservedScan.Unconfirmed)
         {
             return false;
         }
 
-        _answers.Enqueue(answer);
+        _responses.Enqueue(response);
         return true;
     }
 
@@ -51,10 +51,10 @@ internal sealed class ScanHistory
     public ImmutableArray<Violation> Check(IEnumerable<(Guid Certificate, Guid Event, string Outcome)> log) =>
         [
             .. HistoryChecker.Check(
-                _answers,
+                _responses,
                 [.. log.Select(row => new StoredScan(row.Certificate, row.Event, row.Outcome))]
             ),
-            .. _badAnswers,
+            .. _violations,
         ];
 
     /// <summary>Formats the totals and the first few violations and failures.</summary>
@@ -64,12 +64,12 @@ internal sealed class ScanHistory
         var totals = $"""
             requests         {Requests, 9}
             failed requests  {Failures.Count, 9}
-            acknowledged     {Answers.DistinctBy(answer => answer.Event).Count(), 9}
+            acknowledged     {Responses.DistinctBy(response => response.Event).Count(), 9}
             lost             {Count(ViolationKind.LostWrite), 9}
             admitted twice   {Count(ViolationKind.DoubleFirst), 9}
             stored twice     {Count(ViolationKind.StoredTwice), 9}
             changed outcomes {Count(ViolationKind.OutcomeChanged), 9}
-            errors, timeouts {Count(ViolationKind.BadAnswer) + Count(ViolationKind.NoAnswer), 9}
+            errors, timeouts {Count(ViolationKind.BadResponse) + Count(ViolationKind.NoResponse), 9}
             longest gap      {longestGap.TotalSeconds, 9:0.00} s
             """;
         return string.Join(
@@ -86,19 +86,19 @@ internal sealed class ScanHistory
 }
 
 /// <summary>Tracks the longest time that any client went without a successful response.</summary>
-internal sealed class Gaps
+internal sealed class GapTracker
 {
     private readonly ConcurrentDictionary<object, DateTimeOffset> _served = new();
     private readonly Lock _lock = new();
     private Gap _longest = Gap.None;
 
     /// <summary>Records a successful response to a client.</summary>
-    public void Served(object client)
+    public void RecordSuccess(object client)
     {
         var now = TimeProvider.System.GetUtcNow();
         if (_served.TryGetValue(client, out var before))
         {
-            Lengthen(new Gap(client, before, now));
+            UpdateLongest(new Gap(client, before, now));
         }
 
         _served[client] = now;
@@ -113,7 +113,7 @@ internal sealed class Gaps
         var now = TimeProvider.System.GetUtcNow();
         foreach (var (client, before) in _served)
         {
-            Lengthen(new Gap(client, before, now));
+            UpdateLongest(new Gap(client, before, now));
         }
 
         lock (_lock)
@@ -124,7 +124,7 @@ internal sealed class Gaps
         }
     }
 
-    private void Lengthen(Gap gap)
+    private void UpdateLongest(Gap gap)
     {
         lock (_lock)
         {

@@ -3,10 +3,10 @@ namespace Actors.Api.Chaos;
 /// <summary>Generates scan load with one simulated door per reader, until it is stopped.</summary>
 internal sealed class ScanLoad : IAsyncDisposable
 {
-    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(20);
 
-    private readonly CancellationTokenSource _enough = new();
-    private readonly CancellationTokenSource _now = new();
+    private readonly CancellationTokenSource _stop = new();
+    private readonly CancellationTokenSource _abort = new();
     private readonly ScanDoor[] _doors;
     private readonly Task _running;
 
@@ -21,8 +21,8 @@ internal sealed class ScanLoad : IAsyncDisposable
         ];
         _running = Task.WhenAll(
             _doors
-                .Select(door => Task.Run(() => door.ScanAsync(_enough.Token, _now.Token)))
-                .Append(Task.Run(() => venue.SupplyAsync(servers, history, _enough.Token, _now.Token)))
+                .Select(door => Task.Run(() => door.ScanAsync(_stop.Token, _abort.Token)))
+                .Append(Task.Run(() => venue.SupplyAsync(servers, history, _stop.Token, _abort.Token)))
         );
     }
 
@@ -36,16 +36,16 @@ internal sealed class ScanLoad : IAsyncDisposable
     /// <summary>Waits until every door has received a number of additional acknowledgements.</summary>
     /// <param name="scans">The number of acknowledgements to wait for at each door.</param>
     /// <param name="cancellationToken">Cancels the wait.</param>
-    /// <param name="by">If set, waits only for the doors that currently use this API process.</param>
-    public async Task UntilServedAsync(int scans, CancellationToken cancellationToken, Uri? by = null)
+    /// <param name="server">If set, waits only for the doors that currently use this API process.</param>
+    public async Task WaitForAcknowledgementsAsync(int scans, CancellationToken cancellationToken, Uri? server = null)
     {
         var goals = _doors
-            .Where(door => by is null || door.Client.Server == by)
+            .Where(door => server is null || door.Client.Server == server)
             .Select(door => (Door: door, Goal: door.Acknowledged + scans))
             .ToList();
         while (goals.Exists(goal => goal.Door.Acknowledged < goal.Goal))
         {
-            await Task.WhenAny(_running, Task.Delay(s_pause, TimeProvider.System, cancellationToken));
+            await Task.WhenAny(_running, Task.Delay(s_pollInterval, TimeProvider.System, cancellationToken));
             cancellationToken.ThrowIfCancellationRequested();
             if (_running.IsCompleted)
             {
@@ -58,14 +58,14 @@ internal sealed class ScanLoad : IAsyncDisposable
     /// <summary>Stops gracefully. Scans in flight are retried until they are acknowledged.</summary>
     public async Task StopAsync(CancellationToken cancellationToken)
     {
-        await _enough.CancelAsync();
+        await _stop.CancelAsync();
         await _running.WaitAsync(cancellationToken);
     }
 
     public async ValueTask DisposeAsync()
     {
-        await _enough.CancelAsync();
-        await _now.CancelAsync();
+        await _stop.CancelAsync();
+        await _abort.CancelAsync();
         try
         {
             await _running.WaitAsync(CancellationToken.None);
@@ -76,21 +76,21 @@ internal sealed class ScanLoad : IAsyncDisposable
         }
 
         Array.ForEach(_doors, door => door.Client.Dispose());
-        _enough.Dispose();
-        _now.Dispose();
+        _stop.Dispose();
+        _abort.Dispose();
     }
 }
 
 /// <summary>Simulates a reader page, which retries each scan with the same event ID until it is acknowledged.</summary>
 internal sealed class ScanDoor(Venue venue, Guid reader, LoadClient client, ScanHistory history)
 {
-    private const int OfflineLot = 3;
-    private const int Remembered = 50;
+    private const int OfflineBatchSize = 3;
+    private const int MaxRecentScans = 50;
 
     /// <summary>The delay between two scans.</summary>
-    private static readonly TimeSpan s_pace = TimeSpan.FromMilliseconds(15);
+    private static readonly TimeSpan s_scanInterval = TimeSpan.FromMilliseconds(15);
 
-    private readonly List<DoorScan> _known = [];
+    private readonly List<DoorScan> _recentScans = [];
     private int _acknowledged;
 
     /// <summary>The number of acknowledged scans.</summary>
@@ -98,40 +98,40 @@ internal sealed class ScanDoor(Venue venue, Guid reader, LoadClient client, Scan
 
     public LoadClient Client => client;
 
-    private static double Seconds => TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0;
+    private static double UnixSeconds => TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0;
 
     /// <summary>Scans in a loop.</summary>
-    /// <param name="enough">Stops the loop after the current scan is acknowledged.</param>
-    /// <param name="now">Aborts the request in flight.</param>
-    public async Task ScanAsync(CancellationToken enough, CancellationToken now)
+    /// <param name="stopToken">Stops the loop after the current scan is acknowledged.</param>
+    /// <param name="abortToken">Aborts the request in flight.</param>
+    public async Task ScanAsync(CancellationToken stopToken, CancellationToken abortToken)
     {
-        while (!enough.IsCancellationRequested)
+        while (!stopToken.IsCancellationRequested)
         {
-            await HandInAsync(Choose(), now);
-            await Task.Delay(s_pace, TimeProvider.System, now);
+            await SubmitAsync(ChooseScans(), abortToken);
+            await Task.Delay(s_scanInterval, TimeProvider.System, abortToken);
         }
     }
 
     // Picks a repeated scan that simulates a lost response (10%), an offline batch (5%), or a new online scan.
-    private DoorScan[] Choose() =>
+    private DoorScan[] ChooseScans() =>
         Random.Shared.Next(20) switch
         {
-            0 or 1 when _known.Count > 0 => [_known[Random.Shared.Next(_known.Count)]],
+            0 or 1 when _recentScans.Count > 0 => [_recentScans[Random.Shared.Next(_recentScans.Count)]],
             2 =>
             [
                 .. Enumerable
-                    .Range(0, OfflineLot)
+                    .Range(0, OfflineBatchSize)
                     .Select(_ => new DoorScan(
                         venue.Next(),
                         Guid.NewGuid(),
-                        Seconds - Random.Shared.Next(60),
+                        UnixSeconds - Random.Shared.Next(60),
                         IsOnline: false
                     )),
             ],
-            _ => [new DoorScan(venue.Next(), Guid.NewGuid(), Seconds, IsOnline: true)],
+            _ => [new DoorScan(venue.Next(), Guid.NewGuid(), UnixSeconds, IsOnline: true)],
         };
 
-    private async Task HandInAsync(DoorScan[] scans, CancellationToken cancellationToken)
+    private async Task SubmitAsync(DoorScan[] scans, CancellationToken cancellationToken)
     {
         var events = Array.ConvertAll(scans, scan => new
         {
@@ -144,10 +144,15 @@ internal sealed class ScanDoor(Venue venue, Guid reader, LoadClient client, Scan
             var body = new
             {
                 events,
-                now = Seconds,
+                now = UnixSeconds,
                 limit = 1,
             };
-            var response = await client.TryAsync(HttpMethod.Post, $"pointage/?uuid={reader}", body, cancellationToken);
+            var response = await client.TrySendAsync(
+                HttpMethod.Post,
+                $"pointage/?uuid={reader}",
+                body,
+                cancellationToken
+            );
             if (response is null)
             {
                 continue;
@@ -158,7 +163,7 @@ internal sealed class ScanDoor(Venue venue, Guid reader, LoadClient client, Scan
             foreach (var scan in scans)
             {
                 var outcome = outcomes.GetProperty(scan.Event.ToString()).GetProperty("outcome").GetString()!;
-                allAcknowledged &= Take(scan, outcome);
+                allAcknowledged &= RecordOutcome(scan, outcome);
             }
 
             if (allAcknowledged)
@@ -166,33 +171,33 @@ internal sealed class ScanDoor(Venue venue, Guid reader, LoadClient client, Scan
                 return;
             }
 
-            await client.FailAsync("A scan was unconfirmed.", violation: null, cancellationToken);
+            await client.RecordFailureAsync("A scan was unconfirmed.", violation: null, cancellationToken);
         }
     }
 
-    private bool Take(DoorScan scan, string outcome)
+    private bool RecordOutcome(DoorScan scan, string outcome)
     {
-        if (!history.Answer(new AnsweredScan(scan.Certificate, scan.Event, outcome, scan.IsOnline)))
+        if (!history.RecordResponse(new ObservedScan(scan.Certificate, scan.Event, outcome, scan.IsOnline)))
         {
             return false;
         }
 
-        if (outcome is not (AnsweredScan.First or "duplicate"))
+        if (outcome is not (ObservedScan.First or "duplicate"))
         {
-            history.Fail(
+            history.RecordFailure(
                 $"Certificate {scan.Certificate} was saved, but scanning it returned {outcome}.",
                 ViolationKind.LostWrite
             );
         }
 
-        history.Gaps.Served(reader);
+        history.Gaps.RecordSuccess(reader);
         Interlocked.Increment(ref _acknowledged);
-        if (_known.Count == Remembered)
+        if (_recentScans.Count == MaxRecentScans)
         {
-            _known.RemoveAt(Random.Shared.Next(Remembered));
+            _recentScans.RemoveAt(Random.Shared.Next(MaxRecentScans));
         }
 
-        _known.Add(scan);
+        _recentScans.Add(scan);
         return true;
     }
 

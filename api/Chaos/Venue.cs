@@ -5,11 +5,11 @@ namespace Actors.Api.Chaos;
 /// <summary>A test campaign with its readers and a continuously replenished supply of certificates.</summary>
 internal sealed class Venue
 {
-    private const int Lot = 100;
-    private const int InStock = 300;
+    private const int BatchSize = 100;
+    private const int MinUnusedCertificates = 300;
     private const int ScansPerCertificate = 4;
-    private const int Latest = 40;
-    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(200);
+    private const int RecentCertificates = 40;
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(200);
 
     private readonly List<Guid> _certificates = [];
     private readonly string _token;
@@ -32,7 +32,7 @@ internal sealed class Venue
         {
             lock (_certificates)
             {
-                return _certificates.Count - (_scans / ScansPerCertificate) < InStock;
+                return _certificates.Count - (_scans / ScansPerCertificate) < MinUnusedCertificates;
             }
         }
     }
@@ -47,19 +47,24 @@ internal sealed class Venue
         CancellationToken cancellationToken
     )
     {
-        using var office = new LoadClient([server], 0, new ScanHistory(), token);
+        using var client = new LoadClient([server], 0, new ScanHistory(), token);
         var venue = new Venue(campaign, token, [.. Enumerable.Range(0, readers).Select(_ => Guid.NewGuid())]);
-        await office.InsistAsync(
+        await client.SendWithRetryAsync(
             HttpMethod.Put,
             $"api/campaigns/{campaign}",
             new { name = campaign },
             cancellationToken
         );
         // Fail before the load starts if the token cannot read the log.
-        await office.InsistAsync(HttpMethod.Get, $"api/campaigns/{campaign}/events", body: null, cancellationToken);
+        await client.SendWithRetryAsync(
+            HttpMethod.Get,
+            $"api/campaigns/{campaign}/events",
+            body: null,
+            cancellationToken
+        );
         foreach (var reader in venue.Readers)
         {
-            await office.InsistAsync(
+            await client.SendWithRetryAsync(
                 HttpMethod.Post,
                 $"qrcode/{campaign}/save-reader/{reader}",
                 new { name = "Door", tally = true },
@@ -69,8 +74,8 @@ internal sealed class Venue
 
         while (venue.NeedsCertificates)
         {
-            await venue.MakeLotAsync(
-                async (path, lot) => await office.InsistAsync(HttpMethod.Post, path, lot, cancellationToken)
+            await venue.CreateBatchAsync(
+                async (path, batch) => await client.SendWithRetryAsync(HttpMethod.Post, path, batch, cancellationToken)
             );
         }
 
@@ -92,7 +97,7 @@ internal sealed class Venue
                 return _certificates[index];
             }
 
-            return _certificates[^Random.Shared.Next(1, Latest)];
+            return _certificates[^Random.Shared.Next(1, RecentCertificates)];
         }
     }
 
@@ -100,20 +105,20 @@ internal sealed class Venue
     public async Task SupplyAsync(
         IReadOnlyList<Uri> servers,
         ScanHistory history,
-        CancellationToken enough,
-        CancellationToken now
+        CancellationToken stopToken,
+        CancellationToken abortToken
     )
     {
-        using var office = new LoadClient(servers, 0, history, _token);
-        while (!enough.IsCancellationRequested)
+        using var client = new LoadClient(servers, 0, history, _token);
+        while (!stopToken.IsCancellationRequested)
         {
             if (NeedsCertificates)
             {
-                await MakeLotAsync((path, lot) => office.TryAsync(HttpMethod.Post, path, lot, now));
+                await CreateBatchAsync((path, batch) => client.TrySendAsync(HttpMethod.Post, path, batch, abortToken));
             }
             else
             {
-                await Task.Delay(s_pause, TimeProvider.System, now);
+                await Task.Delay(s_pollInterval, TimeProvider.System, abortToken);
             }
         }
     }
@@ -124,18 +129,18 @@ internal sealed class Venue
         CancellationToken cancellationToken
     )
     {
-        using var office = new LoadClient(servers, 0, new ScanHistory(), _token);
+        using var client = new LoadClient(servers, 0, new ScanHistory(), _token);
         var scans = new List<(Guid Certificate, Guid Event, string Outcome)>();
-        var page = new Tallying.EventsAnswer([], "", More: true);
+        var page = new Tallying.EventsResponse([], "", More: true);
         while (page.More)
         {
-            var answer = await office.InsistAsync(
+            var response = await client.SendWithRetryAsync(
                 HttpMethod.Get,
                 $"api/campaigns/{Campaign}/events?limit=1000&cursor={page.Cursor}",
                 body: null,
                 cancellationToken
             );
-            page = answer.Deserialize<Tallying.EventsAnswer>(JsonSerializerOptions.Web)!;
+            page = response.Deserialize<Tallying.EventsResponse>(JsonSerializerOptions.Web)!;
             scans.AddRange(
                 page.Events.Where(row => row.Type == "seen")
                     .Select(row => (row.CertificateId, row.EventId, row.Outcome))
@@ -145,18 +150,18 @@ internal sealed class Venue
         return scans;
     }
 
-    private async Task MakeLotAsync(Func<string, object, Task<JsonElement?>> post)
+    private async Task CreateBatchAsync(Func<string, object, Task<JsonElement?>> post)
     {
-        var lot = Enumerable.Range(0, Lot).Select(_ => Guid.NewGuid()).ToList();
-        var answer = await post(
+        var batch = Enumerable.Range(0, BatchSize).Select(_ => Guid.NewGuid()).ToList();
+        var response = await post(
             $"api/campaigns/{Campaign}/certificates",
-            lot.ConvertAll(uuid => new { uuid, data = new { name = "Ada" } })
+            batch.ConvertAll(uuid => new { uuid, data = new { name = "Ada" } })
         );
-        if (answer?.GetProperty("saved").GetInt32() == Lot)
+        if (response?.GetProperty("saved").GetInt32() == BatchSize)
         {
             lock (_certificates)
             {
-                _certificates.AddRange(lot);
+                _certificates.AddRange(batch);
             }
         }
     }
@@ -169,16 +174,16 @@ internal sealed class Venue
 internal sealed class LoadClient(IReadOnlyList<Uri> servers, int first, ScanHistory history, string? token = null)
     : IDisposable
 {
-    private const int Attempts = 25;
-    private const int ShownCharacters = 300;
+    private const int MaxAttempts = 25;
+    private const int MaxExcerptLength = 300;
 
     /// <summary>The same request timeout that the reader page uses.</summary>
-    private static readonly TimeSpan s_deadline = TimeSpan.FromSeconds(15);
-    private static readonly TimeSpan s_afterFailure = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan s_retryDelay = TimeSpan.FromMilliseconds(200);
 
     private readonly HttpClient _http = new()
     {
-        Timeout = s_deadline,
+        Timeout = s_timeout,
         DefaultRequestHeaders = { Authorization = token is null ? null : new("Bearer", token) },
     };
     private int _server = first;
@@ -188,7 +193,7 @@ internal sealed class LoadClient(IReadOnlyList<Uri> servers, int first, ScanHist
     public Uri Server => servers[_server % servers.Count];
 
     /// <summary>Sends a request and returns the JSON response. On failure, returns null after a short delay.</summary>
-    public async Task<JsonElement?> TryAsync(
+    public async Task<JsonElement?> TrySendAsync(
         HttpMethod method,
         string path,
         object? body,
@@ -196,58 +201,58 @@ internal sealed class LoadClient(IReadOnlyList<Uri> servers, int first, ScanHist
     )
     {
         history.CountRequest();
-        var what = $"{method} {new Uri(Server, path).GetLeftPart(UriPartial.Path)}";
+        var requestLine = $"{method} {new Uri(Server, path).GetLeftPart(UriPartial.Path)}";
         try
         {
             using var request = new HttpRequestMessage(method, new Uri(Server, path))
             {
                 Content = body is null ? null : JsonContent.Create(body),
             };
-            using var answer = await _http.SendAsync(request, cancellationToken);
-            var text = await answer.Content.ReadAsStringAsync(cancellationToken);
+            using var response = await _http.SendAsync(request, cancellationToken);
+            var text = await response.Content.ReadAsStringAsync(cancellationToken);
             var isJson =
-                answer.Content.Headers.ContentType?.MediaType?.EndsWith("json", StringComparison.Ordinal) is true;
-            if (answer.IsSuccessStatusCode && isJson)
+                response.Content.Headers.ContentType?.MediaType?.EndsWith("json", StringComparison.Ordinal) is true;
+            if (response.IsSuccessStatusCode && isJson)
             {
                 return JsonSerializer.Deserialize<JsonElement>(text);
             }
 
             // A response that is not JSON comes from a proxy.
             var isOutage = isJson
-                ? answer is { StatusCode: HttpStatusCode.ServiceUnavailable, Headers.RetryAfter: not null }
-                : answer.StatusCode
+                ? response is { StatusCode: HttpStatusCode.ServiceUnavailable, Headers.RetryAfter: not null }
+                : response.StatusCode
                     is HttpStatusCode.BadGateway
                         or HttpStatusCode.ServiceUnavailable
                         or HttpStatusCode.GatewayTimeout;
-            var status = (int)answer.StatusCode;
+            var status = (int)response.StatusCode;
             if (isOutage)
             {
-                _failure = ($"{what}: {status}", null);
+                _failure = ($"{requestLine}: {status}", null);
             }
             else
             {
-                var excerpt = text[..Math.Min(text.Length, ShownCharacters)].ReplaceLineEndings(" ");
-                _failure = ($"{what}: {status} {excerpt}", ViolationKind.BadAnswer);
+                var excerpt = text[..Math.Min(text.Length, MaxExcerptLength)].ReplaceLineEndings(" ");
+                _failure = ($"{requestLine}: {status} {excerpt}", ViolationKind.BadResponse);
             }
         }
         catch (HttpRequestException exception)
         {
-            _failure = ($"{what}: {exception.GetBaseException().Message}", null);
+            _failure = ($"{requestLine}: {exception.GetBaseException().Message}", null);
             _server++;
         }
         catch (TaskCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            _failure = ($"{what}: no response within {s_deadline.TotalSeconds} s", ViolationKind.NoAnswer);
+            _failure = ($"{requestLine}: no response within {s_timeout.TotalSeconds} s", ViolationKind.NoResponse);
             _server++;
         }
 
-        await FailAsync(_failure.Reason, _failure.Violation, cancellationToken);
+        await RecordFailureAsync(_failure.Reason, _failure.Violation, cancellationToken);
         return null;
     }
 
     /// <summary>Sends a request and returns the JSON response, retrying during a short outage.</summary>
     /// <exception cref="IOException">The API rejected the request or is unreachable.</exception>
-    public async Task<JsonElement> InsistAsync(
+    public async Task<JsonElement> SendWithRetryAsync(
         HttpMethod method,
         string path,
         object? body,
@@ -256,12 +261,12 @@ internal sealed class LoadClient(IReadOnlyList<Uri> servers, int first, ScanHist
     {
         for (var attempt = 1; ; attempt++)
         {
-            if (await TryAsync(method, path, body, cancellationToken) is { } answer)
+            if (await TrySendAsync(method, path, body, cancellationToken) is { } response)
             {
-                return answer;
+                return response;
             }
 
-            if (_failure.Violation is not null || attempt == Attempts)
+            if (_failure.Violation is not null || attempt == MaxAttempts)
             {
                 throw new IOException(_failure.Reason);
             }
@@ -269,10 +274,10 @@ internal sealed class LoadClient(IReadOnlyList<Uri> servers, int first, ScanHist
     }
 
     /// <summary>Records a failure and waits for the retry delay.</summary>
-    public Task FailAsync(string why, ViolationKind? violation, CancellationToken cancellationToken)
+    public Task RecordFailureAsync(string reason, ViolationKind? violation, CancellationToken cancellationToken)
     {
-        history.Fail(why, violation);
-        return Task.Delay(s_afterFailure, TimeProvider.System, cancellationToken);
+        history.RecordFailure(reason, violation);
+        return Task.Delay(s_retryDelay, TimeProvider.System, cancellationToken);
     }
 
     public void Dispose() => _http.Dispose();

@@ -107,12 +107,12 @@ internal static class BackupCommands
         await ToolCommands.RecordBackupAsync(stores, contents.MadeAt);
         if (!isBackup)
         {
-            await AdminToken.ForgetUnknownAsync(data, stores.GetRequiredService<TokenStore>());
+            await AdminToken.DeleteStaleFileAsync(data, stores.GetRequiredService<TokenStore>());
         }
 
         await stores
             .GetRequiredService<AuditLog>()
-            .AddAsync(ToolCommands.Here(parsed.CommandResult.Command.Name, summary));
+            .AddAsync(ToolCommands.CreateAuditEvent(parsed.CommandResult.Command.Name, summary));
         return Exit.Done;
 
         // The first signal cancels gracefully and a second one kills the process. With a pipe, which can block
@@ -212,9 +212,9 @@ internal static class BackupCommands
                 contents = await backups.WriteAsync(output, cancellationToken);
             }
 
-            await FileFlush.FileAsync(tempPath);
+            await FileFlush.FlushFileAsync(tempPath);
             File.Move(tempPath, file);
-            FileFlush.Folder(Path.GetDirectoryName(Path.GetFullPath(file))!);
+            FileFlush.FlushFolder(Path.GetDirectoryName(Path.GetFullPath(file))!);
             return contents;
         }
         finally

@@ -50,7 +50,7 @@ internal static class Commands
 
     public static RootCommand Root { get; } = Create();
 
-    public static bool Serves(this Arguments arguments) => arguments.Command == Root || arguments.Command == Demo;
+    public static bool StartsServer(this Arguments arguments) => arguments.Command == Root || arguments.Command == Demo;
 
     private static RootCommand Create()
     {
@@ -59,7 +59,7 @@ internal static class Commands
             The back end of a public counter. Without a command, the server starts.
 
             Use --urls http://0.0.0.0:5080 to set the listen address.
-            The default is http://localhost:{Hosting.Addresses.DefaultPort}.
+            The default is http://localhost:{Hosting.KestrelSetup.DefaultPort}.
 
             Any setting can be given as an argument (--Data:Path x), as an environment variable (Data__Path=x)
             or in appsettings.json:

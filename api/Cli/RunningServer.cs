@@ -78,7 +78,7 @@ internal sealed class RunningServer(DataOptions data, MachineKey key)
     private static HttpClient CreateClient(DataOptions data, string address, string secret)
     {
         var handler = new SocketsHttpHandler();
-        var authority = LocalAuthority.In(data, TimeProvider.System).CertificatePath;
+        var authority = LocalAuthority.FromDataFolder(data, TimeProvider.System).CertificatePath;
         if (File.Exists(authority))
         {
             handler.SslOptions.CertificateChainPolicy = new X509ChainPolicy

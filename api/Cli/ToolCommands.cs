@@ -38,7 +38,7 @@ internal static class ToolCommands
                 origin,
                 CancellationToken.None
             );
-            await audit.AddAsync(Here("token create", TokenService.Describe(token)));
+            await audit.AddAsync(CreateAuditEvent("token create", TokenService.Describe(token)));
             Console.WriteLine(secret);
             return Exit.Done;
         }
@@ -46,7 +46,7 @@ internal static class ToolCommands
         if (command == Commands.RecordBackup)
         {
             await RecordBackupAsync(app.Services);
-            await audit.AddAsync(Here(command.Name, ""));
+            await audit.AddAsync(CreateAuditEvent(command.Name, ""));
             return Exit.Done;
         }
 
@@ -66,13 +66,13 @@ internal static class ToolCommands
         var id = parsed.GetRequiredValue(Commands.Id);
         var revoked = await tokens.RevokeAsync(id, CancellationToken.None);
         await audit.AddAsync(
-            Here("token revoke", id, revoked ? StatusCodes.Status200OK : StatusCodes.Status404NotFound)
+            CreateAuditEvent("token revoke", id, revoked ? StatusCodes.Status200OK : StatusCodes.Status404NotFound)
         );
         return revoked ? Exit.Done : Exit.With(Exit.Failed, $"No active token has the id '{id}' (see 'token list').");
     }
 
     /// <summary>Generates a VAPID key pair for Web Push and prints it as settings. Nothing is stored.</summary>
-    public static int Vapid()
+    public static int PrintVapidKeys()
     {
         var pair = VapidKeyPair.Create();
         Console.WriteLine($"Push:PublicKey={pair.PublicKey}");
@@ -95,13 +95,13 @@ internal static class ToolCommands
             .RecordBackupAsync($"{Environment.UserName}@{Environment.MachineName}", CancellationToken.None, madeAt);
 
     /// <summary>Creates the audit event for a CLI command, attributed to the operating system user.</summary>
-    public static AuditEvent Here(string what, string about, int status = StatusCodes.Status200OK) =>
+    public static AuditEvent CreateAuditEvent(string what, string about, int status = StatusCodes.Status200OK) =>
         new($"{Environment.UserName} at the server's machine", "", what, about, $"{status}");
 
     /// <summary>Returns an error message, or null if the name and scopes of a new token are valid.</summary>
     private static string? Validate(string name, string[] scopes)
     {
-        if (!TokenService.IsName(name))
+        if (!TokenService.IsValidName(name))
         {
             return $"The token name must be 1 to {TokenService.MaxNameLength} characters on one line.";
         }

@@ -5,7 +5,7 @@ namespace Actors.Api.StaffConsole;
 /// <summary>The base class of all console components. It provides the caller, localization and formatting.</summary>
 public abstract class ConsoleComponent : ComponentBase, IHandleEvent, IDisposable
 {
-    private CancellationTokenSource? _closed;
+    private CancellationTokenSource? _disposal;
     private bool _isDisposed;
 
     [Inject]
@@ -17,7 +17,7 @@ public abstract class ConsoleComponent : ComponentBase, IHandleEvent, IDisposabl
     private protected Caller Caller => State.Caller;
 
     /// <summary>A token that is cancelled when the component is disposed.</summary>
-    protected CancellationToken Closed
+    protected CancellationToken DisposalToken
     {
         get
         {
@@ -26,15 +26,15 @@ public abstract class ConsoleComponent : ComponentBase, IHandleEvent, IDisposabl
                 return new CancellationToken(canceled: true);
             }
 
-            _closed ??= new CancellationTokenSource();
-            return _closed.Token;
+            _disposal ??= new CancellationTokenSource();
+            return _disposal.Token;
         }
     }
 
     public virtual void Dispose()
     {
         _isDisposed = true;
-        _closed?.Cancel();
+        _disposal?.Cancel();
         GC.SuppressFinalize(this);
     }
 
@@ -54,18 +54,18 @@ public abstract class ConsoleComponent : ComponentBase, IHandleEvent, IDisposabl
     protected virtual string L(string english, string french, string? russian = null) =>
         State.L(english, french, russian);
 
-    protected string Number(long number) =>
+    protected string FormatNumber(long number) =>
         number.ToString("N0").Replace(",", L(",", "\u202f", "\u202f"), StringComparison.Ordinal);
 
-    protected string Day(DateOnly? day) =>
+    protected string FormatDate(DateOnly? day) =>
         day?.ToString(State.Language == "en-US" ? "MMM d, yyyy" : L("d MMM yyyy", "dd/MM/yyyy", "dd.MM.yyyy")) ?? "–";
 
     /// <summary>Formats the time of day in the organisation's time zone.</summary>
-    protected string Hour(DateTimeOffset time) =>
-        Organisation.Zone.LocalOf(time).ToString(State.Language == "en-US" ? "h:mm tt" : "HH:mm");
+    protected string FormatTime(DateTimeOffset time) =>
+        Organisation.Zone.ToLocalTime(time).ToString(State.Language == "en-US" ? "h:mm tt" : "HH:mm");
 
     /// <summary>Formats a date and time in the organisation's time zone, or returns a dash for null.</summary>
-    protected string Time(DateTimeOffset? time)
+    protected string FormatDateTime(DateTimeOffset? time)
     {
         const char NonBreakingSpace = '\u00a0';
         if (time is not { } value)
@@ -73,8 +73,8 @@ public abstract class ConsoleComponent : ComponentBase, IHandleEvent, IDisposabl
             return "–";
         }
 
-        var date = DateOnly.FromDateTime(Organisation.Zone.LocalOf(value));
-        return $"{Day(date).Replace(' ', NonBreakingSpace)} {Hour(value).Replace(' ', NonBreakingSpace)}";
+        var date = DateOnly.FromDateTime(Organisation.Zone.ToLocalTime(value));
+        return $"{FormatDate(date).Replace(' ', NonBreakingSpace)} {FormatTime(value).Replace(' ', NonBreakingSpace)}";
     }
 }
 
@@ -82,7 +82,7 @@ public abstract class ConsoleComponent : ComponentBase, IHandleEvent, IDisposabl
 public abstract class ShellComponent : ConsoleComponent
 {
     protected override string L(string english, string french, string? russian = null) =>
-        ConsoleState.TextIn(State.Language, english, french, russian);
+        ConsoleState.SelectText(State.Language, english, french, russian);
 }
 
 /// <summary>
@@ -99,7 +99,7 @@ public abstract class LiveComponent : ConsoleComponent
     public override void Dispose()
     {
         State.Live.Remove(this);
-        Report(problem: null);
+        SetLoadProblem(problem: null);
         base.Dispose();
         GC.SuppressFinalize(this);
     }
@@ -118,7 +118,7 @@ public abstract class LiveComponent : ConsoleComponent
     /// </summary>
     protected abstract Task LoadAsync();
 
-    protected void Report(string? problem)
+    protected void SetLoadProblem(string? problem)
     {
         if (problem != LoadProblem)
         {
@@ -130,7 +130,7 @@ public abstract class LiveComponent : ConsoleComponent
     private async Task LoadAfterAsync(Task previous)
     {
         await previous;
-        Report(await State.TryAsync(LoadAsync));
+        SetLoadProblem(await State.TryAsync(LoadAsync));
         StateHasChanged();
     }
 }

@@ -25,7 +25,7 @@ internal static class ConsoleExtensions
         services.AddScoped<CircuitHandler>(provider => provider.GetRequiredService<ConsoleState>());
         if (services.Find<OidcOptions>() is { Authority: not null } oidc)
         {
-            services.AddProvider(oidc);
+            services.AddOidcProvider(oidc);
         }
 
         services.AddDataProtection().SetApplicationName("actors").SetDefaultKeyLifetime(TimeSpan.FromDays(36_500));

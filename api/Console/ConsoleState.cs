@@ -34,22 +34,22 @@ internal sealed partial class ConsoleState(
 
     public string Path => new Uri(navigation.Uri).AbsolutePath;
 
-    public bool IsAtPrinting => Path.StartsWith("/console/print/", StringComparison.OrdinalIgnoreCase);
+    public bool IsPrintingPage => Path.StartsWith("/console/print/", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>
     /// The language of the current page. Only the start page and the printing pages are translated into Russian. The
     /// others fall back to English, including their tables and forms.
     /// </summary>
     public string PageLanguage =>
-        Language == "ru" && !IsAtPrinting && Path.TrimEnd('/') != "/console" ? "en" : Language;
+        Language == "ru" && !IsPrintingPage && Path.TrimEnd('/') != "/console" ? "en" : Language;
 
     public Caller Caller =>
-        Caller.Of(_user) with
+        Caller.From(_user) with
         {
             Address = _user.FindFirstValue(SessionService.AddressClaim) ?? "",
-            Site = _user.FindFirstValue(SessionService.SiteClaim) ?? "",
-            Via = Masking.Keys(Path),
-            IsAtConsole = true,
+            BaseUrl = _user.FindFirstValue(SessionService.BaseUrlClaim) ?? "",
+            Via = Masking.MaskSecrets(Path),
+            IsConsole = true,
         };
 
     public List<LiveComponent> Live { get; } = [];
@@ -60,7 +60,7 @@ internal sealed partial class ConsoleState(
     /// <summary>The message that reports the result of the last action.</summary>
     public (string Text, bool IsProblem)? Notice { get; private set; }
 
-    public static string TextIn(string language, string english, string french, string? russian) =>
+    public static string SelectText(string language, string english, string french, string? russian) =>
         language switch
         {
             "fr" => french,
@@ -80,7 +80,7 @@ internal sealed partial class ConsoleState(
     public void RecordActivity()
     {
         var now = time.GetUtcNow();
-        if (now - _activityRecordedAt >= sessions.ActivityInterval && SessionService.IdOf(_user) is { } session)
+        if (now - _activityRecordedAt >= sessions.ActivityInterval && SessionService.GetSessionId(_user) is { } session)
         {
             _activityRecordedAt = now;
             _ = sessions.RecordActivityAsync(session);
@@ -100,10 +100,10 @@ internal sealed partial class ConsoleState(
     }
 
     public string L(string english, string french, string? russian = null) =>
-        TextIn(PageLanguage, english, french, russian);
+        SelectText(PageLanguage, english, french, russian);
 
     /// <summary>Returns the lang attribute for a text whose Russian translation is missing, otherwise null.</summary>
-    public string? FallbackOf(string? russian) => Language == "ru" && russian is null ? "en" : null;
+    public string? GetFallbackLanguage(string? russian) => Language == "ru" && russian is null ? "en" : null;
 
     public void Notify(string? text, bool isProblem = false)
     {
@@ -173,7 +173,7 @@ internal sealed partial class ConsoleState(
             var frenchFallback = (problem.French ?? GetFrenchMessage(problem.Status)) + detailSuffix;
             return L(exception.Message, exception.French ?? frenchFallback, exception.Russian ?? problem.Russian);
         }
-        catch (Exception exception) when (Outages.Include(exception) || exception is OperationCanceledException)
+        catch (Exception exception) when (Outages.IsOutage(exception) || exception is OperationCanceledException)
         {
             return L(
                 "The service does not answer at the moment. Try again shortly.",
@@ -206,7 +206,7 @@ internal sealed partial class ConsoleState(
 
     private async Task ReloadIfSessionChangedAsync(Task<AuthenticationState> state)
     {
-        if (SessionService.IdOf((await state).User) != SessionService.IdOf(_user))
+        if (SessionService.GetSessionId((await state).User) != SessionService.GetSessionId(_user))
         {
             _user = new();
             navigation.Refresh(forceReload: true);

@@ -70,7 +70,7 @@ internal static class SignInEndpoints
         SessionService sessions
     )
     {
-        if (sessions.IsFromAnotherSite(http.Request))
+        if (sessions.IsCrossSite(http.Request))
         {
             return Problem.Forbidden.ToResult("Cross-site sign-in is not allowed. Use the console's sign-in page.");
         }
@@ -128,7 +128,7 @@ internal static class SignInEndpoints
         catch (Exception exception) when (!http.RequestAborted.IsCancellationRequested)
         {
             await OpenIdConnect.RecordFailureAsync(http, exception);
-            return Results.Redirect(OpenIdConnect.Failed);
+            return Results.Redirect(OpenIdConnect.FailureUrl);
         }
     }
 

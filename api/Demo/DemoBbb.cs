@@ -17,21 +17,21 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
 
     // Like a real server (facts.md, section 1.3), remove a conference after five minutes if it was never joined, or
     // one minute after the last participant leaves.
-    private static readonly TimeSpan Unused = TimeSpan.FromMinutes(5);
-    private static readonly TimeSpan Left = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_unusedRoomTimeout = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan s_emptyRoomTimeout = TimeSpan.FromMinutes(1);
 
     /// <summary>
     /// How long a participant stays without polling. The page polls every few seconds, but browsers throttle
     /// background tabs to once a minute.
     /// </summary>
-    private static readonly TimeSpan Silent = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan s_participantTimeout = TimeSpan.FromSeconds(90);
 
     // The secret need not be persisted, because conferences and their links do not outlive the process.
     private readonly string _secret = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(32));
     private readonly Lock _lock = new();
     private readonly Dictionary<string, DemoRoom> _rooms = new(StringComparer.Ordinal);
 
-    public Task<BbbCreated> CreateAsync(
+    public Task<BbbCreateResult> CreateAsync(
         string server,
         ImmutableArray<MeetingParameter> parameters,
         CancellationToken cancellationToken
@@ -42,13 +42,13 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
             return real.CreateAsync(server, parameters, cancellationToken);
         }
 
-        string ValueOf(string name) => parameters.FirstOrDefault(parameter => parameter.Name == name)?.Value ?? "";
-        var id = ValueOf("meetingID");
-        var attendee = ValueOf("attendeePW");
-        var moderator = ValueOf("moderatorPW");
+        string GetParameter(string name) => parameters.FirstOrDefault(parameter => parameter.Name == name)?.Value ?? "";
+        var id = GetParameter("meetingID");
+        var attendee = GetParameter("attendeePW");
+        var moderator = GetParameter("moderatorPW");
         lock (_lock)
         {
-            Tidy();
+            RemoveExpired();
             if (!_rooms.TryGetValue(id, out var room))
             {
                 if (_rooms.Count >= MaxRooms)
@@ -58,7 +58,14 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
 
                 var now = time.GetUtcNow();
                 var createTime = $"{now.ToUnixTimeMilliseconds()}";
-                room = new DemoRoom(id, ValueOf("name"), attendee, moderator, createTime, ValueOf("meetingEndedURL"))
+                room = new DemoRoom(
+                    id,
+                    GetParameter("name"),
+                    attendee,
+                    moderator,
+                    createTime,
+                    GetParameter("meetingEndedURL")
+                )
                 {
                     EmptySince = now,
                 };
@@ -70,7 +77,7 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
                 return Task.FromResult(Rejected("idNotUnique"));
             }
 
-            var created = new BbbCreated(
+            var created = new BbbCreateResult(
                 null,
                 [
                     new("meetingID", id),
@@ -82,7 +89,7 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
             return Task.FromResult(created);
         }
 
-        static BbbCreated Rejected(string key) =>
+        static BbbCreateResult Rejected(string key) =>
             new(new BbbProblem(key, "The simulated BigBlueButton server rejected the request."), []);
     }
 
@@ -95,7 +102,7 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
 
         lock (_lock)
         {
-            Tidy();
+            RemoveExpired();
             return Task.FromResult(
                 _rooms
                     .Values.Select(room => new BbbMeeting(
@@ -132,14 +139,14 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
     }
 
     /// <summary>Returns a join URL. For the simulated server it is relative, so it works on any host name.</summary>
-    public Uri JoinUrl(string server, ImmutableArray<MeetingParameter> parameters)
+    public Uri GetJoinUrl(string server, ImmutableArray<MeetingParameter> parameters)
     {
         if (server != Server)
         {
-            return real.JoinUrl(server, parameters);
+            return real.GetJoinUrl(server, parameters);
         }
 
-        var query = BbbQuery.Write(parameters);
+        var query = BbbQuery.Encode(parameters);
         return new Uri($"{Path}?{query}&checksum={Checksum(query)}", UriKind.Relative);
     }
 
@@ -160,7 +167,7 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
     {
         lock (_lock)
         {
-            Tidy();
+            RemoveExpired();
             if (
                 !_rooms.TryGetValue(id, out var room)
                 || room.CreateTime != createTime
@@ -180,12 +187,12 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
     /// <summary>
     /// Marks a participant as still connected and returns their room, or null if they are no longer in one.
     /// </summary>
-    public (string Name, DemoPerson Self, IReadOnlyList<DemoPerson> People)? Look(string person)
+    public (string Name, DemoPerson Self, IReadOnlyList<DemoPerson> People)? Poll(string person)
     {
         lock (_lock)
         {
-            Tidy();
-            if (RoomOf(person) is not { } room)
+            RemoveExpired();
+            if (FindRoom(person) is not { } room)
             {
                 return null;
             }
@@ -204,7 +211,7 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
     {
         lock (_lock)
         {
-            RoomOf(person)?.People.Remove(person);
+            FindRoom(person)?.People.Remove(person);
         }
     }
 
@@ -213,7 +220,7 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
     {
         lock (_lock)
         {
-            if (RoomOf(person) is not { } room || !room.People[person].IsModerator)
+            if (FindRoom(person) is not { } room || !room.People[person].IsModerator)
             {
                 return null;
             }
@@ -223,16 +230,18 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
         }
     }
 
-    private string Checksum(string query) => BbbQuery.Checksum(BbbAlgorithm.Sha256, "join", query, _secret);
+    private string Checksum(string query) => BbbQuery.ComputeChecksum(BbbAlgorithm.Sha256, "join", query, _secret);
 
-    private DemoRoom? RoomOf(string person) => _rooms.Values.FirstOrDefault(room => room.People.ContainsKey(person));
+    private DemoRoom? FindRoom(string person) => _rooms.Values.FirstOrDefault(room => room.People.ContainsKey(person));
 
-    private void Tidy()
+    private void RemoveExpired()
     {
         var now = time.GetUtcNow();
         foreach (var room in _rooms.Values.ToList())
         {
-            foreach (var (person, _) in room.People.Where(person => now - person.Value.Seen > Silent).ToList())
+            foreach (
+                var (person, _) in room.People.Where(person => now - person.Value.Seen > s_participantTimeout).ToList()
+            )
             {
                 room.People.Remove(person);
             }
@@ -241,7 +250,7 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
             {
                 room.EmptySince = now;
             }
-            else if (now - room.EmptySince > (room.WasUsed ? Left : Unused))
+            else if (now - room.EmptySince > (room.WasUsed ? s_emptyRoomTimeout : s_unusedRoomTimeout))
             {
                 _rooms.Remove(room.Id);
             }

@@ -17,7 +17,7 @@ internal static class DemoCommand
         CancellationToken cancellationToken
     )
     {
-        var server = new DemoServer(connection.Client, cancellationToken);
+        var server = new DemoApiClient(connection.Client, cancellationToken);
         var url = connection.PublicUrl;
         var now = time.GetUtcNow();
         DemoCertificate[] certificates =
@@ -50,10 +50,10 @@ internal static class DemoCommand
             await server.SendAsync(HttpMethod.Post, $"/qrcode/{Campaign}/save-reader/{reader}", body);
         }
 
-        links = await DemoContents.PrintingAsync(server, data, links);
-        var meeting = await DemoContents.MeetingAsync(server, url);
-        var notifications = await DemoContents.NotificationsAsync(server, url, data, links);
-        var permits = await DemoContents.PermitsAsync(server, url, now);
+        links = await DemoContents.SeedPrintingAsync(server, data, links);
+        var meeting = await DemoContents.SeedMeetingAsync(server, url);
+        var notifications = await DemoContents.SeedNotificationsAsync(server, url, data, links);
+        var permits = await DemoContents.SeedPermitsAsync(server, url, now);
         Console.WriteLine();
         Print(
             "The demo campaign is ready. Open each reader on a phone or in a browser tab:",
@@ -89,7 +89,7 @@ internal static class DemoCommand
     }
 
     /// <summary>Saves a certificate and returns the path of its QR code.</summary>
-    private static async Task<string> SaveAsync(DemoServer server, DemoCertificate certificate, Guid uuid)
+    private static async Task<string> SaveAsync(DemoApiClient server, DemoCertificate certificate, Guid uuid)
     {
         var body = new
         {
@@ -100,12 +100,12 @@ internal static class DemoCommand
         };
         var isRevoked = certificate.State == "revoked";
         // On later runs the certificate is already revoked, so saving it returns 409.
-        HttpStatusCode? unless = isRevoked ? HttpStatusCode.Conflict : null;
+        HttpStatusCode? expectedError = isRevoked ? HttpStatusCode.Conflict : null;
         var saved = await server.SendAsync(
             HttpMethod.Post,
             $"/qrcode/{Campaign}/save-certificate/{uuid}",
             body,
-            unless: unless
+            expectedError: expectedError
         );
         if (isRevoked && saved is not null)
         {
@@ -129,16 +129,16 @@ internal static class DemoCommand
 }
 
 /// <summary>The HTTP client with which the demo command calls the API.</summary>
-internal sealed class DemoServer(HttpClient client, CancellationToken cancellationToken)
+internal sealed class DemoApiClient(HttpClient client, CancellationToken cancellationToken)
 {
     /// <summary>Sends a request and returns the JSON response.</summary>
-    /// <param name="unless">An expected error status, for which the method returns null. Other errors throw.</param>
+    /// <param name="expectedError">An expected error status, for which the method returns null. Other errors throw.</param>
     public async Task<JsonNode?> SendAsync(
         HttpMethod method,
         string path,
         object? body = null,
         string? token = null,
-        HttpStatusCode? unless = null
+        HttpStatusCode? expectedError = null
     )
     {
         using var content = body as HttpContent ?? (body is null ? null : JsonContent.Create(body));
@@ -148,22 +148,23 @@ internal sealed class DemoServer(HttpClient client, CancellationToken cancellati
             request.Headers.Authorization = new("Bearer", token);
         }
 
-        using var answer = await client.SendAsync(request, cancellationToken);
-        if (answer.StatusCode == unless)
+        using var response = await client.SendAsync(request, cancellationToken);
+        if (response.StatusCode == expectedError)
         {
             return null;
         }
 
-        var isJson = answer.Content.Headers.ContentType?.MediaType?.EndsWith("json", StringComparison.Ordinal) is true;
-        var json = isJson ? await answer.Content.ReadFromJsonAsync<JsonNode>(cancellationToken) : null;
+        var isJson =
+            response.Content.Headers.ContentType?.MediaType?.EndsWith("json", StringComparison.Ordinal) is true;
+        var json = isJson ? await response.Content.ReadFromJsonAsync<JsonNode>(cancellationToken) : null;
         var members = json as JsonObject;
-        if (answer.IsSuccessStatusCode && members?["err_class"] is null)
+        if (response.IsSuccessStatusCode && members?["err_class"] is null)
         {
             return json ?? new JsonObject();
         }
 
         var problem = members?["err_desc"] ?? members?["detail"] ?? members?["title"];
-        throw new InvalidOperationException($"{method} {path} returned {(int)answer.StatusCode}: {problem}");
+        throw new InvalidOperationException($"{method} {path} returned {(int)response.StatusCode}: {problem}");
     }
 }
 
@@ -191,7 +192,7 @@ internal sealed record DemoLinks(
             }
         }
 
-        var links = new DemoLinks(Random(readers), Random(certificates));
+        var links = new DemoLinks(CreateGuids(readers), CreateGuids(certificates));
         links.Save(data);
         return links;
     }
@@ -203,5 +204,5 @@ internal sealed record DemoLinks(
     public void Save(DataOptions data) =>
         OwnerFile.Write(Path.Combine(data.FullPath, FileName), JsonSerializer.SerializeToUtf8Bytes(this));
 
-    private static Guid[] Random(int count) => [.. Enumerable.Range(0, count).Select(_ => Guid.NewGuid())];
+    private static Guid[] CreateGuids(int count) => [.. Enumerable.Range(0, count).Select(_ => Guid.NewGuid())];
 }

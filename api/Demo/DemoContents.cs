@@ -20,7 +20,7 @@ internal static class DemoContents
     private static readonly string[] s_instructors = ["agent@direccte.gouv.fr"];
 
     /// <summary>Creates a member and a print terminal. Returns the links, including the terminal's token.</summary>
-    public static async Task<DemoLinks> PrintingAsync(DemoServer server, DataOptions data, DemoLinks links)
+    public static async Task<DemoLinks> SeedPrintingAsync(DemoApiClient server, DataOptions data, DemoLinks links)
     {
         var configuration = await server.SendAsync(HttpMethod.Get, "/api/print/configuration");
         var members = new
@@ -42,7 +42,7 @@ internal static class DemoContents
                 HttpMethod.Get,
                 "/auth/me",
                 token: token,
-                unless: HttpStatusCode.Unauthorized
+                expectedError: HttpStatusCode.Unauthorized
             );
             if (identity is not null)
             {
@@ -62,7 +62,10 @@ internal static class DemoContents
     }
 
     /// <summary>Creates a simulated meeting and returns the links for its lobby, an agent and a participant.</summary>
-    public static async Task<IReadOnlyList<(string Url, string Text)>?> MeetingAsync(DemoServer server, string url)
+    public static async Task<IReadOnlyList<(string Url, string Text)>?> SeedMeetingAsync(
+        DemoApiClient server,
+        string url
+    )
     {
         var body = new
         {
@@ -78,7 +81,7 @@ internal static class DemoContents
             HttpMethod.Post,
             $"/bbb/{DemoBbb.Server}/meeting/",
             body,
-            unless: HttpStatusCode.NotFound
+            expectedError: HttpStatusCode.NotFound
         );
         if (created is null)
         {
@@ -88,23 +91,23 @@ internal static class DemoContents
         var meeting = created["data"]!;
         var link = await server.SendAsync(
             HttpMethod.Post,
-            PathOf(meeting["url"]!) + "links/",
+            GetPath(meeting["url"]!) + "links/",
             new { id = "marie", name = Person }
         );
         return
         [
             ($"{url}/meeting/{meeting["guid"]}", "the waiting room"),
-            (url + PathOf(meeting["join_agent_url"]!), "the agent's link"),
-            (url + PathOf(link!["data"]!["url"]!), $"the personal link of {Person}"),
+            (url + GetPath(meeting["join_agent_url"]!), "the agent's link"),
+            (url + GetPath(link!["data"]!["url"]!), $"the personal link of {Person}"),
         ];
 
         // Use only the path, because this command may reach the API at an address other than its public URL.
-        static string PathOf(object link) => new Uri(link.ToString()!).AbsolutePath;
+        static string GetPath(object link) => new Uri(link.ToString()!).AbsolutePath;
     }
 
     /// <summary>Subscribes a simulated device for a portal user and sends it a notification.</summary>
-    public static async Task<IReadOnlyList<(string Url, string Text)>?> NotificationsAsync(
-        DemoServer server,
+    public static async Task<IReadOnlyList<(string Url, string Text)>?> SeedNotificationsAsync(
+        DemoApiClient server,
         string url,
         DataOptions data,
         DemoLinks links
@@ -112,7 +115,8 @@ internal static class DemoContents
     {
         var device = links.Device ?? Guid.NewGuid().ToString("n");
         if (
-            await server.SendAsync(HttpMethod.Get, DemoDevices.Prefix + device, unless: HttpStatusCode.NotFound) is null
+            await server.SendAsync(HttpMethod.Get, DemoDevices.Prefix + device, expectedError: HttpStatusCode.NotFound)
+            is null
         )
         {
             return null;
@@ -159,8 +163,8 @@ internal static class DemoContents
     }
 
     /// <summary>Imports sample dossiers that produce a valid permit, alerts and data for a monthly report.</summary>
-    public static async Task<IReadOnlyList<(string Url, string Text)>> PermitsAsync(
-        DemoServer server,
+    public static async Task<IReadOnlyList<(string Url, string Text)>> SeedPermitsAsync(
+        DemoApiClient server,
         string url,
         DateTimeOffset now
     )
@@ -169,12 +173,12 @@ internal static class DemoContents
         var month = new DateTimeOffset(today.Year, today.Month, 1, 12, 0, 0, TimeSpan.Zero).AddDays(-10);
         string[] dossiers =
         [
-            Dossier(ValidPermit, "closed", now.AddDays(-1), today.AddDays(-1), today.AddMonths(6)),
-            Dossier(900_002, "closed", now.AddDays(-1), today),
-            Dossier(900_003, "received", now.AddDays(-10)),
-            Dossier(900_004, "refused", now.AddDays(-5), message: now.AddDays(-1)),
-            Dossier(900_005, "closed", month, today.AddDays(-30), today.AddDays(150)),
-            Dossier(900_006, "refused", month),
+            CreateDossierJson(ValidPermit, "closed", now.AddDays(-1), today.AddDays(-1), today.AddMonths(6)),
+            CreateDossierJson(900_002, "closed", now.AddDays(-1), today),
+            CreateDossierJson(900_003, "received", now.AddDays(-10)),
+            CreateDossierJson(900_004, "refused", now.AddDays(-5), message: now.AddDays(-1)),
+            CreateDossierJson(900_005, "closed", month, today.AddDays(-30), today.AddDays(150)),
+            CreateDossierJson(900_006, "refused", month),
         ];
         await server.SendAsync(
             HttpMethod.Post,
@@ -191,7 +195,7 @@ internal static class DemoContents
         ];
     }
 
-    private static string Dossier(
+    private static string CreateDossierJson(
         int number,
         string state,
         DateTimeOffset since,

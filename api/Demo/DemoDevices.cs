@@ -15,7 +15,7 @@ internal sealed class DemoDevices(TimeProvider time)
     private readonly ConcurrentDictionary<string, List<DemoNotice>> _devices = new(StringComparer.Ordinal);
 
     /// <summary>Handles a push message as the device's service worker would.</summary>
-    public void Take(string device, ReadOnlyMemory<byte> payload)
+    public void Receive(string device, ReadOnlyMemory<byte> payload)
     {
         if (_devices.Count >= MaxDevices && !_devices.ContainsKey(device))
         {
@@ -51,7 +51,7 @@ internal sealed class DemoDevices(TimeProvider time)
         var isFrench = SmallPage.IsFrench(http);
         var openLabel = isFrench ? "Ouvrir" : "Open";
         var items = new StringBuilder();
-        foreach (var notice in Look(id))
+        foreach (var notice in GetNotifications(id))
         {
             var open = notice.Url is null ? "" : $" <a href=\"{WebUtility.HtmlEncode(notice.Url)}\">{openLabel}</a>";
             var summary = WebUtility.HtmlEncode(notice.Summary);
@@ -65,7 +65,7 @@ internal sealed class DemoDevices(TimeProvider time)
         var empty = isFrench
             ? "Rien ne s’affiche. Ce qui est notifié apparaît ici ; ce qui est lu ailleurs disparaît."
             : "Nothing is shown. What is notified appears here; what is read elsewhere disappears.";
-        return SmallPage.Of(
+        return SmallPage.Create(
             http,
             isFrench ? "Appareil de démonstration" : "Demo device",
             items.Length == 0 ? $"<p>{empty}</p>" : $"<ul id=\"shown\">{items}</ul>",
@@ -74,7 +74,7 @@ internal sealed class DemoDevices(TimeProvider time)
     }
 
     /// <summary>Returns a device's notifications, newest first.</summary>
-    private DemoNotice[] Look(string device)
+    private DemoNotice[] GetNotifications(string device)
     {
         if (!_devices.TryGetValue(device, out var shown))
         {
@@ -96,14 +96,14 @@ internal sealed class DemoPushSender(PushSender sender, DemoDevices devices, Dem
     /// <summary>The host of simulated push endpoints. The <c>.invalid</c> domain is reserved (RFC 2606).</summary>
     public const string Host = "device.demo.invalid";
 
-    public Task<PushAnswer> SendAsync(PushMessage message, CancellationToken cancellationToken)
+    public Task<PushResponse> SendAsync(PushMessage message, CancellationToken cancellationToken)
     {
         if (message.Endpoint.Host != Host || !demo.HasDevices)
         {
             return sender.SendAsync(message, cancellationToken);
         }
 
-        devices.Take(message.Endpoint.AbsolutePath.Trim('/'), message.Payload);
-        return Task.FromResult(new PushAnswer(PushAnswerKind.Accepted, StatusCodes.Status201Created));
+        devices.Receive(message.Endpoint.AbsolutePath.Trim('/'), message.Payload);
+        return Task.FromResult(new PushResponse(PushAnswerKind.Accepted, StatusCodes.Status201Created));
     }
 }

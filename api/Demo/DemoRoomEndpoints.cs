@@ -13,7 +13,7 @@ internal static class DemoRoomEndpoints
     public static void MapDemoRooms(this IEndpointRouteBuilder app)
     {
         app.MapGet(DemoBbb.Path, Join).ExcludeFromDescription();
-        app.MapGet(Prefix + "{person}", Room).ExcludeFromDescription();
+        app.MapGet(Prefix + "{person}", ShowRoom).ExcludeFromDescription();
         app.MapPost(Prefix + "{person}/leave", Leave).ExcludeFromDescription();
         app.MapPost(Prefix + "{person}/end", EndAsync).ExcludeFromDescription();
     }
@@ -23,24 +23,24 @@ internal static class DemoRoomEndpoints
         var query = http.Request.Query;
         if (!bbb.IsSigned(http.Request.QueryString.Value?.TrimStart('?') ?? ""))
         {
-            return Gone(http);
+            return ShowLeftPage(http);
         }
 
         var meetingId = query["meetingID"].ToString();
         var isModerator = query["role"] == "MODERATOR";
         var person = bbb.Join(meetingId, query["createTime"].ToString(), query["fullName"].ToString(), isModerator);
-        return person is null ? Gone(http) : Results.Redirect($"{Prefix}{person}{Back(meetingId)}");
+        return person is null ? ShowLeftPage(http) : Results.Redirect($"{Prefix}{person}{GetMeetingQuery(meetingId)}");
     }
 
-    private static IResult Room(HttpContext http, DemoBbb bbb, string person)
+    private static IResult ShowRoom(HttpContext http, DemoBbb bbb, string person)
     {
-        if (person.Length > MaxPersonIdLength || bbb.Look(person) is not { } view)
+        if (person.Length > MaxPersonIdLength || bbb.Poll(person) is not { } view)
         {
-            return Gone(http);
+            return ShowLeftPage(http);
         }
 
         var isFrench = SmallPage.IsFrench(http);
-        var back = Back(http.Request.Query[Meeting].ToString());
+        var back = GetMeetingQuery(http.Request.Query[Meeting].ToString());
         var people = new StringBuilder();
         var userRole = isFrench ? "usager" : "user";
         foreach (var other in view.People)
@@ -61,7 +61,7 @@ internal static class DemoRoomEndpoints
         var end = view.Self.IsModerator
             ? $"<form method=\"post\" action=\"{Prefix}{person}/end{back}\"><button>{endLabel}</button></form>"
             : "";
-        return SmallPage.Of(
+        return SmallPage.Create(
             http,
             WebUtility.HtmlEncode(view.Name),
             $"""
@@ -76,7 +76,7 @@ internal static class DemoRoomEndpoints
     private static IResult Leave(HttpContext http, DemoBbb bbb, string person)
     {
         bbb.Leave(person);
-        return Gone(http);
+        return ShowLeftPage(http);
     }
 
     /// <summary>Ends the conference and notifies the meeting grain, as BigBlueButton's end callback would.</summary>
@@ -85,24 +85,24 @@ internal static class DemoRoomEndpoints
         // The callback URL has the form …/meeting/{guid}/ended/{token}/.
         if (
             bbb.End(person)?.TrimEnd('/').Split('/') is [.., var guid, "ended", var token]
-            && MeetingEndpoints.GuidOf(guid) is { } meeting
+            && MeetingEndpoints.ParseGuid(guid) is { } meeting
         )
         {
-            await grains.GetMeetingGrain(meeting).EndedAsync(token);
+            await grains.GetMeetingGrain(meeting).HandleEndedCallbackAsync(token);
         }
 
-        return Gone(http);
+        return ShowLeftPage(http);
     }
 
-    private static IResult Gone(HttpContext http)
+    private static IResult ShowLeftPage(HttpContext http)
     {
         var isFrench = SmallPage.IsFrench(http);
         var backLabel = isFrench ? "Revenir à la page du rendez-vous" : "Back to the meeting's page";
         var hint = isFrench ? "Pour y revenir, ouvrez de nouveau votre lien." : "To come back, open your link again.";
-        var lobby = MeetingEndpoints.GuidOf(http.Request.Query[Meeting].ToString()) is { } meeting
+        var lobby = MeetingEndpoints.ParseGuid(http.Request.Query[Meeting].ToString()) is { } meeting
             ? $"<p><a href=\"/meeting/{meeting:D}\">{backLabel}</a></p>"
             : "";
-        return SmallPage.Of(
+        return SmallPage.Create(
             http,
             isFrench ? "Vous n'êtes plus dans la salle" : "You are not in the room any more",
             $"<p>{hint}</p>{lobby}"
@@ -113,6 +113,6 @@ internal static class DemoRoomEndpoints
     /// Returns a query string with the meeting ID, so that pages can link back to the meeting after the room has
     /// closed. Returns an empty string if the ID is not a GUID.
     /// </summary>
-    private static string Back(string meeting) =>
-        MeetingEndpoints.GuidOf(meeting) is { } guid ? $"?{Meeting}={guid:D}" : "";
+    private static string GetMeetingQuery(string meeting) =>
+        MeetingEndpoints.ParseGuid(meeting) is { } guid ? $"?{Meeting}={guid:D}" : "";
 }

@@ -33,7 +33,7 @@ internal static class ApiDocs
                     schemes[UserScheme] = Bearer(
                         "A token for one user, created with POST /api/users/{id}/tokens, or a device token of the user."
                     );
-                    ErrorAnswers.AddSchemas(document);
+                    ErrorResponses.AddSchemas(document);
                     return Task.CompletedTask;
                 }
             );
@@ -82,7 +82,7 @@ internal static class ApiDocs
                         }
                     }
 
-                    ErrorAnswers.AddTo(operation, context);
+                    ErrorResponses.AddTo(operation, context);
                     return Task.CompletedTask;
 
                     List<OpenApiSecurityRequirement> Secured(string scheme, List<string> scopes) =>
@@ -106,9 +106,9 @@ internal static class ApiDocs
 
     /// <summary>Adds OpenAPI examples to a route that reads and writes JSON without model binding.</summary>
     /// <param name="body">An example request body, or null if the request is not JSON.</param>
-    /// <param name="answer">An example response body, or null if the response is not JSON.</param>
-    public static TBuilder WithExample<TBuilder>(this TBuilder builder, string? body = null, string? answer = null)
-        where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new ContractExample(body, answer));
+    /// <param name="response">An example response body, or null if the response is not JSON.</param>
+    public static TBuilder WithExample<TBuilder>(this TBuilder builder, string? body = null, string? response = null)
+        where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new ContractExample(body, response));
 
     private static OpenApiSecurityScheme Bearer(string description) =>
         new()
@@ -132,7 +132,7 @@ internal static class ApiDocs
 }
 
 /// <summary>Adds the common error responses and their schemas to the OpenAPI document.</summary>
-internal static class ErrorAnswers
+internal static class ErrorResponses
 {
     private const string ProblemSchema = "Problem";
     private const string EnvelopeSchema = "Refusal";
@@ -183,7 +183,7 @@ internal static class ErrorAnswers
                 && code >= StatusCodes.Status400BadRequest
             )
             {
-                problem.Description = Problem.OfStatus(code).Title;
+                problem.Description = Problem.FromStatus(code).Title;
                 problem.Content = new Dictionary<string, OpenApiMediaType>
                 {
                     [type] = new() { Schema = new OpenApiSchemaReference(schema, context.Document) },

@@ -15,7 +15,7 @@ internal static class Dashboard
         var dashboard = new Lazy<RequestDelegate>(() => Build(app));
         app.MapGet($"{Prefix}/{{**path}}", (RequestDelegate)(http => ServeAsync(http, dashboard)))
             .RequireScope(Scopes.Admin)
-            .AsksForPassword()
+            .WithBasicChallenge()
             .ExcludeFromDescription();
     }
 
@@ -46,7 +46,7 @@ internal static class Dashboard
         }
         catch (Exception exception)
             when (exception is not OperationCanceledException
-                && !Outages.Include(exception)
+                && !Outages.IsOutage(exception)
                 && !http.Response.HasStarted
             )
         {

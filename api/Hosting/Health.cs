@@ -19,8 +19,8 @@ internal static class HealthEndpoints
                     CancellationToken cancellationToken
                 ) =>
                 {
-                    var storage = await checks.StorageProblemAsync(cancellationToken);
-                    var grains = await checks.GrainsProblemAsync(cancellationToken);
+                    var storage = await checks.CheckStorageAsync(cancellationToken);
+                    var grains = await checks.CheckGrainsAsync(cancellationToken);
                     ReadinessResult[] results =
                     [
                         new("storage", storage is null, storage),
@@ -72,7 +72,7 @@ internal sealed partial class ReadinessChecks(
     private DateTimeOffset _grainRespondedAt = DateTimeOffset.MinValue;
 
     /// <summary>Checks the database with a real write. A successful result is cached for one second.</summary>
-    public async ValueTask<string?> StorageProblemAsync(CancellationToken cancellationToken)
+    public async ValueTask<string?> CheckStorageAsync(CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
         if (now - _probedAt >= s_probeInterval || storage.Problem is not null)
@@ -85,7 +85,7 @@ internal sealed partial class ReadinessChecks(
     }
 
     /// <summary>Checks the silos with a real call to an idle grain.</summary>
-    public async ValueTask<string?> GrainsProblemAsync(CancellationToken cancellationToken)
+    public async ValueTask<string?> CheckGrainsAsync(CancellationToken cancellationToken)
     {
         if (lifetime.ApplicationStopping.IsCancellationRequested)
         {

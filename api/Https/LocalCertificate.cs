@@ -74,13 +74,13 @@ internal sealed class LocalCertificate(LocalAuthority authority, Func<MachineNam
 internal sealed class LocalAuthority(string folder, TimeProvider time)
 {
     private const string ServerAuthentication = "1.3.6.1.5.5.7.3.1";
-    private static readonly TimeSpan AuthorityLifetime = TimeSpan.FromDays(10 * 365);
-    private static readonly TimeSpan ClockSkew = TimeSpan.FromDays(1);
+    private static readonly TimeSpan s_authorityLifetime = TimeSpan.FromDays(10 * 365);
+    private static readonly TimeSpan s_clockSkew = TimeSpan.FromDays(1);
 
     /// <summary>The validity period of an issued certificate. Browsers reject more than 398 days.</summary>
-    public static readonly TimeSpan CertificateLife = TimeSpan.FromDays(200);
+    public static readonly TimeSpan CertificateLifetime = TimeSpan.FromDays(200);
 
-    public static LocalAuthority In(DataOptions data, TimeProvider time) =>
+    public static LocalAuthority FromDataFolder(DataOptions data, TimeProvider time) =>
         new(Path.Combine(data.FullPath, "https"), time);
 
     public string CertificatePath => Path.Combine(folder, "ca.crt");
@@ -94,8 +94,8 @@ internal sealed class LocalAuthority(string folder, TimeProvider time)
         {
             var existing = X509Certificate2.CreateFromPemFile(CertificatePath, KeyPath);
             if (
-                existing.NotAfter.ToUniversalTime() > time.GetUtcNow().UtcDateTime + CertificateLife
-                && NameConstraints.Permit(existing, names)
+                existing.NotAfter.ToUniversalTime() > time.GetUtcNow().UtcDateTime + CertificateLifetime
+                && NameConstraints.PermitsAll(existing, names)
             )
             {
                 return existing;
@@ -142,7 +142,7 @@ internal sealed class LocalAuthority(string folder, TimeProvider time)
         var serial = RandomNumberGenerator.GetBytes(16);
         // The serial number must be positive.
         serial[0] = (byte)((serial[0] & 0x7F) | 0x40);
-        using var issued = request.Create(authority, now - ClockSkew, now + CertificateLife, serial);
+        using var issued = request.Create(authority, now - s_clockSkew, now + CertificateLifetime, serial);
         using var withKey = issued.CopyWithPrivateKey(key);
         // TLS on Windows cannot use an ephemeral key, so reload the certificate and its key from PKCS #12.
         return X509CertificateLoader.LoadPkcs12(withKey.Export(X509ContentType.Pkcs12), password: null);
@@ -160,7 +160,7 @@ internal sealed class LocalAuthority(string folder, TimeProvider time)
         request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, critical: false));
         request.CertificateExtensions.Add(NameConstraints.Create(names));
         var now = time.GetUtcNow();
-        var authority = request.CreateSelfSigned(now - ClockSkew, now + AuthorityLifetime);
+        var authority = request.CreateSelfSigned(now - s_clockSkew, now + s_authorityLifetime);
         OwnerFile.Write(KeyPath, key.ExportPkcs8PrivateKeyPem());
         OwnerFile.Write(CertificatePath, authority.ExportCertificatePem());
         return authority;

@@ -12,11 +12,11 @@ namespace Actors.Api.Https;
 internal static class NameConstraints
 {
     private const string Oid = "2.5.29.30";
-    private static readonly Asn1Tag Permitted = new(TagClass.ContextSpecific, 0, isConstructed: true);
-    private static readonly Asn1Tag DnsName = new(TagClass.ContextSpecific, 2);
-    private static readonly Asn1Tag IpAddress = new(TagClass.ContextSpecific, 7);
+    private static readonly Asn1Tag s_permitted = new(TagClass.ContextSpecific, 0, isConstructed: true);
+    private static readonly Asn1Tag s_dnsName = new(TagClass.ContextSpecific, 2);
+    private static readonly Asn1Tag s_ipAddress = new(TagClass.ContextSpecific, 7);
 
-    private static readonly IPNetwork[] PrivateNetworks =
+    private static readonly IPNetwork[] s_privateNetworks =
     [
         IPNetwork.Parse("127.0.0.0/8"),
         IPNetwork.Parse("10.0.0.0/8"),
@@ -34,21 +34,21 @@ internal static class NameConstraints
     {
         var writer = new AsnWriter(AsnEncodingRules.DER);
         using (writer.PushSequence())
-        using (writer.PushSequence(Permitted))
+        using (writer.PushSequence(s_permitted))
         {
             foreach (var name in names.Dns)
             {
                 using (writer.PushSequence())
                 {
-                    writer.WriteCharacterString(UniversalTagNumber.IA5String, name, DnsName);
+                    writer.WriteCharacterString(UniversalTagNumber.IA5String, name, s_dnsName);
                 }
             }
 
-            foreach (var network in PrivateNetworks.Concat(names.Addresses.Where(IsPublic).Select(Single)))
+            foreach (var network in s_privateNetworks.Concat(names.Addresses.Where(IsPublic).Select(Single)))
             {
                 using (writer.PushSequence())
                 {
-                    writer.WriteOctetString([.. network.BaseAddress.GetAddressBytes(), .. Mask(network)], IpAddress);
+                    writer.WriteOctetString([.. network.BaseAddress.GetAddressBytes(), .. Mask(network)], s_ipAddress);
                 }
             }
         }
@@ -57,7 +57,7 @@ internal static class NameConstraints
     }
 
     /// <summary>Returns true if the CA's name constraints permit all of these names and addresses.</summary>
-    public static bool Permit(X509Certificate2 authority, MachineNames names)
+    public static bool PermitsAll(X509Certificate2 authority, MachineNames names)
     {
         if (authority.Extensions[Oid] is not { } extension)
         {
@@ -66,17 +66,17 @@ internal static class NameConstraints
 
         var dns = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
         var networks = new List<byte[]>();
-        var trees = new AsnReader(extension.RawData, AsnEncodingRules.DER).ReadSequence().ReadSequence(Permitted);
+        var trees = new AsnReader(extension.RawData, AsnEncodingRules.DER).ReadSequence().ReadSequence(s_permitted);
         while (trees.HasData)
         {
             var tree = trees.ReadSequence();
-            if (tree.PeekTag().HasSameClassAndValue(DnsName))
+            if (tree.PeekTag().HasSameClassAndValue(s_dnsName))
             {
-                dns.Add(tree.ReadCharacterString(UniversalTagNumber.IA5String, DnsName));
+                dns.Add(tree.ReadCharacterString(UniversalTagNumber.IA5String, s_dnsName));
             }
             else
             {
-                networks.Add(tree.ReadOctetString(IpAddress));
+                networks.Add(tree.ReadOctetString(s_ipAddress));
             }
         }
 
@@ -95,7 +95,7 @@ internal static class NameConstraints
             && Enumerable.Range(0, length).All(i => ((network[i] ^ address[i]) & network[length + i]) == 0);
     }
 
-    private static bool IsPublic(IPAddress address) => !PrivateNetworks.Any(network => network.Contains(address));
+    private static bool IsPublic(IPAddress address) => !s_privateNetworks.Any(network => network.Contains(address));
 
     private static IPNetwork Single(IPAddress address) =>
         new(address, address.AddressFamily is AddressFamily.InterNetwork ? 32 : 128);

@@ -63,7 +63,7 @@ internal static class TrustEndpoints
         string fingerprint,
         string footer
     ) =>
-        SmallPage.Of(
+        SmallPage.Create(
             http,
             title,
             $"""

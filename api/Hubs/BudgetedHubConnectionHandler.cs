@@ -75,11 +75,11 @@ internal sealed class BudgetedHubConnectionHandler<THub>(
             {
                 lease.Hold(result.Buffer.Length);
             }
-            catch (ProblemException refused)
+            catch (ProblemException exception)
             {
                 // SignalR closes the connection and sends the message of a HubException as the reason.
                 input.AdvanceTo(result.Buffer.End);
-                throw HubProblems.Refuse(refused.Problem, refused.Detail);
+                throw HubProblems.CreateException(exception.Problem, exception.Detail);
             }
 
             _last = result;

@@ -16,7 +16,7 @@ internal sealed class CodedHubProtocol(IOptions<JsonHubProtocolOptions> options)
 
     private const string Marker = "HubException: ";
 
-    private static readonly SearchValues<char> CodeCharacters = SearchValues.Create("abcdefghijklmnopqrstuvwxyz_");
+    private static readonly SearchValues<char> s_codeCharacters = SearchValues.Create("abcdefghijklmnopqrstuvwxyz_");
 
     private readonly JsonHubProtocol _json = new(options);
 
@@ -45,7 +45,7 @@ internal sealed class CodedHubProtocol(IOptions<JsonHubProtocolOptions> options)
     {
         if (input.Length > MaxMessageBytes && input.Slice(0, MaxMessageBytes).PositionOf(HubRecords.Separator) is null)
         {
-            throw HubProblems.Refuse(
+            throw HubProblems.CreateException(
                 Problem.TooLarge,
                 $"A message must not exceed {MaxMessageBytes} bytes. Send larger batches of scans over HTTP."
             );
@@ -57,7 +57,7 @@ internal sealed class CodedHubProtocol(IOptions<JsonHubProtocolOptions> options)
         }
         catch (InvalidDataException)
         {
-            throw HubProblems.Refuse(Problem.Malformed);
+            throw HubProblems.CreateException(Problem.Malformed);
         }
     }
 
@@ -80,17 +80,17 @@ internal sealed class CodedHubProtocol(IOptions<JsonHubProtocolOptions> options)
             _ => message,
         };
 
-    private static string WithCode(string error, Problem otherwise)
+    private static string WithCode(string error, Problem fallback)
     {
         var at = error.IndexOf(Marker, StringComparison.Ordinal);
         var text = at < 0 ? error : error[(at + Marker.Length)..];
-        return HasCode(text) ? text : $"{otherwise.Code}: {text}";
+        return HasCode(text) ? text : $"{fallback.Code}: {text}";
     }
 
     private static bool HasCode(string text)
     {
         var end = text.IndexOf(": ", StringComparison.Ordinal);
-        return end > 0 && !text.AsSpan(0, end).ContainsAnyExcept(CodeCharacters);
+        return end > 0 && !text.AsSpan(0, end).ContainsAnyExcept(s_codeCharacters);
     }
 }
 

@@ -11,11 +11,11 @@ internal static class HubExtensions
 {
     public static void AddHubs(this IServiceCollection services)
     {
-        services.AddSingleton<Renewals>();
+        services.AddSingleton<SubscriptionRenewer>();
         services.AddSingleton<PushGroups>();
         services.AddHostedService(provider => provider.GetRequiredService<PushGroups>());
-        services.AddSingleton<HubFailures>();
-        services.AddSingleton<HubCredentials>();
+        services.AddSingleton<HubExceptionFilter>();
+        services.AddSingleton<HubCredentialFilter>();
         services.AddSingleton<HubCallBudget>();
         services.AddSingleton(_ => new NegotiationLimiter(replenishmentPeriod: TimeSpan.FromSeconds(1)));
         services.AddLogging(logging =>
@@ -26,12 +26,12 @@ internal static class HubExtensions
             // CodedHubProtocol enforces the actual, lower limit and reports it with an error code.
             hubs.MaximumReceiveMessageSize = CodedHubProtocol.MaxMessageBytes * 2;
             hubs.MaximumParallelInvocationsPerClient = 4;
-            hubs.AddFilter<HubFailures>();
-            hubs.AddFilter<HubCredentials>();
+            hubs.AddFilter<HubExceptionFilter>();
+            hubs.AddFilter<HubCredentialFilter>();
             hubs.AddFilter<HubCallBudget>();
         });
         services.AddSingleton(typeof(HubConnectionHandler<>), typeof(BudgetedHubConnectionHandler<>));
-        services.AddSingleton(typeof(HubLifetimeManager<>), typeof(HubLifetimes<>));
+        services.AddSingleton(typeof(HubLifetimeManager<>), typeof(ConnectionExposingLifetimeManager<>));
         services.Replace(ServiceDescriptor.Singleton<IHubProtocol, CodedHubProtocol>());
     }
 
@@ -63,7 +63,7 @@ internal static class HubExtensions
 /// <summary>Creates hub exceptions whose message starts with the same error code as the HTTP problem.</summary>
 internal static class HubProblems
 {
-    public static HubException Refuse(Problem problem, string? detail = null) =>
+    public static HubException CreateException(Problem problem, string? detail = null) =>
         new($"{problem.Code}: {detail ?? problem.Title}");
 }
 
@@ -71,7 +71,7 @@ internal static class HubProblems
 /// Exposes each <see cref="HubConnectionContext"/> as a connection feature, so that hubs can write pre-serialized
 /// messages to it.
 /// </summary>
-internal sealed class HubLifetimes<THub>(ILogger<DefaultHubLifetimeManager<THub>> logger)
+internal sealed class ConnectionExposingLifetimeManager<THub>(ILogger<DefaultHubLifetimeManager<THub>> logger)
     : DefaultHubLifetimeManager<THub>(logger)
     where THub : Hub
 {
@@ -87,7 +87,7 @@ internal sealed class HubLifetimes<THub>(ILogger<DefaultHubLifetimeManager<THub>
 /// warnings and all other exceptions as errors. SignalR's own logging of failed calls makes no such distinction and is
 /// disabled.
 /// </summary>
-internal sealed partial class HubFailures(ILogger<HubFailures> logger) : IHubFilter
+internal sealed partial class HubExceptionFilter(ILogger<HubExceptionFilter> logger) : IHubFilter
 {
     public async ValueTask<object?> InvokeMethodAsync(
         HubInvocationContext invocationContext,
@@ -98,19 +98,19 @@ internal sealed partial class HubFailures(ILogger<HubFailures> logger) : IHubFil
         {
             return await next(invocationContext);
         }
-        catch (ProblemException refused)
+        catch (ProblemException exception)
         {
-            throw HubProblems.Refuse(refused.Problem, refused.Detail);
+            throw HubProblems.CreateException(exception.Problem, exception.Detail);
         }
-        catch (Exception exception) when (Outages.Include(exception))
+        catch (Exception exception) when (Outages.IsOutage(exception))
         {
             LogOutage(exception, invocationContext.HubMethodName);
-            throw HubProblems.Refuse(Problem.Unavailable);
+            throw HubProblems.CreateException(Problem.Unavailable);
         }
         catch (Exception exception) when (exception is not (HubException or OperationCanceledException))
         {
             LogBug(exception, invocationContext.HubMethodName);
-            throw HubProblems.Refuse(Problem.Internal);
+            throw HubProblems.CreateException(Problem.Internal);
         }
     }
 
@@ -122,12 +122,12 @@ internal sealed partial class HubFailures(ILogger<HubFailures> logger) : IHubFil
 }
 
 /// <summary>Tracks each hub connection's credential, so that it is closed on expiry or revocation.</summary>
-internal sealed class HubCredentials(OpenConnections connections) : IHubFilter
+internal sealed class HubCredentialFilter(OpenConnections connections) : IHubFilter
 {
     public async Task OnConnectedAsync(HubLifetimeContext context, Func<HubLifetimeContext, Task> next)
     {
         await next(context);
-        if (CredentialOf(context.Context.GetHttpContext()!) is { } credential)
+        if (GetCredential(context.Context.GetHttpContext()!) is { } credential)
         {
             connections.Add(context.Context.ConnectionId, credential, context.Context.Abort);
         }
@@ -144,7 +144,7 @@ internal sealed class HubCredentials(OpenConnections connections) : IHubFilter
     }
 
     /// <summary>Returns the connection's credential, or null if it cannot be revoked, like a meeting's GUID.</summary>
-    private static Credential? CredentialOf(HttpContext http)
+    private static Credential? GetCredential(HttpContext http)
     {
         if (
             http.Items.TryGetValue(typeof(UserCaller), out var caller)
@@ -154,13 +154,13 @@ internal sealed class HubCredentials(OpenConnections connections) : IHubFilter
             return new UserCredential(user.User, expires);
         }
 
-        if (SessionService.IdOf(http.User) is { } session)
+        if (SessionService.GetSessionId(http.User) is { } session)
         {
             return new SessionCredential(session);
         }
 
         var requiresScope = http.GetEndpoint()?.Metadata.GetMetadata<RequiredScope>() is not null;
-        if (requiresScope && Caller.IdOf(http.User) is { } token)
+        if (requiresScope && Caller.GetId(http.User) is { } token)
         {
             return new TokenCredential(token);
         }

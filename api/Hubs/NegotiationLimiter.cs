@@ -26,7 +26,7 @@ internal sealed class NegotiationLimiter : IDisposable
 
     public bool TryAcquire(string hub, HttpContext http)
     {
-        using var permit = _buckets.AttemptAcquire($"{hub} {BodyLease.CallerOf(http)}");
+        using var permit = _buckets.AttemptAcquire($"{hub} {BodyLease.GetCallerKey(http)}");
         return permit.IsAcquired;
     }
 

@@ -13,7 +13,7 @@ internal static class ImportEndpoints
     public static void MapPeopleImport(this IEndpointRouteBuilder app) =>
         app.MapPost("/api/campaigns/{slug}/import", ImportPeopleAsync)
             .RequireScope(Scopes.TallyWrite)
-            .TakesFile()
+            .AcceptsImportFile()
             .ProducesProblem(StatusCodes.Status404NotFound)
             .WithTags("Certificates")
             .WithName("importPeople")
@@ -21,18 +21,18 @@ internal static class ImportEndpoints
 
     public static void MapMemberImport(this IEndpointRouteBuilder api) =>
         api.MapPost("/members/import", ImportMembersAsync)
-            .TakesFile()
+            .AcceptsImportFile()
             .RequireScope(Scopes.PrintUserCreate)
             .RequireScope(Scopes.PrintUserUpdate)
             .RequireScope(Scopes.PrintUserDelete)
             .WithName("importMembers")
             .WithSummary("Creates or replaces members by number from the CSV or XLSX file in the body.");
 
-    private static RouteHandlerBuilder TakesFile(this RouteHandlerBuilder route) =>
+    private static RouteHandlerBuilder AcceptsImportFile(this RouteHandlerBuilder route) =>
         route
             .WithMetadata(new RequestSizeLimitAttribute(ImportFile.MaxBytes))
-            .TimesBodiesItself()
-            .Produces<ImportAnswer>()
+            .DisableBodyTimeout()
+            .Produces<ImportResponse>()
             .ProducesProblem(StatusCodes.Status400BadRequest)
             .ProducesProblem(StatusCodes.Status413PayloadTooLarge);
 
@@ -48,7 +48,7 @@ internal static class ImportEndpoints
         var result = query.Preview is true
             ? await people.PreviewAsync(caller, slug, table, http.RequestAborted)
             : await people.ImportPeopleAsync(caller, slug, table, progress: null, http.RequestAborted);
-        return await AnswerAsync(http, query, result);
+        return await CreateResponseAsync(http, query, result);
     }
 
     private static async Task<IResult> ImportMembersAsync(
@@ -60,7 +60,7 @@ internal static class ImportEndpoints
     {
         var table = await ReadAsync(http, query, MemberImport.Fields);
         var result = query.Preview is true ? MemberImport.Preview(table) : await members.ImportAsync(caller, table);
-        return await AnswerAsync(http, query, result);
+        return await CreateResponseAsync(http, query, result);
     }
 
     private static async Task<ImportTable> ReadAsync(
@@ -70,9 +70,9 @@ internal static class ImportEndpoints
     )
     {
         ProblemException.ThrowIfInvalid(query);
-        var content = await Bodies.ReadAsync(http, ImportFile.MaxBytes, body => body.ToArray());
+        var content = await RequestBodies.ReadAsync(http, ImportFile.MaxBytes, body => body.ToArray());
         var table = ImportTable.Recognize(
-            await ImportFile.ReadAsync(content, Bodies.CharsetOf(http), http.RequestAborted),
+            await ImportFile.ReadAsync(content, RequestBodies.GetCharset(http), http.RequestAborted),
             fields,
             query.Sheet,
             query.HeaderLine
@@ -117,7 +117,7 @@ internal static class ImportEndpoints
         }
     }
 
-    private static async Task<IResult> AnswerAsync(HttpContext http, ImportQuery query, ImportResult result)
+    private static async Task<IResult> CreateResponseAsync(HttpContext http, ImportQuery query, ImportResult result)
     {
         if (query.Format == "xlsx")
         {
@@ -139,7 +139,7 @@ internal static class ImportEndpoints
             .Select(row => new RefusedLine(row.Source.Line, row.Warning!.Code, row.Warning.English))
             .ToList();
         return Results.Ok(
-            new ImportAnswer(table.Sheet, table.HeaderLine, table.Headers, columns, result.Counts, refused, warnings)
+            new ImportResponse(table.Sheet, table.HeaderLine, table.Headers, columns, result.Counts, refused, warnings)
         );
     }
 }
@@ -181,7 +181,7 @@ public sealed class ImportQuery
 /// <param name="Counts">The number of rows per outcome. Outcomes without rows are omitted.</param>
 /// <param name="Refused">The first 1,000 rejected rows.</param>
 /// <param name="Warnings">The first 1,000 rows that are imported but should be checked.</param>
-public sealed record ImportAnswer(
+public sealed record ImportResponse(
     string Sheet,
     int HeaderLine,
     IReadOnlyList<string> Headers,

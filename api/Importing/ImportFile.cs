@@ -68,7 +68,7 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
     /// <summary>A last resort for files that are within all limits but still slow to read.</summary>
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(2);
 
-    private static readonly SemaphoreSlim s_turns = new(2);
+    private static readonly SemaphoreSlim s_concurrencyLimit = new(2);
     private long _positions;
     private (int Lines, long Cells, long Characters) _read;
 
@@ -79,7 +79,7 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
     /// <exception cref="ProblemException">The file is too large or cannot be read.</exception>
     public static async Task<Sheet[]> ReadAsync(byte[] content, Charset charset, CancellationToken cancellationToken)
     {
-        await s_turns.WaitAsync(cancellationToken);
+        await s_concurrencyLimit.WaitAsync(cancellationToken);
         try
         {
             using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -93,17 +93,17 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
 
             return nonEmpty;
         }
-        catch (Exception failure) when (failure is not ProblemException)
+        catch (Exception exception) when (exception is not ProblemException)
         {
             cancellationToken.ThrowIfCancellationRequested();
 
             // The libraries have no common exception for a damaged file.
-            var isTooLarge = failure is OperationCanceledException or RecordTooLongException;
+            var isTooLarge = exception is OperationCanceledException or RecordTooLongException;
             throw new ProblemException(isTooLarge ? TooLarge : s_unreadable);
         }
         finally
         {
-            s_turns.Release();
+            s_concurrencyLimit.Release();
         }
     }
 
@@ -124,7 +124,7 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
         {
             if (book.VisibleState == "visible")
             {
-                sheets.Add(ReadSheet(book, scan.ExtentOf(index) ?? new(book.RowCount, book.FieldCount)));
+                sheets.Add(ReadSheet(book, scan.FindExtent(index) ?? new(book.RowCount, book.FieldCount)));
             }
 
             index++;
@@ -140,13 +140,13 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
         _positions += lastRow * (lastColumn + (book.FieldCount / FormattedColumnsPerPosition));
         if (lastRow > MaxLines || lastColumn > MaxColumns || _positions > MaxPositions)
         {
-            throw SheetTooLarge(book.Name, lastRow, ImportTable.LetterOf(lastColumn));
+            throw SheetTooLarge(book.Name, lastRow, ImportTable.GetColumnName(lastColumn));
         }
 
         var rows = new List<SheetRow>();
         for (var line = 1; line <= lastRow && book.Read(); line++)
         {
-            Add(rows, line, Enumerable.Range(0, lastColumn).Select(column => TextOf(book, column)));
+            Add(rows, line, Enumerable.Range(0, lastColumn).Select(column => GetCellText(book, column)));
         }
 
         return new(book.Name, rows);
@@ -154,7 +154,7 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
 
     private static ProblemException SheetTooLarge(string sheet, long row, string column)
     {
-        var name = ColumnText.Cut(sheet);
+        var name = ColumnText.Truncate(sheet);
         var english =
             $"The sheet “{name}” extends to row {row} and column {column}, which is too large. "
             + "Delete any cells outside the table, or copy the table into a new workbook.";
@@ -169,14 +169,14 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
         };
     }
 
-    private static string TextOf(IExcelDataReader book, int column) =>
+    private static string GetCellText(IExcelDataReader book, int column) =>
         book.GetValue(column) switch
         {
             null => "",
             DateTime time => time.ToString(time == time.Date ? "yyyy-MM-dd" : "yyyy-MM-dd HH:mm:ss"),
             // Preserve leading zeros: the number format "000" displays 7 as 007.
             double number => number.ToString(
-                book.GetNumberFormatString(column) is ['0', ..] format && format.All(sign => sign == '0')
+                book.GetNumberFormatString(column) is ['0', ..] format && format.All(character => character == '0')
                     ? format
                     : "0.##########"
             ),
@@ -196,7 +196,9 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
 
         // CsvHelper's delimiter detection needs the delimiter in every line, so it fails on files with title rows.
         var sample = Quoted().Replace(text[..Math.Min(text.Length, DelimiterSampleLength)], "").Split('\r', '\n');
-        var delimiter = "\t;,".MaxBy(sign => sample.Count(line => line.Contains(sign, StringComparison.Ordinal)));
+        var delimiter = "\t;,".MaxBy(character =>
+            sample.Count(line => line.Contains(character, StringComparison.Ordinal))
+        );
         foreach (var line in text.AsSpan().EnumerateLines())
         {
             CheckSize(line.Count(delimiter) < MaxColumns);
@@ -209,7 +211,7 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
             {
                 Delimiter = $"{delimiter}",
                 IgnoreBlankLines = false,
-                BadDataFound = RefuseOpenQuote,
+                BadDataFound = RejectUnclosedQuote,
             }
         );
         var rows = new List<SheetRow>();
@@ -224,22 +226,22 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
         catch (RecordTooLongException) when (csv.RawRow > csv.Row)
         {
             // The row spans several lines, so it is inside quotation marks.
-            throw OpenQuote(csv.Row);
+            throw UnclosedQuote(csv.Row);
         }
 
         return new("CSV", rows);
     }
 
     /// <summary>Rejects an unclosed quote, which would swallow later rows. Other stray quotes are kept.</summary>
-    private static void RefuseOpenQuote(BadDataFoundArgs bad)
+    private static void RejectUnclosedQuote(BadDataFoundArgs bad)
     {
         if (bad.Field.AsSpan().ContainsAny('\r', '\n'))
         {
-            throw OpenQuote(bad.Context.Parser!.Row);
+            throw UnclosedQuote(bad.Context.Parser!.Row);
         }
     }
 
-    private static ProblemException OpenQuote(int line) =>
+    private static ProblemException UnclosedQuote(int line) =>
         new(s_unreadable, $"A quotation mark in line {line} is not closed. Remove it and choose the file again.")
         {
             French =

@@ -85,7 +85,7 @@ public sealed record ImportResult(ImportTable Table, IReadOnlyList<ImportRow> Ro
                 foreach (var row in rows.Prepend(header))
                 {
                     await book.AddRowAsync(
-                        Array.ConvertAll(row, text => Workbook.TextOf(text, style)),
+                        Array.ConvertAll(row, text => Workbook.CreateTextCell(text, style)),
                         cancellationToken
                     );
                 }

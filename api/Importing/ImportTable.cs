@@ -59,8 +59,10 @@ public sealed partial record ImportTable(
         int? headerLine = null
     ) =>
         sheets
-            .Where(one => (sheet is null || one.Name == sheet) && headerLine is null or (>= 0 and <= MaxHeaderLine))
-            .Select(one => Of(one, fields, headerLine ?? FindHeader(one, fields)))
+            .Where(candidate =>
+                (sheet is null || candidate.Name == sheet) && headerLine is null or (>= 0 and <= MaxHeaderLine)
+            )
+            .Select(candidate => Create(candidate, fields, headerLine ?? FindHeader(candidate, fields)))
             .MaxBy(table => table.Columns.Values.Count(column => column > 0))
         ?? throw new ProblemException(
             Problem.Invalid,
@@ -68,13 +70,13 @@ public sealed partial record ImportTable(
         );
 
     /// <summary>Returns a column's spreadsheet name: A, B, …, Z, AA and so on.</summary>
-    internal static string LetterOf(int column) => SpreadCheetah.SpreadsheetUtility.GetColumnName(column);
+    internal static string GetColumnName(int column) => SpreadCheetah.SpreadsheetUtility.GetColumnName(column);
 
-    internal string Cell(SheetRow row, ImportField field) => row[Columns[field]];
+    internal string GetCell(SheetRow row, ImportField field) => row[Columns[field]];
 
     /// <summary>Runs the checks that all imports share. Returns the row's problem, or null if it is valid.</summary>
     /// <param name="numbers">The fields that contain identifying numbers, which must not have been rounded.</param>
-    internal ImportProblem? ProblemOf(SheetRow row, params ImportField[] numbers)
+    internal ImportProblem? Validate(SheetRow row, params ImportField[] numbers)
     {
         if (row.Cells.Skip(Headers.Length).Any(cell => cell.Length > 0))
         {
@@ -86,7 +88,7 @@ public sealed partial record ImportTable(
             );
         }
 
-        if (numbers.Any(field => Rounded().IsMatch(Cell(row, field))))
+        if (numbers.Any(field => ScientificNotation().IsMatch(GetCell(row, field))))
         {
             return new(
                 "number_rounded",
@@ -124,13 +126,13 @@ public sealed partial record ImportTable(
         );
         if (isEnd && time is { Year: < 9999 } start && !text.AsSpan().ContainsAny(" Tt"))
         {
-            time = zone.InstantOf(zone.LocalOf(start).Date.AddDays(1));
+            time = zone.ToInstant(zone.ToLocalTime(start).Date.AddDays(1));
         }
 
         return isRead;
     }
 
-    private static ImportTable Of(Sheet sheet, IReadOnlyList<ImportField> fields, int headerLine)
+    private static ImportTable Create(Sheet sheet, IReadOnlyList<ImportField> fields, int headerLine)
     {
         var rows = sheet.Rows.Where(row => row.Line > headerLine).ToList();
         var names = sheet.Rows.FirstOrDefault(row => row.Line == headerLine)?.Cells
@@ -142,7 +144,7 @@ public sealed partial record ImportTable(
         return new(
             sheet.Name,
             headerLine,
-            [.. names.Select((name, index) => name.Length > 0 ? ColumnText.Cut(name) : LetterOf(index + 1))],
+            [.. names.Select((name, index) => name.Length > 0 ? ColumnText.Truncate(name) : GetColumnName(index + 1))],
             rows,
             Match(filled, fields)
         );
@@ -156,12 +158,14 @@ public sealed partial record ImportTable(
         sheet
             .Rows.TakeWhile(row => row.Line <= MaxHeaderLine)
             .Select(row => (Row: row, Known: Match(row.Cells, fields).Values.Count(column => column > 0)))
-            .OrderByDescending(one => (one.Known, one.Row.Cells.Count(cell => cell.Length > 0)))
-            .Select(one =>
-                one.Known == 0
-                && one.Row.Cells.Any(cell => cell.Contains('@', StringComparison.Ordinal) || long.TryParse(cell, out _))
+            .OrderByDescending(candidate => (candidate.Known, candidate.Row.Cells.Count(cell => cell.Length > 0)))
+            .Select(candidate =>
+                candidate.Known == 0
+                && candidate.Row.Cells.Any(cell =>
+                    cell.Contains('@', StringComparison.Ordinal) || long.TryParse(cell, out _)
+                )
                     ? 0
-                    : one.Row.Line
+                    : candidate.Row.Line
             )
             .FirstOrDefault();
 
@@ -170,11 +174,15 @@ public sealed partial record ImportTable(
         IReadOnlyList<ImportField> fields
     )
     {
-        var keys = names.Select(KeyOf).ToList();
+        var keys = names.Select(NormalizeHeader).ToList();
         var taken = new HashSet<int> { 0 };
         return fields.ToImmutableDictionary(
             field => field,
-            field => field.Headers.Split(',').Select(name => keys.IndexOf(KeyOf(name)) + 1).FirstOrDefault(taken.Add)
+            field =>
+                field
+                    .Headers.Split(',')
+                    .Select(name => keys.IndexOf(NormalizeHeader(name)) + 1)
+                    .FirstOrDefault(taken.Add)
         );
     }
 
@@ -182,11 +190,11 @@ public sealed partial record ImportTable(
     /// Normalizes a header, so that "N° de billet" matches "Numéro billet", "Ticket #" matches "Ticket number", and
     /// "Adresse de courriel" matches "E-mail".
     /// </summary>
-    private static string KeyOf(string name)
+    private static string NormalizeHeader(string name)
     {
-        var withNumberWord = NumberSigns().Replace(ColumnText.Cut(name), " no ");
+        var withNumberWord = NumberSigns().Replace(ColumnText.Truncate(name), " no ");
         var withoutArticles = Articles().Replace(withNumberWord, "");
-        return MailWords().Replace(NameKey.Of(withoutArticles), "EMAIL");
+        return MailWords().Replace(NameKey.From(withoutArticles), "EMAIL");
     }
 
     [GeneratedRegex(
@@ -214,5 +222,5 @@ public sealed partial record ImportTable(
     private static partial Regex YearLast();
 
     [GeneratedRegex(@"^\d[.,]?\d*E\+\d+$", RegexOptions.NonBacktracking)]
-    private static partial Regex Rounded();
+    private static partial Regex ScientificNotation();
 }

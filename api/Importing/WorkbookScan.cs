@@ -73,7 +73,7 @@ internal sealed class WorkbookScan
 
     /// <summary>Returns the range of a sheet that has values, or null if the sheet's part was not found.</summary>
     /// <param name="index">The sheet's position in the workbook, from 0.</param>
-    public SheetExtent? ExtentOf(int index) =>
+    public SheetExtent? FindExtent(int index) =>
         index < _sheetIds.Count
         && _partsById.TryGetValue(_sheetIds[index], out var part)
         && _extentsByPart.TryGetValue(part, out var extent)
@@ -134,7 +134,7 @@ internal sealed class WorkbookScan
                 ImportFile.CheckSize(_sheetIds.Count <= MaxSheets);
                 break;
             case "Relationship" when IsPart("xl/_rels/workbook.xml.rels"):
-                _partsById[xml.GetAttribute("Id") ?? ""] = PartOf(xml.GetAttribute("Target") ?? "");
+                _partsById[xml.GetAttribute("Id") ?? ""] = ResolvePart(xml.GetAttribute("Target") ?? "");
                 break;
             case "xf" or "numFmt" or "col" or "mergeCell":
                 _formats++;
@@ -163,7 +163,7 @@ internal sealed class WorkbookScan
         xml.Depth == depth && xml.NamespaceURI == "http://schemas.openxmlformats.org/spreadsheetml/2006/main";
 
     /// <summary>Resolves the target of a relationship as the library does.</summary>
-    private static string PartOf(string target) =>
+    private static string ResolvePart(string target) =>
         target.StartsWith("/xl/", StringComparison.OrdinalIgnoreCase) ? target[1..] : $"xl/{target}";
 
     private bool IsPart(string name) => _part.Equals(name, StringComparison.OrdinalIgnoreCase);
@@ -179,13 +179,13 @@ internal sealed class WorkbookScan
 
     private void StartCell(string? reference)
     {
-        _column = ColumnOf(reference) ?? _column + 1;
+        _column = ParseColumn(reference) ?? _column + 1;
         _cellsInRow++;
         ImportFile.CheckSize(_column <= MaxColumn && _cellsInRow <= MaxColumn);
     }
 
     /// <summary>Returns 28 for "AB7", or null if the text is not a cell reference.</summary>
-    private static int? ColumnOf(ReadOnlySpan<char> reference)
+    private static int? ParseColumn(ReadOnlySpan<char> reference)
     {
         var letters = reference.IndexOfAnyExceptInRange('A', 'Z');
         if (letters <= 0 || !int.TryParse(reference[letters..], NumberStyles.None, CultureInfo.InvariantCulture, out _))

@@ -14,7 +14,7 @@ internal static class BodyBudgetExtensions
     public static void HoldBodyBytes(this HttpContext http, long bytes) => http.Features.Get<BodyLease>()?.Hold(bytes);
 
     private static bool MayExceedFreeBytes(HttpContext http) =>
-        http.Request.ContentLength is null or > BodyBudget.FreeBytes && BodyTimes.HasBody(http);
+        http.Request.ContentLength is null or > BodyBudget.FreeBytes && BodyTimeouts.HasBody(http);
 
     private static async Task InvokeWithLeaseAsync(HttpContext http, RequestDelegate next, BodyBudget budget)
     {

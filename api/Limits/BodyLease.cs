@@ -4,7 +4,7 @@ namespace Actors.Api.Limits;
 internal sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposable
 {
     private const string Anonymous = "anonymous";
-    private const int MaxAnonymousBytes = Bodies.MaxEntityBytes;
+    private const int MaxAnonymousBytes = RequestBodies.MaxEntityBytes;
 
     private static readonly object s_readerKey = new();
 
@@ -26,7 +26,7 @@ internal sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposab
             return;
         }
 
-        _caller ??= CallerOf(http);
+        _caller ??= GetCallerKey(http);
         if (_caller == Anonymous && charged > MaxAnonymousBytes)
         {
             throw new ProblemException(Problem.TooLarge);
@@ -46,13 +46,13 @@ internal sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposab
     public void Dispose() => Hold(0);
 
     /// <summary>Returns the budget key of the request's reader or token. Anonymous callers share one key.</summary>
-    public static string CallerOf(HttpContext http)
+    public static string GetCallerKey(HttpContext http)
     {
         if (http.Items.TryGetValue(s_readerKey, out var reader))
         {
             return $"reader {reader}";
         }
 
-        return Caller.IdOf(http.User) is { } token ? $"token {token}" : Anonymous;
+        return Caller.GetId(http.User) is { } token ? $"token {token}" : Anonymous;
     }
 }

@@ -25,8 +25,8 @@ internal sealed class GuessLimiter(
 
     /// <summary>The number of failed attempts against one target that cause no delay.</summary>
     private const int FailuresBeforeDelay = 5;
-    private static readonly TimeSpan DelayPerFailure = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan MaxDelay = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_delayPerFailure = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan s_maxDelay = TimeSpan.FromSeconds(2);
 
     private readonly PartitionedRateLimiter<string> _concurrency = PartitionedRateLimiter.Create<string, string>(key =>
         RateLimitPartition.GetConcurrencyLimiter(key, static _ => new ConcurrencyLimiterOptions
@@ -39,69 +39,71 @@ internal sealed class GuessLimiter(
     public void Dispose() => _concurrency.Dispose();
 
     /// <summary>Identifies the requester by its token, or else by its IP address.</summary>
-    public Asker AskerOf(HttpContext http, GuessKind kind)
+    public Requester GetRequester(HttpContext http, GuessKind kind)
     {
         if (kind.Scopes.Any(scope => Caller.HasScope(http.User, scope)))
         {
-            return Asker.Trusted;
+            return Requester.Trusted;
         }
 
-        var key = Caller.IdOf(http.User) is { } token ? "token " + token : Network(http.Connection.RemoteIpAddress);
-        return new Asker(key, limits.Misses, GetIpAddress(http));
+        var key = Caller.GetId(http.User) is { } token
+            ? "token " + token
+            : GetNetworkKey(http.Connection.RemoteIpAddress);
+        return new Requester(key, limits.Misses, GetIpAddress(http));
     }
 
     /// <summary>Identifies the requester by its reader, so that changing IP address does not reset the limit.</summary>
-    public Asker ReaderOf(Guid reader, HttpContext http) =>
+    public Requester GetReaderRequester(Guid reader, HttpContext http) =>
         new($"reader {reader:N}", limits.Misses, GetIpAddress(http));
 
     /// <summary>Evaluates a guess unless the requester is rate-limited, and records it if it is wrong.</summary>
-    /// <param name="about">
+    /// <param name="target">
     /// The target, if it has few enough possible values for a brute-force attack, such as one permit. Otherwise null.
     /// </param>
-    public async Task<Guess<T>> JudgeAsync<T>(
+    public async Task<GuessResult<T>> EvaluateAsync<T>(
         GuessKind kind,
-        Asker asker,
-        string? about,
-        Func<Task<T>> ask,
+        Requester requester,
+        string? target,
+        Func<Task<T>> evaluate,
         Func<T, bool> isFailedAttempt,
         CancellationToken cancellationToken
     )
     {
-        if (asker.IsTrusted)
+        if (requester.IsTrusted)
         {
-            return new(Wait: null, await ask());
+            return new(Wait: null, await evaluate());
         }
 
         var targetKind = kind.Name + "-about";
-        if (about is not null)
+        if (target is not null)
         {
-            var targetFailures = await counter.CountAsync(targetKind, about, cancellationToken);
+            var targetFailures = await counter.CountAsync(targetKind, target, cancellationToken);
             var excessFailures = targetFailures.Value - FailuresBeforeDelay;
             if (excessFailures > 0)
             {
-                var delay = excessFailures * DelayPerFailure;
-                await Task.Delay(delay < MaxDelay ? delay : MaxDelay, time, cancellationToken);
+                var delay = excessFailures * s_delayPerFailure;
+                await Task.Delay(delay < s_maxDelay ? delay : s_maxDelay, time, cancellationToken);
             }
         }
 
-        using var lease = await _concurrency.AcquireAsync(asker.Key, permitCount: 1, cancellationToken);
+        using var lease = await _concurrency.AcquireAsync(requester.Key, permitCount: 1, cancellationToken);
         if (!lease.IsAcquired)
         {
-            return new(MaxDelay, default);
+            return new(s_maxDelay, default);
         }
 
-        if (await WaitAsync(kind, asker, cancellationToken) is { } retryAfter)
+        if (await GetRetryAfterAsync(kind, requester, cancellationToken) is { } retryAfter)
         {
             return new(retryAfter, default);
         }
 
-        var result = await ask();
+        var result = await evaluate();
         if (isFailedAttempt(result))
         {
-            await CountAsync(kind, asker, cancellationToken);
-            if (about is not null)
+            await RecordFailureAsync(kind, requester, cancellationToken);
+            if (target is not null)
             {
-                await counter.AddAsync(targetKind, about, cancellationToken);
+                await counter.AddAsync(targetKind, target, cancellationToken);
             }
         }
 
@@ -109,38 +111,42 @@ internal sealed class GuessLimiter(
     }
 
     /// <summary>Returns how long the requester must wait, or null if it is not rate-limited.</summary>
-    public async ValueTask<TimeSpan?> WaitAsync(GuessKind kind, Asker asker, CancellationToken cancellationToken)
+    public async ValueTask<TimeSpan?> GetRetryAfterAsync(
+        GuessKind kind,
+        Requester requester,
+        CancellationToken cancellationToken
+    )
     {
-        if (asker.IsTrusted)
+        if (requester.IsTrusted)
         {
             return null;
         }
 
-        var count = await counter.CountAsync(kind.Name, asker.Key, cancellationToken);
-        return count.Value >= asker.Limit ? Until(count, asker.Limit) : null;
+        var count = await counter.CountAsync(kind.Name, requester.Key, cancellationToken);
+        return count.Value >= requester.Limit ? GetRetryAfter(count, requester.Limit) : null;
     }
 
     /// <summary>Counts a failed attempt and writes it to the audit log, unless the requester is trusted.</summary>
-    public async ValueTask CountAsync(GuessKind kind, Asker asker, CancellationToken cancellationToken)
+    public async ValueTask RecordFailureAsync(GuessKind kind, Requester requester, CancellationToken cancellationToken)
     {
-        if (asker.IsTrusted)
+        if (requester.IsTrusted)
         {
             return;
         }
 
-        await counter.AddAsync(kind.Name, asker.Key, cancellationToken);
+        await counter.AddAsync(kind.Name, requester.Key, cancellationToken);
         if (audit is not null)
         {
             // A key without a space is an IP address, which is not an identity.
-            var who = asker.Key.Contains(' ', StringComparison.Ordinal) ? Masking.Keys(asker.Key) : "";
-            await audit.AddProblemAsync(
-                new AuditEvent(who, asker.Address, $"guess {kind.Name}", About: "", Outcome: "wrong")
+            var who = requester.Key.Contains(' ', StringComparison.Ordinal) ? Masking.MaskSecrets(requester.Key) : "";
+            await audit.AddFailedAttemptAsync(
+                new AuditEvent(who, requester.Address, $"guess {kind.Name}", About: "", Outcome: "wrong")
             );
         }
     }
 
     /// <summary>Returns the time until the count falls below the limit, rounded up to the next second.</summary>
-    public static TimeSpan Until(AttemptTally count, int limit) =>
+    public static TimeSpan GetRetryAfter(AttemptTally count, int limit) =>
         TimeSpan.FromSeconds(1 + Math.Floor(count.WindowsUntilBelow(limit) * AttemptTable.Window.TotalSeconds));
 
     private static string GetIpAddress(HttpContext http) => http.Connection.RemoteIpAddress?.ToString() ?? "";
@@ -149,7 +155,7 @@ internal sealed class GuessLimiter(
     /// Returns the rate limit key of an IP address. For IPv6 it is the /64 prefix, because one client controls all
     /// addresses in it.
     /// </summary>
-    public static string Network(IPAddress? address)
+    public static string GetNetworkKey(IPAddress? address)
     {
         if (address is { AddressFamily: AddressFamily.InterNetworkV6, IsIPv4MappedToIPv6: false })
         {
@@ -167,10 +173,10 @@ internal sealed class GuessLimiter(
 /// <param name="Limit">The number of failed attempts in ten minutes after which requests are rejected.</param>
 /// <param name="Address">The IP address for the audit log, or empty.</param>
 [StructLayout(LayoutKind.Auto)]
-internal readonly record struct Asker(string Key, int Limit, string Address = "")
+internal readonly record struct Requester(string Key, int Limit, string Address = "")
 {
     /// <summary>A caller with one of the <see cref="GuessKind.Scopes"/>. It is never rate-limited.</summary>
-    public static readonly Asker Trusted = new("trusted", int.MaxValue);
+    public static readonly Requester Trusted = new("trusted", int.MaxValue);
 
     public bool IsTrusted => Limit == int.MaxValue;
 }
@@ -179,7 +185,7 @@ internal readonly record struct Asker(string Key, int Limit, string Address = ""
 /// <param name="Wait">How long to wait before a retry if the attempt was rejected; null if it was evaluated.</param>
 /// <param name="Problem">Why the attempt was rejected; null for the default, too many failed attempts.</param>
 [StructLayout(LayoutKind.Auto)]
-internal readonly record struct Guess<T>(TimeSpan? Wait, T? Value, Problem? Problem = null);
+internal readonly record struct GuessResult<T>(TimeSpan? Wait, T? Value, Problem? Problem = null);
 
 /// <summary>A category of guessable secrets. The rate limit applies to the category, not to each secret.</summary>
 /// <param name="Scopes">Tokens with one of these scopes are exempt from the limit.</param>
@@ -228,7 +234,7 @@ internal sealed record GuessKind(string Name, params string[] Scopes)
 internal sealed class AttemptCounter(TimeProvider time, IGrainFactory? cluster = null)
 {
     private const int MaxGuessers = 100_000;
-    private static readonly TimeSpan GrainTimeout = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_grainTimeout = TimeSpan.FromSeconds(2);
 
     private readonly Lock _lock = new();
     private readonly AttemptTable _local = new(time, MaxGuessers);
@@ -253,7 +259,7 @@ internal sealed class AttemptCounter(TimeProvider time, IGrainFactory? cluster =
     {
         lock (_lock)
         {
-            _local.Add($"{kind} {guesser}", isKept: guesser is null);
+            _local.Add($"{kind} {guesser}", isPinned: guesser is null);
         }
 
         await TryCallAsync(
@@ -283,9 +289,9 @@ internal sealed class AttemptCounter(TimeProvider time, IGrainFactory? cluster =
         try
         {
             var grain = cluster.GetAttemptCounterGrain(kind, guesser);
-            return await call(grain).WaitAsync(GrainTimeout, time, cancellationToken);
+            return await call(grain).WaitAsync(s_grainTimeout, time, cancellationToken);
         }
-        catch (Exception exception) when (Outages.Include(exception))
+        catch (Exception exception) when (Outages.IsOutage(exception))
         {
             return default;
         }
@@ -344,13 +350,13 @@ internal static class LimitExtensions
     public static async ValueTask<TimeSpan?> CountFailedAttemptAsync(this HttpContext context, GuessKind kind)
     {
         var limiter = context.RequestServices.GetRequiredService<GuessLimiter>();
-        var asker = limiter.AskerOf(context, kind);
-        if (await limiter.WaitAsync(kind, asker, context.RequestAborted) is { } wait)
+        var requester = limiter.GetRequester(context, kind);
+        if (await limiter.GetRetryAfterAsync(kind, requester, context.RequestAborted) is { } wait)
         {
             return wait;
         }
 
-        await limiter.CountAsync(kind, asker, context.RequestAborted);
+        await limiter.RecordFailureAsync(kind, requester, context.RequestAborted);
         return null;
     }
 

@@ -48,7 +48,7 @@ internal sealed class BbbServerService(
         CancellationToken cancellationToken
     )
     {
-        caller.Needs(Scopes.MeetingsManage);
+        caller.EnsureScope(Scopes.MeetingsManage);
         var known = await servers.ReadAsync(cancellationToken);
         var listed = await Task.WhenAll(
             known
@@ -59,7 +59,7 @@ internal sealed class BbbServerService(
                         UriComponents.SchemeAndServer | UriComponents.Path,
                         UriFormat.UriEscaped
                     ),
-                    known.SlugsOf(server.Key),
+                    known.GetSlugs(server.Key),
                     server.Value.Algorithm,
                     server.Value.Weight,
                     !known.Added.ContainsKey(server.Key),
@@ -80,7 +80,7 @@ internal sealed class BbbServerService(
                 throw new ProblemException(s_tooMany);
             }
 
-            var isReserved = settings.ServersOf(name).Count > 0;
+            var isReserved = settings.GetServerNames(name).Count > 0;
             if (isReserved || !await store.AddAsync(server, cancellationToken))
             {
                 throw new ProblemException(s_nameTaken);
@@ -106,7 +106,7 @@ internal sealed class BbbServerService(
         {
             var server = await FindAddedAsync(name, cancellationToken);
             var grain = grains.GetBbbServerGrain(server.Name);
-            var status = await grain.DoubtAsync();
+            var status = await grain.ProbeAsync();
             if (status.Answers && !(await grain.GetRunningAsync()).IsEmpty)
             {
                 throw new ProblemException(s_inUse);
@@ -129,7 +129,7 @@ internal sealed class BbbServerService(
             // Also update the cached status. The probe can return a result from before a settings change, so force a
             // new poll if it disagrees with the test.
             var grain = grains.GetBbbServerGrain(name);
-            var status = await grain.DoubtAsync();
+            var status = await grain.ProbeAsync();
             var result = await test;
             if (status.Answers != result.Good)
             {
@@ -212,7 +212,7 @@ public sealed record BbbServerBody(
     [property: StringLength(500)] string? Url = null,
     [property:
         StringLength(200, MinimumLength = 1),
-        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)
+        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
     ]
         string? Secret = null,
     [property: StringLength(50)] string? Pool = null,

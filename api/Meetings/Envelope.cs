@@ -8,7 +8,7 @@ namespace Actors.Api.Meetings;
 /// </summary>
 internal sealed class Envelope : IErrorShape
 {
-    public static IResult Of(object? data) => SnakeJson.Of(new { Err = 0, Data = data });
+    public static IResult Success(object? data) => SnakeJson.ToResult(new { Err = 0, Data = data });
 
     public ValueTask WriteAsync(HttpContext context, ProblemDetails problem)
     {
@@ -88,7 +88,7 @@ internal static class MeetingProblems
         "The BigBlueButton server does not answer; send the same request again.",
         "Le serveur BigBlueButton ne répond pas. Réessayez, ou testez-le dans l’onglet Serveurs."
     );
-    public static readonly Problem ClosedOnly = new(
+    public static readonly Problem ClosedButNotEnded = new(
         "unavailable",
         503,
         "The meeting is closed, but its server does not answer: "
@@ -104,7 +104,7 @@ internal static class MeetingProblems
     );
 
     /// <summary>Converts a BigBlueButton error to a problem, using its message key as the error code.</summary>
-    public static Problem Of(BbbProblem problem) =>
+    public static Problem From(BbbProblem problem) =>
         new(
             problem.Key.Length > 0 ? problem.Key : "refused",
             200,

@@ -89,7 +89,7 @@ internal static class JoinEndpoints
         string? visitor = null;
         return HandleJoinAsync(http, grains, guid, key, isConfirmed, meeting =>
         {
-            visitor ??= Visitor.Of(http);
+            visitor ??= Visitor.GetHash(http);
             return meeting.JoinByLinkAsync(new JoinByLink(key, visitor, isConfirmed));
         });
     }
@@ -109,9 +109,9 @@ internal static class JoinEndpoints
         var result = new LinkJoinOutcome(new(MeetingStatus.Unknown), Link: null);
         try
         {
-            if (MeetingEndpoints.GuidOf(guid) is { } id && key.Length <= MaxKeyLength)
+            if (MeetingEndpoints.ParseGuid(guid) is { } id && key.Length <= MaxKeyLength)
             {
-                result = await Retry.UntilAnsweredAsync(
+                result = await Retry.ExecuteAsync(
                     _ => join(grains.GetMeetingGrain(id)),
                     s_joinTimeout,
                     http.RequestServices.GetRequiredService<TimeProvider>(),
@@ -119,7 +119,7 @@ internal static class JoinEndpoints
                 );
             }
         }
-        catch (Exception exception) when (page is not null && Outages.Include(exception))
+        catch (Exception exception) when (page is not null && Outages.IsOutage(exception))
         {
             return page.Unavailable();
         }
@@ -128,7 +128,7 @@ internal static class JoinEndpoints
         switch (outcome.Status)
         {
             case MeetingStatus.Done:
-                return isConfirmed && page is not null ? page.LeadIn(outcome.Url!) : Results.Redirect(outcome.Url!);
+                return isConfirmed && page is not null ? page.Forward(outcome.Url!) : Results.Redirect(outcome.Url!);
             case MeetingStatus.NeedsConfirmation:
                 return page?.Confirm(result.Link!.Content.Name) ?? MeetingProblems.NeedsConfirmation.ToResult();
             case MeetingStatus.Used:
@@ -147,7 +147,7 @@ internal static class JoinEndpoints
                 return page?.TooLate()
                     ?? MeetingProblems.TooLate.ToResult($"The meeting closed at {Times.Format(outcome.At)}.");
             case MeetingStatus.Refused:
-                return page?.Refused() ?? MeetingProblems.Of(outcome.Problem!).ToResult();
+                return page?.Refused() ?? MeetingProblems.From(outcome.Problem!).ToResult();
             case MeetingStatus.NoServer:
                 return page?.Refused() ?? MeetingProblems.UnknownServer.ToResult();
             default:
@@ -176,10 +176,10 @@ internal static class JoinEndpoints
         string guid,
         string token
     ) =>
-        MeetingEndpoints.GuidOf(guid) is { } id
+        MeetingEndpoints.ParseGuid(guid) is { } id
         && token.Length <= MaxKeyLength
-        && await grains.GetMeetingGrain(id).EndedAsync(token)
-            ? Envelope.Of(data: null)
+        && await grains.GetMeetingGrain(id).HandleEndedCallbackAsync(token)
+            ? Envelope.Success(data: null)
             : MeetingProblems.UnknownMeeting.ToResult();
 }
 
@@ -192,7 +192,7 @@ internal static class Visitor
     private const string SecureCookie = "__Host-" + Cookie;
 
     /// <summary>Returns a hash of the cookie and the request path. Sets the cookie if it is missing.</summary>
-    public static string Of(HttpContext http)
+    public static string GetHash(HttpContext http)
     {
         var name = http.Request.IsHttps ? SecureCookie : Cookie;
         var value = http.Request.Cookies[name];

@@ -17,19 +17,19 @@ internal static class LinkEndpoints
         links
             .MapGet("", ListAsync)
             .RequireScope(Scopes.MeetingsRead)
-            .WithExample(answer: MeetingExamples.Links)
+            .WithExample(response: MeetingExamples.Links)
             .WithName("listMeetingLinks")
             .WithSummary("Lists a meeting's personal links, including recently revoked ones.");
         links
             .MapDelete("{id}", RevokeAsync)
             .RequireScope(Scopes.MeetingsWrite)
-            .WithExample(answer: MeetingExamples.Link)
+            .WithExample(response: MeetingExamples.Link)
             .WithName("revokeMeetingLink")
             .WithSummary("Revokes a link and emails a cancellation if an invitation was sent.");
         links
             .MapPost("{id}/invitation", InviteAsync)
             .RequireScope(Scopes.MeetingsWrite)
-            .WithExample(answer: MeetingExamples.Link)
+            .WithExample(response: MeetingExamples.Link)
             .WithName("inviteToMeeting")
             .WithSummary("Resends a link's invitation. Requests within one minute are deduplicated.");
     }
@@ -44,7 +44,7 @@ internal static class LinkEndpoints
     {
         try
         {
-            var body = await Bodies.BindAsync<LinkBody>(http, LinkBody.MaxBytes);
+            var body = await RequestBodies.BindAsync<LinkBody>(http, LinkBody.MaxBytes);
             return ToResult(await meetings.AddLinkAsync(caller, slug, guid, body), caller);
         }
         catch (ProblemException exception) when (exception.Problem.Status == StatusCodes.Status400BadRequest)
@@ -56,7 +56,7 @@ internal static class LinkEndpoints
     private static async Task<IResult> ListAsync(Caller caller, MeetingService meetings, string slug, string guid)
     {
         var (meeting, links) = await meetings.ListLinksAsync(caller, slug, guid);
-        return Envelope.Of(links.Select(link => Describe(link, meeting, caller.Site)));
+        return Envelope.Success(links.Select(link => Describe(link, meeting, caller.BaseUrl)));
     }
 
     private static async Task<IResult> RevokeAsync(
@@ -76,7 +76,7 @@ internal static class LinkEndpoints
     ) => ToResult(await meetings.InviteAsync(caller, slug, guid, id), caller);
 
     private static IResult ToResult((MeetingInfo Meeting, LinkInfo Link) result, Caller caller) =>
-        Envelope.Of(Describe(result.Link, result.Meeting, caller.Site));
+        Envelope.Success(Describe(result.Link, result.Meeting, caller.BaseUrl));
 
     private static object Describe(LinkInfo link, MeetingInfo meeting, string address) =>
         new
@@ -95,7 +95,7 @@ internal static class LinkEndpoints
             link.Joined,
             Revoked = Times.Format(link.Revoked),
             Invited = Times.Format(link.Invited),
-            Url = link.Revoked is null ? $"{meeting.UrlAt(address)}join/link/{link.Key}/" : null,
+            Url = link.Revoked is null ? $"{meeting.GetUrl(address)}join/link/{link.Key}/" : null,
         };
 }
 
@@ -115,21 +115,21 @@ internal sealed record LinkBody(
         JsonConverter(typeof(TrimmedConverter)),
         Required,
         StringLength(250),
-        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)
+        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
     ]
         string Id,
     [property:
         JsonConverter(typeof(TrimmedConverter)),
         Required,
         StringLength(250),
-        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)
+        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
     ]
         string Name,
     [property: JsonConverter(typeof(TrimmedConverter)), StringLength(250)] string? Email = null,
     [property:
         JsonConverter(typeof(TrimmedConverter)),
         StringLength(128),
-        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)
+        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
     ]
         string? User = null,
     [property: AllowedValues(null, "user", "agent")] string? Role = null,

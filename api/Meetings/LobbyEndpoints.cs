@@ -9,13 +9,13 @@ internal static class LobbyEndpoints
 
     private const string LinkHeader = "X-Meeting-Link";
     private const int MaxKeyLength = 64;
-    private static readonly Problem UnknownLink = new("link_unknown", 404, "This meeting link is not valid.");
-    private static readonly Problem UsedLink = new(
+    private static readonly Problem s_unknownLink = new("link_unknown", 404, "This meeting link is not valid.");
+    private static readonly Problem s_usedLink = new(
         "link_used",
         410,
         "This link has already been used. Ask the organizer for a new one."
     );
-    private static readonly Problem RevokedLink = new(
+    private static readonly Problem s_revokedLink = new(
         "link_revoked",
         410,
         "This link has been revoked. Contact the organizer."
@@ -41,7 +41,7 @@ internal static class LobbyEndpoints
     )
     {
         if (
-            MeetingEndpoints.GuidOf(guid) is not { } id
+            MeetingEndpoints.ParseGuid(guid) is not { } id
             || await grains.GetMeetingGrain(id).GetPresenceAsync() is not { } presence
             || await grains.GetMeetingGrain(id).GetAsync() is not { } meeting
         )
@@ -52,28 +52,30 @@ internal static class LobbyEndpoints
         // The key is sent in a header because URLs end up in logs.
         if (http.Request.Headers[LinkHeader].ToString() is not { Length: > 0 } key)
         {
-            return Results.Ok(LobbyBody.Of(meeting, presence, address.Of(http.Request), time.GetUtcNow(), http.Zone()));
+            return Results.Ok(
+                LobbyBody.Create(meeting, presence, address.GetBaseUrl(http.Request), time.GetUtcNow(), http.Zone())
+            );
         }
 
         if (key.Length > MaxKeyLength || await grains.GetMeetingGrain(id).FindLinkAsync(key) is not { } link)
         {
             return await http.CountFailedAttemptAsync(GuessKind.Meetings) is { } wait
                 ? http.TooManyAttempts(wait)
-                : UnknownLink.ToResult();
+                : s_unknownLink.ToResult();
         }
 
         if (link.Revoked is not null)
         {
-            return RevokedLink.ToResult();
+            return s_revokedLink.ToResult();
         }
 
         if (link.Content.IsSingle && link.FirstUsed is not null)
         {
-            return UsedLink.ToResult();
+            return s_usedLink.ToResult();
         }
 
         return Results.Ok(
-            LobbyBody.Of(meeting, presence, address.Of(http.Request), time.GetUtcNow(), http.Zone(), link)
+            LobbyBody.Create(meeting, presence, address.GetBaseUrl(http.Request), time.GetUtcNow(), http.Zone(), link)
         );
     }
 }
@@ -113,12 +115,12 @@ public sealed record LobbyBody(
 )
 {
     /// <summary>How long before the start the join button appears if no opening time is set.</summary>
-    private static readonly TimeSpan DefaultEarlyEntry = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan s_defaultEarlyEntry = TimeSpan.FromMinutes(10);
 
     /// <summary>Creates the lobby data for one visitor.</summary>
     /// <param name="address">The public base URL of this service, without a trailing slash.</param>
     /// <param name="link">The visitor's personal link, or null.</param>
-    internal static LobbyBody Of(
+    internal static LobbyBody Create(
         MeetingInfo meeting,
         MeetingPresence presence,
         string address,
@@ -128,8 +130,8 @@ public sealed record LobbyBody(
     )
     {
         var content = meeting.Content with { NotAfter = meeting.Closed ?? meeting.Content.NotAfter };
-        var plan = MeetingPlan.Of(content.Metadata, zone);
-        var url = meeting.UrlAt(address);
+        var plan = MeetingPlan.Parse(content.Metadata, zone);
+        var url = meeting.GetUrl(address);
         var closes = link?.Content.NotAfter;
         if (closes is null || content.NotAfter < closes)
         {
@@ -171,7 +173,7 @@ public sealed record LobbyBody(
             return meeting.NotBefore > linkOpens ? meeting.NotBefore : linkOpens;
         }
 
-        return meeting.NotBefore ?? start - DefaultEarlyEntry;
+        return meeting.NotBefore ?? start - s_defaultEarlyEntry;
     }
 
     /// <summary>Returns whether an idle meeting has expired, or has taken place and is past its planned end.</summary>
@@ -207,20 +209,20 @@ internal sealed class MeetingsHub(
     public override async Task OnConnectedAsync()
     {
         var guid = Context.GetHttpContext()?.Request.Query["guid"].ToString() ?? "";
-        var meeting = MeetingEndpoints.GuidOf(guid) is { } id ? grains.GetMeetingGrain(id) : null;
+        var meeting = MeetingEndpoints.ParseGuid(guid) is { } id ? grains.GetMeetingGrain(id) : null;
         if (meeting is null || await meeting.GetAsync() is null)
         {
-            throw HubProblems.Refuse(LobbyEndpoints.UnknownMeeting);
+            throw HubProblems.CreateException(LobbyEndpoints.UnknownMeeting);
         }
 
-        await groups.EnterAsync(
+        await groups.SubscribeAsync(
             Context.Features.GetRequiredFeature<HubConnectionContext>(),
             meeting,
             new LobbyPushes(meeting, time, organisation.Zone)
         );
     }
 
-    public override Task OnDisconnectedAsync(Exception? exception) => groups.LeaveAsync(Context.ConnectionId);
+    public override Task OnDisconnectedAsync(Exception? exception) => groups.UnsubscribeAsync(Context.ConnectionId);
 }
 
 /// <summary>Converts presence pushes to hub messages. Each has the full state, so a missed one does no harm.</summary>
@@ -235,7 +237,7 @@ internal sealed class LobbyPushes(IMeetingGrain meeting, TimeProvider time, Time
             return null;
         }
 
-        var body = LobbyBody.Of(info, presence, address: "", time.GetUtcNow(), zone);
+        var body = LobbyBody.Create(info, presence, address: "", time.GetUtcNow(), zone);
         return HubRecords.Call(
             "State",
             new

@@ -10,7 +10,7 @@ namespace Actors.Api.Meetings;
 internal sealed record MeetingBody(
     [property: Display(Name = "name"), Required(ErrorMessage = "{0} is missing.")]
     [property: StringLength(MeetingBody.MaxTextLength, MinimumLength = 1, ErrorMessage = MeetingBody.LengthMessage)]
-    [property: RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)]
+    [property: RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)]
         string? Name = null,
     JsonElement IdempotentId = default,
     Dictionary<string, JsonElement>? CreateParameters = null,
@@ -20,13 +20,13 @@ internal sealed record MeetingBody(
         Display(Name = "user_full_name"),
         StringLength(MeetingBody.MaxTextLength, ErrorMessage = MeetingBody.LengthMessage)
     ]
-    [property: RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)]
+    [property: RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)]
         string? UserFullName = null,
     [property:
         Display(Name = "agent_full_name"),
         StringLength(MeetingBody.MaxTextLength, ErrorMessage = MeetingBody.LengthMessage)
     ]
-    [property: RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)]
+    [property: RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)]
         string? AgentFullName = null,
     JsonObject? Metadata = null,
     [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? NotBefore = null,
@@ -59,15 +59,15 @@ internal sealed record MeetingBody(
         "meetingEndedURL"
     );
 
-    private static readonly JsonSerializerOptions s_options = new(Bodies.Snake) { MaxDepth = 64 };
+    private static readonly JsonSerializerOptions s_options = new(RequestBodies.SnakeCaseOptions) { MaxDepth = 64 };
 
     /// <summary>Validates a request body and converts it to the normalized content of a meeting.</summary>
     /// <exception cref="ProblemException">A value is invalid.</exception>
     /// <exception cref="JsonException">A property has the wrong type.</exception>
     public static MeetingContent Read(string slug, JsonObject body, TimeZoneInfo zone)
     {
-        var parsed = Unflatten(body).Deserialize<MeetingBody>(s_options.In(zone))!;
-        if (Bodies.WrongOf(parsed) is { } error)
+        var parsed = Unflatten(body).Deserialize<MeetingBody>(s_options.WithTimeZone(zone))!;
+        if (RequestBodies.GetValidationError(parsed) is { } error)
         {
             throw new ProblemException(MeetingProblems.Invalid, error);
         }
@@ -177,10 +177,10 @@ internal sealed record MeetingBody(
         }
 
         var parameters = ToParameters(members);
-        var length = BbbQuery.Write(parameters).Length;
+        var length = BbbQuery.Encode(parameters).Length;
         if (length > MaxQueryLength)
         {
-            var longest = parameters.MaxBy(static parameter => BbbQuery.Write([parameter]).Length)!.Name;
+            var longest = parameters.MaxBy(static parameter => BbbQuery.Encode([parameter]).Length)!.Name;
             return
             [
                 $"{name}.{longest} is too long. When URL-encoded, {name} has {length} characters, "

@@ -20,27 +20,27 @@ internal static class MeetingEndpoints
         meetings
             .MapGet("{guid}", GetAsync)
             .WithName("getMeeting")
-            .WithExample(answer: MeetingExamples.Meeting)
+            .WithExample(response: MeetingExamples.Meeting)
             .ProducesProblem(StatusCodes.Status404NotFound)
             .WithSummary("Returns a meeting. The agent link and the passwords require the meetings.read scope.");
         meetings
             .MapGet("{guid}/is-running", IsRunningAsync)
             .WithName("isMeetingRunning")
-            .WithExample(answer: MeetingExamples.Running)
+            .WithExample(response: MeetingExamples.Running)
             .ProducesProblem(StatusCodes.Status404NotFound)
             .WithSummary("Returns whether the conference is running, from cached data.");
         meetings
             .MapGet("{guid}/attendance", GetAttendanceAsync)
             .RequireScope(Scopes.MeetingsManage)
             .WithName("getMeetingAttendance")
-            .WithExample(answer: MeetingExamples.Attendance)
+            .WithExample(response: MeetingExamples.Attendance)
             .ProducesProblem(StatusCodes.Status404NotFound)
             .WithSummary("Returns the current attendees and the delivery status of the email invitations.");
         meetings
             .MapPost("{guid}/end", EndAsync)
             .RequireScope(Scopes.MeetingsWrite)
             .WithName("endMeeting")
-            .WithExample(answer: MeetingExamples.Ended)
+            .WithExample(response: MeetingExamples.Ended)
             .ProducesProblem(StatusCodes.Status404NotFound)
             .WithSummary(
                 "Ends the conference for all participants. "
@@ -49,7 +49,7 @@ internal static class MeetingEndpoints
     }
 
     /// <summary>Parses a GUID in the hyphenated format used in meeting URLs. Returns null for anything else.</summary>
-    public static Guid? GuidOf(string text) => Guid.TryParseExact(text, "D", out var guid) ? guid : null;
+    public static Guid? ParseGuid(string text) => Guid.TryParseExact(text, "D", out var guid) ? guid : null;
 
     private static async Task<IResult> CreateAsync(
         HttpContext http,
@@ -58,7 +58,7 @@ internal static class MeetingEndpoints
         string slug
     )
     {
-        var content = await Bodies.ReadAsync(http, MeetingBody.MaxBytes, body =>
+        var content = await RequestBodies.ReadAsync(http, MeetingBody.MaxBytes, body =>
         {
             try
             {
@@ -76,18 +76,18 @@ internal static class MeetingEndpoints
                 // Covers invalid JSON, duplicate properties, values of the wrong type and unpaired surrogates.
                 throw new ProblemException(
                     MeetingProblems.Invalid,
-                    JsonFaults.Of(exception as JsonException) ?? "The body is not valid JSON."
+                    JsonErrors.Describe(exception as JsonException) ?? "The body is not valid JSON."
                 );
             }
         });
         var meeting = await meetings.CreateAsync(caller, content, http.RequestAborted);
-        return Envelope.Of(MeetingAnswer.Of(meeting, caller.Site, isWhole: true));
+        return Envelope.Success(MeetingResponse.From(meeting, caller.BaseUrl, includeSecrets: true));
     }
 
     private static async Task<IResult> GetAsync(Caller caller, MeetingService meetings, string slug, string guid)
     {
         var meeting = await meetings.GetAsync(slug, guid);
-        return Envelope.Of(MeetingAnswer.Of(meeting, caller.Site, caller.HasScope(Scopes.MeetingsRead)));
+        return Envelope.Success(MeetingResponse.From(meeting, caller.BaseUrl, caller.HasScope(Scopes.MeetingsRead)));
     }
 
     private static async Task<IResult> GetAttendanceAsync(
@@ -105,7 +105,7 @@ internal static class MeetingEndpoints
             State = $"{mail.State}".ToLowerInvariant(),
             mail.Error,
         });
-        return Envelope.Of(
+        return Envelope.Success(
             new
             {
                 attendance.Server,
@@ -125,26 +125,26 @@ internal static class MeetingEndpoints
     )
     {
         await meetings.EndAsync(caller, slug, guid, close ?? false);
-        return Envelope.Of(data: null);
+        return Envelope.Success(data: null);
     }
 
     private static async Task<IResult> IsRunningAsync(HttpContext http, IGrainFactory grains, string slug, string guid)
     {
-        if (GuidOf(guid) is not { } id || await grains.GetMeetingGrain(id).GetPresenceAsync() is not { } presence)
+        if (ParseGuid(guid) is not { } id || await grains.GetMeetingGrain(id).GetPresenceAsync() is not { } presence)
         {
             return MeetingProblems.UnknownMeeting.ToResult();
         }
 
         // Many waiting pages poll this endpoint, so let a shared proxy cache the response briefly.
         http.Response.Headers.CacheControl = "public, max-age=2";
-        return Envelope.Of(presence.Running);
+        return Envelope.Success(presence.Running);
     }
 }
 
 /// <summary>The response body that describes a meeting.</summary>
 /// <param name="JoinAgentUrl">The shared join URL for agents. Omitted for callers without access to secrets.</param>
 /// <param name="BbbMeetingInfo">The values returned by BigBlueButton's <c>create</c>, with snake_case names.</param>
-internal sealed record MeetingAnswer(
+internal sealed record MeetingResponse(
     Guid Guid,
     string IdempotentId,
     string Name,
@@ -165,20 +165,20 @@ internal sealed record MeetingAnswer(
 
     /// <summary>Creates the response body for a meeting.</summary>
     /// <param name="address">The public base URL of this service, without a trailing slash.</param>
-    /// <param name="isWhole">Whether to include the agent link, the passwords and the logout URL.</param>
-    public static MeetingAnswer Of(MeetingInfo meeting, string address, bool isWhole)
+    /// <param name="includeSecrets">Whether to include the agent link, the passwords and the logout URL.</param>
+    public static MeetingResponse From(MeetingInfo meeting, string address, bool includeSecrets)
     {
-        var url = meeting.UrlAt(address);
+        var url = meeting.GetUrl(address);
         var info = new Dictionary<string, object?>(StringComparer.Ordinal);
         var visibleValues = meeting.CreateAnswer.Where(parameter =>
-            isWhole || !parameter.Name.EndsWith("PW", StringComparison.Ordinal)
+            includeSecrets || !parameter.Name.EndsWith("PW", StringComparison.Ordinal)
         );
         foreach (var (name, value) in visibleValues)
         {
             info.TryAdd(JsonNamingPolicy.SnakeCaseLower.ConvertName(name), ParseValue(name, value));
         }
 
-        if (isWhole)
+        if (includeSecrets)
         {
             info["logout_url"] = meeting
                 .Content.CreateParameters.FirstOrDefault(parameter => parameter.Name == "logoutURL")
@@ -196,7 +196,7 @@ internal sealed record MeetingAnswer(
             url,
             url + "is-running/",
             $"{url}join/user/{meeting.UserKey}/",
-            isWhole ? $"{url}join/agent/{meeting.AgentKey}/" : null,
+            includeSecrets ? $"{url}join/agent/{meeting.AgentKey}/" : null,
             JsonSerializer.Deserialize<JsonElement>(meeting.Content.Metadata),
             info
         );

@@ -42,7 +42,7 @@ internal sealed class MeetingPage
 
     public IResult TooEarly(DateTimeOffset opens)
     {
-        var time = InvitationTexts.For(_isFrench ? "fr" : "en", _http.Zone()).When(opens);
+        var time = InvitationTexts.For(_isFrench ? "fr" : "en", _http.Zone()).FormatTime(opens);
         return Write(
             (
                 "Le rendez-vous n'a pas encore commencé",
@@ -93,7 +93,7 @@ internal sealed class MeetingPage
     /// Renders a page that forwards to the conference with a <c>Refresh</c> header. The CSP <c>form-action</c>
     /// directive would block an HTTP redirect to another origin after a form is submitted.
     /// </summary>
-    public IResult LeadIn(string url)
+    public IResult Forward(string url)
     {
         _http.Response.Headers["Refresh"] = "0;url=" + url;
         var label = _isFrench ? "Entrer" : "Enter";
@@ -135,6 +135,6 @@ internal sealed class MeetingPage
     )
     {
         var (title, text) = _isFrench ? french : english;
-        return SmallPage.Of(_http, title, $"<p>{text}</p>{extraHtml}", retrySeconds, status);
+        return SmallPage.Create(_http, title, $"<p>{text}</p>{extraHtml}", retrySeconds, status);
     }
 }

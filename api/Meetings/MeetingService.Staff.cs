@@ -15,7 +15,7 @@ internal sealed partial class MeetingService
         CancellationToken cancellationToken
     )
     {
-        caller.Needs(Scopes.MeetingsManage);
+        caller.EnsureScope(Scopes.MeetingsManage);
         await audit.AddAccessAsync(caller);
         var zone = organisation.Zone;
         await list.BackfillAsync(zone, cancellationToken);
@@ -25,7 +25,7 @@ internal sealed partial class MeetingService
             .SelectMany(server => server)
             .DistinctBy(conference => conference.Meeting)
             .ToDictionary(conference => conference.Meeting, conference => conference.Participants);
-        var today = zone.InstantOf(zone.LocalOf(time.GetUtcNow()).Date);
+        var today = zone.ToInstant(zone.ToLocalTime(time.GetUtcNow()).Date);
         var page = await list.ListAsync(
             query,
             running ? participants.Keys : null,
@@ -38,15 +38,15 @@ internal sealed partial class MeetingService
     /// <summary>Returns a meeting by the number that identifies it in console URLs.</summary>
     public async Task<MeetingInfo> FindAsync(Caller caller, long number, CancellationToken cancellationToken)
     {
-        caller.Needs(Scopes.MeetingsManage);
+        caller.EnsureScope(Scopes.MeetingsManage);
         var listed = await list.FindAsync(number, cancellationToken)
             ?? throw new ProblemException(MeetingProblems.UnknownMeeting);
         return await GetAsync(listed.Slug, $"{listed.Guid}");
     }
 
-    public async Task<long> NumberOfAsync(Caller caller, MeetingInfo meeting, CancellationToken cancellationToken)
+    public async Task<long> GetNumberAsync(Caller caller, MeetingInfo meeting, CancellationToken cancellationToken)
     {
-        caller.Needs(Scopes.MeetingsManage);
+        caller.EnsureScope(Scopes.MeetingsManage);
         return (await list.ListAsync(new(), [meeting.Id], from: null, cancellationToken)).Items[0].Number;
     }
 
@@ -57,7 +57,7 @@ internal sealed partial class MeetingService
         CancellationToken cancellationToken
     )
     {
-        caller.Needs(Scopes.MeetingsManage);
+        caller.EnsureScope(Scopes.MeetingsManage);
         var meeting = await GetAsync(slug, guid);
         await audit.AddAccessAsync(caller, subject: $"{meeting.Id}");
         var server = grains.GetBbbServerGrain(meeting.Server);
@@ -80,7 +80,7 @@ internal sealed partial class MeetingService
             {
                 MeetingStatus.Done => true,
                 MeetingStatus.Unavailable => throw new ProblemException(
-                    close ? MeetingProblems.ClosedOnly : MeetingProblems.Unavailable
+                    close ? MeetingProblems.ClosedButNotEnded : MeetingProblems.Unavailable
                 ),
                 _ => throw new ProblemException(MeetingProblems.UnknownMeeting),
             };

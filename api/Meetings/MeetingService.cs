@@ -16,35 +16,30 @@ internal sealed partial class MeetingService(
 {
     /// <summary>Creates a meeting, or returns the existing one with the same idempotency key and content.</summary>
     public Task<MeetingInfo> CreateAsync(Caller caller, MeetingContent content, CancellationToken cancellationToken) =>
-        audit.DoAsync(
-            caller,
-            Scopes.MeetingsWrite,
-            caller.IsAtConsole ? content.Name : content.IdempotentId,
-            async () =>
+        audit.DoAsync(caller, Scopes.MeetingsWrite, caller.IsConsole ? content.Name : content.IdempotentId, async () =>
+        {
+            var serverSet = await servers.ReadAsync(cancellationToken);
+            if (serverSet.GetServerNames(content.Slug).Count == 0)
             {
-                var serverSet = await servers.ReadAsync(cancellationToken);
-                if (serverSet.ServersOf(content.Slug).Count == 0)
-                {
-                    throw new ProblemException(MeetingProblems.UnknownServer);
-                }
-
-                var guid = await secrets.GuidOfAsync(content.Slug, content.IdempotentId, cancellationToken);
-                var outcome = await grains.GetMeetingGrain(guid).CreateAsync(new CreateMeeting(content, caller.Site));
-                return outcome.Status switch
-                {
-                    MeetingStatus.Done => outcome.Meeting!,
-                    MeetingStatus.NotUnique => throw new ProblemException(MeetingProblems.NotUnique),
-                    MeetingStatus.Refused => throw new ProblemException(MeetingProblems.Of(outcome.Problem!)),
-                    MeetingStatus.NoServer => throw new ProblemException(MeetingProblems.UnknownServer),
-                    _ => throw new ProblemException(MeetingProblems.Unavailable, outcome.Problem?.Message),
-                };
+                throw new ProblemException(MeetingProblems.UnknownServer);
             }
-        );
+
+            var guid = await secrets.DeriveGuidAsync(content.Slug, content.IdempotentId, cancellationToken);
+            var outcome = await grains.GetMeetingGrain(guid).CreateAsync(new CreateMeeting(content, caller.BaseUrl));
+            return outcome.Status switch
+            {
+                MeetingStatus.Done => outcome.Meeting!,
+                MeetingStatus.NotUnique => throw new ProblemException(MeetingProblems.NotUnique),
+                MeetingStatus.Refused => throw new ProblemException(MeetingProblems.From(outcome.Problem!)),
+                MeetingStatus.NoServer => throw new ProblemException(MeetingProblems.UnknownServer),
+                _ => throw new ProblemException(MeetingProblems.Unavailable, outcome.Problem?.Message),
+            };
+        });
 
     /// <summary>Returns a meeting. No scope is required, because the GUID itself grants access.</summary>
     public async Task<MeetingInfo> GetAsync(string slug, string guid)
     {
-        var meeting = MeetingEndpoints.GuidOf(guid) is { } id ? await grains.GetMeetingGrain(id).GetAsync() : null;
+        var meeting = MeetingEndpoints.ParseGuid(guid) is { } id ? await grains.GetMeetingGrain(id).GetAsync() : null;
         if (meeting is null || meeting.Content.Slug != slug)
         {
             throw new ProblemException(MeetingProblems.UnknownMeeting);
@@ -62,7 +57,7 @@ internal sealed partial class MeetingService(
     ) => ChangeAsync(caller, slug, guid, link.Id, meeting =>
         {
             ProblemException.ThrowIfInvalid(link);
-            return meeting.AddLinkAsync(new AddLink(link.ToContent(), link.Invite is true, caller.Site));
+            return meeting.AddLinkAsync(new AddLink(link.ToContent(), link.Invite is true, caller.BaseUrl));
         });
 
     /// <summary>Revokes a link and emails a cancellation if an invitation was sent.</summary>
@@ -75,7 +70,7 @@ internal sealed partial class MeetingService(
 
     /// <summary>Resends a link's invitation. Calls within one minute are deduplicated.</summary>
     public Task<(MeetingInfo Meeting, LinkInfo Link)> InviteAsync(Caller caller, string slug, string guid, string id) =>
-        ChangeAsync(caller, slug, guid, id, meeting => meeting.InviteAsync(id, caller.Site));
+        ChangeAsync(caller, slug, guid, id, meeting => meeting.InviteAsync(id, caller.BaseUrl));
 
     public async Task<(MeetingInfo Meeting, ImmutableArray<LinkInfo> Links)> ListLinksAsync(
         Caller caller,
@@ -83,7 +78,7 @@ internal sealed partial class MeetingService(
         string guid
     )
     {
-        caller.Needs(Scopes.MeetingsRead);
+        caller.EnsureScope(Scopes.MeetingsRead);
         var meeting = await GetAsync(slug, guid);
         await audit.AddAccessAsync(caller, subject: $"{meeting.Id}");
         var links = await grains.GetMeetingGrain(meeting.Id).GetLinksAsync()
@@ -94,7 +89,7 @@ internal sealed partial class MeetingService(
     /// <summary>Tests the connectivity, secret and clock of every BigBlueButton server.</summary>
     public Task<ImmutableArray<ServerCheck>> CheckServersAsync(Caller caller, CancellationToken cancellationToken)
     {
-        caller.Needs(Scopes.MeetingsRead);
+        caller.EnsureScope(Scopes.MeetingsRead);
         return check.RunAsync(cancellationToken);
     }
 

@@ -27,7 +27,7 @@ public sealed record NewSubscription(
             yield return new ValidationResult(reason, [nameof(Endpoint)]);
         }
 
-        if (!EcPoints.IsPoint(BytesOf(Keys.P256dh)))
+        if (!EcPoints.IsPoint(DecodeKey(Keys.P256dh)))
         {
             yield return new ValidationResult(
                 "keys.p256dh must be a P-256 point: 65 bytes as base64url.",
@@ -35,7 +35,7 @@ public sealed record NewSubscription(
             );
         }
 
-        if (BytesOf(Keys.Auth).Length != 16)
+        if (DecodeKey(Keys.Auth).Length != 16)
         {
             yield return new ValidationResult("keys.auth must be 16 bytes as base64url.", [nameof(Keys)]);
         }
@@ -44,13 +44,13 @@ public sealed record NewSubscription(
     internal PushSubscription ToSubscription() =>
         new(
             new Uri(Endpoint).AbsoluteUri,
-            [.. BytesOf(Keys.P256dh)],
-            [.. BytesOf(Keys.Auth)],
+            [.. DecodeKey(Keys.P256dh)],
+            [.. DecodeKey(Keys.Auth)],
             ExpirationTime is { } time ? DateTimeOffset.FromUnixTimeMilliseconds((long)time) : null
         );
 
     /// <summary>Decodes base64url (sent by browsers) or base64 (sent by some libraries). Empty if invalid.</summary>
-    private static byte[] BytesOf(string text)
+    private static byte[] DecodeKey(string text)
     {
         var url = text.TrimEnd('=').Replace('+', '-').Replace('/', '_');
         return url.Length <= 100 && Base64Url.IsValid(url) ? Base64Url.DecodeFromChars(url) : [];
@@ -91,7 +91,7 @@ internal sealed record DeviceBody(
     QuietBody? Quiet
 )
 {
-    public static DeviceBody Of(DeviceInfo device) =>
+    public static DeviceBody Create(DeviceInfo device) =>
         new(
             device.Id,
             device.Name,
@@ -104,7 +104,7 @@ internal sealed record DeviceBody(
             device.LastStatus,
             device.IsOn,
             device.MutedOrigins,
-            QuietBody.Of(device.Quiet)
+            QuietBody.Create(device.Quiet)
         );
 }
 
@@ -131,8 +131,8 @@ internal sealed record TestBody(string Id);
 /// <param name="Quiet">The hours in which only urgent notifications are delivered, or null.</param>
 internal sealed record PreferencesBody(IReadOnlyList<string> MutedOrigins, QuietBody? Quiet)
 {
-    public static PreferencesBody Of(PushPreferences preferences) =>
-        new(preferences.MutedOrigins, QuietBody.Of(preferences.Quiet));
+    public static PreferencesBody Create(PushPreferences preferences) =>
+        new(preferences.MutedOrigins, QuietBody.Create(preferences.Quiet));
 }
 
 /// <summary>A daily period in which only urgent notifications are delivered. It can span midnight.</summary>
@@ -143,35 +143,35 @@ internal sealed record PreferencesBody(IReadOnlyList<string> MutedOrigins, Quiet
 public sealed record QuietBody(
     [property:
         StringLength(5, MinimumLength = 5),
-        RegularExpression(QuietBody.Hour, ErrorMessage = QuietBody.HourWords)
+        RegularExpression(QuietBody.TimePattern, ErrorMessage = QuietBody.TimePatternError)
     ]
         string From,
     [property:
         StringLength(5, MinimumLength = 5),
-        RegularExpression(QuietBody.Hour, ErrorMessage = QuietBody.HourWords)
+        RegularExpression(QuietBody.TimePattern, ErrorMessage = QuietBody.TimePatternError)
     ]
         string To,
     [property: StringLength(64)] string TimeZone
 ) : IValidatableObject
 {
-    private const string Hour = "([01][0-9]|2[0-3]):[0-5][0-9]";
-    private const string HourWords = "{0} must be a time of day, such as 22:00.";
+    private const string TimePattern = "([01][0-9]|2[0-3]):[0-5][0-9]";
+    private const string TimePatternError = "{0} must be a time of day, such as 22:00.";
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext) =>
         TimeZones.TryFind(TimeZone, out _)
             ? []
             : [new ValidationResult("timeZone must be a name such as Europe/Paris.", [nameof(TimeZone)])];
 
-    internal static QuietBody? Of(QuietHours? quiet) =>
-        quiet is null ? null : new(Clock(quiet.From), Clock(quiet.To), quiet.TimeZone);
+    internal static QuietBody? Create(QuietHours? quiet) =>
+        quiet is null ? null : new(FormatTime(quiet.From), FormatTime(quiet.To), quiet.TimeZone);
 
-    internal QuietHours ToHours() => new(Minute(From), Minute(To), TimeZone);
+    internal QuietHours ToHours() => new(ParseMinutes(From), ParseMinutes(To), TimeZone);
 
-    private static string Clock(int minute) =>
+    private static string FormatTime(int minute) =>
         new TimeOnly(minute / 60, minute % 60).ToString("HH:mm", CultureInfo.InvariantCulture);
 
-    private static int Minute(string clock) =>
-        (int)TimeOnly.Parse(clock, CultureInfo.InvariantCulture).ToTimeSpan().TotalMinutes;
+    private static int ParseMinutes(string text) =>
+        (int)TimeOnly.Parse(text, CultureInfo.InvariantCulture).ToTimeSpan().TotalMinutes;
 }
 
 /// <summary>New notification preferences. When updating a device, omitted properties are left unchanged.</summary>
@@ -218,7 +218,7 @@ public class PreferenceChange : IValidatableObject
 public sealed class DeviceChange : PreferenceChange
 {
     /// <summary>The device's new name. Null or an empty string removes the name.</summary>
-    [StringLength(100), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)]
+    [StringLength(100), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)]
     public string? Name
     {
         get;

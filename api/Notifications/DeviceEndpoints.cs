@@ -5,15 +5,15 @@ namespace Actors.Api.Notifications;
 /// <summary>Endpoints for managing the current user's devices and notification preferences.</summary>
 internal static class DeviceEndpoints
 {
-    private const int TestSeconds = 3_600;
+    private const int TestLifetimeSeconds = 3_600;
 
-    private const string Subscription = """
+    private const string SubscriptionExample = """
         {"endpoint":"https://push.example.org/wpush/v2/gAAAA","expirationTime":null,"replaces":null,
         "keys":{"p256dh":"BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4",
         "auth":"BTBZMqHH6r4Tts7J_aSIgg"}}
         """;
 
-    private const string Change = """
+    private const string ChangeExample = """
         {"name":"Phone","on":true,"mutedOrigins":["library"],
         "quiet":{"from":"22:00","to":"07:00","timeZone":"Europe/Paris"}}
         """;
@@ -44,18 +44,21 @@ internal static class DeviceEndpoints
 
     public static void MapDevices(this IEndpointRouteBuilder app)
     {
-        app.MapGet("/push/public-key", KeyAsync)
+        app.MapGet("/push/public-key", GetPublicKeyAsync)
             .WithName("getPushKey")
             .WithSummary("Returns the VAPID public key that browsers need to subscribe.")
             .Produces<KeyBody>();
-        var own = app.MapGroup("/push")
-            .WithMetadata(new WrongBodyIsInvalid(), new RequestSizeLimitAttribute(Bodies.MaxEntityBytes))
+        var userRoutes = app.MapGroup("/push")
+            .WithMetadata(
+                new ReportBindingErrorsAsInvalid(),
+                new RequestSizeLimitAttribute(RequestBodies.MaxEntityBytes)
+            )
             .RequireUser();
-        var devices = own.MapGroup("/subscriptions");
+        var devices = userRoutes.MapGroup("/subscriptions");
         devices
             .MapPost("", SubscribeAsync)
-            .OrDevice()
-            .WithExample(Subscription)
+            .AllowDeviceToken()
+            .WithExample(SubscriptionExample)
             .WithName("subscribe")
             .WithSummary(
                 "Adds this browser to the user's devices or renews its subscription. "
@@ -70,7 +73,7 @@ internal static class DeviceEndpoints
             .Produces<DeviceList>();
         devices
             .MapPatch("{id}", ChangeAsync)
-            .WithExample(Change)
+            .WithExample(ChangeExample)
             .WithName("changeDevice")
             .WithSummary("Updates a device's name, on/off state, muted origins or quiet hours.")
             .Produces<DeviceBody>()
@@ -86,7 +89,7 @@ internal static class DeviceEndpoints
             .ProducesProblem(StatusCodes.Status409Conflict);
         devices
             .MapDelete("{id}", RemoveAsync)
-            .OrDevice()
+            .AllowDeviceToken()
             .WithName("removeDevice")
             .WithSummary("Removes a device and cancels its pending deliveries.")
             .Produces(StatusCodes.Status204NoContent)
@@ -96,9 +99,9 @@ internal static class DeviceEndpoints
             .WithName("removeDevices")
             .WithSummary("Removes all devices.")
             .Produces<RemovedBody>();
-        var preferences = own.MapGroup("/preferences");
+        var preferences = userRoutes.MapGroup("/preferences");
         preferences
-            .MapGet("", PreferencesAsync)
+            .MapGet("", GetPreferencesAsync)
             .WithName("getPreferences")
             .WithSummary("Returns the muted origins and quiet hours that apply to all of the user's devices.")
             .Produces<PreferencesBody>();
@@ -110,7 +113,7 @@ internal static class DeviceEndpoints
             .Produces<PreferencesBody>();
     }
 
-    private static async Task<IResult> KeyAsync(VapidKeys keys, HttpContext http) =>
+    private static async Task<IResult> GetPublicKeyAsync(VapidKeys keys, HttpContext http) =>
         Results.Ok(new KeyBody((await keys.GetAsync(http.RequestAborted)).PublicKey));
 
     private static async Task<IResult> SubscribeAsync(
@@ -121,9 +124,9 @@ internal static class DeviceEndpoints
         DeliveryStore deliveries
     )
     {
-        var caller = http.CallerOf();
+        var caller = http.GetUserCaller();
         var subscription = body.ToSubscription();
-        var owner = await deliveries.OwnerAsync(subscription.Endpoint, http.RequestAborted);
+        var owner = await deliveries.FindOwnerAsync(subscription.Endpoint, http.RequestAborted);
         if (
             owner is not null
             && owner != caller.User
@@ -135,32 +138,35 @@ internal static class DeviceEndpoints
 
         // A device token can renew only its own device, so it overrides the Replaces property.
         var device = await grains
-            .GrainOf(http)
+            .GetCurrentUserGrain(http)
             .SubscribeDeviceAsync(
                 new SubscribeDevice(
                     subscription,
-                    LabelOf(http.Request.Headers.UserAgent.ToString()),
+                    GetDeviceLabel(http.Request.Headers.UserAgent.ToString()),
                     caller.Device ?? body.Replaces
                 )
             );
 
         // Remove former owners here and not in the grain, because two user grains calling each other could deadlock.
-        var formerOwners = await deliveries.FormerOwnersAsync(subscription.Endpoint, CancellationToken.None);
+        var formerOwners = await deliveries.ListFormerOwnersAsync(subscription.Endpoint, CancellationToken.None);
         foreach (var (user, former) in formerOwners)
         {
-            await grains.GetUserGrain(user).DeviceGoneAsync(former, subscription.Endpoint);
+            await grains.GetUserGrain(user).RemoveStaleDeviceAsync(former, subscription.Endpoint);
         }
 
-        var token = await tokens.ForDeviceAsync(caller.User, device.Id, http.RequestAborted);
-        return Results.Created($"/push/subscriptions/{device.Id}", new SubscribedBody(DeviceBody.Of(device), token));
+        var token = await tokens.CreateDeviceTokenAsync(caller.User, device.Id, http.RequestAborted);
+        return Results.Created(
+            $"/push/subscriptions/{device.Id}",
+            new SubscribedBody(DeviceBody.Create(device), token)
+        );
     }
 
     private static async Task<IResult> ListAsync(HttpContext http, IGrainFactory grains)
     {
-        var user = grains.GrainOf(http);
+        var user = grains.GetCurrentUserGrain(http);
         return Results.Ok(
             new DeviceList(
-                [.. (await user.GetDevicesAsync()).Select(DeviceBody.Of)],
+                [.. (await user.GetDevicesAsync()).Select(DeviceBody.Create)],
                 await user.GetExpiredDevicesAsync()
             )
         );
@@ -173,8 +179,10 @@ internal static class DeviceEndpoints
         string id
     )
     {
-        var outcome = await grains.GrainOf(http).ChangeDeviceAsync(change.ToCommand(id));
-        return outcome.Device is { } device ? Results.Ok(DeviceBody.Of(device)) : PushProblems.DeviceUnknown.ToResult();
+        var outcome = await grains.GetCurrentUserGrain(http).ChangeDeviceAsync(change.ToCommand(id));
+        return outcome.Device is { } device
+            ? Results.Ok(DeviceBody.Create(device))
+            : PushProblems.DeviceUnknown.ToResult();
     }
 
     private static async Task<IResult> TestAsync(HttpContext http, IGrainFactory grains, TimeProvider time, string id)
@@ -186,7 +194,7 @@ internal static class DeviceEndpoints
             ? ("Essai", "Cet appareil reçoit vos notifications.")
             : ("Test", "This device receives your notifications.");
         var outcome = await grains
-            .GrainOf(http)
+            .GetCurrentUserGrain(http)
             .TestDeviceAsync(
                 id,
                 new NotificationContent(
@@ -198,35 +206,35 @@ internal static class DeviceEndpoints
                     Image: null,
                     isFrench ? "fr" : "en",
                     Actions: [],
-                    TestSeconds,
+                    TestLifetimeSeconds,
                     Urgency.High,
                     Topic: null,
                     ValidFrom: null,
-                    time.GetUtcNow().AddSeconds(TestSeconds)
+                    time.GetUtcNow().AddSeconds(TestLifetimeSeconds)
                 )
             );
         return outcome.Notification is { } notification
             ? Results.Accepted($"/push/notifications/{notification}/deliveries", new TestBody(notification))
-            : PushProblems.Of(outcome.Status, PushProblems.DeviceUnknown);
+            : PushProblems.ToResult(outcome.Status, PushProblems.DeviceUnknown);
     }
 
     private static async Task<IResult> RemoveAsync(HttpContext http, IGrainFactory grains, string id)
     {
         // A device token can remove only its own device.
-        if (http.CallerOf().Device is { } callingDevice && callingDevice != id)
+        if (http.GetUserCaller().Device is { } callingDevice && callingDevice != id)
         {
             return PushProblems.DeviceTokenOnly.ToResult();
         }
 
-        var removed = await grains.GrainOf(http).RemoveDevicesAsync(id);
+        var removed = await grains.GetCurrentUserGrain(http).RemoveDevicesAsync(id);
         return removed > 0 ? Results.NoContent() : PushProblems.DeviceUnknown.ToResult();
     }
 
     private static async Task<IResult> RemoveAllAsync(HttpContext http, IGrainFactory grains) =>
-        Results.Ok(new RemovedBody(await grains.GrainOf(http).RemoveDevicesAsync(device: null)));
+        Results.Ok(new RemovedBody(await grains.GetCurrentUserGrain(http).RemoveDevicesAsync(device: null)));
 
-    private static async Task<IResult> PreferencesAsync(HttpContext http, IGrainFactory grains) =>
-        Results.Ok(PreferencesBody.Of(await grains.GrainOf(http).GetPreferencesAsync()));
+    private static async Task<IResult> GetPreferencesAsync(HttpContext http, IGrainFactory grains) =>
+        Results.Ok(PreferencesBody.Create(await grains.GetCurrentUserGrain(http).GetPreferencesAsync()));
 
     private static async Task<IResult> SetPreferencesAsync(
         PreferenceChange change,
@@ -235,12 +243,12 @@ internal static class DeviceEndpoints
     )
     {
         var preferences = change.ToPreferences();
-        await grains.GrainOf(http).SetPreferencesAsync(preferences);
-        return Results.Ok(PreferencesBody.Of(preferences));
+        await grains.GetCurrentUserGrain(http).SetPreferencesAsync(preferences);
+        return Results.Ok(PreferencesBody.Create(preferences));
     }
 
     /// <summary>Converts a User-Agent header to a readable label, such as <c>Firefox, Linux</c>.</summary>
-    private static string LabelOf(string userAgent)
+    private static string GetDeviceLabel(string userAgent)
     {
         var names = new[] { s_browsers, s_systems }.Select(known =>
             Array.Find(known, item => userAgent.Contains(item.Mark, StringComparison.Ordinal)).Name

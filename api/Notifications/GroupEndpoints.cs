@@ -13,7 +13,7 @@ internal static class GroupEndpoints
     {
         var members = app.MapGroup("/api/groups/{id}/members")
             .RequireScope(Scopes.PushSend)
-            .WithMetadata(new RequestSizeLimitAttribute(PortalEndpoints.MaxBytes), new WrongBodyIsInvalid());
+            .WithMetadata(new RequestSizeLimitAttribute(PortalEndpoints.MaxBytes), new ReportBindingErrorsAsInvalid());
         members
             .MapPut("", (GroupMembers body, Caller caller, NotificationService notifications, HttpContext http) =>
                 CountAsync(notifications.ReplaceGroupAsync(caller, Ids.FromRoute(http), body))

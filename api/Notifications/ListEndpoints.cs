@@ -16,7 +16,7 @@ internal static class ListEndpoints
             .WithSummary("Lists the user's notifications, newest first. With new=true, lists only unread ones.")
             .Produces<NotificationList>();
         notifications
-            .MapGet("{id}/deliveries", DeliveriesAsync)
+            .MapGet("{id}/deliveries", ListDeliveriesAsync)
             .WithName("listDeliveries")
             .WithSummary("Returns the delivery state of a notification on each of the user's devices.")
             .Produces<DeliveryList>();
@@ -25,25 +25,28 @@ internal static class ListEndpoints
             .MapPost("ack", (HttpContext http, IGrainFactory grains, string id) =>
                 MarkAsync(http, grains, id, NotificationMark.Acknowledged)
             )
-            .Marks()
+            .AsMarkEndpoint()
             .WithName("acknowledgeNotification")
             .WithSummary("Marks a notification as read and removes it from the user's other devices.");
         marks
             .MapPost("forget", (HttpContext http, IGrainFactory grains, string id) =>
                 MarkAsync(http, grains, id, NotificationMark.Forgotten)
             )
-            .Marks()
+            .AsMarkEndpoint()
             .WithName("forgetNotification")
             .WithSummary("Dismisses a notification, which removes it from the user's list and other devices.");
         marks
-            .MapPost("shown", ShownAsync)
-            .Marks()
+            .MapPost("shown", MarkShownAsync)
+            .AsMarkEndpoint()
             .WithName("notificationShown")
             .WithSummary("Records that the device has displayed a notification. Requires a device token.");
     }
 
-    private static RouteHandlerBuilder Marks(this RouteHandlerBuilder route) =>
-        route.OrDevice().Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status404NotFound);
+    private static RouteHandlerBuilder AsMarkEndpoint(this RouteHandlerBuilder route) =>
+        route
+            .AllowDeviceToken()
+            .Produces(StatusCodes.Status204NoContent)
+            .ProducesProblem(StatusCodes.Status404NotFound);
 
     private static async Task<IResult> ListAsync(
         HttpContext http,
@@ -53,7 +56,7 @@ internal static class ListEndpoints
         int limit = 50
     )
     {
-        if (!TryRead(cursor, out var before))
+        if (!TryParseCursor(cursor, out var before))
         {
             return Problem.Invalid.ToResult("cursor must be a value returned with a previous page.");
         }
@@ -63,23 +66,23 @@ internal static class ListEndpoints
             return Problem.Invalid.ToResult("limit must be 1 to 100.");
         }
 
-        var page = await grains.GrainOf(http).ListAsync(new ListNotifications(@new, before, limit));
+        var page = await grains.GetCurrentUserGrain(http).ListAsync(new ListNotifications(@new, before, limit));
         return Results.Ok(
-            new NotificationList([.. page.Items.Select(NotificationBody.Of)], page.Unread, Write(page.Next))
+            new NotificationList([.. page.Items.Select(NotificationBody.Create)], page.Unread, FormatCursor(page.Next))
         );
     }
 
-    private static async Task<IResult> DeliveriesAsync(HttpContext http, IGrainFactory grains, string id)
+    private static async Task<IResult> ListDeliveriesAsync(HttpContext http, IGrainFactory grains, string id)
     {
         if (!Ids.IsNotification(id))
         {
             return PushProblems.NotificationUnknown.ToResult();
         }
 
-        var deliveries = await grains.GetMessageGrain(NotificationIds.MessageOf(id)).GetDeliveriesAsync(id);
+        var deliveries = await grains.GetMessageGrain(NotificationIds.GetMessageId(id)).GetDeliveriesAsync(id);
         return Results.Ok(
             new DeliveryList([
-                .. deliveries.Where(delivery => delivery.User == http.CallerOf().User).Select(DeliveryBody.Of),
+                .. deliveries.Where(delivery => delivery.User == http.GetUserCaller().User).Select(DeliveryBody.Create),
             ])
         );
     }
@@ -96,23 +99,23 @@ internal static class ListEndpoints
             return PushProblems.NotificationUnknown.ToResult();
         }
 
-        var status = await grains.GrainOf(http).MarkAsync(id, mark, http.CallerOf().Device);
-        return PushProblems.Of(status, PushProblems.NotificationUnknown);
+        var status = await grains.GetCurrentUserGrain(http).MarkAsync(id, mark, http.GetUserCaller().Device);
+        return PushProblems.ToResult(status, PushProblems.NotificationUnknown);
     }
 
-    private static async Task<IResult> ShownAsync(HttpContext http, IGrainFactory grains, string id)
+    private static async Task<IResult> MarkShownAsync(HttpContext http, IGrainFactory grains, string id)
     {
         // Only a device token identifies the device that displayed the notification.
-        if (http.CallerOf().Device is not { } device || !Ids.IsNotification(id))
+        if (http.GetUserCaller().Device is not { } device || !Ids.IsNotification(id))
         {
             return PushProblems.NotificationUnknown.ToResult();
         }
 
-        var status = await grains.GrainOf(http).ShownAsync(id, device);
-        return PushProblems.Of(status, PushProblems.NotificationUnknown);
+        var status = await grains.GetCurrentUserGrain(http).MarkShownAsync(id, device);
+        return PushProblems.ToResult(status, PushProblems.NotificationUnknown);
     }
 
-    private static string? Write(NotificationCursor? cursor) =>
+    private static string? FormatCursor(NotificationCursor? cursor) =>
         cursor is null
             ? null
             : Base64Url.EncodeToString(
@@ -121,7 +124,7 @@ internal static class ListEndpoints
                 )
             );
 
-    private static bool TryRead(string? text, out NotificationCursor? cursor)
+    private static bool TryParseCursor(string? text, out NotificationCursor? cursor)
     {
         cursor = null;
         if (string.IsNullOrEmpty(text))
@@ -179,7 +182,7 @@ internal sealed record NotificationBody(
     bool Forgotten
 )
 {
-    public static NotificationBody Of(NotificationInfo notification)
+    public static NotificationBody Create(NotificationInfo notification)
     {
         var content = notification.Content;
         return new(
@@ -227,15 +230,15 @@ internal sealed record DeliveryBody(
     DateTimeOffset? Shown
 )
 {
-    public static DeliveryBody Of(DeliveryInfo delivery) =>
+    public static DeliveryBody Create(DeliveryInfo delivery) =>
         new(
             delivery.Device,
-            NameOf(delivery.State),
+            FormatState(delivery.State),
             delivery.Attempts,
             delivery.LastStatus,
             delivery.LastAttempt,
             delivery.Shown
         );
 
-    public static string NameOf(DeliveryState state) => state.ToString().ToLowerInvariant();
+    public static string FormatState(DeliveryState state) => state.ToString().ToLowerInvariant();
 }

@@ -15,8 +15,8 @@ internal sealed class NotificationService(
     IServiceProvider services
 )
 {
-    private const int KeyBytes = 24;
-    private const int MaxWaiting = 1_000;
+    private const int MessageIdBytes = 24;
+    private const int MaxListedServices = 1_000;
 
     /// <summary>Creates a short-lived token for a user's pages.</summary>
     public async Task<UserTokenBody> CreateUserTokenAsync(
@@ -25,7 +25,7 @@ internal sealed class NotificationService(
         CancellationToken cancellationToken
     )
     {
-        caller.Needs(Scopes.PushUser);
+        caller.EnsureScope(Scopes.PushUser);
         if (PersonalPrinter.IsUser(user))
         {
             throw new ProblemException(
@@ -37,7 +37,7 @@ internal sealed class NotificationService(
         await audit.AddAccessAsync(caller.WithoutPath());
         var origin = await apiTokens.GetOriginAsync(caller, cancellationToken);
         var expires = origin.Limit(time.GetUtcNow() + options.Value.UserTokenLifetime);
-        return new UserTokenBody(await tokens.ForUserAsync(user, expires, cancellationToken), expires);
+        return new UserTokenBody(await tokens.CreateUserTokenAsync(user, expires, cancellationToken), expires);
     }
 
     /// <summary>
@@ -53,7 +53,7 @@ internal sealed class NotificationService(
             message.Group is { } group ? $"group {group}" : $"user {message.User}",
             async () =>
             {
-                if (Bodies.WrongOf(message, services) is { } error)
+                if (RequestBodies.GetValidationError(message, services) is { } error)
                 {
                     throw new ProblemException(Problem.Invalid, error);
                 }
@@ -72,13 +72,13 @@ internal sealed class NotificationService(
     /// <summary>Returns a message's progress and the deliveries of the notification with the given id.</summary>
     public async Task<(MessageInfo Message, ImmutableArray<DeliveryInfo> Deliveries)> GetAsync(Caller caller, string id)
     {
-        caller.Needs(Scopes.PushSend);
+        caller.EnsureScope(Scopes.PushSend);
         if (!Ids.IsNotification(id))
         {
             throw new ProblemException(PushProblems.NotificationUnknown);
         }
 
-        var grain = grains.GetMessageGrain(NotificationIds.MessageOf(id));
+        var grain = grains.GetMessageGrain(NotificationIds.GetMessageId(id));
         var message = await grain.GetAsync() ?? throw new ProblemException(PushProblems.NotificationUnknown);
         return (message, await grain.GetDeliveriesAsync(id));
     }
@@ -95,20 +95,19 @@ internal sealed class NotificationService(
     /// <summary>Returns a page of a group's members, ordered by user id.</summary>
     public async Task<GroupPage> ListGroupAsync(Caller caller, string group, string? after, int limit)
     {
-        caller.Needs(Scopes.PushSend);
+        caller.EnsureScope(Scopes.PushSend);
         await audit.AddAccessAsync(caller, subject: group);
         return await grains.GetGroupGrain(group).ListAsync(after, limit);
     }
 
     /// <summary>Returns the backlog of each push service and its response statistics for the last hours.</summary>
-    public async Task<(ImmutableArray<QueueLength> Waiting, ImmutableArray<PushAnswers> Answers)> ReadServicesAsync(
-        Caller caller,
-        int hours,
-        CancellationToken cancellationToken
-    )
+    public async Task<(
+        ImmutableArray<QueueLength> Waiting,
+        ImmutableArray<PushResponseStats> Answers
+    )> ReadServicesAsync(Caller caller, int hours, CancellationToken cancellationToken)
     {
-        caller.Needs(Scopes.ConsoleRead);
-        var waiting = await deliveries.LengthsAsync(time.GetUtcNow(), MaxWaiting, cancellationToken);
+        caller.EnsureScope(Scopes.ConsoleRead);
+        var waiting = await deliveries.ListQueueLengthsAsync(time.GetUtcNow(), MaxListedServices, cancellationToken);
 
         // Include the current partial hour in addition to the requested full hours.
         var since = time.GetUtcNow() - TimeSpan.FromHours(hours + 1);
@@ -120,11 +119,11 @@ internal sealed class NotificationService(
     {
         if (key.Length == 0)
         {
-            return Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(KeyBytes));
+            return Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(MessageIdBytes));
         }
 
         var hash = SHA256.HashData(Encoding.UTF8.GetBytes($"{caller.Id}\n{key}"));
-        return Base64Url.EncodeToString(hash.AsSpan(0, KeyBytes));
+        return Base64Url.EncodeToString(hash.AsSpan(0, MessageIdBytes));
     }
 
     /// <summary>Applies a change to a group and returns the new member count.</summary>
@@ -142,7 +141,7 @@ internal sealed class NotificationService(
             async () =>
             {
                 ProblemException.ThrowIfInvalid(users);
-                var grain = grains.GetGroupGrain(Ids.Checked(group));
+                var grain = grains.GetGroupGrain(Ids.EnsureValid(group));
                 await change(grain);
                 return (await grain.ListAsync(after: null, 1)).Count;
             },

@@ -34,12 +34,12 @@ internal static class NotificationsExtensions
 /// </summary>
 internal sealed class NotificationsHub(PushGroups groups, IGrainFactory grains) : Microsoft.AspNetCore.SignalR.Hub
 {
-    private IUserGrain User => grains.GrainOf(Context.GetHttpContext()!);
+    private IUserGrain User => grains.GetCurrentUserGrain(Context.GetHttpContext()!);
 
     public override Task OnConnectedAsync() =>
-        groups.EnterAsync(Context.Features.GetRequiredFeature<HubConnectionContext>(), User, new UserPushes());
+        groups.SubscribeAsync(Context.Features.GetRequiredFeature<HubConnectionContext>(), User, new UserPushWriter());
 
-    public override Task OnDisconnectedAsync(Exception? exception) => groups.LeaveAsync(Context.ConnectionId);
+    public override Task OnDisconnectedAsync(Exception? exception) => groups.UnsubscribeAsync(Context.ConnectionId);
 
     public Task Acknowledge(string id) => MarkAsync(id, NotificationMark.Acknowledged);
 
@@ -52,13 +52,13 @@ internal sealed class NotificationsHub(PushGroups groups, IGrainFactory grains) 
             || await User.MarkAsync(id!, mark, device: null) is NotificationStatus.Unknown
         )
         {
-            throw HubProblems.Refuse(PushProblems.NotificationUnknown);
+            throw HubProblems.CreateException(PushProblems.NotificationUnknown);
         }
     }
 }
 
 /// <summary>Converts a user grain's pushes to hub messages.</summary>
-internal sealed class UserPushes : IPushWriter
+internal sealed class UserPushWriter : IPushWriter
 {
     private static readonly SerializedHubMessage s_missed = HubRecords.Call("Missed", true);
 
@@ -70,7 +70,7 @@ internal sealed class UserPushes : IPushWriter
             {
                 NotificationPush { Notification: var notification } => HubRecords.Call(
                     "Notification",
-                    NotificationBody.Of(notification)
+                    NotificationBody.Create(notification)
                 ),
                 UnreadPush { Count: var count } => HubRecords.Call("Unread", count),
                 RemovedPush { Notification: var notification } => HubRecords.Call("Removed", notification),

@@ -20,7 +20,7 @@ internal static class PortalEndpoints
 
     public static void MapPortal(this IEndpointRouteBuilder app)
     {
-        app.MapPost("/api/users/{id}/tokens", TokenAsync)
+        app.MapPost("/api/users/{id}/tokens", CreateTokenAsync)
             .RequireScope(Scopes.PushUser)
             .WithName("createUserToken")
             .WithSummary(
@@ -31,7 +31,7 @@ internal static class PortalEndpoints
         var messages = app.MapGroup("/api/notifications").RequireScope(Scopes.PushSend);
         messages
             .MapPost("", SendAsync)
-            .WithMetadata(new RequestSizeLimitAttribute(MaxBytes), new WrongBodyIsInvalid())
+            .WithMetadata(new RequestSizeLimitAttribute(MaxBytes), new ReportBindingErrorsAsInvalid())
             .WithExample(Example)
             .WithName("sendNotification")
             .WithSummary(
@@ -48,7 +48,7 @@ internal static class PortalEndpoints
             .ProducesProblem(StatusCodes.Status404NotFound);
     }
 
-    private static async Task<UserTokenBody> TokenAsync(
+    private static async Task<UserTokenBody> CreateTokenAsync(
         Caller caller,
         NotificationService notifications,
         HttpContext http
@@ -76,7 +76,7 @@ internal static class PortalEndpoints
         var id = await notifications.SendAsync(caller, message, command, key);
         var ids =
             message.Users is not null && command.Users.Length <= MaxListedIds
-                ? command.Users.Select(user => NotificationIds.OfMany(id, user)).ToList()
+                ? command.Users.Select(user => NotificationIds.ForRecipient(id, user)).ToList()
                 : null;
         return Results.Accepted($"/api/notifications/{id}", new SentBody(id, ids));
     }
@@ -84,7 +84,7 @@ internal static class PortalEndpoints
     private static async Task<MessageBody> GetAsync(string id, Caller caller, NotificationService notifications)
     {
         var (message, deliveries) = await notifications.GetAsync(caller, id);
-        return MessageBody.Of(id, message, deliveries);
+        return MessageBody.Create(id, message, deliveries);
     }
 }
 
@@ -125,7 +125,7 @@ internal sealed record MessageBody(
     IReadOnlyList<DeliveryBody> Deliveries
 )
 {
-    public static MessageBody Of(string id, MessageInfo message, IEnumerable<DeliveryInfo> deliveries) =>
+    public static MessageBody Create(string id, MessageInfo message, IEnumerable<DeliveryInfo> deliveries) =>
         new(
             id,
             message.Content.Origin,
@@ -139,11 +139,11 @@ internal sealed record MessageBody(
             message.Notified,
             message.IsDone,
             message.Counts.ToDictionary(
-                count => DeliveryBody.NameOf(count.State),
+                count => DeliveryBody.FormatState(count.State),
                 count => count.Count,
                 StringComparer.Ordinal
             ),
-            [.. deliveries.Select(DeliveryBody.Of)]
+            [.. deliveries.Select(DeliveryBody.Create)]
         );
 }
 
@@ -167,40 +167,43 @@ internal sealed record MessageBody(
 /// <param name="ValidTo">When the message expires. After that it is neither delivered nor listed.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
 public sealed record NewNotification(
-    [property: StringLength(64, MinimumLength = 1), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)]
+    [property:
+        StringLength(64, MinimumLength = 1),
+        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
+    ]
         string Origin,
     [property:
         StringLength(200, MinimumLength = 1),
-        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)
+        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
     ]
         string Summary,
-    [property: StringLength(2_000), RegularExpression(Patterns.Lines, ErrorMessage = Patterns.LineWords)]
+    [property: StringLength(2_000), RegularExpression(Patterns.Lines, ErrorMessage = Patterns.LineMessage)]
         string? Body = null,
-    [property: StringLength(64, MinimumLength = 1), RegularExpression(Patterns.Id, ErrorMessage = Patterns.IdWords)]
+    [property: StringLength(64, MinimumLength = 1), RegularExpression(Patterns.Id, ErrorMessage = Patterns.IdMessage)]
         string? Id = null,
     [property:
         StringLength(128, MinimumLength = 1),
-        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)
+        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
     ]
         string? User = null,
     [property: Length(1, 100_000)] IReadOnlyList<string>? Users = null,
     [property:
         StringLength(128, MinimumLength = 1),
-        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)
+        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
     ]
         string? Group = null,
-    [property: StringLength(1_000), RegularExpression(Patterns.Link, ErrorMessage = Patterns.LinkWords)]
+    [property: StringLength(1_000), RegularExpression(Patterns.Link, ErrorMessage = Patterns.LinkMessage)]
         string? Url = null,
-    [property: StringLength(1_000), RegularExpression(Patterns.Link, ErrorMessage = Patterns.LinkWords)]
+    [property: StringLength(1_000), RegularExpression(Patterns.Link, ErrorMessage = Patterns.LinkMessage)]
         string? Icon = null,
-    [property: StringLength(1_000), RegularExpression(Patterns.Link, ErrorMessage = Patterns.LinkWords)]
+    [property: StringLength(1_000), RegularExpression(Patterns.Link, ErrorMessage = Patterns.LinkMessage)]
         string? Image = null,
-    [property: StringLength(35), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)]
+    [property: StringLength(35), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)]
         string? Locale = null,
     [property: MaxLength(2)] IReadOnlyList<NewAction>? Actions = null,
     [property: Range(0, 28 * 86_400)] int? Ttl = null,
     [property: AllowedValues(null, "very-low", "low", "normal", "high")] string? Urgency = null,
-    [property: StringLength(32, MinimumLength = 1), RegularExpression(Patterns.Id, ErrorMessage = Patterns.IdWords)]
+    [property: StringLength(32, MinimumLength = 1), RegularExpression(Patterns.Id, ErrorMessage = Patterns.IdMessage)]
         string? Topic = null,
     [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? ValidFrom = null,
     [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? ValidTo = null
@@ -268,10 +271,16 @@ public sealed record NewNotification(
 /// <param name="Url">The URL that a custom action opens, or null.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
 public sealed record NewAction(
-    [property: StringLength(32, MinimumLength = 1), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)]
+    [property:
+        StringLength(32, MinimumLength = 1),
+        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
+    ]
         string Action,
-    [property: StringLength(60, MinimumLength = 1), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)]
+    [property:
+        StringLength(60, MinimumLength = 1),
+        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
+    ]
         string Title,
-    [property: StringLength(1_000), RegularExpression(Patterns.Link, ErrorMessage = Patterns.LinkWords)]
+    [property: StringLength(1_000), RegularExpression(Patterns.Link, ErrorMessage = Patterns.LinkMessage)]
         string? Url = null
 );

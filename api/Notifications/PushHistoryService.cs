@@ -9,14 +9,14 @@ internal sealed class PushHistoryService(IGrainFactory grains, PushHistory histo
         Caller caller,
         ListQuery query,
         CancellationToken cancellationToken
-    ) => For(caller).ListMessagesAsync(query, cancellationToken);
+    ) => Authorize(caller).ListMessagesAsync(query, cancellationToken);
 
     public async Task<MessageReport> GetMessageAsync(
         Caller caller,
         string reference,
         CancellationToken cancellationToken
     ) =>
-        await For(caller).FindAsync(Ids.Checked(reference), cancellationToken)
+        await Authorize(caller).FindAsync(Ids.EnsureValid(reference), cancellationToken)
         ?? throw new ProblemException(PushProblems.NotificationUnknown);
 
     public Task<ListPage<PushReceipt>> ListRecipientsAsync(
@@ -27,7 +27,7 @@ internal sealed class PushHistoryService(IGrainFactory grains, PushHistory histo
         CancellationToken cancellationToken
     ) =>
         ReadPersonalAsync(caller, () =>
-            history.ListRecipientsAsync(Ids.Checked(reference), undelivered, query, cancellationToken)
+            history.ListRecipientsAsync(Ids.EnsureValid(reference), undelivered, query, cancellationToken)
         );
 
     public Task<ListPage<ListedUser>> ListUsersAsync(
@@ -38,16 +38,16 @@ internal sealed class PushHistoryService(IGrainFactory grains, PushHistory histo
 
     public async Task<UserReport> GetUserAsync(Caller caller, string? user, CancellationToken cancellationToken)
     {
-        caller.Needs(Scopes.PushManage);
-        var id = Ids.Checked(user);
+        caller.EnsureScope(Scopes.PushManage);
+        var id = Ids.EnsureValid(user);
         await audit.AddAccessAsync(caller.WithoutPath());
         var grain = grains.GetUserGrain(id);
         return new(
             id,
-            [.. (await grain.GetDevicesAsync()).Select(DeviceBody.Of)],
+            [.. (await grain.GetDevicesAsync()).Select(DeviceBody.Create)],
             (await grain.GetExpiredDevicesAsync()).Length,
-            PreferencesBody.Of(await grain.GetPreferencesAsync()),
-            await history.ListGroupsOfAsync(id, cancellationToken),
+            PreferencesBody.Create(await grain.GetPreferencesAsync()),
+            await history.ListUserGroupsAsync(id, cancellationToken),
             await history.ListScheduledAsync(id, time.GetUtcNow(), cancellationToken)
         );
     }
@@ -57,32 +57,32 @@ internal sealed class PushHistoryService(IGrainFactory grains, PushHistory histo
         string? user,
         ListQuery query,
         CancellationToken cancellationToken
-    ) => ReadPersonalAsync(caller, () => history.ListReceivedAsync(Ids.Checked(user), query, cancellationToken));
+    ) => ReadPersonalAsync(caller, () => history.ListReceivedAsync(Ids.EnsureValid(user), query, cancellationToken));
 
     public Task<ListPage<ListedGroup>> ListGroupsAsync(
         Caller caller,
         ListQuery query,
         CancellationToken cancellationToken
-    ) => For(caller).ListGroupsAsync(query, cancellationToken);
+    ) => Authorize(caller).ListGroupsAsync(query, cancellationToken);
 
     public Task<ListPage<GroupMembership>> ListMembersAsync(
         Caller caller,
         string? group,
         ListQuery query,
         CancellationToken cancellationToken
-    ) => ReadPersonalAsync(caller, () => history.ListMembersAsync(Ids.Checked(group), query, cancellationToken));
+    ) => ReadPersonalAsync(caller, () => history.ListMembersAsync(Ids.EnsureValid(group), query, cancellationToken));
 
     private async Task<T> ReadPersonalAsync<T>(Caller caller, Func<Task<T>> read, [CallerMemberName] string action = "")
     {
-        caller.Needs(Scopes.PushManage);
+        caller.EnsureScope(Scopes.PushManage);
         var result = await read();
         await audit.AddAccessAsync(caller.WithoutPath(), action: action);
         return result;
     }
 
-    private PushHistory For(Caller caller)
+    private PushHistory Authorize(Caller caller)
     {
-        caller.Needs(Scopes.PushManage);
+        caller.EnsureScope(Scopes.PushManage);
         return history;
     }
 }

@@ -32,7 +32,7 @@ internal static class PushProblems
     public static readonly Problem NotUnique = new("not_unique", 409, "This id belongs to another notification.");
     public static readonly Problem TooOften = new("too_often", 429, "At most five tests per minute are allowed.");
 
-    public static IResult Of(NotificationStatus status, Problem unknown) =>
+    public static IResult ToResult(NotificationStatus status, Problem unknown) =>
         status switch
         {
             NotificationStatus.Done => Results.NoContent(),
@@ -83,7 +83,7 @@ internal static class Ids
 
     /// <summary>Returns the id if it is a valid user or group id.</summary>
     /// <exception cref="ProblemException">The id is invalid.</exception>
-    public static string Checked(string? id) =>
+    public static string EnsureValid(string? id) =>
         IsUser(id)
             ? id!
             : throw new ProblemException(Problem.Invalid, "An id has 1 to 128 characters in one line.")

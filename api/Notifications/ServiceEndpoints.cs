@@ -3,7 +3,7 @@ namespace Actors.Api.Notifications;
 /// <summary>Operator endpoints for monitoring push services.</summary>
 internal static class ServiceEndpoints
 {
-    private const int Day = 24;
+    private const int MaxHours = 24;
 
     public static void MapServices(this IEndpointRouteBuilder app)
     {
@@ -22,16 +22,16 @@ internal static class ServiceEndpoints
         Caller caller,
         NotificationService notifications,
         HttpContext http,
-        int hours = Day
+        int hours = MaxHours
     )
     {
-        if (hours is < 1 or > Day)
+        if (hours is < 1 or > MaxHours)
         {
             throw new ProblemException(Problem.Invalid, "hours must be 1 to 24.");
         }
 
         var (waiting, statistics) = await notifications.ReadServicesAsync(caller, hours, http.RequestAborted);
-        return ServiceBody.ListOf(waiting, statistics);
+        return ServiceBody.CreateList(waiting, statistics);
     }
 }
 
@@ -51,17 +51,17 @@ internal sealed record ServiceBody(
     IReadOnlyList<AnswerBody> Answers
 )
 {
-    public static IEnumerable<ServiceBody> ListOf(
+    public static IEnumerable<ServiceBody> CreateList(
         ImmutableArray<QueueLength> waiting,
-        ImmutableArray<PushAnswers> statistics
+        ImmutableArray<PushResponseStats> statistics
     ) =>
         waiting
             .Select(queue => queue.Origin)
             .Union(statistics.Select(entry => entry.Service), StringComparer.Ordinal)
             .Order(StringComparer.Ordinal)
-            .Select(service => Of(service, waiting.FirstOrDefault(queue => queue.Origin == service), statistics));
+            .Select(service => Create(service, waiting.FirstOrDefault(queue => queue.Origin == service), statistics));
 
-    public static ServiceBody Of(string service, QueueLength? queue, ImmutableArray<PushAnswers> statistics)
+    public static ServiceBody Create(string service, QueueLength? queue, ImmutableArray<PushResponseStats> statistics)
     {
         var entries = statistics.Where(entry => entry.Service == service).ToList();
         var sent = entries.Where(entry => entry.Status is >= 200 and < 300).Sum(entry => entry.Count);
@@ -75,7 +75,7 @@ internal sealed record ServiceBody(
                 .. entries
                     .GroupBy(entry => entry.Status)
                     .OrderBy(group => group.Key)
-                    .Select(group => AnswerBody.Of(group.Key, [.. group])),
+                    .Select(group => AnswerBody.Create(group.Key, [.. group])),
             ]
         );
     }
@@ -87,16 +87,16 @@ internal sealed record ServiceBody(
 /// <param name="Longest">The longest response time, in seconds.</param>
 internal sealed record AnswerBody(int Status, long Count, double Average, double Longest)
 {
-    public static AnswerBody Of(int status, IReadOnlyList<PushAnswers> entries)
+    public static AnswerBody Create(int status, IReadOnlyList<PushResponseStats> entries)
     {
         var count = entries.Sum(entry => entry.Count);
         return new(
             status,
             count,
-            Seconds(entries.Sum(entry => entry.Took.TotalSeconds) / count),
-            Seconds(entries.Max(entry => entry.Longest.TotalSeconds))
+            RoundSeconds(entries.Sum(entry => entry.Took.TotalSeconds) / count),
+            RoundSeconds(entries.Max(entry => entry.Longest.TotalSeconds))
         );
     }
 
-    private static double Seconds(double seconds) => Math.Round(seconds, 3);
+    private static double RoundSeconds(double seconds) => Math.Round(seconds, 3);
 }

@@ -16,22 +16,22 @@ internal static class UserAccess
 {
     private const string Bearer = "Bearer ";
 
-    /// <summary>Requires a user token. Handlers get the user from <see cref="CallerOf"/>.</summary>
+    /// <summary>Requires a user token. Handlers get the user from <see cref="GetUserCaller"/>.</summary>
     public static TBuilder RequireUser<TBuilder>(this TBuilder builder)
         where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new RequiredUser());
 
     /// <summary>Allows a device token in addition to a user token.</summary>
-    public static RouteHandlerBuilder OrDevice(this RouteHandlerBuilder route) =>
+    public static RouteHandlerBuilder AllowDeviceToken(this RouteHandlerBuilder route) =>
         route.WithMetadata(new RequiredUser(OrDevice: true));
 
     /// <summary>Adds middleware that checks the token before the body is read. Must run after routing.</summary>
-    public static void UseUsers(this IApplicationBuilder app) =>
+    public static void UseUserAuthentication(this IApplicationBuilder app) =>
         app.Use(
             async (context, next) =>
             {
                 if (
                     context.GetEndpoint()?.Metadata.GetMetadata<RequiredUser>() is { } required
-                    && await AdmitAsync(context, required) is { } problem
+                    && await AuthenticateAsync(context, required) is { } problem
                 )
                 {
                     await problem.ExecuteAsync(context);
@@ -42,15 +42,15 @@ internal static class UserAccess
             }
         );
 
-    public static UserCaller CallerOf(this HttpContext http) => (UserCaller)http.Items[typeof(UserCaller)]!;
+    public static UserCaller GetUserCaller(this HttpContext http) => (UserCaller)http.Items[typeof(UserCaller)]!;
 
-    public static IUserGrain GrainOf(this IGrainFactory grains, HttpContext http) =>
-        grains.GetUserGrain(http.CallerOf().User);
+    public static IUserGrain GetCurrentUserGrain(this IGrainFactory grains, HttpContext http) =>
+        grains.GetUserGrain(http.GetUserCaller().User);
 
     /// <summary>Authenticates and authorizes the caller. Returns a problem response, or null on success.</summary>
-    private static async ValueTask<IResult?> AdmitAsync(HttpContext http, RequiredUser required)
+    private static async ValueTask<IResult?> AuthenticateAsync(HttpContext http, RequiredUser required)
     {
-        if (TokenOf(http.Request) is not { } token)
+        if (GetToken(http.Request) is not { } token)
         {
             return PushProblems.UserTokenNeeded.ToResult(
                 "Create a token with POST /api/users/{id}/tokens and send it as Authorization: Bearer usr_…"
@@ -79,7 +79,7 @@ internal static class UserAccess
         }
 
         var grains = http.RequestServices.GetRequiredService<IGrainFactory>();
-        if (!await grains.GrainOf(http).HasDeviceAsync(device))
+        if (!await grains.GetCurrentUserGrain(http).HasDeviceAsync(device))
         {
             return PushProblems.UserTokenExpired.ToResult("The device was removed.");
         }
@@ -87,7 +87,7 @@ internal static class UserAccess
         return required.OrDevice ? null : PushProblems.DeviceTokenOnly.ToResult();
     }
 
-    private static string? TokenOf(HttpRequest request)
+    private static string? GetToken(HttpRequest request)
     {
         var header = request.Headers.Authorization.ToString();
         if (header.StartsWith(Bearer, StringComparison.OrdinalIgnoreCase))
@@ -115,13 +115,17 @@ internal sealed class UserTokens(SettingStore settings, TimeProvider time)
 
     private byte[]? _key;
 
-    public ValueTask<string> ForUserAsync(string user, DateTimeOffset expires, CancellationToken cancellationToken) =>
+    public ValueTask<string> CreateUserTokenAsync(
+        string user,
+        DateTimeOffset expires,
+        CancellationToken cancellationToken
+    ) =>
         SignAsync(
             string.Create(CultureInfo.InvariantCulture, $"{expires.ToUnixTimeSeconds()}{Separator}{Separator}{user}"),
             cancellationToken
         );
 
-    public ValueTask<string> ForDeviceAsync(string user, string device, CancellationToken cancellationToken) =>
+    public ValueTask<string> CreateDeviceTokenAsync(string user, string device, CancellationToken cancellationToken) =>
         SignAsync($"0{Separator}{device}{Separator}{user}", cancellationToken);
 
     /// <summary>Validates a token. Returns its caller (null if it is invalid) and whether it has expired.</summary>

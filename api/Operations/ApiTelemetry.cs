@@ -50,71 +50,74 @@ internal sealed class StatusMetrics(
     StatusService service,
     IMeterFactory meters,
     TimeProvider time,
-    ILogger<StatusMetrics> log
-) : PeriodicService(TimeSpan.FromSeconds(15), time, log, first: TimeSpan.FromSeconds(5))
+    ILogger<StatusMetrics> logger
+) : PeriodicService(TimeSpan.FromSeconds(15), time, logger, initialDelay: TimeSpan.FromSeconds(5))
 {
     private volatile StatusReport? _status;
 
     public override Task StartAsync(CancellationToken cancellationToken)
     {
-        Gauge("actors.database.up", null, "1 if this process can read from and write to the database.", status =>
+        AddGauge("actors.database.up", null, "1 if this process can read from and write to the database.", status =>
             [new(status is { Stored: not null, WriteProblem: null } ? 1 : 0)]
         );
-        Gauge("actors.grains.up", null, "1 if grain calls from this process succeed.", status =>
+        AddGauge("actors.grains.up", null, "1 if grain calls from this process succeed.", status =>
             [new(status.GrainsAnswer ? 1 : 0)]
         );
-        Gauge("actors.silos", null, "Silos with and without a recent heartbeat.", status =>
-            status.Stored is null ? [] : Silos(status)
+        AddGauge("actors.silos", null, "Silos with and without a recent heartbeat.", status =>
+            status.Stored is null ? [] : CountSilos(status)
         );
-        Stored("actors.database.size", "By", "Size of the database.", stored => [new(stored.DatabaseBytes)]);
-        Stored("actors.backup.time", "s", "Unix time of the last recorded backup, or 0 if there is none.", stored =>
-            [new(stored.LastBackup?.At.ToUnixTimeSeconds() ?? 0)]
+        AddDatabaseGauge("actors.database.size", "By", "Size of the database.", stored => [new(stored.DatabaseBytes)]);
+        AddDatabaseGauge(
+            "actors.backup.time",
+            "s",
+            "Unix time of the last recorded backup, or 0 if there is none.",
+            stored => [new(stored.LastBackup?.At.ToUnixTimeSeconds() ?? 0)]
         );
-        Stored("actors.permits.failed_schedules", null, "Schedules whose last run failed.", stored =>
+        AddDatabaseGauge("actors.permits.failed_schedules", null, "Schedules whose last run failed.", stored =>
             [new(stored.FailedSchedules.Count)]
         );
-        Queues("actors.queue.waiting", "Items that have not been sent yet.", queue => queue.Waiting);
-        Queues("actors.queue.retrying", "Items that have failed and will be retried.", queue => queue.Retrying);
-        Queues("actors.queue.overdue", "Items that were due more than 15 minutes ago.", queue => queue.Overdue);
+        AddQueueGauge("actors.queue.waiting", "Items that have not been sent yet.", queue => queue.Waiting);
+        AddQueueGauge("actors.queue.retrying", "Items that have failed and will be retried.", queue => queue.Retrying);
+        AddQueueGauge("actors.queue.overdue", "Items that were due more than 15 minutes ago.", queue => queue.Overdue);
         return base.StartAsync(cancellationToken);
     }
 
     protected override async Task RunOnceAsync(CancellationToken cancellationToken) =>
         _status = await service.ReadStatusAsync(cancellationToken);
 
-    private static Measurement<long> Labelled(long value, string label, string text) =>
+    private static Measurement<long> CreateMeasurement(long value, string label, string text) =>
         new(value, new KeyValuePair<string, object?>(label, text));
 
-    private static Measurement<long>[] Silos(StatusReport status)
+    private static Measurement<long>[] CountSilos(StatusReport status)
     {
         var bySilence = status
             .Processes.Where(process => process.Role is not ProcessRole.Api)
             .ToLookup(process => process.IsSilentAt(status.At));
         return
         [
-            Labelled(bySilence[false].Count(), "state", "running"),
-            Labelled(bySilence[true].Count(), "state", "silent"),
+            CreateMeasurement(bySilence[false].Count(), "state", "running"),
+            CreateMeasurement(bySilence[true].Count(), "state", "silent"),
         ];
     }
 
-    private void Queues(string name, string description, Func<QueueInfo, long> count) =>
-        Stored(name, null, description, stored =>
+    private void AddQueueGauge(string name, string description, Func<QueueInfo, long> count) =>
+        AddDatabaseGauge(name, null, description, stored =>
             [
-                Labelled(count(stored.Mail), "queue", "mail"),
-                Labelled(count(stored.TicketMails), "queue", "ticket_mail"),
-                Labelled(count(stored.Push), "queue", "push"),
-                Labelled(count(stored.Webhooks), "queue", "webhooks"),
+                CreateMeasurement(count(stored.Mail), "queue", "mail"),
+                CreateMeasurement(count(stored.TicketMails), "queue", "ticket_mail"),
+                CreateMeasurement(count(stored.Push), "queue", "push"),
+                CreateMeasurement(count(stored.Webhooks), "queue", "webhooks"),
             ]
         );
 
-    private void Stored(
+    private void AddDatabaseGauge(
         string name,
         string? unit,
         string description,
         Func<StoredStatus, IEnumerable<Measurement<long>>> read
-    ) => Gauge(name, unit, description, status => status.Stored is { } stored ? read(stored) : []);
+    ) => AddGauge(name, unit, description, status => status.Stored is { } stored ? read(stored) : []);
 
-    private void Gauge(
+    private void AddGauge(
         string name,
         string? unit,
         string description,

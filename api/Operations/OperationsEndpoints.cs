@@ -77,7 +77,8 @@ internal static class OperationsEndpoints
         string? process,
         bool? given,
         CancellationToken cancellationToken
-    ) => service.ListSettingsAsync(caller, process ?? ProcessInfo.OwnName, given ?? false, query, cancellationToken);
+    ) =>
+        service.ListSettingsAsync(caller, process ?? ProcessInfo.CurrentName, given ?? false, query, cancellationToken);
 
     private static async Task<IResult> ForgetAsync(
         Caller caller,

@@ -10,7 +10,7 @@ namespace Actors.Api.Operations;
 /// </summary>
 internal sealed class SettingsService(
     IGrainFactory grains,
-    SettingsInForce own,
+    EffectiveSettings localSettings,
     ProcessStore processes,
     DeliveryStore deliveries,
     NotificationService notifications,
@@ -20,9 +20,9 @@ internal sealed class SettingsService(
 {
     /// <summary>The user id under which administrators subscribe a device for the push test.</summary>
     public const string TestUser = "console-test";
-    private const int SilosAtOnce = 16;
+    private const int MaxConcurrentSilos = 16;
     private const int MaxAddressLength = 254;
-    private const int PushSeconds = 60;
+    private const int PushTtlSeconds = 60;
     private static readonly TimeSpan s_pushTimeout = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan s_pushPollInterval = TimeSpan.FromMilliseconds(200);
 
@@ -36,10 +36,10 @@ internal sealed class SettingsService(
         CancellationToken cancellationToken
     )
     {
-        caller.Needs(Scopes.Admin);
+        caller.EnsureScope(Scopes.Admin);
         var settings =
-            process == ProcessInfo.OwnName
-                ? own.All
+            process == ProcessInfo.CurrentName
+                ? localSettings.All
                 : await processes.ReadSettingsAsync(process, cancellationToken)
                     ?? throw new ProblemException(Problem.NotFound, "No such process runs. Choose another.")
                     {
@@ -51,9 +51,9 @@ internal sealed class SettingsService(
     }
 
     public Task<Finding[]> TestMailAsync(Caller caller, MailTest test) =>
-        audit.DoAsync(caller, Scopes.Admin, ColumnText.Cut(test.To ?? ""), () =>
+        audit.DoAsync(caller, Scopes.Admin, ColumnText.Truncate(test.To ?? ""), () =>
             test.To is { Length: <= MaxAddressLength } to && MailAddresses.IsValid(to)
-                ? AskEachSiloAsync(async probe => [await probe.TestMailAsync(to)])
+                ? TestEachSiloAsync(async probe => [await probe.TestMailAsync(to)])
                 : throw new ProblemException(Problem.Invalid, "Give an address such as ada@example.org.")
                 {
                     French = "Indiquez une adresse comme ada@example.org.",
@@ -61,10 +61,10 @@ internal sealed class SettingsService(
         );
 
     public Task<Finding[]> TestBbbAsync(Caller caller) =>
-        audit.DoAsync(caller, Scopes.Admin, "", () => AskEachSiloAsync(probe => probe.TestBbbAsync()));
+        audit.DoAsync(caller, Scopes.Admin, "", () => TestEachSiloAsync(probe => probe.TestBbbAsync()));
 
     public Task<Finding[]> TestPushAsync(Caller caller, PushTest test) =>
-        audit.DoAsync(caller, Scopes.Admin, ColumnText.Cut(test.User ?? ""), async () =>
+        audit.DoAsync(caller, Scopes.Admin, ColumnText.Truncate(test.User ?? ""), async () =>
         {
             if (!Ids.IsUser(test.User))
             {
@@ -105,7 +105,7 @@ internal sealed class SettingsService(
             return $"/notifications#token={created.Token}";
         });
 
-    private static Bilingual RemedyOf(DeliveryInfo? delivery) =>
+    private static Bilingual GetRemedy(DeliveryInfo? delivery) =>
         delivery switch
         {
             null or { State: DeliveryState.Pending } => new(
@@ -135,11 +135,11 @@ internal sealed class SettingsService(
         };
 
     /// <summary>Runs a test on every active silo, because each has its own settings and network access.</summary>
-    private async Task<Finding[]> AskEachSiloAsync(Func<IProbeGrain, Task<ImmutableArray<Finding>>> test)
+    private async Task<Finding[]> TestEachSiloAsync(Func<IProbeGrain, Task<ImmutableArray<Finding>>> test)
     {
         var findings = new List<Finding>();
         var hosts = await grains.GetGrain<IManagementGrain>(0).GetHosts(onlyActive: true);
-        foreach (var batch in hosts.Keys.Order().Chunk(SilosAtOnce))
+        foreach (var batch in hosts.Keys.Order().Chunk(MaxConcurrentSilos))
         {
             var results = await Task.WhenAll(batch.Select(TestSiloAsync));
             findings.AddRange(results.SelectMany(result => result));
@@ -156,7 +156,7 @@ internal sealed class SettingsService(
                 RequestContext.Set(IPlacementDirector.PlacementHintKey, silo);
                 return await test(grains.GetProbeGrain(Guid.NewGuid()));
             }
-            catch (Exception exception) when (Outages.Include(exception))
+            catch (Exception exception) when (Outages.IsOutage(exception))
             {
                 var message = new Bilingual("This silo did not finish the test.", "Ce silo n’a pas terminé l’essai.");
                 return
@@ -191,11 +191,11 @@ internal sealed class SettingsService(
                 Image: null,
                 Locale: null,
                 Actions: [],
-                PushSeconds,
+                PushTtlSeconds,
                 Urgency.High,
                 Topic: null,
                 ValidFrom: null,
-                startedAt.AddSeconds(PushSeconds)
+                startedAt.AddSeconds(PushTtlSeconds)
             )
         );
         if (outcome.Notification is not { } notification)
@@ -234,7 +234,7 @@ internal sealed class SettingsService(
                     "The push service has not taken the notification.",
                     "Le service push n’a pas pris la notification."
                 ),
-                RemedyOf(delivery),
+                GetRemedy(delivery),
                 detail
             );
     }

@@ -10,24 +10,24 @@ internal static class StatusRules
     public const string Queues = "queues";
     public const string Backup = "backup";
 
-    private const int MaxClockSeconds = 5;
-    private const long LeastFreeBytes = 1_000_000_000;
-    private static readonly TimeSpan s_backupAge = TimeSpan.FromDays(2);
+    private const int MaxClockSkewSeconds = 5;
+    private const long MinFreeBytes = 1_000_000_000;
+    private static readonly TimeSpan s_maxBackupAge = TimeSpan.FromDays(2);
 
-    public static IEnumerable<Finding> Judge(StatusReport status) =>
+    public static IEnumerable<Finding> Evaluate(StatusReport status) =>
         [
-            .. OfStorage(status),
-            .. OfProcesses(status),
-            .. status.Stored is { } stored ? OfQueues(status, stored).Concat(OfBackup(status, stored)) : [],
-            .. Running(status).SelectMany(process => process.JobProblems ?? [], OfJob),
+            .. CheckStorage(status),
+            .. CheckProcesses(status),
+            .. status.Stored is { } stored ? CheckQueues(status, stored).Concat(CheckBackup(status, stored)) : [],
+            .. GetRunningProcesses(status).SelectMany(process => process.JobProblems ?? [], DescribeJobProblem),
         ];
 
-    private static bool IsAlone(StatusReport status) => status.Processes[0].Role is ProcessRole.Standalone;
+    private static bool IsStandalone(StatusReport status) => status.Processes[0].Role is ProcessRole.Standalone;
 
-    private static IEnumerable<ProcessInfo> Running(StatusReport status) =>
+    private static IEnumerable<ProcessInfo> GetRunningProcesses(StatusReport status) =>
         status.Processes.Where(process => !process.IsSilentAt(status.At));
 
-    private static IEnumerable<Finding> OfProcesses(StatusReport status)
+    private static IEnumerable<Finding> CheckProcesses(StatusReport status)
     {
         if (!status.GrainsAnswer)
         {
@@ -38,7 +38,7 @@ internal static class StatusRules
                     "The silo does not answer: scans, prints and messages wait.",
                     "Le silo ne répond pas : scans, impressions et messages attendent."
                 ),
-                IsAlone(status)
+                IsStandalone(status)
                     ? new(
                         "If this lasts a minute, read the server’s log and restart it.",
                         "Si cela dure une minute, lisez le journal du serveur et redémarrez-le."
@@ -51,7 +51,7 @@ internal static class StatusRules
         }
 
         // Include silent processes, because a process whose clock is behind appears to have missed its heartbeats.
-        var skewed = status.Processes.Where(process => Math.Abs(process.ClockAheadSeconds) > MaxClockSeconds);
+        var skewed = status.Processes.Where(process => Math.Abs(process.ClockAheadSeconds) > MaxClockSkewSeconds);
         foreach (var process in skewed)
         {
             var seconds = Math.Abs(process.ClockAheadSeconds);
@@ -67,7 +67,7 @@ internal static class StatusRules
             );
         }
 
-        foreach (var process in status.Processes.Except(Running(status)))
+        foreach (var process in status.Processes.Except(GetRunningProcesses(status)))
         {
             yield return new(
                 Processes,
@@ -83,7 +83,7 @@ internal static class StatusRules
             );
         }
 
-        if (Running(status).DistinctBy(process => process.Version).Skip(1).Any())
+        if (GetRunningProcesses(status).DistinctBy(process => process.Version).Skip(1).Any())
         {
             yield return new(
                 Processes,
@@ -94,7 +94,7 @@ internal static class StatusRules
         }
     }
 
-    private static IEnumerable<Finding> OfStorage(StatusReport status)
+    private static IEnumerable<Finding> CheckStorage(StatusReport status)
     {
         if (status.Stored is null || status.WriteProblem is not null)
         {
@@ -104,7 +104,7 @@ internal static class StatusRules
                 status.Stored is null
                     ? new("The database does not answer.", "La base de données ne répond pas.")
                     : new("The database takes no writes.", "La base de données refuse les écritures."),
-                IsAlone(status)
+                IsStandalone(status)
                     ? new(
                         "Check the disk and make room; the server goes on by itself. If a file is damaged, restore a backup.",
                         "Vérifiez le disque et faites de la place ; le serveur reprend seul. Si un fichier est abîmé, restaurez une sauvegarde."
@@ -117,8 +117,8 @@ internal static class StatusRules
             );
         }
 
-        var requiredBytes = Math.Max(LeastFreeBytes, IsAlone(status) ? 2 * (status.Stored?.DatabaseBytes ?? 0) : 0);
-        foreach (var process in Running(status).Where(process => process.FreeBytes < requiredBytes))
+        var requiredBytes = Math.Max(MinFreeBytes, IsStandalone(status) ? 2 * (status.Stored?.DatabaseBytes ?? 0) : 0);
+        foreach (var process in GetRunningProcesses(status).Where(process => process.FreeBytes < requiredBytes))
         {
             var gigabytes = Math.Ceiling(requiredBytes / 1e9);
             yield return new(
@@ -134,9 +134,9 @@ internal static class StatusRules
         }
     }
 
-    private static IEnumerable<Finding> OfQueues(StatusReport status, StoredStatus stored)
+    private static IEnumerable<Finding> CheckQueues(StatusReport status, StoredStatus stored)
     {
-        if (stored.Mail.Waiting > 0 && !Running(status).Any(process => process.SendsMail))
+        if (stored.Mail.Waiting > 0 && !GetRunningProcesses(status).Any(process => process.SendsMail))
         {
             yield return new(
                 Queues,
@@ -230,7 +230,7 @@ internal static class StatusRules
         }
     }
 
-    private static Finding OfJob(ProcessInfo process, JobProblem problem)
+    private static Finding DescribeJobProblem(ProcessInfo process, JobProblem problem)
     {
         var job = problem.Job;
         Bilingual message = problem.Kind switch
@@ -253,9 +253,9 @@ internal static class StatusRules
         return new(Queues, Warning, message, remedy, detail);
     }
 
-    private static IEnumerable<Finding> OfBackup(StatusReport status, StoredStatus stored)
+    private static IEnumerable<Finding> CheckBackup(StatusReport status, StoredStatus stored)
     {
-        if (stored.LastBackup is null || status.At - stored.LastBackup.At > s_backupAge)
+        if (stored.LastBackup is null || status.At - stored.LastBackup.At > s_maxBackupAge)
         {
             yield return new(
                 Backup,

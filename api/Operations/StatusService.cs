@@ -8,7 +8,7 @@ namespace Actors.Api.Operations;
 /// </summary>
 internal sealed partial class StatusService(
     IGrainFactory grains,
-    ProcessHeartbeat self,
+    ProcessHeartbeat heartbeat,
     ProcessStore processes,
     StatusStore store,
     RunStore runs,
@@ -16,14 +16,14 @@ internal sealed partial class StatusService(
     DataOptions data,
     AuditTrail audit,
     TimeProvider time,
-    ILogger<StatusService> log
+    ILogger<StatusService> logger
 )
 {
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(5);
 
     public async Task<StatusReport> GetStatusAsync(Caller caller, CancellationToken cancellationToken)
     {
-        caller.Needs(Scopes.ConsoleRead);
+        caller.EnsureScope(Scopes.ConsoleRead);
         return await ReadStatusAsync(cancellationToken);
     }
 
@@ -32,7 +32,7 @@ internal sealed partial class StatusService(
     {
         var ping = TryAsync(_ => PingAsync(), fallback: false, cancellationToken);
         var write = TryAsync(
-            token => readiness.StorageProblemAsync(token).AsTask(),
+            token => readiness.CheckStorageAsync(token).AsTask(),
             $"no response within {s_timeout.TotalSeconds} s",
             cancellationToken
         );
@@ -51,15 +51,15 @@ internal sealed partial class StatusService(
     /// </summary>
     public async Task<IReadOnlyList<ProcessInfo>> ListProcessesAsync(Caller caller, CancellationToken cancellationToken)
     {
-        caller.Needs(Scopes.ConsoleRead);
+        caller.EnsureScope(Scopes.ConsoleRead);
         return await ReadProcessesAsync(cancellationToken);
     }
 
     private async Task<IReadOnlyList<ProcessInfo>> ReadProcessesAsync(CancellationToken cancellationToken)
     {
         var all = await TryAsync(processes.ListAsync, [], cancellationToken);
-        var others = all.Where(process => process.Name != ProcessInfo.OwnName);
-        return [self.Describe(), .. others.OrderBy(process => process.Role).ThenBy(process => process.Name)];
+        var others = all.Where(process => process.Name != ProcessInfo.CurrentName);
+        return [heartbeat.Describe(), .. others.OrderBy(process => process.Role).ThenBy(process => process.Name)];
     }
 
     public Task<BackupInfo> RecordBackupAsync(Caller caller, CancellationToken cancellationToken) =>
@@ -143,7 +143,8 @@ internal sealed record StatusReport(
     /// The detected problems, most severe first, or an empty list if the system is healthy. The subject of each is
     /// <c>processes</c>, <c>storage</c>, <c>queues</c> or <c>backup</c>.
     /// </summary>
-    public IReadOnlyList<Finding> Findings => [.. StatusRules.Judge(this).OrderByDescending(finding => finding.Level)];
+    public IReadOnlyList<Finding> Findings =>
+        [.. StatusRules.Evaluate(this).OrderByDescending(finding => finding.Level)];
 }
 
 /// <summary>The part of the status that is read from the database.</summary>

@@ -31,7 +31,7 @@ internal static class SmallPage
     }
 
     /// <summary>Creates the error page that browsers get instead of problem details.</summary>
-    public static IResult OfError(HttpContext http, int status, string detail)
+    public static IResult CreateError(HttpContext http, int status, string detail)
     {
         var (french, english) = status switch
         {
@@ -56,7 +56,7 @@ internal static class SmallPage
         var content =
             $"<p>{text}</p><a class=\"go\" href=\"/\">{home}</a>"
             + $"<p lang=\"en\"><small>{WebUtility.HtmlEncode(detail)}</small></p>";
-        return Of(http, title, content, status: status);
+        return Create(http, title, content, status: status);
     }
 
     public static bool IsFrench(HttpContext http) => Languages.Choose(http.Request.Headers.AcceptLanguage) == "fr";
@@ -65,7 +65,7 @@ internal static class SmallPage
     /// <param name="title">The title, as HTML.</param>
     /// <param name="content">The content below the title, as HTML.</param>
     /// <param name="refreshSeconds">The delay until the page reloads automatically, or null for no reload.</param>
-    public static IResult Of(
+    public static IResult Create(
         HttpContext http,
         string title,
         string content,

@@ -30,7 +30,7 @@ internal static partial class StaticPages
                 OnPrepareResponse = static file =>
                 {
                     var path = file.Context.Request.Path.Value ?? "";
-                    file.Context.Response.Headers.CacheControl = CacheControl(path);
+                    file.Context.Response.Headers.CacheControl = GetCacheControl(path);
                     if (path.StartsWith("/push/", StringComparison.OrdinalIgnoreCase))
                     {
                         // Other sites import these scripts as modules, which requires CORS. The scripts contain no
@@ -57,7 +57,7 @@ internal static partial class StaticPages
     /// Returns the Cache-Control value for a file. Files with a content hash in their name are immutable. All others,
     /// especially the service worker, must be revalidated.
     /// </summary>
-    internal static string CacheControl(string path) =>
+    internal static string GetCacheControl(string path) =>
         HashedAssetRegex().IsMatch(path) ? "public, max-age=31536000, immutable" : "no-cache";
 
     [GeneratedRegex(@"^/assets/.+-[A-Za-z0-9_-]{8}\.[a-z0-9]+$", RegexOptions.NonBacktracking)]

@@ -47,7 +47,7 @@ internal static class AlertEndpoints
         int limit = PageSize
     )
     {
-        var last = ReadCursor(after);
+        var last = ParseCursor(after);
         if (after is not null && last is null)
         {
             throw new ProblemException(Problem.Invalid, "'after' must be the cursor returned with the previous page.");
@@ -62,14 +62,14 @@ internal static class AlertEndpoints
             cancellationToken
         );
         var cursor = page.Length < limit ? null : $"{page[^1].OpenedAt.UtcTicks}.{(int)page[^1].Code}.{page[^1].Key}";
-        return new AlertPage([.. page.Select(AlertBody.Of)], cursor);
+        return new AlertPage([.. page.Select(AlertBody.From)], cursor);
     }
 
     /// <summary>
     /// Parses a <c>{ticks}.{code}.{key}</c> cursor into an alert that holds only the sort key. Returns null if the
     /// cursor is missing or invalid.
     /// </summary>
-    private static PermitAlert? ReadCursor(string? text)
+    private static PermitAlert? ParseCursor(string? text)
     {
         if (
             text?.Split('.') is not [var time, var code, var key]
@@ -100,7 +100,7 @@ internal static class AlertEndpoints
         string key,
         int code,
         ChangeAlertBody body
-    ) => AlertBody.Of(await permits.ChangeAlertAsync(caller, key, code, body));
+    ) => AlertBody.From(await permits.ChangeAlertAsync(caller, key, code, body));
 
     private static Task<ListPage<AlertBody>> SearchAsync(
         Caller caller,
@@ -156,13 +156,13 @@ internal sealed record AlertBody(
     IReadOnlyList<string> Instructors
 )
 {
-    public static AlertBody Of(PermitAlert alert) =>
+    public static AlertBody From(PermitAlert alert) =>
         new(
             alert.Key,
             (int)alert.Code,
             AlertTexts.French(alert.Code),
             alert.Group,
-            DossierLinks.Of(alert.Key),
+            DossierLinks.GetUrl(alert.Key),
             alert.State,
             alert.OpenedAt,
             alert.ClosedAt,

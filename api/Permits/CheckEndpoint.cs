@@ -9,7 +9,7 @@ namespace Actors.Api.Permits;
 internal static class CheckEndpoint
 {
     public const string Path = "/api/v1/apt_validity_check";
-    private const int LeastDigits = 6;
+    private const int MinDigits = 6;
 
     public static void MapCheck(this IEndpointRouteBuilder app) =>
         app.MapGet(Path + "/{ds_id}/{date}", CheckAsync)
@@ -18,7 +18,7 @@ internal static class CheckEndpoint
                 "Checks whether a permit is valid today. Returns 200 for both valid and invalid permits, "
                     + "or 429 after too many wrong numbers or birth dates."
             )
-            .Produces<CheckAnswer>()
+            .Produces<PermitCheckResponse>()
             .ProducesProblem(StatusCodes.Status429TooManyRequests);
 
     private static async Task<IResult> CheckAsync(
@@ -33,7 +33,7 @@ internal static class CheckEndpoint
     )
     {
         if (
-            ds_id.Length < LeastDigits
+            ds_id.Length < MinDigits
             || !long.TryParse(ds_id, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             || !DateOnly.TryParseExact(
                 date,
@@ -44,15 +44,15 @@ internal static class CheckEndpoint
             )
         )
         {
-            return Results.Ok(CheckAnswer.Invalid);
+            return Results.Ok(PermitCheckResponse.Invalid);
         }
 
         // Rate limit wrong guesses: dossier numbers are sequential, and there are few possible birth dates.
-        var asker = limiter.AskerOf(http, GuessKind.Permits);
-        var guess = await limiter.JudgeAsync(
+        var client = limiter.GetRequester(http, GuessKind.Permits);
+        var guess = await limiter.EvaluateAsync(
             GuessKind.Permits,
-            asker,
-            about: number.ToString(CultureInfo.InvariantCulture),
+            client,
+            target: number.ToString(CultureInfo.InvariantCulture),
             async () =>
             {
                 var candidate = await permits.FindAsync(number, http.RequestAborted);
@@ -68,24 +68,24 @@ internal static class CheckEndpoint
         }
 
         var now = time.GetUtcNow();
-        var isValid = guess.Value?.HoldsOn(calendar.DayOf(now)) == true;
-        await permits.AddLookupAsync(new PermitLookup(now, number, isValid, asker.Key), http.RequestAborted);
+        var isValid = guess.Value?.IsValidOn(calendar.GetDate(now)) == true;
+        await permits.AddLookupAsync(new PermitLookup(now, number, isValid, client.Key), http.RequestAborted);
         instruments.Checks.Count(isValid ? "Valid" : "Invalid");
-        return Results.Ok(isValid ? CheckAnswer.Of(guess.Value!) : CheckAnswer.Invalid);
+        return Results.Ok(isValid ? PermitCheckResponse.From(guess.Value!) : PermitCheckResponse.Invalid);
     }
 }
 
 /// <summary>The response to a validity check, in the legacy format.</summary>
 /// <param name="Status"><c>valid</c> or <c>invalid</c>.</param>
 /// <param name="Data">The permit if it is valid, otherwise an empty list.</param>
-internal sealed record CheckAnswer(
+internal sealed record PermitCheckResponse(
     [property: JsonPropertyName("status")] string Status,
     [property: JsonPropertyName("data")] IReadOnlyList<CheckedPermit> Data
 )
 {
-    public static readonly CheckAnswer Invalid = new("invalid", []);
+    public static readonly PermitCheckResponse Invalid = new("invalid", []);
 
-    public static CheckAnswer Of(Permit permit) =>
+    public static PermitCheckResponse From(Permit permit) =>
         new(
             "valid",
             [

@@ -10,8 +10,8 @@ internal static class DossierEndpoints
 {
     private const int MaxBytes = 64 << 20;
     private const long MaxImportBytes = 8L << 30;
-    private const int MaxRefused = 1_000;
-    private const int MaxCompared = 1_000_000;
+    private const int MaxReportedLines = 1_000;
+    private const int MaxTrackedKeys = 1_000_000;
     private const int PageSize = 100;
     private const int MaxPageSize = 1_000;
 
@@ -61,7 +61,7 @@ internal static class DossierEndpoints
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status404NotFound);
         dossiers
-            .MapGet("", FaultyAsync)
+            .MapGet("", ListFaultyAsync)
             .RequireScope(Scopes.PermitsRead)
             .WithName("listFaultyDossiers")
             .WithSummary("Lists dossiers that have missing or invalid data.")
@@ -98,7 +98,7 @@ internal static class DossierEndpoints
             .MapPost("import", ImportAsync)
             .RequireScope(Scopes.PermitsWrite)
             .WithMetadata(new RequestSizeLimitAttribute(MaxImportBytes))
-            .ExpectLongBodies()
+            .WithStreamedBody()
             .WithExample(Example.ReplaceLineEndings(""))
             .WithName("importDossiers")
             .WithSummary(
@@ -117,13 +117,13 @@ internal static class DossierEndpoints
         string key
     )
     {
-        var dossier = await Bodies.ReadAsync(http, MaxBytes, body =>
+        var dossier = await RequestBodies.ReadAsync(http, MaxBytes, body =>
         {
             try
             {
-                if (!Bodies.CharsetOf(http).TryRead(body, out var utf8))
+                if (!RequestBodies.GetCharset(http).TryRead(body, out var utf8))
                 {
-                    throw new ProblemException(Problem.Malformed, Charset.Unreadable);
+                    throw new ProblemException(Problem.Malformed, Charset.UnreadableMessage);
                 }
 
                 using var document = JsonDocument.Parse(utf8);
@@ -155,7 +155,7 @@ internal static class DossierEndpoints
     }
 
     private static async Task<DossierBody> GetAsync(Caller caller, PermitService permits, string key) =>
-        DossierBody.Of(await permits.GetDossierAsync(caller, key));
+        DossierBody.From(await permits.GetDossierAsync(caller, key));
 
     private static async Task<IResult> DeleteAsync(Caller caller, PermitService permits, string key)
     {
@@ -163,7 +163,7 @@ internal static class DossierEndpoints
         return Results.NoContent();
     }
 
-    private static async Task<FaultyDossierPage> FaultyAsync(
+    private static async Task<FaultyDossierPage> ListFaultyAsync(
         Caller caller,
         PermitService permits,
         string? after,
@@ -217,7 +217,7 @@ internal static class DossierEndpoints
         var refusedCount = 0L;
         var firstLineByKey = new Dictionary<string, int>();
         var repeated = new List<RepeatedDossier>();
-        await FanOut.InOrderAsync(
+        await FanOut.ForEachByKeyAsync(
             ReadAsync(),
             dossier => dossier.Key,
             options.Value.FanOut,
@@ -240,9 +240,9 @@ internal static class DossierEndpoints
 
         async IAsyncEnumerable<Dossier> ReadAsync()
         {
-            var charset = Bodies.CharsetOf(http);
+            var charset = RequestBodies.GetCharset(http);
             await using var body = await charset.OpenAsync(http.Request.Body, http.RequestAborted);
-            await foreach (var line in Lines.ReadAsync(body, MaxBytes, http.HoldBodyBytes, http.RequestAborted))
+            await foreach (var line in LineReader.ReadAsync(body, MaxBytes, http.HoldBodyBytes, http.RequestAborted))
             {
                 var (record, problem) = line.IsTooLong
                     ? (null, $"The line is longer than {MaxBytes >> 20} MiB.")
@@ -250,7 +250,7 @@ internal static class DossierEndpoints
                 if (record is null)
                 {
                     refusedCount++;
-                    if (refusedCount <= MaxRefused)
+                    if (refusedCount <= MaxReportedLines)
                     {
                         refused.Add(new RefusedDossier(line.Number, problem!));
                     }
@@ -258,7 +258,7 @@ internal static class DossierEndpoints
                     continue;
                 }
 
-                var tracksDuplicates = firstLineByKey.Count < MaxCompared && repeated.Count < MaxRefused;
+                var tracksDuplicates = firstLineByKey.Count < MaxTrackedKeys && repeated.Count < MaxReportedLines;
                 if (tracksDuplicates && !firstLineByKey.TryAdd(record.Key, line.Number))
                 {
                     repeated.Add(new RepeatedDossier(line.Number, record.Key, firstLineByKey[record.Key]));
@@ -277,7 +277,7 @@ internal static class DossierEndpoints
     {
         if (!charset.TryToUtf8(line, out var utf8))
         {
-            return (null, Charset.Unreadable);
+            return (null, Charset.UnreadableMessage);
         }
 
         try
@@ -315,15 +315,15 @@ internal sealed record DossierBody(
     Guid? Certificate
 )
 {
-    public static DossierBody Of(DossierInfo found) =>
+    public static DossierBody From(DossierInfo info) =>
         new(
-            found.Record.Key,
-            DossierLinks.Of(found.Record.Key),
-            found.Record,
-            [.. found.Alerts.Select(AlertBody.Of)],
-            found.SavedAt,
-            found.NextLook,
-            found.Certificate?.Id
+            info.Record.Key,
+            DossierLinks.GetUrl(info.Record.Key),
+            info.Record,
+            [.. info.Alerts.Select(AlertBody.From)],
+            info.SavedAt,
+            info.NextLook,
+            info.Certificate?.Id
         );
 }
 

@@ -11,7 +11,7 @@ internal sealed class PermitService(
     ReportStore reports,
     RunStore runs,
     PermitStore permits,
-    Dashboards dashboards,
+    DashboardBuilder dashboards,
     CertificateLinks links,
     WorkCalendar calendar,
     AuditTrail audit,
@@ -19,17 +19,17 @@ internal sealed class PermitService(
     TimeProvider time
 )
 {
-    public const int MaxComment = 2_000;
-    private const int Runs = 20;
+    public const int MaxCommentLength = 2_000;
+    private const int MaxListedRuns = 20;
 
     /// <summary>The base path of the workbook downloads.</summary>
-    public string Downloads => $"/api/{options.Value.Prefix}";
+    public string DownloadsPath => $"/api/{options.Value.Prefix}";
 
     /// <summary>Creates or updates a dossier. An identical or outdated version is ignored.</summary>
     /// <param name="isBulk">Whether it is part of an import, which <see cref="ImportAsync"/> audits as a whole.</param>
     public Task<SaveDossierStatus> SaveDossierAsync(Caller caller, Dossier dossier, bool isBulk)
     {
-        caller.Needs(Scopes.PermitsWrite);
+        caller.EnsureScope(Scopes.PermitsWrite);
         var grain = grains.GetDossierGrain(dossier.Key);
         return isBulk
             ? grain.SaveAsync(dossier, isBulk)
@@ -47,8 +47,9 @@ internal sealed class PermitService(
     /// <summary>Returns a dossier and its alerts.</summary>
     public async Task<DossierInfo> GetDossierAsync(Caller caller, string key)
     {
-        caller.Needs(Scopes.PermitsRead);
-        var dossier = await GrainOf(key).GetAsync() ?? throw new ProblemException(PermitProblems.DossierUnknown);
+        caller.EnsureScope(Scopes.PermitsRead);
+        var dossier = await GetGrainOrThrow(key).GetAsync()
+            ?? throw new ProblemException(PermitProblems.DossierUnknown);
         await audit.AddAccessAsync(caller, subject: key);
         return dossier;
     }
@@ -56,7 +57,7 @@ internal sealed class PermitService(
     /// <summary>Deletes a dossier, its alerts and its permit.</summary>
     public Task<bool> DeleteDossierAsync(Caller caller, string key) =>
         audit.DoAsync(caller, Scopes.PermitsWrite, key, async () =>
-            await GrainOf(key).DeleteAsync() ? true : throw new ProblemException(PermitProblems.DossierUnknown)
+            await GetGrainOrThrow(key).DeleteAsync() ? true : throw new ProblemException(PermitProblems.DossierUnknown)
         );
 
     /// <summary>Returns a page of the dossiers that have missing or invalid data.</summary>
@@ -67,9 +68,9 @@ internal sealed class PermitService(
         CancellationToken cancellationToken
     )
     {
-        caller.Needs(Scopes.PermitsRead);
+        caller.EnsureScope(Scopes.PermitsRead);
         await audit.AddAccessAsync(caller);
-        return await dossiers.FaultyAsync(after, limit, cancellationToken);
+        return await dossiers.ListFaultyAsync(after, limit, cancellationToken);
     }
 
     public async Task<ListPage<FaultyDossier>> SearchFaultyAsync(
@@ -78,7 +79,7 @@ internal sealed class PermitService(
         CancellationToken cancellationToken
     )
     {
-        caller.Needs(Scopes.PermitsRead);
+        caller.EnsureScope(Scopes.PermitsRead);
         await audit.AddAccessAsync(caller);
         return await dossiers.SearchFaultyAsync(query, cancellationToken);
     }
@@ -87,19 +88,19 @@ internal sealed class PermitService(
     public Task<(Guid Id, CertificateLink Link)> IssueAsync(Caller caller, string key, string campaign) =>
         audit.DoAsync(caller, Scopes.PermitsWrite, key, async () =>
         {
-            caller.Needs(Scopes.TallyWrite);
+            caller.EnsureScope(Scopes.TallyWrite);
             if (!Texts.IsSlug(campaign))
             {
                 throw new ProblemException(PermitProblems.CampaignUnknown);
             }
 
-            var outcome = await GrainOf(key).IssueAsync(campaign);
+            var outcome = await GetGrainOrThrow(key).IssueAsync(campaign);
             return outcome.Status switch
             {
                 IssueStatus.UnknownDossier => throw new ProblemException(PermitProblems.DossierUnknown),
                 IssueStatus.UnknownCampaign => throw new ProblemException(PermitProblems.CampaignUnknown),
                 IssueStatus.NotValid => throw new ProblemException(PermitProblems.NotValid),
-                _ => (outcome.Certificate!.Id, await links.OfAsync(caller, campaign, outcome.Certificate.Id)),
+                _ => (outcome.Certificate!.Id, await links.CreateAsync(caller, campaign, outcome.Certificate.Id)),
             };
         });
 
@@ -113,8 +114,8 @@ internal sealed class PermitService(
         CancellationToken cancellationToken
     )
     {
-        caller.Needs(Scopes.PermitsRead);
-        Check(filter.Code);
+        caller.EnsureScope(Scopes.PermitsRead);
+        ValidateCode(filter.Code);
         await audit.AddAccessAsync(caller);
         return await alerts.ListAsync(filter, after, limit, cancellationToken);
     }
@@ -126,11 +127,11 @@ internal sealed class PermitService(
         CancellationToken cancellationToken
     )
     {
-        caller.Needs(Scopes.PermitsRead);
-        Check(search.Code);
+        caller.EnsureScope(Scopes.PermitsRead);
+        ValidateCode(search.Code);
         await audit.AddAccessAsync(caller);
         var page = await alerts.SearchAsync(search, query, time.GetUtcNow(), cancellationToken);
-        return page.Select(AlertBody.Of);
+        return page.Select(AlertBody.From);
     }
 
     /// <summary>Returns all open alerts, page by page.</summary>
@@ -139,9 +140,9 @@ internal sealed class PermitService(
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        caller.Needs(Scopes.PermitsRead);
+        caller.EnsureScope(Scopes.PermitsRead);
         await audit.AddAccessAsync(caller);
-        await foreach (var page in alerts.PagesAsync(new AlertFilter(IsOpen: true), cancellationToken))
+        await foreach (var page in alerts.ReadPagesAsync(new AlertFilter(IsOpen: true), cancellationToken))
         {
             yield return page;
         }
@@ -153,15 +154,15 @@ internal sealed class PermitService(
         {
             if (
                 body.Comment is { } comment
-                && (comment.Length > MaxComment || comment.Contains('\0', StringComparison.Ordinal))
+                && (comment.Length > MaxCommentLength || comment.Contains('\0', StringComparison.Ordinal))
             )
             {
                 throw new ProblemException(
                     Problem.Invalid,
-                    $"A comment has {MaxComment} characters at most, and no NUL."
+                    $"A comment has {MaxCommentLength} characters at most, and no NUL."
                 )
                 {
-                    French = $"Un commentaire compte au plus {MaxComment} caractères, sans caractère nul.",
+                    French = $"Un commentaire compte au plus {MaxCommentLength} caractères, sans caractère nul.",
                 };
             }
 
@@ -180,13 +181,13 @@ internal sealed class PermitService(
         audit.DoAsync(caller, Scopes.PermitsAdmin, "alerts", async () =>
         {
             var count = 0;
-            await foreach (var page in alerts.PagesAsync(new AlertFilter(), cancellationToken))
+            await foreach (var page in alerts.ReadPagesAsync(new AlertFilter(), cancellationToken))
             {
                 string[] keys = [.. page.Select(alert => alert.Key).Distinct()];
                 await FanOut.CountAsync(
                     keys,
                     options.Value.FanOut,
-                    key => grains.GetDossierGrain(key).ForgetAlertsAsync(),
+                    key => grains.GetDossierGrain(key).DeleteAlertsAsync(),
                     cancellationToken
                 );
                 count += page.Length;
@@ -198,8 +199,8 @@ internal sealed class PermitService(
     /// <summary>Returns the statistics of each department for the last seven days.</summary>
     public async Task<Actors.Permits.Dashboard> GetOverviewAsync(Caller caller, CancellationToken cancellationToken)
     {
-        caller.Needs(Scopes.PermitsRead);
-        return await dashboards.OfWeekBeforeAsync(calendar.DayOf(time.GetUtcNow()), cancellationToken);
+        caller.EnsureScope(Scopes.PermitsRead);
+        return await dashboards.BuildForWeekBeforeAsync(calendar.GetDate(time.GetUtcNow()), cancellationToken);
     }
 
     /// <summary>Returns the monthly reports in an inclusive range of months.</summary>
@@ -210,9 +211,9 @@ internal sealed class PermitService(
         CancellationToken cancellationToken
     )
     {
-        caller.Needs(Scopes.PermitsRead);
+        caller.EnsureScope(Scopes.PermitsRead);
         var stored = await reports.ListAsync(from, until, cancellationToken);
-        return [.. stored.Select(report => ReportBody.Of(report, Downloads))];
+        return [.. stored.Select(report => ReportBody.From(report, DownloadsPath))];
     }
 
     /// <summary>Returns the report of a past month, computing it first if it does not exist yet.</summary>
@@ -223,8 +224,8 @@ internal sealed class PermitService(
         CancellationToken cancellationToken
     )
     {
-        caller.Needs(Scopes.PermitsRead);
-        if (month >= calendar.MonthOf(time.GetUtcNow()))
+        caller.EnsureScope(Scopes.PermitsRead);
+        if (month >= calendar.GetMonth(time.GetUtcNow()))
         {
             throw new ProblemException(
                 PermitProblems.ReportUnknown,
@@ -246,7 +247,7 @@ internal sealed class PermitService(
     }
 
     /// <summary>Returns a page of the log of validity checks, newest first.</summary>
-    public async ValueTask<ImmutableArray<PlacedLookup>> ListChecksAsync(
+    public async ValueTask<ImmutableArray<PermitLookupRow>> ListChecksAsync(
         Caller caller,
         long? number,
         long? before,
@@ -254,9 +255,9 @@ internal sealed class PermitService(
         CancellationToken cancellationToken
     )
     {
-        caller.Needs(Scopes.PermitsAdmin);
+        caller.EnsureScope(Scopes.PermitsAdmin);
         await audit.AddAccessAsync(caller);
-        return await permits.LookupsAsync(number, before, limit, cancellationToken);
+        return await permits.ListLookupsAsync(number, before, limit, cancellationToken);
     }
 
     /// <summary>Returns the schedules with their next run time and recent runs.</summary>
@@ -265,7 +266,7 @@ internal sealed class PermitService(
         CancellationToken cancellationToken
     )
     {
-        caller.Needs(Scopes.PermitsRead);
+        caller.EnsureScope(Scopes.PermitsRead);
         return await Task.WhenAll(
             PermitJobs.All.Select(async name =>
             {
@@ -276,7 +277,7 @@ internal sealed class PermitService(
                     info.IsRunning,
                     info.Next,
                     info.LastSuccess,
-                    await runs.ListAsync(name, Runs, cancellationToken)
+                    await runs.ListAsync(name, MaxListedRuns, cancellationToken)
                 );
             })
         );
@@ -293,7 +294,7 @@ internal sealed class PermitService(
                 )
         );
 
-    private static void Check(AlertCode? code)
+    private static void ValidateCode(AlertCode? code)
     {
         if (code is { } given && !Enum.IsDefined(given))
         {
@@ -315,13 +316,13 @@ internal sealed class PermitService(
         var snooze = body.SnoozedUntil switch
         {
             null => "",
-            { } until when until > time.GetUtcNow() => $" snoozed until {calendar.DayOf(until):yyyy-MM-dd}",
+            { } until when until > time.GetUtcNow() => $" snoozed until {calendar.GetDate(until):yyyy-MM-dd}",
             _ => " woken",
         };
         return handled + comment + snooze;
     }
 
-    private IDossierGrain GrainOf(string key) =>
+    private IDossierGrain GetGrainOrThrow(string key) =>
         DossierReader.IsKey(key)
             ? grains.GetDossierGrain(key)
             : throw new ProblemException(PermitProblems.DossierUnknown);

@@ -13,7 +13,7 @@ internal static class PermitsExtensions
     /// Allows CORS requests to the validity check from any origin. The legacy public site calls it from another origin,
     /// and it needs no cookies or other credentials.
     /// </summary>
-    public static void UsePermitsOrigins(this WebApplication app) =>
+    public static void UsePermitCheckCors(this WebApplication app) =>
         app.UseWhen(
             static context =>
                 context.Request.Path.StartsWithSegments(CheckEndpoint.Path, StringComparison.OrdinalIgnoreCase),
@@ -33,7 +33,7 @@ internal static class PermitsExtensions
         routes.MapAlerts();
         routes.MapReports();
         routes.MapSchedules();
-        routes.MapSeedRoutes(app.Services.GetRequiredService<IOptions<PermitOptions>>().Value.Prefix);
+        routes.MapLegacyPermitRoutes(app.Services.GetRequiredService<IOptions<PermitOptions>>().Value.Prefix);
         routes.MapMailPreview();
     }
 }

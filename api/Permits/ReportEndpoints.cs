@@ -3,11 +3,11 @@ namespace Actors.Api.Permits;
 /// <summary>The endpoints for department statistics, monthly reports and the log of validity checks.</summary>
 internal static class ReportEndpoints
 {
-    private const int MostMonths = 60;
+    private const int MaxMonths = 60;
 
     public static void MapReports(this IEndpointRouteBuilder app)
     {
-        app.MapGet("/api/permits/overview", OverviewAsync)
+        app.MapGet("/api/permits/overview", GetOverviewAsync)
             .RequireScope(Scopes.PermitsRead)
             .WithName("permitsOverview")
             .WithSummary(
@@ -21,21 +21,21 @@ internal static class ReportEndpoints
             .WithSummary("Lists monthly reports by month and department. Defaults to the last twelve months.")
             .Produces<ReportPage>()
             .ProducesProblem(StatusCodes.Status400BadRequest);
-        app.MapGet("/api/permits/checks", ChecksAsync)
+        app.MapGet("/api/permits/checks", ListChecksAsync)
             .RequireScope(Scopes.PermitsAdmin)
             .WithName("listPermitChecks")
             .WithSummary("Lists permit validity checks and their callers, newest first.")
             .Produces<LookupPage>();
     }
 
-    private static async Task<PermitsOverview> OverviewAsync(
+    private static async Task<PermitsOverview> GetOverviewAsync(
         Caller caller,
         PermitService permits,
         CancellationToken cancellationToken
     )
     {
         var dashboard = await permits.GetOverviewAsync(caller, cancellationToken);
-        return new PermitsOverview(dashboard.Groups, dashboard.From, dashboard.To, permits.Downloads);
+        return new PermitsOverview(dashboard.Groups, dashboard.From, dashboard.To, permits.DownloadsPath);
     }
 
     private static async Task<ReportPage> ListAsync(
@@ -48,24 +48,24 @@ internal static class ReportEndpoints
         CancellationToken cancellationToken
     )
     {
-        var current = calendar.MonthOf(time.GetUtcNow());
+        var current = calendar.GetMonth(time.GetUtcNow());
         if (
-            Month(from, current.AddMonths(-12)) is not { } first
-            || Month(until, current) is not { } last
+            ParseMonth(from, current.AddMonths(-12)) is not { } first
+            || ParseMonth(until, current) is not { } last
             || last < first
-            || last > first.AddMonths(MostMonths)
+            || last > first.AddMonths(MaxMonths)
         )
         {
             throw new ProblemException(
                 Problem.Invalid,
-                $"'from' and 'until' must be months such as 2026-01, in order and at most {MostMonths} months apart."
+                $"'from' and 'until' must be months such as 2026-01, in order and at most {MaxMonths} months apart."
             );
         }
 
         return new ReportPage(await permits.ListReportsAsync(caller, first, last, cancellationToken));
     }
 
-    private static async Task<LookupPage> ChecksAsync(
+    private static async Task<LookupPage> ListChecksAsync(
         Caller caller,
         PermitService permits,
         long? number,
@@ -76,10 +76,10 @@ internal static class ReportEndpoints
     {
         limit = Math.Clamp(limit, 1, 1_000);
         var page = await permits.ListChecksAsync(caller, number, before, limit, cancellationToken);
-        return new LookupPage([.. page.Select(row => row.Lookup)], page.Length < limit ? null : page[^1].Place);
+        return new LookupPage([.. page.Select(row => row.Lookup)], page.Length < limit ? null : page[^1].Position);
     }
 
-    private static DateOnly? Month(string? text, DateOnly defaultMonth)
+    private static DateOnly? ParseMonth(string? text, DateOnly defaultMonth)
     {
         if (text is null)
         {
@@ -125,7 +125,7 @@ internal sealed record ReportBody(
     string Url
 )
 {
-    public static ReportBody Of(StoredReport stored, string prefix)
+    public static ReportBody From(StoredReport stored, string prefix)
     {
         var report = stored.Report;
         var group = Uri.EscapeDataString(report.Group.Id);
@@ -200,15 +200,15 @@ internal sealed record StartedRunBody(Guid Run);
 /// The staff routes of the legacy back office, under <c>/api/{prefix}</c>. Unlike the originals, they require a token.
 /// Downloads also accept it as the HTTP Basic password, so that they work in a browser.
 /// </summary>
-internal static class SeedEndpoints
+internal static class LegacyPermitEndpoints
 {
-    public static void MapSeedRoutes(this IEndpointRouteBuilder app, string prefix)
+    public static void MapLegacyPermitRoutes(this IEndpointRouteBuilder app, string prefix)
     {
         var legacy = app.MapGroup("/api/" + prefix);
         legacy
             .MapGet("alerts/download", DownloadAlerts)
             .RequireScope(Scopes.PermitsRead)
-            .AsksForPassword()
+            .WithBasicChallenge()
             .WithName("downloadAlerts")
             .WithSummary("Downloads the open alerts as an Excel workbook.")
             .Produces(StatusCodes.Status200OK, contentType: Workbook.ContentType);
@@ -239,7 +239,7 @@ internal static class SeedEndpoints
         legacy
             .MapGet("monthly-reports/{year}/{month}/{group}/download", DownloadReportAsync)
             .RequireScope(Scopes.PermitsRead)
-            .AsksForPassword()
+            .WithBasicChallenge()
             .WithName("downloadReport")
             .WithSummary("Downloads a monthly report as an Excel workbook, computing it first if necessary.")
             .Produces(StatusCodes.Status200OK, contentType: Workbook.ContentType)
@@ -291,7 +291,7 @@ internal static class SeedEndpoints
         return Results.Stream(
             output => ReportSheet.WriteAsync(report, output, cancellationToken),
             Workbook.ContentType,
-            ReportSheet.FileName(report.Report)
+            ReportSheet.GetFileName(report.Report)
         );
     }
 }

@@ -13,39 +13,42 @@ namespace Actors.Api.Printing;
 internal sealed partial class DocumentConverter(
     IOptions<PrintingOptions> options,
     TimeProvider time,
-    ILogger<DocumentConverter> log
+    ILogger<DocumentConverter> logger
 ) : IDisposable
 {
-    private const int AtOnce = 2;
-    private const int MaxWaiting = 20;
+    private const int MaxConcurrency = 2;
+    private const int MaxQueuedPerSender = 20;
     private const int MaxListBytes = 1_000;
     private const int MaxLengthDigits = 12;
     private const int BufferBytes = 64 << 10;
 
     /// <summary>Includes the time spent in the queue. The script itself limits a conversion to 45 seconds.</summary>
-    private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(3);
-    private static readonly TimeSpan s_listAge = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan s_firstListPatience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan s_formatsMaxAge = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_firstListTimeout = TimeSpan.FromSeconds(2);
 
-    private readonly SemaphoreSlim _places = new(AtOnce);
-    private readonly PartitionedRateLimiter<string> _turns = PartitionedRateLimiter.Create<string, string>(person =>
-        RateLimitPartition.GetConcurrencyLimiter(person, static _ => new ConcurrencyLimiterOptions
-        {
-            PermitLimit = 1,
-            QueueLimit = MaxWaiting,
-        })
+    private readonly SemaphoreSlim _slots = new(MaxConcurrency);
+    private readonly PartitionedRateLimiter<string> _senderLimiter = PartitionedRateLimiter.Create<string, string>(
+        sender =>
+            RateLimitPartition.GetConcurrencyLimiter(sender, static _ => new ConcurrencyLimiterOptions
+            {
+                PermitLimit = 1,
+                QueueLimit = MaxQueuedPerSender,
+            })
     );
 
     private readonly Lock _lock = new();
-    private Task? _listing;
-    private long _listedAt;
+    private Task? _refreshTask;
+    private long _refreshStartedAt;
     private volatile string[]? _formats;
 
     /// <summary>Returns the formats that can be printed, and the programs that would add more.</summary>
     /// <remarks>Waits up to two seconds for the converter until it has responded once, then uses the cache.</remarks>
     public async Task<PrintableFormats> DescribeAsync()
     {
-        await ListAsync().WaitAsync(s_firstListPatience, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await RefreshFormatsAsync()
+            .WaitAsync(s_firstListTimeout, time)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var formats = _formats ?? [];
         (string Format, string Program)[] needs =
         [
@@ -83,9 +86,9 @@ internal sealed partial class DocumentConverter(
 
     /// <summary>Returns whether the converter supports a format.</summary>
     /// <exception cref="IOException">Print:Converter is set, but that service has never responded.</exception>
-    public async Task<bool> TakesAsync(string format, CancellationToken cancellationToken)
+    public async Task<bool> SupportsAsync(string format, CancellationToken cancellationToken)
     {
-        await ListAsync().WaitAsync(cancellationToken);
+        await RefreshFormatsAsync().WaitAsync(cancellationToken);
         if (_formats is { } formats)
         {
             return formats.Contains(format);
@@ -107,21 +110,21 @@ internal sealed partial class DocumentConverter(
         SpoolFile spool,
         string format,
         PrintTicket ticket,
-        string person,
+        string sender,
         CancellationToken cancellationToken
     )
     {
-        using var timeout = new CancellationTokenSource(s_patience, time);
-        using var both = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
+        using var timeout = new CancellationTokenSource(s_timeout, time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
         try
         {
-            using var turn = await _turns.AcquireAsync(person, permitCount: 1, both.Token);
-            if (!turn.IsAcquired)
+            using var lease = await _senderLimiter.AcquireAsync(sender, permitCount: 1, linked.Token);
+            if (!lease.IsAcquired)
             {
                 throw new TimeoutException("Too many files from one sender are waiting for conversion.");
             }
 
-            await _places.WaitAsync(both.Token);
+            await _slots.WaitAsync(linked.Token);
             try
             {
                 await using var file = spool.Open();
@@ -129,23 +132,23 @@ internal sealed partial class DocumentConverter(
                 var colors = ticket.Gray ? "gray" : "color";
                 var request = $"{format} {file.Length} {layout} {colors}";
                 // Cancellation kills the sandbox or closes the connection. Either one stops the conversion.
-                return await AskAsync(request, file, options.Value.MaxSize, both.Token);
+                return await SendRequestAsync(request, file, options.Value.MaxSize, linked.Token);
             }
             finally
             {
-                _places.Release();
+                _slots.Release();
             }
         }
-        catch (OperationCanceledException late) when (!cancellationToken.IsCancellationRequested)
+        catch (OperationCanceledException exception) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new TimeoutException("The converter is busy.", late);
+            throw new TimeoutException("The converter is busy.", exception);
         }
     }
 
     public void Dispose()
     {
-        _places.Dispose();
-        _turns.Dispose();
+        _slots.Dispose();
+        _senderLimiter.Dispose();
     }
 
     /// <summary>Sends the request line and the file, then overwrites the file with the response body.</summary>
@@ -153,22 +156,22 @@ internal sealed partial class DocumentConverter(
     /// The length of the response body. The body is not read if it exceeds <paramref name="maxBytes"/>.
     /// </returns>
     private static async Task<long> ExchangeAsync(
-        Stream to,
-        Stream from,
+        Stream requestStream,
+        Stream responseStream,
         string request,
         Stream file,
         long maxBytes,
         CancellationToken cancellationToken
     )
     {
-        await to.WriteAsync(Encoding.ASCII.GetBytes(request + '\n'), cancellationToken);
-        await file.CopyToAsync(to, cancellationToken);
-        await to.FlushAsync(cancellationToken);
+        await requestStream.WriteAsync(Encoding.ASCII.GetBytes(request + '\n'), cancellationToken);
+        await file.CopyToAsync(requestStream, cancellationToken);
+        await requestStream.FlushAsync(cancellationToken);
         var length = 0L;
         var buffer = new byte[BufferBytes];
         for (var digits = 0; ; digits++)
         {
-            await from.ReadExactlyAsync(buffer.AsMemory(0, 1), cancellationToken);
+            await responseStream.ReadExactlyAsync(buffer.AsMemory(0, 1), cancellationToken);
             if (buffer[0] == '\n')
             {
                 break;
@@ -191,7 +194,7 @@ internal sealed partial class DocumentConverter(
         while (file.Position < length)
         {
             var count = (int)Math.Min(length - file.Position, buffer.Length);
-            await from.ReadExactlyAsync(buffer.AsMemory(0, count), cancellationToken);
+            await responseStream.ReadExactlyAsync(buffer.AsMemory(0, count), cancellationToken);
             await file.WriteAsync(buffer.AsMemory(0, count), cancellationToken);
         }
 
@@ -199,41 +202,46 @@ internal sealed partial class DocumentConverter(
     }
 
     /// <summary>Refreshes the cached formats if they are stale. Callers wait only while the cache is empty.</summary>
-    private Task ListAsync()
+    private Task RefreshFormatsAsync()
     {
         lock (_lock)
         {
             var shouldRetry = _formats is null && options.Value.Converter is not null;
-            var isStale = shouldRetry || time.GetElapsedTime(_listedAt) > s_listAge;
-            if (_listing is null || (_listing.IsCompleted && isStale))
+            var isStale = shouldRetry || time.GetElapsedTime(_refreshStartedAt) > s_formatsMaxAge;
+            if (_refreshTask is null || (_refreshTask.IsCompleted && isStale))
             {
-                _listing = Task.Run(ReadListAsync);
-                _listedAt = time.GetTimestamp();
+                _refreshTask = Task.Run(LoadFormatsAsync);
+                _refreshStartedAt = time.GetTimestamp();
             }
 
-            return _formats is null ? _listing : Task.CompletedTask;
+            return _formats is null ? _refreshTask : Task.CompletedTask;
         }
     }
 
-    private async Task ReadListAsync()
+    private async Task LoadFormatsAsync()
     {
         try
         {
-            using var timeout = new CancellationTokenSource(s_patience, time);
+            using var timeout = new CancellationTokenSource(s_timeout, time);
             using var list = new MemoryStream();
-            await AskAsync("list", list, MaxListBytes, timeout.Token);
+            await SendRequestAsync("list", list, MaxListBytes, timeout.Token);
             _formats = Encoding
                 .ASCII.GetString(list.ToArray())
                 .Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries);
         }
-        catch (Exception failure) when (failure is IOException or OperationCanceledException)
+        catch (Exception exception) when (exception is IOException or OperationCanceledException)
         {
             // Conversion is optional unless Print:Converter is set. /readyz reports what is missing.
-            LogAway(options.Value.Converter is null ? LogLevel.Debug : LogLevel.Warning, failure);
+            LogConverterUnavailable(options.Value.Converter is null ? LogLevel.Debug : LogLevel.Warning, exception);
         }
     }
 
-    private async Task<long> AskAsync(string request, Stream file, long maxBytes, CancellationToken cancellationToken)
+    private async Task<long> SendRequestAsync(
+        string request,
+        Stream file,
+        long maxBytes,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
@@ -264,12 +272,12 @@ internal sealed partial class DocumentConverter(
             // The sandbox can read the environment of its first process, bubblewrap, so pass no secrets to it.
             start.Environment.Clear();
             start.Environment["PATH"] = "/usr/bin:/bin";
-            using var box = Process.Start(start)!;
+            using var sandbox = Process.Start(start)!;
             try
             {
                 return await ExchangeAsync(
-                    box.StandardInput.BaseStream,
-                    box.StandardOutput.BaseStream,
+                    sandbox.StandardInput.BaseStream,
+                    sandbox.StandardOutput.BaseStream,
                     request,
                     file,
                     maxBytes,
@@ -278,17 +286,17 @@ internal sealed partial class DocumentConverter(
             }
             finally
             {
-                box.Kill(entireProcessTree: true);
+                sandbox.Kill(entireProcessTree: true);
             }
         }
-        catch (Exception failure) when (failure is SocketException or Win32Exception)
+        catch (Exception exception) when (exception is SocketException or Win32Exception)
         {
-            throw new IOException("The converter cannot be reached.", failure);
+            throw new IOException("The converter cannot be reached.", exception);
         }
     }
 
     [LoggerMessage(Message = "The converter for photos and office documents is not responding.")]
-    private partial void LogAway(LogLevel level, Exception failure);
+    private partial void LogConverterUnavailable(LogLevel level, Exception exception);
 }
 
 /// <summary>The document formats that this installation can print.</summary>

@@ -25,16 +25,16 @@ internal static class DocumentFormats
 
     /// <summary>Returns the format of a file, or null if it is not recognized.</summary>
     /// <remarks>The file name is used only to detect plain text, which has no signature.</remarks>
-    public static string? Of(string path, string name)
+    public static string? Detect(string path, string name)
     {
-        using var file = new Glimpse(path);
+        using var file = new ReadLimitedFileStream(path);
         var buffer = new byte[HeadBytes];
         var head = Encoding.Latin1.GetString(buffer, 0, file.ReadAtLeast(buffer, HeadBytes, throwOnEndOfStream: false));
         return head switch
         {
             ['\xff', '\xd8', '\xff', ..] => "jpeg",
             ['\x89', 'P', 'N', 'G', ..] => "png",
-            ['P', 'K', '\x03', '\x04', ..] => OfArchive(file),
+            ['P', 'K', '\x03', '\x04', ..] => DetectArchive(file),
             _ when Has(0, "RIFF") && Has(8, "WEBP") => "webp",
             _ when Has(4, "ftyphei") || Has(4, "ftyphev") || Has(4, "ftypmif1") || Has(4, "ftypmsf1") => "heic",
             _ when Has(0, @"{\rtf") => "rtf",
@@ -50,12 +50,12 @@ internal static class DocumentFormats
 
     /// <summary>Rewrites a text file as UTF-8. Returns false if the file is not text.</summary>
     /// <remarks>Falls back from Western encodings to Cyrillic, the other script that the print pages support.</remarks>
-    public static async Task<bool> ToUtf8Async(SpoolFile spool, CancellationToken cancellationToken)
+    public static async Task<bool> TryConvertToUtf8Async(SpoolFile spool, CancellationToken cancellationToken)
     {
         var bytes = new ReadOnlySequence<byte>(await File.ReadAllBytesAsync(spool.Path, cancellationToken));
         if (
             !new Charset(declared: null).TryRead(bytes, out var utf8)
-            && !Charset.Named("windows-1251")!.TryRead(bytes, out utf8)
+            && !Charset.FromName("windows-1251")!.TryRead(bytes, out utf8)
         )
         {
             return false;
@@ -72,7 +72,7 @@ internal static class DocumentFormats
         return true;
     }
 
-    private static string? OfArchive(FileStream file)
+    private static string? DetectArchive(FileStream file)
     {
         try
         {
@@ -106,7 +106,8 @@ internal static class DocumentFormats
             bool Has(string folder) =>
                 archive.Entries.Any(part => part.FullName.StartsWith(folder, StringComparison.Ordinal));
         }
-        catch (Exception broken) when (broken is InvalidDataException or NotSupportedException or EndOfStreamException)
+        catch (Exception exception)
+            when (exception is InvalidDataException or NotSupportedException or EndOfStreamException)
         {
             // An office program could not open this archive either.
             return null;
@@ -117,15 +118,15 @@ internal static class DocumentFormats
     /// A file stream that allows 2 MiB of reads in total, from any position. ZipArchive loads the whole central
     /// directory into memory, and this limits it to about 20,000 entries.
     /// </summary>
-    private sealed class Glimpse(string path) : FileStream(path, FileMode.Open, FileAccess.Read)
+    private sealed class ReadLimitedFileStream(string path) : FileStream(path, FileMode.Open, FileAccess.Read)
     {
-        private long _left = 2 << 20;
+        private long _remainingBytes = 2 << 20;
 
         // In a class derived from FileStream, the span overload also calls this method.
         public override int Read(byte[] buffer, int offset, int count)
         {
-            _left -= count;
-            if (_left < 0)
+            _remainingBytes -= count;
+            if (_remainingBytes < 0)
             {
                 throw new InvalidDataException("The archive has too many entries.");
             }

@@ -6,7 +6,7 @@ namespace Actors.Api.Printing;
 internal static class FileEndpoints
 {
     private const int MaxBodyBytes = 64 << 10;
-    private const int MaxPrinted = 10;
+    private const int MaxFilesPerJob = 10;
     private const int BufferBytes = 64 << 10;
 
     public static void MapFiles(this IEndpointRouteBuilder print)
@@ -16,9 +16,9 @@ internal static class FileEndpoints
             .WithName("registerFile")
             .WithSummary("Registers a file and returns the PIN under which to upload it.")
             .ProducesProblem(StatusCodes.Status403Forbidden)
-            .WithExample(PrintExamples.File, PrintExamples.FileAnswer);
+            .WithExample(PrintExamples.File, PrintExamples.FileResponse);
         print
-            .MapGet("/static/{filename}", ReadAsync)
+            .MapGet("/static/{filename}", DownloadAsync)
             .WithName("getContent")
             .WithSummary("Downloads a stored PDF. A download with a terminal's token marks the file as taken.")
             .Produces(StatusCodes.Status200OK, contentType: "application/pdf");
@@ -31,25 +31,25 @@ internal static class FileEndpoints
         pins.MapPost("", UploadEndpoint.UploadAsync)
             .WithName("uploadFile")
             .WithSummary("Uploads the file's content. The content cannot be replaced afterwards.")
-            .ExpectLongBodies()
+            .WithStreamedBody()
             .WithMetadata(new DisableRequestSizeLimitAttribute())
             .ProducesProblem(StatusCodes.Status416RangeNotSatisfiable)
-            .WithExample(answer: PrintExamples.FileAnswer);
+            .WithExample(response: PrintExamples.FileResponse);
         pins.MapGet("", GetAsync)
             .WithName("getFile")
             .WithSummary("Returns the file's stored name and options. With a terminal's token, this counts as a print.")
             .ProducesProblem(StatusCodes.Status415UnsupportedMediaType)
-            .WithExample(answer: PrintExamples.Found);
+            .WithExample(response: PrintExamples.Found);
         pins.MapPatch("", ChangeAsync)
             .WithName("changeFile")
             .WithSummary("Updates the file's print options. Can be called any number of times.")
             .ProducesProblem(StatusCodes.Status416RangeNotSatisfiable)
-            .WithExample(PrintExamples.Options, PrintExamples.FileAnswer);
+            .WithExample(PrintExamples.Options, PrintExamples.FileResponse);
         pins.MapDelete("", DeleteAsync)
             .WithName("deleteFile")
             .WithSummary("Deletes the file and frees its PIN. Requires the owner's credentials or print.file.send.")
             .ProducesProblem(StatusCodes.Status403Forbidden)
-            .WithExample(answer: PrintExamples.Done);
+            .WithExample(response: PrintExamples.Done);
     }
 
     public static void MapQr(this IEndpointRouteBuilder print)
@@ -61,13 +61,13 @@ internal static class FileEndpoints
             .ProducesProblem(StatusCodes.Status415UnsupportedMediaType)
             .ProducesProblem(StatusCodes.Status429TooManyRequests)
             .WithExample(PrintExamples.Print, PrintExamples.Done);
-        print.MapGet("/qr", TerminalSockets.Refuse).ExcludeFromDescription();
+        print.MapGet("/qr", TerminalSocketMiddleware.Refuse).ExcludeFromDescription();
     }
 
     /// <summary>Returns print-api's success response, <c>{"status":"ok"}</c>.</summary>
-    public static IResult Done() => SnakeJson.Of(new { Status = "ok" });
+    public static IResult OkResponse() => SnakeJson.ToResult(new { Status = "ok" });
 
-    public static IResult Answer(PrintFileInfo file) => SnakeJson.Of(new { file.Pin, file.Options });
+    public static IResult FileResponse(PrintFileInfo file) => SnakeJson.ToResult(new { file.Pin, file.Options });
 
     private static async Task<IResult> RegisterAsync(HttpContext http, MemberLookup members, FileIntake intake)
     {
@@ -84,7 +84,7 @@ internal static class FileEndpoints
             return PrintProblems.NotAMember.ToResult();
         }
 
-        if (FileBody.ExtensionOf(body.Filename!) is null)
+        if (FileBody.GetExtension(body.Filename!) is null)
         {
             return PrintProblems.BadName.ToResult();
         }
@@ -96,14 +96,14 @@ internal static class FileEndpoints
             owner,
             PrintOptions.Default.With(body.ToChange())
         );
-        var (file, refused) = await intake.ReserveAsync(command, UploadQuota.AddressOf(http), http.RequestAborted);
-        return refused?.ToResult() ?? Answer(file!);
+        var (file, rejection) = await intake.ReserveAsync(command, UploadQuota.GetAddress(http), http.RequestAborted);
+        return rejection?.ToResult() ?? FileResponse(file!);
     }
 
     private static async Task<IResult> GetAsync(HttpContext http, IGrainFactory grains, string pin)
     {
         var grain = grains.GetPrintFileGrain(pin);
-        var terminal = TerminalNames.IdOf(http.User);
+        var terminal = TerminalNames.GetTerminalId(http.User);
         var (isInQuota, file, limit) = terminal is not null
             ? await grain.TakeAsync(terminal)
             : new TakeOutcome(IsInQuota: true, await grain.GetAsync());
@@ -122,8 +122,8 @@ internal static class FileEndpoints
             return PrintProblems.NotUploaded.ToResult();
         }
 
-        var options = terminal is null ? file.Options : file.Options.Numbered(file.Pages);
-        return SnakeJson.Of(new { Filename = file.StoredName, Options = options });
+        var options = terminal is null ? file.Options : file.Options.WithExplicitPages(file.Pages);
+        return SnakeJson.ToResult(new { Filename = file.StoredName, Options = options });
     }
 
     private static async Task<IResult> ChangeAsync(
@@ -136,8 +136,8 @@ internal static class FileEndpoints
         var change = await PrintBodies.ReadAsync<OptionsBody>(http, MaxBodyBytes);
         var outcome = await grains.GetPrintFileGrain(pin).ChangeAsync(change.ToChange());
         return outcome.Status is PrintFileStatus.Done
-            ? Answer(outcome.File!)
-            : PrintProblems.Of(outcome.Status, pin, options.Value).ToResult();
+            ? FileResponse(outcome.File!)
+            : PrintProblems.Create(outcome.Status, pin, options.Value).ToResult();
     }
 
     private static async Task<IResult> DeleteAsync(
@@ -168,11 +168,11 @@ internal static class FileEndpoints
         }
 
         await intake.RemoveAsync(file);
-        return Done();
+        return OkResponse();
     }
 
     /// <summary>Streams a stored PDF. No token is required, because the stored name cannot be guessed.</summary>
-    private static async Task<IResult> ReadAsync(
+    private static async Task<IResult> DownloadAsync(
         HttpContext http,
         IFileStore store,
         IGrainFactory grains,
@@ -191,7 +191,7 @@ internal static class FileEndpoints
         response.ContentLength = content.Length;
         response.Headers.ContentDisposition = "inline; filename=\"document.pdf\"";
         response.Headers.XContentTypeOptions = "nosniff";
-        if (http.IsAskedForHeadersAlone())
+        if (http.IsHeadRequest())
         {
             return Results.Empty;
         }
@@ -201,17 +201,17 @@ internal static class FileEndpoints
         while (await content.ReadAsync(buffer, http.RequestAborted) is > 0 and var count)
         {
             left -= count;
-            if (left == 0 && TerminalNames.IdOf(http.User) is { } terminal)
+            if (left == 0 && TerminalNames.GetTerminalId(http.User) is { } terminal)
             {
                 // A terminal prints any complete download, so notify its grain before sending the last chunk. If that
                 // chunk is lost, the PIN still works. In the opposite order, a failure would print the file twice.
-                await Retry.UntilAnsweredAsync(
+                await Retry.ExecuteAsync(
                     async _ =>
                     {
-                        await grains.GetTerminalGrain(terminal).FetchedAsync(filename);
+                        await grains.GetTerminalGrain(terminal).MarkFetchedAsync(filename);
                         return true;
                     },
-                    PrintService.Patience,
+                    PrintService.RetryTimeout,
                     time,
                     CancellationToken.None
                 );
@@ -234,18 +234,18 @@ internal static class FileEndpoints
         var body = await PrintBodies.ReadAsync<QrBody>(http, MaxBodyBytes);
         return await codes.WithTerminalAsync(http, body.QrToken!, async (terminal, token) =>
         {
-            var answer = await pins.JudgeAsync(
-                pins.AskerOf(http),
+            var result = await pins.AttemptAsync(
+                pins.GetClient(http),
                 body.Surname,
                 surname => service.PrintAsync(terminal, token, [.. body.Pins], surname, http.RequestAborted),
-                static answer => answer.IsFailedAttempt,
+                static result => result.IsFailedAttempt,
                 http.RequestAborted
             );
-            return answer switch
+            return result switch
             {
-                { Wait: { } wait } => http.TooManyAttempts(wait, answer.Problem),
-                { Value: { Job: not null } } => Done(),
-                _ => answer.Value!.ToResult(),
+                { Wait: { } wait } => http.TooManyAttempts(wait, result.Problem),
+                { Value: { Job: not null } } => OkResponse(),
+                _ => result.Value!.ToResult(),
             };
         });
     }
@@ -261,9 +261,9 @@ internal static class FileEndpoints
 
         public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
         {
-            if (Files!.Value.Contains(null!) || Pins.Count() is 0 or > MaxPrinted)
+            if (Files!.Value.Contains(null!) || Pins.Count() is 0 or > MaxFilesPerJob)
             {
-                yield return new($"Set should have 1 to {MaxPrinted} strings", ["files"]);
+                yield return new($"Set should have 1 to {MaxFilesPerJob} strings", ["files"]);
             }
         }
     }

@@ -1,11 +1,11 @@
 namespace Actors.Api.Printing;
 
 /// <summary>The result of a <see cref="FileIntake"/> step: either the file or the reason for rejecting it.</summary>
-internal sealed record Intake(PrintFileInfo? File, PrintAnswer? Refused = null)
+internal sealed record IntakeResult(PrintFileInfo? File, PrintResult? Rejection = null)
 {
-    public static Intake Of(PrintAnswer refused) => new(File: null, refused);
+    public static IntakeResult Rejected(PrintResult rejection) => new(File: null, rejection);
 
-    public static Intake Of(Problem problem) => Of(new PrintAnswer(problem));
+    public static IntakeResult Rejected(Problem problem) => Rejected(new PrintResult(problem));
 }
 
 /// <summary>Converts, validates and stores a document under a PIN. Used for uploads, IPP jobs and email.</summary>
@@ -14,7 +14,7 @@ internal sealed class FileIntake(
     IFileStore store,
     UploadQuota quota,
     UploadSpool spools,
-    PdfCheckers checkers,
+    PdfCheckerPool checkers,
     DocumentConverter converter,
     TimeProvider time,
     IOptions<PrintingOptions> options
@@ -23,36 +23,36 @@ internal sealed class FileIntake(
     /// <summary>
     /// Raster input may exceed the maximum file size by this factor, because its PDF is much smaller.
     /// </summary>
-    public const int RasterFactor = 4;
-    private const int MaxDraws = 64;
+    public const int RasterSizeFactor = 4;
+    private const int MaxPinAttempts = 64;
 
     /// <summary>The length of the random part of a stored name, which makes the name impossible to guess.</summary>
-    private const int RandomSymbols = 128;
+    private const int RandomNameLength = 128;
 
     /// <inheritdoc cref="UploadSpool.Create"/>
-    public SpoolFile NewSpool(Guid file, PrintOwner? owner, string? address, UploadOrigin origin) =>
+    public SpoolFile CreateSpool(Guid file, PrintOwner? owner, string? address, UploadOrigin origin) =>
         spools.Create(file, owner, address, origin);
 
     /// <summary>Reserves a random, unused PIN for a new file.</summary>
-    /// <param name="address">The network address to charge. See <see cref="UploadQuota.AddressOf"/>.</param>
-    public async Task<Intake> ReserveAsync(
+    /// <param name="address">The network address to charge. See <see cref="UploadQuota.GetAddress"/>.</param>
+    public async Task<IntakeResult> ReserveAsync(
         ReservePrintFile command,
         string? address,
         CancellationToken cancellationToken
     )
     {
-        if (!await quota.BeginAsync(address, command.Id, command.Member))
+        if (!await quota.TryReserveAsync(address, command.Id, command.Member))
         {
-            return Intake.Of(PrintProblems.TooMuchKept);
+            return IntakeResult.Rejected(PrintProblems.StorageQuotaExceeded);
         }
 
-        for (var draw = 0; draw < MaxDraws; draw++)
+        for (var attempt = 0; attempt < MaxPinAttempts; attempt++)
         {
             var pin = RandomNumberGenerator.GetString(options.Value.PinSymbols, options.Value.PinLength);
             var file = grains.GetPrintFileGrain(pin);
-            var reserved = await Retry.UntilAnsweredAsync(
+            var reserved = await Retry.ExecuteAsync(
                 _ => file.ReserveAsync(command),
-                PrintService.Patience,
+                PrintService.RetryTimeout,
                 time,
                 cancellationToken
             );
@@ -62,12 +62,12 @@ internal sealed class FileIntake(
             }
         }
 
-        return Intake.Of(PrintProblems.NoPinFree);
+        return IntakeResult.Rejected(PrintProblems.NoPinFree);
     }
 
     /// <summary>Validates and stores the uploaded content of a reserved file.</summary>
     /// <param name="conversion">How to convert the content, or null to accept only PDF, as print-api does.</param>
-    public async Task<Intake> AcceptAsync(
+    public async Task<IntakeResult> AcceptAsync(
         PrintFileInfo file,
         SpoolFile spool,
         PrintTicket? conversion,
@@ -75,19 +75,26 @@ internal sealed class FileIntake(
         CancellationToken cancellationToken
     )
     {
-        var (pages, refused) = await PrepareAsync(spool, file.Name, conversion, file.Owner, address, cancellationToken);
-        if (refused is not null)
+        var (pages, rejection) = await PrepareAsync(
+            spool,
+            file.Name,
+            conversion,
+            file.Owner,
+            address,
+            cancellationToken
+        );
+        if (rejection is not null)
         {
-            return Intake.Of(refused);
+            return IntakeResult.Rejected(rejection);
         }
 
-        var extension = conversion is null ? FileBody.ExtensionOf(file.Name) : null;
+        var extension = conversion is null ? FileBody.GetExtension(file.Name) : null;
         return await StoreAsync(file, spool, pages, extension);
     }
 
     /// <summary>Converts a document, reserves a PIN and stores the PDF. A rejected document is not kept.</summary>
     /// <remarks>Requested pages beyond the end of the document are ignored, as on a real printer.</remarks>
-    public async Task<Intake> AddAsync(
+    public async Task<IntakeResult> AddAsync(
         PrintOwner owner,
         PrinterJob job,
         string source,
@@ -96,10 +103,10 @@ internal sealed class FileIntake(
         CancellationToken cancellationToken
     )
     {
-        var (pages, refused) = await PrepareAsync(spool, job.Name, job.Ticket, owner, address, cancellationToken);
-        if (refused is not null || PageRanges.Within(job.Ticket.Options.Pages, pages) is not { } ranges)
+        var (pages, rejection) = await PrepareAsync(spool, job.Name, job.Ticket, owner, address, cancellationToken);
+        if (rejection is not null || PageRanges.Clip(job.Ticket.Options.Pages, pages) is not { } ranges)
         {
-            return Intake.Of(refused ?? new(PrintProblems.NoSuchPage));
+            return IntakeResult.Rejected(rejection ?? new(PrintProblems.NoSuchPage));
         }
 
         var reserved = await ReserveAsync(
@@ -124,11 +131,11 @@ internal sealed class FileIntake(
     public async Task RemoveAsync(PrintFileInfo file)
     {
         await grains.GetPrintFileGrain(file.Pin).DeleteAsync();
-        await quota.ForgetAsync(file.Id);
+        await quota.ReleaseAsync(file.Id);
     }
 
     /// <summary>Converts the spool file to PDF if necessary, and counts its pages.</summary>
-    private async Task<(int Pages, PrintAnswer? Refused)> PrepareAsync(
+    private async Task<(int Pages, PrintResult? Refused)> PrepareAsync(
         SpoolFile spool,
         string name,
         PrintTicket? conversion,
@@ -137,31 +144,31 @@ internal sealed class FileIntake(
         CancellationToken cancellationToken
     )
     {
-        var person = owner is null ? address : $"member {owner.Id}";
+        var sender = owner is null ? address : $"member {owner.Id}";
         if (
             conversion is not null
-            && await ConvertAsync(spool, name, conversion, person ?? "", cancellationToken) is { } refused
+            && await ConvertAsync(spool, name, conversion, sender ?? "", cancellationToken) is { } rejection
         )
         {
-            return (0, refused);
+            return (0, rejection);
         }
 
-        var check = await checkers.CountPagesAsync(spool.Path, person, cancellationToken);
+        var check = await checkers.CountPagesAsync(spool.Path, sender, cancellationToken);
         return check.Pages is { } pages
             ? (pages, null)
             : (0, new(check.IsTruncated ? PrintProblems.Truncated : PrintProblems.Corrupted));
     }
 
-    private async Task<PrintAnswer?> ConvertAsync(
+    private async Task<PrintResult?> ConvertAsync(
         SpoolFile spool,
         string name,
         PrintTicket ticket,
-        string person,
+        string sender,
         CancellationToken cancellationToken
     )
     {
-        var format = DocumentFormats.Of(spool.Path, name);
-        var sizeFactor = DocumentFormats.Rasters.Contains(format!) ? RasterFactor : 1;
+        var format = DocumentFormats.Detect(spool.Path, name);
+        var sizeFactor = DocumentFormats.Rasters.Contains(format!) ? RasterSizeFactor : 1;
         if (new FileInfo(spool.Path).Length > options.Value.MaxSize * sizeFactor)
         {
             return PrintProblems.SizeExceeded(options.Value);
@@ -169,7 +176,7 @@ internal sealed class FileIntake(
 
         ticket = ticket with
         {
-            Gray = ticket.Gray && await converter.TakesAsync(DocumentFormats.Gray, cancellationToken),
+            Gray = ticket.Gray && await converter.SupportsAsync(DocumentFormats.Gray, cancellationToken),
         };
         if (format is DocumentFormats.Pdf && !ticket.Gray)
         {
@@ -178,8 +185,10 @@ internal sealed class FileIntake(
 
         if (
             format is null
-            || (format is not DocumentFormats.Pdf && !await converter.TakesAsync(format, cancellationToken))
-            || (format is DocumentFormats.Text && !await DocumentFormats.ToUtf8Async(spool, cancellationToken))
+            || (format is not DocumentFormats.Pdf && !await converter.SupportsAsync(format, cancellationToken))
+            || (
+                format is DocumentFormats.Text && !await DocumentFormats.TryConvertToUtf8Async(spool, cancellationToken)
+            )
         )
         {
             var printable = await converter.DescribeAsync();
@@ -193,13 +202,13 @@ internal sealed class FileIntake(
         // Check the PDF first, because Ghostscript turns a damaged or password-protected one into blank pages.
         if (
             format is DocumentFormats.Pdf
-            && await checkers.CountPagesAsync(spool.Path, person, cancellationToken) is { Pages: null }
+            && await checkers.CountPagesAsync(spool.Path, sender, cancellationToken) is { Pages: null }
         )
         {
             return new(PrintProblems.Corrupted);
         }
 
-        var length = await converter.ConvertAsync(spool, format, ticket, person, cancellationToken);
+        var length = await converter.ConvertAsync(spool, format, ticket, sender, cancellationToken);
         if (length == 0)
         {
             return new(PrintProblems.NotConverted);
@@ -208,25 +217,25 @@ internal sealed class FileIntake(
         return length > options.Value.MaxSize ? PrintProblems.SizeExceeded(options.Value) : null;
     }
 
-    private async Task<Intake> StoreAsync(PrintFileInfo file, SpoolFile spool, int pages, string? extension)
+    private async Task<IntakeResult> StoreAsync(PrintFileInfo file, SpoolFile spool, int pages, string? extension)
     {
         // Validate early to avoid storing content that would be rejected. The grain validates again.
-        var status = PageRanges.Judge(pages, file.Options, options.Value.MaxPageCount);
+        var status = PageRanges.Validate(pages, file.Options, options.Value.MaxPageCount);
         if (status is not PrintFileStatus.Done)
         {
-            return Intake.Of(PrintProblems.Of(status, file.Pin, options.Value));
+            return IntakeResult.Rejected(PrintProblems.Create(status, file.Pin, options.Value));
         }
 
         var length = new FileInfo(spool.Path).Length;
         await spool.CountUntilAsync(file.ExpiresAt);
-        var randomPart = RandomNumberGenerator.GetString(options.Value.PinSymbols, RandomSymbols);
+        var randomPart = RandomNumberGenerator.GetString(options.Value.PinSymbols, RandomNameLength);
         var name = $"{time.GetUtcNow().UtcDateTime:yyyy-MM-dd}-{randomPart}.{extension ?? "pdf"}";
         await store.SaveAsync(name, spool.Path, CancellationToken.None);
         var grain = grains.GetPrintFileGrain(file.Pin);
         var command = new AcceptPrintContent(name, pages, length);
-        var outcome = await Retry.UntilAnsweredAsync(
+        var outcome = await Retry.ExecuteAsync(
             _ => grain.AcceptAsync(command),
-            PrintService.Patience,
+            PrintService.RetryTimeout,
             time,
             CancellationToken.None
         );
@@ -237,7 +246,7 @@ internal sealed class FileIntake(
         }
 
         await store.DeleteAsync(name, CancellationToken.None);
-        return Intake.Of(PrintProblems.Of(outcome.Status, file.Pin, options.Value));
+        return IntakeResult.Rejected(PrintProblems.Create(outcome.Status, file.Pin, options.Value));
     }
 }
 
@@ -245,24 +254,26 @@ internal sealed class FileIntake(
 /// Limits the number of stored files per member and per network address. <see cref="SpoolFile"/> limits the bytes.
 /// A PIN without content counts only briefly, so that failed uploads or an impersonator cannot lock a member out.
 /// </summary>
-internal sealed class UploadQuota(KeptFiles kept, IOptions<PrintingOptions> options, TimeProvider time)
+internal sealed class UploadQuota(StorageUsageStore kept, IOptions<PrintingOptions> options, TimeProvider time)
 {
-    private static readonly TimeSpan s_while = TimeSpan.FromMinutes(15);
+    private static readonly TimeSpan s_reservationLifetime = TimeSpan.FromMinutes(15);
 
     /// <summary>Returns the network address to charge, or null for a client that uploads on behalf of users.</summary>
-    public static string? AddressOf(HttpContext http) =>
-        Caller.HasScope(http.User, Scopes.PrintFileSend) ? null : GuessLimiter.Network(http.Connection.RemoteIpAddress);
+    public static string? GetAddress(HttpContext http) =>
+        Caller.HasScope(http.User, Scopes.PrintFileSend)
+            ? null
+            : GuessLimiter.GetNetworkKey(http.Connection.RemoteIpAddress);
 
     /// <summary>Counts a new file against the quotas. Returns false if a quota would be exceeded.</summary>
-    public async Task<bool> BeginAsync(string? address, Guid file, PrintOwner? owner)
+    public async Task<bool> TryReserveAsync(string? address, Guid file, PrintOwner? owner)
     {
-        var sum = await KeepAsync(address, file, file, owner, bytes: 0, time.GetUtcNow() + s_while);
+        var sum = await RecordAsync(address, file, file, owner, bytes: 0, time.GetUtcNow() + s_reservationLifetime);
         if (
             sum is not null
             && (sum.MemberFiles > options.Value.MemberFiles || sum.AddressFiles > options.Value.AddressFiles)
         )
         {
-            await ForgetAsync(file);
+            await ReleaseAsync(file);
             return false;
         }
 
@@ -270,12 +281,12 @@ internal sealed class UploadQuota(KeptFiles kept, IOptions<PrintingOptions> opti
     }
 
     /// <summary>Stops counting a file against the quotas.</summary>
-    public ValueTask ForgetAsync(Guid file) => kept.ForgetAsync(file, CancellationToken.None);
+    public ValueTask ReleaseAsync(Guid file) => kept.RemoveAsync(file, CancellationToken.None);
 
     /// <summary>
     /// Records a file and returns the new totals, or null if there is no member or address to charge.
     /// </summary>
-    private async ValueTask<KeptSum?> KeepAsync(
+    private async ValueTask<StorageUsage?> RecordAsync(
         string? address,
         Guid id,
         Guid file,
@@ -285,5 +296,8 @@ internal sealed class UploadQuota(KeptFiles kept, IOptions<PrintingOptions> opti
     ) =>
         owner is null && address is null
             ? null
-            : await kept.KeepAsync(new KeptFile(id, file, owner?.Id, address, bytes, until), CancellationToken.None);
+            : await kept.RecordAsync(
+                new StorageUsageEntry(id, file, owner?.Id, address, bytes, until),
+                CancellationToken.None
+            );
 }

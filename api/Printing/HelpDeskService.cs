@@ -16,7 +16,7 @@ internal sealed class HelpDeskService(
 {
     public async Task<FileCounts> CountFilesAsync(Caller caller, CancellationToken cancellationToken)
     {
-        caller.Needs(Scopes.PrintFileService);
+        caller.EnsureScope(Scopes.PrintFileService);
         var counts = await list.CountAsync(cancellationToken);
         return new(
             counts.GetValueOrDefault(PrintFileList.Waiting),
@@ -32,7 +32,7 @@ internal sealed class HelpDeskService(
         CancellationToken cancellationToken
     )
     {
-        caller.Needs(Scopes.PrintFileService);
+        caller.EnsureScope(Scopes.PrintFileService);
         if (stage is not (null or PrintFileList.Waiting or PrintFileList.Printed or PrintFileList.Failed))
         {
             throw new ProblemException(Problem.Invalid, "'stage' must be waiting, printed or failed.");
@@ -40,7 +40,7 @@ internal sealed class HelpDeskService(
 
         await audit.AddAccessAsync(caller);
         var page = await list.SearchAsync(query, stage, cancellationToken);
-        var terminals = await names.AllAsync(cancellationToken);
+        var terminals = await names.LoadAllAsync(cancellationToken);
         var ownedFileIds = page.Items.Where(file => file.Owner is not null).Select(file => file.Id);
         var prints = await list.ListPrintsAsync(ownedFileIds, cancellationToken);
         var charges = prints.ToLookup(
@@ -109,7 +109,7 @@ internal sealed class HelpDeskService(
             id,
             async file =>
             {
-                await uploads.ForgetAsync(id);
+                await uploads.ReleaseAsync(id);
                 return await grains.GetPrintFileGrain(file.Pin).DeleteAsync();
             },
             cancellationToken

@@ -54,10 +54,10 @@ internal static class IppDescription
     ];
 
     /// <summary>Returns whether an attribute belongs to the job-template group (RFC 8011, 5.2).</summary>
-    public static bool IsTemplate(string name) =>
+    public static bool IsJobTemplate(string name) =>
         s_template.Any(known => name == known || name == $"{known}-default" || name == $"{known}-supported");
 
-    public static string[] FormatsOf(PrintableFormats printable) =>
+    public static string[] GetMediaTypes(PrintableFormats printable) =>
         [
             "application/octet-stream",
             "application/pdf",
@@ -68,7 +68,7 @@ internal static class IppDescription
     /// <summary>Returns all attributes of a printer.</summary>
     /// <param name="uri">The printer's IPP URI.</param>
     /// <param name="site">The public base URL of the web pages.</param>
-    public static IppValues[] OfPrinter(
+    public static IppValues[] GetPrinterAttributes(
         PersonalPrinter printer,
         string uri,
         string site,
@@ -80,7 +80,7 @@ internal static class IppDescription
             new(IppTag.Uri, "printer-uri-supported", uri),
             new(Keyword, "uri-security-supported", uri.StartsWith("ipps", StringComparison.Ordinal) ? "tls" : "none"),
             new(Keyword, "uri-authentication-supported", "none"),
-            new(IppTag.Uri, "printer-uuid", $"urn:uuid:{HashedUuid.Of(Encoding.ASCII.GetBytes(printer.Id))}"),
+            new(IppTag.Uri, "printer-uuid", $"urn:uuid:{HashedUuid.Create(Encoding.ASCII.GetBytes(printer.Id))}"),
             new(Name, "printer-name", options.PrinterName),
             new(Text, "printer-info", options.PrinterName),
             new(Text, "printer-make-and-model", "Actors Print Counter"),
@@ -123,7 +123,7 @@ internal static class IppDescription
             new(Keyword, "compression-supported", "none", "gzip"),
             new(Keyword, "pdl-override-supported", "attempted"),
             new(IppTag.Boolean, "multiple-document-jobs-supported", false),
-            new(Integer, "multiple-operation-time-out", (int)PrinterStore.JobPatience.TotalSeconds),
+            new(Integer, "multiple-operation-time-out", (int)PrinterStore.JobTimeout.TotalSeconds),
             new(Keyword, "multiple-operation-time-out-action", "abort-job"),
             new(IppTag.Boolean, "job-ids-supported", true),
             new(IppTag.Boolean, "preferred-attributes-supported", false),
@@ -131,8 +131,8 @@ internal static class IppDescription
             new(Keyword, "which-jobs-supported", "completed", "not-completed", "all"),
             new(Keyword, "job-creation-attributes-supported", s_template),
             new(Keyword, "overrides-supported", "document-number", "pages"),
-            .. Choice(Keyword, "identify-actions", "display"),
-            .. Choice(MediaType, "document-format", FormatsOf(printable)),
+            .. DefaultAndSupported(Keyword, "identify-actions", "display"),
+            .. DefaultAndSupported(MediaType, "document-format", GetMediaTypes(printable)),
             .. printable.Raster
                 ? (IppValues[])
                     [
@@ -148,22 +148,22 @@ internal static class IppDescription
             new(IppTag.Boolean, "color-supported", true),
             new(Integer, "pages-per-minute", 20),
             new(Integer, "pages-per-minute-color", 20),
-            .. Choice(Keyword, "sides", "one-sided", "two-sided-long-edge"),
-            .. Choice(
+            .. DefaultAndSupported(Keyword, "sides", "one-sided", "two-sided-long-edge"),
+            .. DefaultAndSupported(
                 Keyword,
                 "print-color-mode",
                 printable.Gray ? ["color", "monochrome", "auto"] : ["color", "auto"]
             ),
-            .. Choice(Keyword, "print-scaling", "fit", "fill"),
-            .. Choice(Keyword, "print-content-optimize", "auto"),
-            .. Choice(Keyword, "print-rendering-intent", "auto"),
-            .. Choice(Keyword, "output-bin", "face-down"),
-            .. Choice(Resolution, "printer-resolution", s_dpi300),
-            .. Choice(IppTag.Enum, "print-quality", QualityNormal),
+            .. DefaultAndSupported(Keyword, "print-scaling", "fit", "fill"),
+            .. DefaultAndSupported(Keyword, "print-content-optimize", "auto"),
+            .. DefaultAndSupported(Keyword, "print-rendering-intent", "auto"),
+            .. DefaultAndSupported(Keyword, "output-bin", "face-down"),
+            .. DefaultAndSupported(Resolution, "printer-resolution", s_dpi300),
+            .. DefaultAndSupported(IppTag.Enum, "print-quality", QualityNormal),
             // Portrait, landscape, reverse landscape and reverse portrait.
-            .. Choice(IppTag.Enum, "orientation-requested", 3, 4, 5, 6),
-            .. Choice(IppTag.Enum, "finishings", FinishingsNone),
-            .. Choice(Keyword, "media", A4),
+            .. DefaultAndSupported(IppTag.Enum, "orientation-requested", 3, 4, 5, 6),
+            .. DefaultAndSupported(IppTag.Enum, "finishings", FinishingsNone),
+            .. DefaultAndSupported(Keyword, "media", A4),
             new(Keyword, "media-ready", A4),
             new(Keyword, "media-col-supported", [.. s_media.Select(member => member.Name)]),
             new(Keyword, "media-source-supported", "main"),
@@ -177,7 +177,12 @@ internal static class IppDescription
             )),
         ];
 
-    public static IppValues[] OfJob(PrinterJob job, string printer, PrintingOptions options, DateTimeOffset now) =>
+    public static IppValues[] GetJobAttributes(
+        PrinterJob job,
+        string printer,
+        PrintingOptions options,
+        DateTimeOffset now
+    ) =>
         [
             new(Integer, "job-id", job.Id),
             new(IppTag.Uri, "job-uri", $"{printer}/{job.Id}"),
@@ -202,7 +207,7 @@ internal static class IppDescription
                 job.State switch
                 {
                     PrinterJobState.Completed => "Ready to print at a terminal. The PIN is on your print page.",
-                    PrinterJobState.Aborted => PrinterTexts.Why(job.Problem, "en", options),
+                    PrinterJobState.Aborted => PrinterTexts.ExplainProblem(job.Problem, "en", options),
                     _ => "",
                 }
             ),
@@ -219,7 +224,7 @@ internal static class IppDescription
     /// <summary>
     /// Returns the "-default" and "-supported" attributes of an option. The first value is the default.
     /// </summary>
-    private static IppValues[] Choice(IppTag tag, string name, params object[] values) =>
+    private static IppValues[] DefaultAndSupported(IppTag tag, string name, params object[] values) =>
         [new(tag, $"{name}-default", values[0]), new(tag, $"{name}-supported", values)];
 
     private static int UpTime(DateTimeOffset time) => Math.Max(1, (int)(time - s_epoch).TotalSeconds);

@@ -60,8 +60,8 @@ internal sealed record IppMessage(
     /// <exception cref="EndOfStreamException">The message is incomplete.</exception>
     public static async Task<IppMessage> ReadAsync(Stream body, CancellationToken cancellationToken)
     {
-        var left = MaxBytes;
-        var head = await TakeAsync(8);
+        var remainingBytes = MaxBytes;
+        var head = await ReadBytesAsync(8);
         var message = new IppMessage(
             BinaryPrimitives.ReadUInt16BigEndian(head),
             BinaryPrimitives.ReadUInt16BigEndian(head.AsSpan(2)),
@@ -72,7 +72,7 @@ internal sealed record IppMessage(
         var depth = 0;
         while (true)
         {
-            var tag = (IppTag)(await TakeAsync(1))[0];
+            var tag = (IppTag)(await ReadBytesAsync(1))[0];
             if (tag is IppTag.End)
             {
                 break;
@@ -84,8 +84,8 @@ internal sealed record IppMessage(
                 continue;
             }
 
-            var name = Encoding.UTF8.GetString(await TakeSizedAsync());
-            var bytes = await TakeSizedAsync();
+            var name = Encoding.UTF8.GetString(await ReadLengthPrefixedAsync());
+            var bytes = await ReadLengthPrefixedAsync();
             if (depth == 0 && name.Length > 0)
             {
                 if (message.Groups.Count == 0)
@@ -112,13 +112,13 @@ internal sealed record IppMessage(
 
         return message;
 
-        async Task<byte[]> TakeSizedAsync() =>
-            await TakeAsync(BinaryPrimitives.ReadUInt16BigEndian(await TakeAsync(2)));
+        async Task<byte[]> ReadLengthPrefixedAsync() =>
+            await ReadBytesAsync(BinaryPrimitives.ReadUInt16BigEndian(await ReadBytesAsync(2)));
 
-        async Task<byte[]> TakeAsync(int count)
+        async Task<byte[]> ReadBytesAsync(int count)
         {
-            left -= count;
-            if (left < 0)
+            remainingBytes -= count;
+            if (remainingBytes < 0)
             {
                 throw new InvalidDataException("The attributes are too long.");
             }
@@ -130,22 +130,22 @@ internal sealed record IppMessage(
     }
 
     /// <summary>Returns the values of type <typeparamref name="T"/> of the named attribute, from any group.</summary>
-    public IEnumerable<T> All<T>(string name) =>
+    public IEnumerable<T> GetValues<T>(string name) =>
         Groups
             .SelectMany(group => group.Attributes)
             .FirstOrDefault(attribute => attribute.Name == name)
             ?.Values.OfType<T>()
         ?? [];
 
-    public string? Text(string name) => All<string>(name).FirstOrDefault();
+    public string? GetText(string name) => GetValues<string>(name).FirstOrDefault();
 
-    public int? Number(string name) => All<int?>(name).FirstOrDefault();
+    public int? GetNumber(string name) => GetValues<int?>(name).FirstOrDefault();
 
-    public bool? Flag(string name) => All<bool?>(name).FirstOrDefault();
+    public bool? GetBoolean(string name) => GetValues<bool?>(name).FirstOrDefault();
 
     public byte[] Write()
     {
-        List<byte> bytes = [.. Short(Version), .. Short(Code), .. Int(Id)];
+        List<byte> bytes = [.. EncodeInt16(Version), .. EncodeInt16(Code), .. EncodeInt32(Id)];
         foreach (var (tag, attributes) in Groups)
         {
             bytes.Add((byte)tag);
@@ -193,12 +193,12 @@ internal sealed record IppMessage(
     {
         var content = value switch
         {
-            int number => Int(number),
+            int number => EncodeInt32(number),
             bool flag => [flag ? (byte)1 : (byte)0],
-            (int from, int to) => [.. Int(from), .. Int(to)],
+            (int from, int to) => [.. EncodeInt32(from), .. EncodeInt32(to)],
             DateTimeOffset { UtcDateTime: var at } =>
             [
-                .. Short(at.Year),
+                .. EncodeInt16(at.Year),
                 (byte)at.Month,
                 (byte)at.Day,
                 (byte)at.Hour,
@@ -214,14 +214,14 @@ internal sealed record IppMessage(
         };
         bytes.AddRange([
             (byte)tag,
-            .. Short(name.Length),
+            .. EncodeInt16(name.Length),
             .. Encoding.ASCII.GetBytes(name),
-            .. Short(content.Length),
+            .. EncodeInt16(content.Length),
             .. content,
         ]);
     }
 
-    private static byte[] Short(int number) => [(byte)(number >> 8), (byte)number];
+    private static byte[] EncodeInt16(int number) => [(byte)(number >> 8), (byte)number];
 
-    private static byte[] Int(int number) => [.. Short(number >> 16), .. Short(number)];
+    private static byte[] EncodeInt32(int number) => [.. EncodeInt16(number >> 16), .. EncodeInt16(number)];
 }

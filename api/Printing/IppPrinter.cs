@@ -14,7 +14,7 @@ internal sealed partial class IppPrinter(
     PublicAddress address,
     TimeProvider time,
     IOptions<PrintingOptions> options,
-    ILogger<IppPrinter> log
+    ILogger<IppPrinter> logger
 )
 {
     /// <summary>The maximum length of a name value (RFC 8011, 5.1.3).</summary>
@@ -65,7 +65,7 @@ internal sealed partial class IppPrinter(
         MultipleDocumentsNotSupported = 0x509,
     }
 
-    public async Task<IResult> AnswerAsync(HttpContext http, string key)
+    public async Task<IResult> HandleAsync(HttpContext http, string key)
     {
         if (await printers.FindByKeyAsync(key, http.RequestAborted) is not { } printer)
         {
@@ -77,22 +77,28 @@ internal sealed partial class IppPrinter(
         {
             request = await IppMessage.ReadAsync(http.Request.Body, http.RequestAborted);
         }
-        catch (Exception malformed) when (malformed is InvalidDataException or EndOfStreamException)
+        catch (Exception exception) when (exception is InvalidDataException or EndOfStreamException)
         {
             return Problem.Malformed.ToResult("This is the address of a printer: add it in the print dialog.");
         }
 
-        var isKnown = request.Version >> 8 is 1 or 2;
-        var call = new Call(http, printer, PrinterService.AddressOf(address.Of(http.Request), key), request, []);
+        var isSupportedVersion = request.Version >> 8 is 1 or 2;
+        var context = new IppContext(
+            http,
+            printer,
+            PrinterService.GetIppAddress(address.GetBaseUrl(http.Request), key),
+            request,
+            []
+        );
         Status status;
         try
         {
-            status = isKnown ? await AnswerAsync(call) : Status.VersionNotSupported;
+            status = isSupportedVersion ? await HandleAsync(context) : Status.VersionNotSupported;
         }
-        catch (Exception outage) when (Outages.Include(outage) && !http.RequestAborted.IsCancellationRequested)
+        catch (Exception exception) when (Outages.IsOutage(exception) && !http.RequestAborted.IsCancellationRequested)
         {
             // Clients retry automatically after this status.
-            LogBusy(outage);
+            LogBusy(exception);
             status = Status.Busy;
         }
 
@@ -101,27 +107,27 @@ internal sealed partial class IppPrinter(
             new(IppTag.Charset, "attributes-charset", "utf-8"),
             new(IppTag.Language, "attributes-natural-language", "en"),
         ];
-        var answer = new IppMessage(
-            isKnown ? request.Version : FallbackVersion,
+        var response = new IppMessage(
+            isSupportedVersion ? request.Version : FallbackVersion,
             (ushort)status,
             request.Id,
-            [(IppTag.Operation, head), .. call.Answer]
+            [(IppTag.Operation, head), .. context.ResponseGroups]
         );
-        return Results.Bytes(answer.Write(), IppMessage.ContentType);
+        return Results.Bytes(response.Write(), IppMessage.ContentType);
     }
 
-    private static string NameOf(string? text, string missing)
+    private static string SanitizeName(string? text, string fallback)
     {
-        var name = FileBody.Clean(text ?? "", MaxNameBytes).Trim();
+        var name = FileBody.Sanitize(text ?? "", MaxNameBytes).Trim();
         while (Encoding.UTF8.GetByteCount(name) > MaxNameBytes)
         {
-            name = FileBody.Clean(name, name.Length - 1);
+            name = FileBody.Sanitize(name, name.Length - 1);
         }
 
-        return name.Length > 0 ? name : missing;
+        return name.Length > 0 ? name : fallback;
     }
 
-    private static List<IppValues> Wanted(
+    private static List<IppValues> FilterAttributes(
         IEnumerable<IppValues> attributes,
         IEnumerable<string> requested,
         string group
@@ -135,7 +141,7 @@ internal sealed partial class IppPrinter(
                 names.Contains(attribute.Name)
                 || (
                     attribute.Name != "media-col-database"
-                    && names.Overlaps(["all", IppDescription.IsTemplate(attribute.Name) ? "job-template" : group])
+                    && names.Overlaps(["all", IppDescription.IsJobTemplate(attribute.Name) ? "job-template" : group])
                 )
             ),
         ];
@@ -149,10 +155,10 @@ internal sealed partial class IppPrinter(
         && request.Groups is [(IppTag.Operation, var attributes), ..]
         && attributes is [{ Name: "attributes-charset" }, { Name: "attributes-natural-language" }, ..];
 
-    private async Task<Status> AnswerAsync(Call call)
+    private async Task<Status> HandleAsync(IppContext context)
     {
-        var request = call.Request;
-        var uri = request.Text("printer-uri") ?? request.Text("job-uri");
+        var request = context.Request;
+        var uri = request.GetText("printer-uri") ?? request.GetText("job-uri");
         if (uri is null || !IsWellFormed(request))
         {
             return Status.BadRequest;
@@ -162,14 +168,14 @@ internal sealed partial class IppPrinter(
         var operation = (Operation)request.Code;
         if (
             operation is not Operation.GetPrinterAttributes
-            && request.Text("document-format") is { } format
-            && !IppDescription.FormatsOf(printable).Contains(format)
+            && request.GetText("document-format") is { } format
+            && !IppDescription.GetMediaTypes(printable).Contains(format)
         )
         {
             return Status.FormatNotSupported;
         }
 
-        if (request.Text("compression") is not (null or "none" or "gzip"))
+        if (request.GetText("compression") is not (null or "none" or "gzip"))
         {
             return Status.CompressionNotSupported;
         }
@@ -177,43 +183,45 @@ internal sealed partial class IppPrinter(
         switch (operation)
         {
             case Operation.GetPrinterAttributes:
-                var all = IppDescription.OfPrinter(
-                    call.Printer.Printer,
-                    call.Uri,
-                    address.Of(call.Http.Request),
+                var all = IppDescription.GetPrinterAttributes(
+                    context.Printer.Printer,
+                    context.Uri,
+                    address.GetBaseUrl(context.Http.Request),
                     printable,
                     options.Value,
                     time.GetUtcNow()
                 );
-                call.Answer.Add((IppTag.Printer, Wanted(all, call.Requested, "printer-description")));
+                context.ResponseGroups.Add(
+                    (IppTag.Printer, FilterAttributes(all, context.Requested, "printer-description"))
+                );
                 return Status.Ok;
             case Operation.IdentifyPrinter:
                 return Status.Ok;
             case Operation.ValidateJob or Operation.CreateJob or Operation.PrintJob:
-                return await CreateAsync(call, operation);
+                return await CreateAsync(context, operation);
             case Operation.GetJobs or Operation.CancelMyJobs:
-                return await AnswerForJobsAsync(call, operation);
+                return await HandleJobListAsync(context, operation);
             case Operation.SendDocument or Operation.CloseJob or Operation.CancelJob or Operation.GetJobAttributes:
-                var id = request.Number("job-id")
+                var id = request.GetNumber("job-id")
                     ?? (int.TryParse(uri.AsSpan(uri.LastIndexOf('/') + 1), out var number) ? number : 0);
-                return await store.FindJobAsync(call.Printer.Id, id, call.Http.RequestAborted) is { } job
-                    ? await AnswerForJobAsync(call, operation, job)
+                return await store.FindJobAsync(context.Printer.Id, id, context.Http.RequestAborted) is { } job
+                    ? await HandleJobAsync(context, operation, job)
                     : Status.NotFound;
             default:
                 return Status.OperationNotSupported;
         }
     }
 
-    private async Task<Status> CreateAsync(Call call, Operation operation)
+    private async Task<Status> CreateAsync(IppContext context, Operation operation)
     {
-        var request = call.Request;
-        var copies = request.Number("copies") ?? 1;
-        var sides = request.Text("sides");
-        var ranges = request.All<(int From, int To)>("page-ranges").Select(range => $"{range.From}-{range.To}");
+        var request = context.Request;
+        var copies = request.GetNumber("copies") ?? 1;
+        var sides = request.GetText("sides");
+        var ranges = request.GetValues<(int From, int To)>("page-ranges").Select(range => $"{range.From}-{range.To}");
         var pages = PageRanges.Parse(string.Join(',', ranges));
         if (pages is null || copies < 1 || copies > options.Value.MaxPageCount)
         {
-            call.Answer.Add(
+            context.ResponseGroups.Add(
                 (IppTag.UnsupportedGroup, [new(IppTag.Unsupported, pages is null ? "page-ranges" : "copies", "")])
             );
             return Status.ValuesNotSupported;
@@ -222,10 +230,10 @@ internal sealed partial class IppPrinter(
         if (sides is "two-sided-short-edge")
         {
             // Terminals support only long-edge duplex, so report that the value was substituted.
-            call.Answer.Add((IppTag.UnsupportedGroup, [new(IppTag.Keyword, "sides", sides)]));
+            context.ResponseGroups.Add((IppTag.UnsupportedGroup, [new(IppTag.Keyword, "sides", sides)]));
         }
 
-        var accepted = call.Answer.Count == 0 ? Status.Ok : Status.OkSubstituted;
+        var accepted = context.ResponseGroups.Count == 0 ? Status.Ok : Status.OkSubstituted;
         if (operation is Operation.ValidateJob)
         {
             return accepted;
@@ -233,48 +241,48 @@ internal sealed partial class IppPrinter(
 
         var ticket = new PrintTicket(
             new PrintOptions(pages.Text, copies, sides is not (null or "one-sided")),
-            request.Text("print-color-mode") is "monochrome",
-            request.Text("print-scaling") is "fill"
+            request.GetText("print-color-mode") is "monochrome",
+            request.GetText("print-scaling") is "fill"
         );
         var job = await store.AddJobAsync(
-            call.Printer.Id,
+            context.Printer.Id,
             Guid.NewGuid(),
-            NameOf(request.Text("job-name") ?? request.Text("document-name"), "Untitled"),
-            call.User,
+            SanitizeName(request.GetText("job-name") ?? request.GetText("document-name"), "Untitled"),
+            context.User,
             ticket,
-            call.Http.RequestAborted
+            context.Http.RequestAborted
         );
         if (operation is Operation.PrintJob)
         {
-            job = await ReceiveAsync(call, job);
+            job = await ReceiveAsync(context, job);
         }
 
-        Describe(call, job, s_jobStatus);
+        AddJobAttributes(context, job, s_jobStatus);
         return accepted;
     }
 
-    private async Task<Status> AnswerForJobAsync(Call call, Operation operation, PrinterJob job)
+    private async Task<Status> HandleJobAsync(IppContext context, Operation operation, PrinterJob job)
     {
         switch (operation)
         {
             case Operation.GetJobAttributes:
-                Describe(call, job, call.Requested);
+                AddJobAttributes(context, job, context.Requested);
                 return Status.Ok;
             case Operation.CancelJob:
                 return !job.HasEnded && await store.AdvanceAsync(job, PrinterJobState.Canceled)
                     ? Status.Ok
                     : Status.NotPossible;
-            case Operation.SendDocument when call.Request.Flag("last-document") is null:
+            case Operation.SendDocument when context.Request.GetBoolean("last-document") is null:
                 return Status.BadRequest;
             case Operation.SendDocument
                 when job.State is PrinterJobState.Pending && await store.AdvanceAsync(job, PrinterJobState.Processing):
-                job = await ReceiveAsync(call, job);
+                job = await ReceiveAsync(context, job);
                 break;
             case Operation.SendDocument when job.State is not PrinterJobState.Completed:
                 return Status.NotPossible;
             // A client may close its job by sending an empty last document.
             case Operation.SendDocument
-                when await call.Http.Request.Body.ReadAsync(new byte[1], call.Http.RequestAborted) > 0:
+                when await context.Http.Request.Body.ReadAsync(new byte[1], context.Http.RequestAborted) > 0:
                 return Status.MultipleDocumentsNotSupported;
             case Operation.CloseJob
                 when job.State is PrinterJobState.Pending && await store.AdvanceAsync(job, PrinterJobState.Aborted):
@@ -282,33 +290,33 @@ internal sealed partial class IppPrinter(
                 break;
         }
 
-        Describe(call, job, s_jobStatus);
+        AddJobAttributes(context, job, s_jobStatus);
         return Status.Ok;
     }
 
-    private async Task<Status> AnswerForJobsAsync(Call call, Operation operation)
+    private async Task<Status> HandleJobListAsync(IppContext context, Operation operation)
     {
-        var request = call.Request;
-        var ids = request.All<int>("job-ids").ToList();
-        var isMine = operation is Operation.CancelMyJobs || request.Flag("my-jobs") is true;
+        var request = context.Request;
+        var ids = request.GetValues<int>("job-ids").ToList();
+        var isMine = operation is Operation.CancelMyJobs || request.GetBoolean("my-jobs") is true;
         string? which = null;
         if (operation is Operation.GetJobs)
         {
-            which = request.Text("which-jobs") ?? (ids.Count > 0 ? "all" : null);
+            which = request.GetText("which-jobs") ?? (ids.Count > 0 ? "all" : null);
         }
 
-        var jobs = (await store.ListJobsAsync(call.Printer.Id, call.Http.RequestAborted))
+        var jobs = (await store.ListJobsAsync(context.Printer.Id, context.Http.RequestAborted))
             .Where(job =>
                 (which is "all" || job.HasEnded == (which is "completed"))
-                && (!isMine || job.User == call.User)
+                && (!isMine || job.User == context.User)
                 && (ids.Count == 0 || ids.Contains(job.Id))
             )
-            .Take(request.Number("limit") ?? int.MaxValue);
+            .Take(request.GetNumber("limit") ?? int.MaxValue);
         foreach (var job in jobs)
         {
             if (operation is Operation.GetJobs)
             {
-                Describe(call, job, call.Requested.Any() ? call.Requested : ["job-id", "job-uri"]);
+                AddJobAttributes(context, job, context.Requested.Any() ? context.Requested : ["job-id", "job-uri"]);
             }
             else
             {
@@ -320,24 +328,24 @@ internal sealed partial class IppPrinter(
     }
 
     /// <summary>Receives the job's document. Any exception, including cancellation, aborts the job.</summary>
-    private async Task<PrinterJob> ReceiveAsync(Call call, PrinterJob job)
+    private async Task<PrinterJob> ReceiveAsync(IppContext context, PrinterJob job)
     {
-        var body = call.Http.Request.Body;
-        await using var unpacked = call.Request.Text("compression") is "gzip"
+        var body = context.Http.Request.Body;
+        await using var decompressed = context.Request.GetText("compression") is "gzip"
             ? new GZipStream(body, CompressionMode.Decompress, leaveOpen: true)
             : null;
         try
         {
             // A client retries with a new job, so the key is the printer.
-            var origin = new UploadOrigin($"printer {call.Printer.Id}", call.Http.Abort);
+            var origin = new UploadOrigin($"printer {context.Printer.Id}", context.Http.Abort);
             return await printers.ReceiveAsync(
-                call.Printer,
+                context.Printer,
                 job,
                 "ipp",
-                unpacked ?? body,
-                UploadQuota.AddressOf(call.Http),
+                decompressed ?? body,
+                UploadQuota.GetAddress(context.Http),
                 origin,
-                call.Http.RequestAborted
+                context.Http.RequestAborted
             );
         }
         catch
@@ -347,12 +355,12 @@ internal sealed partial class IppPrinter(
         }
     }
 
-    private void Describe(Call call, PrinterJob job, IEnumerable<string> requested) =>
-        call.Answer.Add(
+    private void AddJobAttributes(IppContext context, PrinterJob job, IEnumerable<string> requested) =>
+        context.ResponseGroups.Add(
             (
                 IppTag.Job,
-                Wanted(
-                    IppDescription.OfJob(job, call.Uri, options.Value, time.GetUtcNow()),
+                FilterAttributes(
+                    IppDescription.GetJobAttributes(job, context.Uri, options.Value, time.GetUtcNow()),
                     requested,
                     "job-description"
                 )
@@ -360,20 +368,20 @@ internal sealed partial class IppPrinter(
         );
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "An IPP request to a personal printer failed during an outage.")]
-    private partial void LogBusy(Exception failure);
+    private partial void LogBusy(Exception exception);
 
     /// <summary>An IPP request, and the attribute groups collected for its response.</summary>
-    private sealed record Call(
+    private sealed record IppContext(
         HttpContext Http,
         OwnedPrinter Printer,
         string Uri,
         IppMessage Request,
-        List<(IppTag Tag, List<IppValues> Attributes)> Answer
+        List<(IppTag Tag, List<IppValues> Attributes)> ResponseGroups
     )
     {
         /// <summary>The user name that the client reports. It is not authenticated.</summary>
-        public string User => NameOf(Request.Text("requesting-user-name"), "anonymous");
+        public string User => SanitizeName(Request.GetText("requesting-user-name"), "anonymous");
 
-        public IEnumerable<string> Requested => Request.All<string>("requested-attributes");
+        public IEnumerable<string> Requested => Request.GetValues<string>("requested-attributes");
     }
 }

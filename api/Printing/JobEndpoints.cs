@@ -33,7 +33,7 @@ internal static class JobEndpoints
                 "Uploads the file's content in any supported format and converts it to an A4 PDF. "
                     + "The content cannot be replaced afterwards. With fill=true, a photo is cropped to fill the page."
             )
-            .ExpectLongBodies()
+            .WithStreamedBody()
             .WithMetadata(new Microsoft.AspNetCore.Mvc.DisableRequestSizeLimitAttribute())
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status413PayloadTooLarge)
@@ -63,7 +63,7 @@ internal static class JobEndpoints
                 print.StorageTime,
                 print.PinLength,
                 print.PinSymbols,
-                codes.PrefixOf(request),
+                codes.GetPrefix(request),
                 print.QrTokenLength,
                 (await converter.DescribeAsync()).Formats
             )

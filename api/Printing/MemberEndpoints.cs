@@ -8,7 +8,7 @@ internal static class MemberEndpoints
 {
     private const int MaxListBytes = 32 << 20;
     private const int MaxMembers = 200_000;
-    public const int MaxText = 250;
+    public const int MaxTextLength = 250;
     private const int PageSize = 100;
     private const int MaxPageSize = 1_000;
 
@@ -22,7 +22,7 @@ internal static class MemberEndpoints
             .RequireScope(Scopes.PrintUserUpdate)
             .RequireScope(Scopes.PrintUserDelete)
             .WithMetadata(new RequestSizeLimitAttribute(MaxListBytes))
-            .WithExample(PrintExamples.Members, PrintExamples.MembersAnswer);
+            .WithExample(PrintExamples.Members, PrintExamples.MembersResponse);
         print
             .MapGet("/is_union_member", FindAsync)
             .WithName("findMember")
@@ -70,7 +70,7 @@ internal static class MemberEndpoints
             .WithSummary("Deletes a member by id.")
             .Produces(StatusCodes.Status204NoContent);
         member
-            .MapDelete("printers", EndPrintersAsync)
+            .MapDelete("printers", RevokePrintersAsync)
             .RequireScope(Scopes.PrintUserUpdate)
             .WithName("endMemberPrinters")
             .WithSummary("Revokes all personal printers of a member.")
@@ -100,13 +100,13 @@ internal static class MemberEndpoints
             [
                 .. body.Users!.Select(static user => new NewMember(
                     Normalize(user!.Username!),
-                    NumberOf(user.UnionNumber),
-                    NumberOf(user.StudentNumber)
+                    NormalizeNumber(user.UnionNumber),
+                    NormalizeNumber(user.StudentNumber)
                 )),
             ],
             http.RequestAborted
         );
-        return SnakeJson.Of(new { Status = "ok", count });
+        return SnakeJson.ToResult(new { Status = "ok", count });
     }
 
     private static async Task<IResult> FindAsync(
@@ -119,8 +119,8 @@ internal static class MemberEndpoints
     {
         if (string.IsNullOrWhiteSpace(surname) || string.IsNullOrWhiteSpace(number))
         {
-            throw PrintBodies.Wrong(
-                new BodyFault(
+            throw PrintBodies.CreateValidationException(
+                new PrintValidationError(
                     ["query", string.IsNullOrWhiteSpace(surname) ? "surname" : "number"],
                     PrintBodies.Missing,
                     "missing"
@@ -134,7 +134,7 @@ internal static class MemberEndpoints
         {
             // The Telegram bot treats any JSON object as true, whatever the status, so errors also return a boolean.
             http.SetRetryAfter(guess.Wait);
-            return SnakeJson.Of(
+            return SnakeJson.ToResult(
                 found is not null,
                 guess.Wait is null ? StatusCodes.Status202Accepted : StatusCodes.Status429TooManyRequests
             );
@@ -147,7 +147,7 @@ internal static class MemberEndpoints
 
         return found is null
             ? PrintProblems.UnknownMember.ToResult()
-            : SnakeJson.Of(
+            : SnakeJson.ToResult(
                 new
                 {
                     found.Surname,
@@ -211,7 +211,7 @@ internal static class MemberEndpoints
         return Results.NoContent();
     }
 
-    private static async Task<IResult> EndPrintersAsync(
+    private static async Task<IResult> RevokePrintersAsync(
         long memberId,
         Caller caller,
         PrintService print,
@@ -255,7 +255,7 @@ internal static class MemberEndpoints
 
     /// <summary>Normalizes a member number, and replaces Unicode spaces and dashes with their ASCII forms.</summary>
     /// <remarks>The indexes ignore only the ASCII forms, but spreadsheets group digits with other spaces.</remarks>
-    public static string? NumberOf(string? text) =>
+    public static string? NormalizeNumber(string? text) =>
         text is null ? null : string.Concat(Normalize(text).Select(NormalizeSeparator));
 
     private static char NormalizeSeparator(char character)
@@ -282,16 +282,16 @@ internal static class MemberEndpoints
             return Users
                 .Index()
                 .SelectMany(static user =>
-                    Wrong(["users", user.Index.ToString(CultureInfo.InvariantCulture)], user.Item)
+                    ValidateUser(["users", user.Index.ToString(CultureInfo.InvariantCulture)], user.Item)
                 )
                 .Take(1);
         }
 
-        private static IEnumerable<ValidationResult> Wrong(string[] at, NewMemberBody? user)
+        private static IEnumerable<ValidationResult> ValidateUser(string[] path, NewMemberBody? user)
         {
             if (user?.Username is null)
             {
-                yield return new(PrintBodies.Missing, user is null ? at : [.. at, "username"]);
+                yield return new(PrintBodies.Missing, user is null ? path : [.. path, "username"]);
                 yield break;
             }
 
@@ -303,9 +303,9 @@ internal static class MemberEndpoints
             };
             foreach (var (name, text) in fields)
             {
-                if (Normalize(text) is { Length: 0 or > MaxText })
+                if (Normalize(text) is { Length: 0 or > MaxTextLength })
                 {
-                    yield return new($"String should have 1 to {MaxText} characters", [.. at, name]);
+                    yield return new($"String should have 1 to {MaxTextLength} characters", [.. path, name]);
                 }
             }
         }

@@ -41,10 +41,10 @@ internal sealed class MemberImport(PrintService print, MemberDirectory directory
         var rows = new List<ImportRow>();
         foreach (var row in table.Rows)
         {
-            var (surname, union, student) = MemberOf(table, row);
+            var (surname, union, student) = ReadMember(table, row);
             (ImportField Field, string Text)[] cells = [(s_union, union ?? ""), (s_student, student ?? "")];
             var numbers = cells.Where(cell => cell.Text.Length > 0).ToList();
-            var problem = table.ProblemOf(row, s_union, s_student)
+            var problem = table.Validate(row, s_union, s_student)
                 ?? ValidateRow(table, row, surname, numbers, linesByNumber);
             if (problem is null)
             {
@@ -65,13 +65,13 @@ internal sealed class MemberImport(PrintService print, MemberDirectory directory
         var result = Preview(table);
         ImmutableArray<NewMember> members =
         [
-            .. result.Rows.Where(row => row.Problem is null).Select(row => MemberOf(table, row.Source)),
+            .. result.Rows.Where(row => row.Problem is null).Select(row => ReadMember(table, row.Source)),
         ];
         var hasUnion = table.Columns[s_union] > 0;
         var hasStudent = table.Columns[s_student] > 0;
         if (!hasUnion || !hasStudent)
         {
-            members = await CompleteAsync(members, hasUnion);
+            members = await FillMissingNumbersAsync(members, hasUnion);
         }
 
         await print.PutMembersAsync(caller, members, CancellationToken.None);
@@ -101,7 +101,7 @@ internal sealed class MemberImport(PrintService print, MemberDirectory directory
             );
         }
 
-        if (Fields.Any(field => table.Cell(row, field).Length > ColumnText.MaxLength))
+        if (Fields.Any(field => table.GetCell(row, field).Length > ColumnText.MaxLength))
         {
             return new(
                 "too_long",
@@ -126,19 +126,22 @@ internal sealed class MemberImport(PrintService print, MemberDirectory directory
     }
 
     /// <summary>Fills in the stored number of existing members when the file has no column for that number.</summary>
-    private async Task<ImmutableArray<NewMember>> CompleteAsync(ImmutableArray<NewMember> members, bool hasUnion)
+    private async Task<ImmutableArray<NewMember>> FillMissingNumbersAsync(
+        ImmutableArray<NewMember> members,
+        bool hasUnion
+    )
     {
-        var candidates = await directory.SimilarAsync(
+        var candidates = await directory.FindByNumberAsync(
             [.. members.Select(member => member.UnionNumber ?? member.StudentNumber!)],
             CancellationToken.None
         );
         var known = candidates
-            .GroupBy(old => KeyOf(old.Surname, hasUnion ? old.UnionNumber : old.StudentNumber))
+            .GroupBy(old => GetKey(old.Surname, hasUnion ? old.UnionNumber : old.StudentNumber))
             .ToDictionary(same => same.Key, same => same.First());
         return
         [
             .. members.Select(member =>
-                known.Remove(KeyOf(member.Surname, member.UnionNumber ?? member.StudentNumber), out var old)
+                known.Remove(GetKey(member.Surname, member.UnionNumber ?? member.StudentNumber), out var old)
                     ? new NewMember(
                         member.Surname,
                         member.UnionNumber ?? old.UnionNumber,
@@ -148,14 +151,19 @@ internal sealed class MemberImport(PrintService print, MemberDirectory directory
             ),
         ];
 
-        static string KeyOf(string surname, string? number) => $"{NameKey.Of(surname)} {MemberDirectory.KeyOf(number)}";
+        static string GetKey(string surname, string? number) =>
+            $"{NameKey.From(surname)} {MemberDirectory.NormalizeNumber(number)}";
     }
 
-    private static NewMember MemberOf(ImportTable table, SheetRow row)
+    private static NewMember ReadMember(ImportTable table, SheetRow row)
     {
-        return new(MemberEndpoints.Normalize(table.Cell(row, s_surname)), NumberOf(s_union), NumberOf(s_student));
+        return new(
+            MemberEndpoints.Normalize(table.GetCell(row, s_surname)),
+            ReadNumber(s_union),
+            ReadNumber(s_student)
+        );
 
-        string? NumberOf(ImportField field) =>
-            table.Cell(row, field) is [_, ..] text ? MemberEndpoints.NumberOf(text) : null;
+        string? ReadNumber(ImportField field) =>
+            table.GetCell(row, field) is [_, ..] text ? MemberEndpoints.NormalizeNumber(text) : null;
     }
 }

@@ -8,10 +8,10 @@ namespace Actors.Api.Printing;
 /// </summary>
 internal static class PairingEndpoints
 {
-    private const int MaxDraws = 8;
+    private const int MaxCodeAttempts = 8;
     private const int CodeLength = 8;
     private const int SecretBytes = 32;
-    private const int MaxId = 64;
+    private const int MaxIdLength = 64;
 
     /// <summary>Omits characters that are easily confused, such as 0 and O, or 1, I and L.</summary>
     private const string CodeSymbols = "23456789ABCDEFGHJKMNPQRSTVWXYZ";
@@ -52,7 +52,7 @@ internal static class PairingEndpoints
 
         var secret = Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(SecretBytes));
         var until = time.GetUtcNow() + options.Value.PairingTime;
-        for (var draw = 0; draw < MaxDraws; draw++)
+        for (var attempt = 0; attempt < MaxCodeAttempts; attempt++)
         {
             var code = RandomNumberGenerator.GetString(CodeSymbols, CodeLength);
             if (await grains.GetPairingGrain(code).OpenAsync(Hash(secret), until))
@@ -69,7 +69,7 @@ internal static class PairingEndpoints
 
     private static async Task<IResult> ClaimAsync(IGrainFactory grains, TokenService tokens, string id)
     {
-        if (id.Length is <= CodeLength or > MaxId || !IsCode(id[..CodeLength]))
+        if (id.Length is <= CodeLength or > MaxIdLength || !IsCode(id[..CodeLength]))
         {
             return PrintProblems.UnknownPairing.ToResult();
         }

@@ -77,7 +77,7 @@ internal static partial class PdfWorker
             file.Position = 0;
             return PdfDocument.Open(file, options);
         }
-        catch (Exception failure) when (failure is not OutOfMemoryException)
+        catch (Exception exception) when (exception is not OutOfMemoryException)
         {
             // PdfPig fails on damaged metadata and link targets, which do not affect printing. Hide them by renaming
             // their keys. The new names have the same length, so all offsets remain valid.
@@ -128,9 +128,9 @@ internal sealed class PdfPages(Structure document)
     private const int EmptyZLibLength = 8;
 
     /// <summary>A scratch buffer for testing whether the start of a content stream can be decompressed.</summary>
-    private static readonly byte[] s_unpacked = new byte[8 << 20];
+    private static readonly byte[] s_scratchBuffer = new byte[8 << 20];
 
-    private readonly Dictionary<IndirectReference, int> _counted = [];
+    private readonly Dictionary<IndirectReference, int> _pageCounts = [];
     private readonly List<IToken> _contents = [];
 
     /// <summary>Returns the page count, or 0 if the page tree is missing or invalid.</summary>
@@ -153,7 +153,7 @@ internal sealed class PdfPages(Structure document)
     public bool AreReadable() =>
         _contents.Exists(page => !IsBlank(page) && IsReadable(page)) || _contents.TrueForAll(IsReadable);
 
-    private static bool CanBeUnpacked(StreamToken stream)
+    private static bool CanDecompress(StreamToken stream)
     {
         if (!stream.StreamDictionary.TryGet(NameToken.Filter, out var filter))
         {
@@ -171,7 +171,7 @@ internal sealed class PdfPages(Structure document)
             // Viewers check the header (RFC 1950) but not the trailing checksum, which some programs get wrong.
             using var compressed = new MemoryStream(stream.Data[ZLibHeaderLength..].ToArray(), writable: false);
             using var plain = new DeflateStream(compressed, CompressionMode.Decompress);
-            _ = plain.ReadAtLeast(s_unpacked, s_unpacked.Length, throwOnEndOfStream: false);
+            _ = plain.ReadAtLeast(s_scratchBuffer, s_scratchBuffer.Length, throwOnEndOfStream: false);
             return BinaryPrimitives.ReadUInt16BigEndian(stream.Data.Span) % ZLibHeaderDivisor == 0;
         }
         catch (InvalidDataException)
@@ -187,7 +187,7 @@ internal sealed class PdfPages(Structure document)
         root is not DictionaryToken tree
         || !tree.TryGet(NameToken.Count, out var count)
         || TryRead(count) is not NumericToken declared
-        || (declared.Data > 0 && declared.Data <= Math.Max(document.Trailer.Size, _counted.Count));
+        || (declared.Data > 0 && declared.Data <= Math.Max(document.Trailer.Size, _pageCounts.Count));
 
     private bool IsBlank(IToken contents) =>
         TryRead(contents) is ArrayToken { Length: 0 } or StreamToken { Data.Length: <= EmptyZLibLength };
@@ -197,7 +197,7 @@ internal sealed class PdfPages(Structure document)
         // Contents is a stream or an array of streams (ISO 32000-1, 7.7.3.3), so nested arrays are not followed.
         var whole = TryRead(contents);
         var parts = whole is ArrayToken array ? array.Data.Take(MaxStreams).Select(TryRead) : [whole];
-        return parts.All(part => part is StreamToken stream ? CanBeUnpacked(stream) : part is not null);
+        return parts.All(part => part is StreamToken stream ? CanDecompress(stream) : part is not null);
     }
 
     private IToken? TryRead(IToken token) =>
@@ -215,10 +215,10 @@ internal sealed class PdfPages(Structure document)
 
         if (token is IndirectReferenceToken { Data: var reference })
         {
-            if (!_counted.TryGetValue(reference, out var pages))
+            if (!_pageCounts.TryGetValue(reference, out var pages))
             {
                 pages = CountNode(Read(token), depth);
-                _counted[reference] = pages;
+                _pageCounts[reference] = pages;
             }
 
             return pages;

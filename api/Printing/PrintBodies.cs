@@ -13,9 +13,9 @@ internal static class PrintBodies
     public const string Missing = "Field required";
 
     /// <summary>The name of the problem details extension that holds the validation errors.</summary>
-    public const string FaultsMember = "faults";
+    public const string ErrorsExtension = "faults";
 
-    private static readonly JsonSerializerOptions s_options = new(Bodies.Snake)
+    private static readonly JsonSerializerOptions s_options = new(RequestBodies.SnakeCaseOptions)
     {
         NumberHandling = JsonNumberHandling.AllowReadingFromString,
         AllowDuplicateProperties = true,
@@ -30,13 +30,15 @@ internal static class PrintBodies
     /// <summary>Deserializes and validates the request body.</summary>
     /// <exception cref="ProblemException">The body is malformed or contains invalid values.</exception>
     public static Task<T> ReadAsync<T>(HttpContext http, int maxBytes)
-        where T : class => Bodies.ReadAsync(http, maxBytes, body =>
+        where T : class => RequestBodies.ReadAsync(http, maxBytes, body =>
         {
             try
             {
-                if (!Bodies.CharsetOf(http).TryRead(body, out var utf8))
+                if (!RequestBodies.GetCharset(http).TryRead(body, out var utf8))
                 {
-                    throw Wrong(new BodyFault(["body"], Charset.Unreadable, "json_invalid"));
+                    throw CreateValidationException(
+                        new PrintValidationError(["body"], Charset.UnreadableMessage, "json_invalid")
+                    );
                 }
 
                 var reader = new Utf8JsonReader(utf8.Span, new JsonReaderOptions { MaxDepth = s_options.MaxDepth });
@@ -51,8 +53,8 @@ internal static class PrintBodies
                 var context = new ValidationContext(value, http.RequestServices, items: null);
                 if (!Validator.TryValidateObject(value, context, results, validateAllProperties: true))
                 {
-                    throw Wrong(
-                        results.Select(static result => new BodyFault(
+                    throw CreateValidationException(
+                        results.Select(static result => new PrintValidationError(
                             ["body", .. result.MemberNames.Select(JsonNamingPolicy.SnakeCaseLower.ConvertName)],
                             result.ErrorMessage!,
                             result.ErrorMessage == Missing ? "missing" : "value_error"
@@ -62,28 +64,37 @@ internal static class PrintBodies
 
                 return value;
             }
-            catch (JsonException failure) when (failure.InnerException is not JsonException && failure.Path is { } path)
+            catch (JsonException exception)
+                when (exception.InnerException is not JsonException && exception.Path is { } path)
             {
-                string[] place = ["body", .. path.Split(['$', '.', '[', ']'], StringSplitOptions.RemoveEmptyEntries)];
-                throw Wrong(new BodyFault(place, "Input should be of another type", "type_error"));
+                string[] location =
+                [
+                    "body",
+                    .. path.Split(['$', '.', '[', ']'], StringSplitOptions.RemoveEmptyEntries),
+                ];
+                throw CreateValidationException(
+                    new PrintValidationError(location, "Input should be of another type", "type_error")
+                );
             }
-            catch (Exception failure) when (failure is JsonException or InvalidOperationException)
+            catch (Exception exception) when (exception is JsonException or InvalidOperationException)
             {
                 // The body is not JSON, or contains a string with an unpaired surrogate.
-                throw Wrong(new BodyFault(["body"], "JSON decode error", "json_invalid"));
+                throw CreateValidationException(
+                    new PrintValidationError(["body"], "JSON decode error", "json_invalid")
+                );
             }
         });
 
-    public static ProblemException Wrong(params IEnumerable<BodyFault> faults) =>
+    public static ProblemException CreateValidationException(params IEnumerable<PrintValidationError> faults) =>
         new(
             s_invalid,
             detail: null,
             (
-                FaultsMember,
+                ErrorsExtension,
                 faults
                     .Select(static fault => new
                     {
-                        Loc = fault.Loc.Select(StepOf),
+                        Loc = fault.Loc.Select(ParsePathSegment),
                         fault.Msg,
                         fault.Type,
                     })
@@ -91,20 +102,20 @@ internal static class PrintBodies
             )
         );
 
-    private static object StepOf(string step) =>
-        int.TryParse(step, NumberStyles.None, CultureInfo.InvariantCulture, out var index) ? index : step;
+    private static object ParsePathSegment(string segment) =>
+        int.TryParse(segment, NumberStyles.None, CultureInfo.InvariantCulture, out var index) ? index : segment;
 }
 
 /// <summary>A validation error in print-api's format.</summary>
 /// <param name="Loc">The error's path: <c>body</c> or <c>query</c>, then property names and array indexes.</param>
-internal sealed record BodyFault(IReadOnlyList<string> Loc, string Msg, string Type);
+internal sealed record PrintValidationError(IReadOnlyList<string> Loc, string Msg, string Type);
 
 /// <summary>A request to register a file: <c>{"surname","number","filename","source"?,"options":{…}}</c>.</summary>
 internal sealed class FileBody : OptionsBody
 {
-    private const int MaxName = 255;
-    private const int MaxSource = 64;
-    private const int MaxExtension = 16;
+    private const int MaxNameLength = 255;
+    private const int MaxSourceLength = 64;
+    private const int MaxExtensionLength = 16;
     private const string UnknownSource = "unknown";
 
     public string? Surname { get; init; }
@@ -115,21 +126,21 @@ internal sealed class FileBody : OptionsBody
     public string? Filename
     {
         get;
-        init => field = value is null ? null : Clean(value, MaxName);
+        init => field = value is null ? null : Sanitize(value, MaxNameLength);
     }
 
     [AllowNull]
     public string Source
     {
         get;
-        init => field = Clean(value ?? UnknownSource, MaxSource);
+        init => field = Sanitize(value ?? UnknownSource, MaxSourceLength);
     } = UnknownSource;
 
     /// <summary>
     /// Returns the first run of letters, digits and underscores after the last dot, or null if there is none. The
     /// result is used in a file name on disk, so a non-ASCII or overlong extension is replaced with <c>pdf</c>.
     /// </summary>
-    public static string? ExtensionOf(string name)
+    public static string? GetExtension(string name)
     {
         var word = string.Concat(
             name[(name.LastIndexOf('.') + 1)..].SkipWhile(character => !IsWord(character)).TakeWhile(IsWord)
@@ -140,11 +151,11 @@ internal sealed class FileBody : OptionsBody
         }
 
         var isAscii = word.All(character => char.IsAsciiLetterOrDigit(character) || character == '_');
-        return isAscii && word.Length <= MaxExtension ? word : "pdf";
+        return isAscii && word.Length <= MaxExtensionLength ? word : "pdf";
     }
 
     /// <summary>Strips control characters and truncates from the start, which preserves a file extension.</summary>
-    public static string Clean(string text, int max)
+    public static string Sanitize(string text, int max)
     {
         var kept = string.Concat(text.Where(character => !char.IsControl(character)));
         var start = Math.Max(0, kept.Length - max);
@@ -165,7 +176,7 @@ internal class OptionsBody : IValidatableObject
         new(
             Options?.Pages is { } pages ? PageRanges.Parse(pages)!.Text : null,
             (int?)Options?.Copies,
-            Options?.TwoSided is { } flag ? FlagOf(flag) : null
+            Options?.TwoSided is { } flag ? ParseBoolean(flag) : null
         );
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
@@ -181,13 +192,13 @@ internal class OptionsBody : IValidatableObject
             yield return new($"Input should be a whole number from 1 to {max}", ["options", "copies"]);
         }
 
-        if (Options?.TwoSided is { ValueKind: not JsonValueKind.Null } flag && FlagOf(flag) is null)
+        if (Options?.TwoSided is { ValueKind: not JsonValueKind.Null } flag && ParseBoolean(flag) is null)
         {
             yield return new("Input should be a valid boolean", ["options", "two_sided"]);
         }
     }
 
-    private static bool? FlagOf(JsonElement value) =>
+    private static bool? ParseBoolean(JsonElement value) =>
         value.ToString() switch
         {
             "1" => true,
@@ -205,11 +216,11 @@ internal static class PrintExamples
 {
     public const string Members =
         """{"users":[{"username":"Ivanov","union_number":"1015000","student_number":null}]}""";
-    public const string MembersAnswer = """{"status":"ok","count":1}""";
+    public const string MembersResponse = """{"status":"ok","count":1}""";
     public const string File =
         """{"surname":"Ivanov","number":"1015000","filename":"a.pdf","options":"""
         + """{"pages":"2-4,6","copies":1,"two_sided":false}}""";
-    public const string FileAnswer = """{"pin":"KF72M4","options":{"pages":"2-4,6","copies":1,"two_sided":false}}""";
+    public const string FileResponse = """{"pin":"KF72M4","options":{"pages":"2-4,6","copies":1,"two_sided":false}}""";
     public const string Options = """{"options":{"copies":2}}""";
     public const string Found =
         """{"filename":"2026-11-02-ZMNF5V.pdf","options":{"pages":"","copies":1,"two_sided":false}}""";

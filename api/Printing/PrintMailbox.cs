@@ -40,7 +40,7 @@ internal sealed class MailboxOptions : ISettings
     [Range(typeof(TimeSpan), "00:00:01", "01:00:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan Interval { get; set; } = TimeSpan.FromSeconds(20);
 
-    public IEnumerable<string> Problems()
+    public IEnumerable<string> Validate()
     {
         if (Host is not null && (Address is null || Password is null || AuthServId is null))
         {
@@ -74,10 +74,10 @@ internal sealed partial class PrintMailbox(
     Leases leases,
     IOptions<PrintingOptions> options,
     TimeProvider time,
-    ILogger<PrintMailbox> log
-) : PeriodicService(mailbox.Interval, time, log)
+    ILogger<PrintMailbox> logger
+) : PeriodicService(mailbox.Interval, time, logger)
 {
-    private const int MailsPerRound = 50;
+    private const int MaxMailsPerRound = 50;
     private const int MaxAttachments = 10;
     private const int ImplicitTlsPort = 993;
 
@@ -86,7 +86,7 @@ internal sealed partial class PrintMailbox(
     private const int TimeoutMilliseconds = 60_000;
 
     /// <summary>Must exceed the time needed for one attachment, because the lease is renewed between them.</summary>
-    private static readonly TimeSpan s_lease = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan s_leaseDuration = TimeSpan.FromMinutes(5);
 
     /// <summary>How long a message is retried after outages before it is set aside.</summary>
     private static readonly TimeSpan s_retryPeriod = TimeSpan.FromHours(6);
@@ -102,13 +102,13 @@ internal sealed partial class PrintMailbox(
     private enum MailOutcome
     {
         Ignored,
-        Answered,
+        Replied,
         Deferred,
     }
 
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        if (!await leases.TakeAsync(MailboxOptions.Section, s_lease, cancellationToken))
+        if (!await leases.TryAcquireAsync(MailboxOptions.Section, s_leaseDuration, cancellationToken))
         {
             return;
         }
@@ -134,19 +134,19 @@ internal sealed partial class PrintMailbox(
             .ToList();
         var processed = 0;
         Exception? lastFailure = null;
-        foreach (var id in queue.TakeWhile(_ => processed < MailsPerRound))
+        foreach (var id in queue.TakeWhile(_ => processed < MaxMailsPerRound))
         {
             var isRetry = _failed.ContainsKey(id);
-            var failure = await ProcessAsync(client, id, cancellationToken);
-            lastFailure = failure ?? lastFailure;
+            var exception = await ProcessAsync(client, id, cancellationToken);
+            lastFailure = exception ?? lastFailure;
             processed += _deferred.Contains(id) ? 0 : 1;
             // A retry can take minutes to fail again, so only one may delay the next round.
-            if (!client.IsConnected || (isRetry && failure is not null))
+            if (!client.IsConnected || (isRetry && exception is not null))
             {
                 break;
             }
 
-            await RenewAsync(cancellationToken);
+            await RenewLeaseAsync(cancellationToken);
         }
 
         await client.DisconnectAsync(quit: true, cancellationToken);
@@ -178,7 +178,7 @@ internal sealed partial class PrintMailbox(
             {
                 var flags = MessageFlags.Seen | MessageFlags.Flagged;
                 await inbox.AddFlagsAsync(id, flags, silent: true, cancellationToken);
-                LogMailSetAside(Log, id.Id, earlier.Attempts);
+                LogMailSetAside(Logger, id.Id, earlier.Attempts);
                 _failed.Remove(id);
                 return null;
             }
@@ -186,7 +186,7 @@ internal sealed partial class PrintMailbox(
             _deferred.Remove(id);
             switch (await ReadAsync(inbox, id, cancellationToken))
             {
-                case MailOutcome.Answered:
+                case MailOutcome.Replied:
                     await inbox.AddFlagsAsync(id, MessageFlags.Deleted, silent: true, cancellationToken);
                     await inbox.ExpungeAsync([id], cancellationToken);
                     break;
@@ -200,19 +200,19 @@ internal sealed partial class PrintMailbox(
 
             return null;
         }
-        catch (Exception failure)
-            when (failure is not OutOfMemoryException && !cancellationToken.IsCancellationRequested)
+        catch (Exception exception)
+            when (exception is not OutOfMemoryException && !cancellationToken.IsCancellationRequested)
         {
-            LogMailFailed(Log, failure, id.Id);
+            LogMailFailed(Logger, exception, id.Id);
             var now = Time.GetUtcNow();
-            var isTransient = Outages.Include(failure) || !client.IsConnected;
+            var isTransient = Outages.IsOutage(exception) || !client.IsConnected;
             var retryUntil = earlier?.RetryUntil ?? now + s_retryPeriod;
             _failed[id] = new FailedMail((earlier?.Attempts ?? 0) + 1, isTransient ? retryUntil : now);
-            return failure;
+            return exception;
         }
     }
 
-    private static List<MimePart> AttachmentsOf(MimeMessage message) =>
+    private static List<MimePart> GetAttachments(MimeMessage message) =>
         [
             .. message
                 .BodyParts.OfType<MimePart>()
@@ -220,15 +220,15 @@ internal sealed partial class PrintMailbox(
                     part is { FileName: not null, Content: not null }
                     && !part.ContentType.MediaSubtype.EndsWith("-signature", StringComparison.OrdinalIgnoreCase)
                     && !(
-                        part is { ContentId: { } shown, Content.Stream.Length: < LogoBytes }
-                        && message.HtmlBody?.Contains($"cid:{shown}", StringComparison.Ordinal) is true
+                        part is { ContentId: { } contentId, Content.Stream.Length: < LogoBytes }
+                        && message.HtmlBody?.Contains($"cid:{contentId}", StringComparison.Ordinal) is true
                     )
                 ),
         ];
 
-    private async Task RenewAsync(CancellationToken cancellationToken)
+    private async Task RenewLeaseAsync(CancellationToken cancellationToken)
     {
-        if (!await leases.TakeAsync(MailboxOptions.Section, s_lease, cancellationToken))
+        if (!await leases.TryAcquireAsync(MailboxOptions.Section, s_leaseDuration, cancellationToken))
         {
             throw new TimeoutException("Another API process has taken over the mailbox lease.");
         }
@@ -246,14 +246,14 @@ internal sealed partial class PrintMailbox(
             return MailOutcome.Ignored;
         }
 
-        if (SenderAuthentication.ProviderResults(headers, mailbox) is not { } results)
+        if (SenderAuthentication.GetProviderResults(headers, mailbox) is not { } results)
         {
-            LogNotAuthenticated(Log, id.Id);
+            LogNotAuthenticated(Logger, id.Id);
             return MailOutcome.Ignored;
         }
 
         if (
-            SenderAuthentication.SenderOf(headers, results) is not { } sender
+            SenderAuthentication.GetSender(headers, results) is not { } sender
             || await printers.FindByMailAsync(sender, cancellationToken) is not { } printer
         )
         {
@@ -268,10 +268,10 @@ internal sealed partial class PrintMailbox(
 
         var language = printer.Printer.Language;
         var limits = options.Value;
-        var mark = $"{printer.Id} {inbox.UidValidity} {id.Id} {headers[HeaderId.MessageId]}";
+        var idempotencyKey = $"{printer.Id} {inbox.UidValidity} {id.Id} {headers[HeaderId.MessageId]}";
         // Allow twice the maximum file size, because base64 makes an attachment a third larger.
         using var message = size <= 2 * limits.MaxSize ? await inbox.GetMessageAsync(id, cancellationToken) : null;
-        var attachments = message is null ? [] : AttachmentsOf(message);
+        var attachments = message is null ? [] : GetAttachments(message);
         var lines = new List<string>();
         foreach (var (index, part) in attachments.Take(MaxAttachments).Index())
         {
@@ -280,11 +280,11 @@ internal sealed partial class PrintMailbox(
                 return MailOutcome.Deferred;
             }
 
-            await RenewAsync(cancellationToken);
+            await RenewLeaseAsync(cancellationToken);
             var job = await store.AddJobAsync(
                 printer.Id,
-                HashedUuid.Of(Encoding.UTF8.GetBytes($"{mark} {index}")),
-                FileBody.Clean(part.FileName!, ColumnText.MaxLength),
+                HashedUuid.Create(Encoding.UTF8.GetBytes($"{idempotencyKey} {index}")),
+                FileBody.Sanitize(part.FileName!, ColumnText.MaxLength),
                 "mail",
                 new PrintTicket(PrintOptions.Default),
                 cancellationToken
@@ -312,12 +312,12 @@ internal sealed partial class PrintMailbox(
 
         if (message is null)
         {
-            lines.Add(PrinterTexts.Why(PrintProblems.TooLarge.Code, language, limits));
+            lines.Add(PrinterTexts.ExplainProblem(PrintProblems.TooLarge.Code, language, limits));
         }
         else if (attachments.Count is 0 or > MaxAttachments)
         {
             lines.Add(
-                PrinterTexts.In(
+                PrinterTexts.Localize(
                     language,
                     $"Attach what you want to print: up to {MaxAttachments} files a mail.",
                     $"Joignez ce que vous voulez imprimer : jusqu’à {MaxAttachments} fichiers par courriel.",
@@ -326,14 +326,14 @@ internal sealed partial class PrintMailbox(
             );
         }
 
-        var answer = new OutgoingMail(
-            $"print-{HashedUuid.Of(Encoding.UTF8.GetBytes(mark))}",
+        var reply = new OutgoingMail(
+            $"print-{HashedUuid.Create(Encoding.UTF8.GetBytes(idempotencyKey))}",
             [new(sender)],
-            $"{limits.PrinterName}: {PrinterTexts.In(language, "your files", "vos fichiers", "ваши файлы")}",
+            $"{limits.PrinterName}: {PrinterTexts.Localize(language, "your files", "vos fichiers", "ваши файлы")}",
             string.Join("\n\n", lines)
         );
-        await mails.EnqueueAsync(answer with { ReplyTo = MailAddresses.Parse(mailbox.Address!) }, cancellationToken);
-        return MailOutcome.Answered;
+        await mails.EnqueueAsync(reply with { ReplyTo = MailAddresses.Parse(mailbox.Address!) }, cancellationToken);
+        return MailOutcome.Replied;
     }
 
     [LoggerMessage(
@@ -344,7 +344,7 @@ internal sealed partial class PrintMailbox(
     private static partial void LogNotAuthenticated(ILogger logger, uint uid);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Mail {Uid} of the print mailbox could not be processed.")]
-    private static partial void LogMailFailed(ILogger logger, Exception failure, uint uid);
+    private static partial void LogMailFailed(ILogger logger, Exception exception, uint uid);
 
     [LoggerMessage(
         Level = LogLevel.Error,

@@ -25,188 +25,198 @@ internal static class PrintProblems
         [Problem.Unavailable.Code] = "Сервис временно недоступен, попробуйте ещё раз",
     };
 
-    public static readonly Problem UnknownMember = Of(
+    public static readonly Problem UnknownMember = Create(
         "member_unknown",
         404,
         "User not found",
         "Пользователь не найден"
     );
-    public static readonly Problem DuplicateMembers = Of(
+    public static readonly Problem DuplicateMembers = Create(
         "members_duplicate",
         400,
         "Duplicates by union_numbers or student_numbers",
         "Один или более пользователей в списке не являются уникальными"
     );
-    public static readonly Problem NotAMember = Of(
+    public static readonly Problem NotAMember = Create(
         "member_none",
         403,
         "User is not found in trade union list",
         "Отсутствует членство в профсоюзе"
     );
-    public static readonly Problem NoPinFree = Of(
+    public static readonly Problem NoPinFree = Create(
         "pin_none_free",
         500,
         "Can not generate PIN. Too many users?",
         "Ошибка генерации ПИН-кода"
     );
-    public static readonly Problem UnknownPin = Of("pin_unknown", 404, "Pin not found", "ПИН не найден");
-    public static readonly Problem SurnameNeeded = Of(
+    public static readonly Problem UnknownPin = Create("pin_unknown", 404, "Pin not found", "ПИН не найден");
+    public static readonly Problem SurnameNeeded = Create(
         "surname_needed",
         429,
         "Too many wrong PINs were entered across all users. Add the owner's surname to the PIN, or try again later.",
         "Слишком много неверных ПИН-кодов: укажите также фамилию владельца или попробуйте позже"
     );
-    public static readonly Problem NothingReceived = Of("file_missing", 400, "No file was recieved", "Файл не получен");
-    public static readonly Problem UnsupportedType = Of(
+    public static readonly Problem NothingReceived = Create(
+        "file_missing",
+        400,
+        "No file was recieved",
+        "Файл не получен"
+    );
+    public static readonly Problem UnsupportedType = Create(
         "file_type",
         415,
         "Files of this type are not allowed",
         "Неподдерживаемый формат файла"
     );
-    public static readonly Problem AlreadyUploaded = Of(
+    public static readonly Problem AlreadyUploaded = Create(
         "file_uploaded",
         415,
         "File has been already uploaded",
         "Файл уже загружен"
     );
-    public static readonly Problem Corrupted = Of("file_corrupted", 415, "File is corrupted", "Файл повреждён");
-    public static readonly Problem Truncated = Of(
+    public static readonly Problem Corrupted = Create("file_corrupted", 415, "File is corrupted", "Файл повреждён");
+    public static readonly Problem Truncated = Create(
         "file_truncated",
         415,
         "File is corrupted: its end is missing, download it again",
         "Файл повреждён: он скачан не до конца, скачайте его заново"
     );
-    public static readonly Problem FormatUnknown = Of(
+    public static readonly Problem FormatUnknown = Create(
         "file_format",
         415,
         "This kind of file cannot be printed",
         "Такие файлы не печатаются"
     );
-    public static readonly Problem NotConverted = Of(
+    public static readonly Problem NotConverted = Create(
         "file_not_converted",
         415,
         "The file cannot be converted: it is damaged, has a password, or is too complex. Send it as a PDF.",
         "Файл не удалось преобразовать: он повреждён, защищён паролем или слишком сложен. Отправьте его в формате PDF."
     );
-    public static readonly Problem UnknownPrinter = Of(
+    public static readonly Problem UnknownPrinter = Create(
         "printer_unknown",
         404,
         "This printer address was revoked or does not exist. Create a new one on the print page.",
         "Такого адреса принтера нет"
     );
-    public static readonly Problem TooManyPrinters = Of(
+    public static readonly Problem TooManyPrinters = Create(
         "printers_too_many",
         409,
         "This member has too many printer addresses. Revoke one, or ask the staff to revoke them all.",
         "Слишком много адресов принтера"
     );
-    public static readonly Problem MailAddressInvalid = Of(
+    public static readonly Problem MailAddressInvalid = Create(
         "mail_address_invalid",
         400,
         "This is not a valid email address.",
         "Неверный адрес электронной почты"
     );
-    public static readonly Problem MailCodeInvalid = Of(
+    public static readonly Problem MailCodeInvalid = Create(
         "mail_code_invalid",
         400,
         "The code is wrong or no longer valid.",
         "Код неверен или больше не действует"
     );
-    public static readonly Problem TooManyMailCodes = Of(
+    public static readonly Problem TooManyMailCodes = Create(
         "mail_codes_too_many",
         429,
         "Too many codes were requested. Try again tomorrow.",
         "Запрошено слишком много кодов, попробуйте завтра"
     );
-    public static readonly Problem NotUploaded = Of(
+    public static readonly Problem NotUploaded = Create(
         "file_absent",
         415,
         "File has not been uploaded yet",
         "Файл не загружен"
     );
-    public static readonly Problem TooLarge = Of(
+    public static readonly Problem TooLarge = Create(
         "file_too_large",
         413,
         "Content too large",
         "Размер файла превышает максимально допустимый"
     );
-    public static readonly Problem TooManySheets = Of(
+    public static readonly Problem TooManySheets = Create(
         "file_too_long",
         413,
         "Content too large",
         "Количество запрошенных страниц превышает допустимое число"
     );
-    public static readonly Problem NoSuchPage = Of(
+    public static readonly Problem NoSuchPage = Create(
         "page_unknown",
         416,
         "Invalid format",
         "Количество запрошенных страниц превышает их количество в файле"
     );
-    public static readonly Problem BadName = Of(
+    public static readonly Problem BadName = Create(
         "file_name",
         422,
         "Unprocessable file instance",
         "Необрабатываемый экземпляр файла"
     );
-    public static readonly Problem FilesUnknown = Of("files_unknown", 404, "File not found", "Файл не найден");
-    public static readonly Problem UnknownQr = Of("qr_unknown", 400, "Terminal not found by QR", "QR-код не найден");
-    public static readonly Problem UnknownTerminal = Of(
+    public static readonly Problem FilesUnknown = Create("files_unknown", 404, "File not found", "Файл не найден");
+    public static readonly Problem UnknownQr = Create(
+        "qr_unknown",
+        400,
+        "Terminal not found by QR",
+        "QR-код не найден"
+    );
+    public static readonly Problem UnknownTerminal = Create(
         "terminal_unknown",
         400,
         "Terminal not found by token",
         "Токен не найден"
     );
-    public static readonly Problem TerminalFull = Of(
+    public static readonly Problem TerminalFull = Create(
         "terminal_full",
         503,
         "The terminal's queue is full. Try again later.",
         "Терминал занят, попробуйте позже",
         "La borne a trop de travaux en attente. Réessayez plus tard."
     );
-    public static readonly Problem NoSheetsLeft = Of(
+    public static readonly Problem NoSheetsLeft = Create(
         "quota_exceeded",
         403,
         "The monthly sheet quota is used up",
         "Лимит листов на этот месяц исчерпан"
     );
-    public static readonly Problem TooMuchKept = Of(
+    public static readonly Problem StorageQuotaExceeded = Create(
         "files_too_many",
         413,
         "You have too many stored files. Delete some, or wait until the oldest expire.",
         "У вас здесь уже слишком много файлов: удалите ненужные или подождите, пока старые будут удалены"
     );
-    public static readonly Problem JobTaken = Of(
+    public static readonly Problem JobTaken = Create(
         "job_taken",
         409,
         "The terminal has already received this job",
         "Терминал уже получил это задание"
     );
-    public static readonly Problem NoJob = Of(
+    public static readonly Problem NoJob = Create(
         "job_unknown",
         404,
         "This file is not being printed",
         "Этот файл сейчас не печатается",
         "Ce fichier n’est pas en cours d’impression."
     );
-    public static readonly Problem TokenUsed = Of(
+    public static readonly Problem TokenUsed = Create(
         "token_used",
         409,
         "This terminal is already connected",
         "Этот терминал уже подключён"
     );
-    public static readonly Problem UnknownPairing = Of(
+    public static readonly Problem UnknownPairing = Create(
         "pairing_unknown",
         404,
         "No kiosk shows this code",
         "Такого кода нет ни на одном терминале"
     );
-    public static readonly Problem NotTheOwner = Of(
+    public static readonly Problem NotTheOwner = Create(
         "file_foreign",
         403,
         "Only the file's owner may delete it",
         "Удалить файл может только его владелец"
     );
-    public static readonly Problem UpgradeRequired = Of(
+    public static readonly Problem UpgradeRequired = Create(
         "upgrade_required",
         426,
         "This route requires a WebSocket connection",
@@ -214,7 +224,7 @@ internal static class PrintProblems
     );
 
     /// <summary>Returns the problem's own Russian message, or the default one for its code.</summary>
-    public static string RussianOf(ProblemDetails problem)
+    public static string GetRussianMessage(ProblemDetails problem)
     {
         if (problem.Extensions.TryGetValue(Russian, out var extension) && extension is string message)
         {
@@ -241,12 +251,12 @@ internal static class PrintProblems
         return Results.Problem(details);
     }
 
-    public static PrintAnswer PinUnknown(string pin) =>
+    public static PrintResult PinUnknown(string pin) =>
         new(UnknownPin, pin.Length == 0 ? null : $"Pin {pin} not found");
 
-    public static PrintAnswer FilesMissing(int count) => new(FilesUnknown, $"{count} file(s) not found");
+    public static PrintResult FilesMissing(int count) => new(FilesUnknown, $"{count} file(s) not found");
 
-    public static PrintAnswer Of(PrintFileStatus status, string pin, PrintingOptions options) =>
+    public static PrintResult Create(PrintFileStatus status, string pin, PrintingOptions options) =>
         status switch
         {
             PrintFileStatus.Unknown => PinUnknown(pin),
@@ -261,14 +271,14 @@ internal static class PrintProblems
         };
 
     /// <param name="left">The number of sheets that the owner has left, or null if unknown.</param>
-    public static PrintAnswer QuotaExceeded(int? limit, long? left) =>
+    public static PrintResult QuotaExceeded(int? limit, long? left) =>
         new(
             NoSheetsLeft,
             $"{limit} sheets a month are allowed{(left is null ? "" : $", {left} are left")}",
             $"В месяц разрешено листов: {limit}{(left is null ? "" : $", осталось: {left}")}"
         );
 
-    public static PrintAnswer SizeExceeded(PrintingOptions options) =>
+    public static PrintResult SizeExceeded(PrintingOptions options) =>
         new(
             TooLarge,
             $"Content too large, {options.MaxSize} bytes allowed",
@@ -281,7 +291,7 @@ internal static class PrintProblems
             $"Неподдерживаемый формат файла. Допустимые: {string.Join(", ", options.ContentTypes)}"
         );
 
-    private static Problem Of(string code, int status, string english, string russian, string? french = null)
+    private static Problem Create(string code, int status, string english, string russian, string? french = null)
     {
         s_russian[code] = russian;
         return new Problem(code, status, english, french);
@@ -295,7 +305,7 @@ internal sealed class StatusBody : IErrorShape
 
     public async ValueTask WriteAsync(HttpContext context, ProblemDetails problem)
     {
-        if (problem.Extensions.TryGetValue(PrintBodies.FaultsMember, out var faults))
+        if (problem.Extensions.TryGetValue(PrintBodies.ErrorsExtension, out var faults))
         {
             await SnakeJson.WriteAsync(context, new { Detail = faults });
             return;
@@ -307,7 +317,7 @@ internal sealed class StatusBody : IErrorShape
             {
                 Status = "Error",
                 Message = problem.Detail ?? problem.Title,
-                Ru = PrintProblems.RussianOf(problem),
+                Ru = PrintProblems.GetRussianMessage(problem),
             }
         );
     }

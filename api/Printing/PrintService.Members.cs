@@ -13,7 +13,7 @@ internal sealed partial class PrintService
         CancellationToken cancellationToken
     )
     {
-        caller.Needs(Scopes.PrintUserUpdate);
+        caller.EnsureScope(Scopes.PrintUserUpdate);
         await audit.AddAccessAsync(caller);
         var page = await members.SearchAsync(query, cancellationToken);
         return new(await WithQuotasAsync(page.Items, cancellationToken), page.Total);
@@ -104,7 +104,7 @@ internal sealed partial class PrintService
             {
                 ProblemException.ThrowIfInvalid(body);
                 var months = await quotas.ListAsync([id], organisation.Zone, cancellationToken);
-                if (months[0].Limit(options.Value) is null)
+                if (months[0].GetLimit(options.Value) is null)
                 {
                     throw new ProblemException(Problem.Conflict, "This member prints without a limit. Set one first.")
                     {
@@ -129,7 +129,7 @@ internal sealed partial class PrintService
         );
 
     private static string? NumberOrNull(string? text) =>
-        MemberEndpoints.NumberOf(text) is { Length: > 0 } number ? number : null;
+        MemberEndpoints.NormalizeNumber(text) is { Length: > 0 } number ? number : null;
 
     private async Task<ImmutableArray<MemberQuota>> WithQuotasAsync(
         IReadOnlyList<PrintOwner> owners,
@@ -138,10 +138,10 @@ internal sealed partial class PrintService
     {
         var usage = await quotas.ListAsync(owners.Select(owner => owner.Id), organisation.Zone, cancellationToken);
         var months = usage.ToDictionary(month => month.Member);
-        return await AskEachAsync(owners, async owner =>
+        return await SelectInBatchesAsync(owners, async owner =>
         {
             var month = months[owner.Id];
-            var limit = month.Limit(options.Value);
+            var limit = month.GetLimit(options.Value);
             var held = limit is null ? 0 : await grains.GetPrintQuotaGrain(owner.Id).GetHeldAsync();
             return new MemberQuota(
                 owner.Id,
@@ -153,7 +153,7 @@ internal sealed partial class PrintService
                 month.Granted,
                 month.Printed,
                 held,
-                month.Left(options.Value, held)
+                month.GetRemaining(options.Value, held)
             );
         });
     }
@@ -192,9 +192,9 @@ internal sealed partial class PrintService
 
 /// <summary>A member to add, with at least one of the two numbers.</summary>
 public sealed record AddMember(
-    [property: Required, StringLength(MemberEndpoints.MaxText)] string Surname,
-    [property: StringLength(MemberEndpoints.MaxText)] string? UnionNumber = null,
-    [property: StringLength(MemberEndpoints.MaxText)] string? StudentNumber = null
+    [property: Required, StringLength(MemberEndpoints.MaxTextLength)] string Surname,
+    [property: StringLength(MemberEndpoints.MaxTextLength)] string? UnionNumber = null,
+    [property: StringLength(MemberEndpoints.MaxTextLength)] string? StudentNumber = null
 );
 
 /// <summary>A member's individual sheet limit.</summary>

@@ -3,7 +3,7 @@ namespace Actors.Api.Printing;
 // Operations on terminals, and print statistics.
 internal sealed partial class PrintService
 {
-    private const int GrainsAtOnce = 32;
+    private const int MaxConcurrentGrainCalls = 32;
     private const int MaxStatisticsRows = 10_000;
     private const int MaxStatisticsDays = 3_660;
 
@@ -23,7 +23,7 @@ internal sealed partial class PrintService
                 var origin = await tokens.GetOriginAsync(caller, cancellationToken);
                 return await tokens.CreateAsync(name, [Scopes.PrintQrTaskGet], origin, cancellationToken);
             },
-            static made => TokenService.Describe(made.Token)
+            static created => TokenService.Describe(created.Token)
         );
 
     /// <summary>Confirms a kiosk's pairing code. The kiosk receives its token the next time it polls.</summary>
@@ -59,11 +59,11 @@ internal sealed partial class PrintService
         CancellationToken cancellationToken
     )
     {
-        caller.Needs(Scopes.PrintTerminalService);
+        caller.EnsureScope(Scopes.PrintTerminalService);
         var known = (await tokens.ListAsync(cancellationToken))
             .Where(token => TerminalNames.IsTerminal(token.Scopes))
             .ToList();
-        return await AskEachAsync(known, DescribeTerminalAsync);
+        return await SelectInBatchesAsync(known, DescribeTerminalAsync);
     }
 
     public async Task<TerminalBody> GetTerminalAsync(
@@ -72,7 +72,7 @@ internal sealed partial class PrintService
         CancellationToken cancellationToken
     )
     {
-        caller.Needs(Scopes.PrintTerminalService);
+        caller.EnsureScope(Scopes.PrintTerminalService);
         return await DescribeTerminalAsync(await GetTerminalTokenAsync(terminal, cancellationToken));
     }
 
@@ -100,9 +100,9 @@ internal sealed partial class PrintService
         {
             await GetTerminalTokenAsync(terminal, cancellationToken);
             var id = Guid.NewGuid();
-            var status = await Retry.UntilAnsweredAsync(
-                _ => grains.GetTerminalGrain(terminal).CommandAsync(id, command),
-                Patience,
+            var status = await Retry.ExecuteAsync(
+                _ => grains.GetTerminalGrain(terminal).QueueCommandAsync(id, command),
+                RetryTimeout,
                 time,
                 cancellationToken
             );
@@ -114,7 +114,7 @@ internal sealed partial class PrintService
         string terminal,
         string name,
         CancellationToken cancellationToken
-    ) => audit.DoAsync(caller, Scopes.PrintTerminalService, $"{terminal} {ColumnText.Cut(name)}", async () =>
+    ) => audit.DoAsync(caller, Scopes.PrintTerminalService, $"{terminal} {ColumnText.Truncate(name)}", async () =>
         {
             CheckName(name);
             await CheckMayChangeAsync(caller, terminal, cancellationToken);
@@ -145,7 +145,7 @@ internal sealed partial class PrintService
         CancellationToken cancellationToken
     )
     {
-        caller.Needs(Scopes.PrintTerminalService);
+        caller.EnsureScope(Scopes.PrintTerminalService);
         if (from.Year < 1970 || to <= from || to.DayNumber - from.DayNumber > MaxStatisticsDays)
         {
             throw new ProblemException(
@@ -168,8 +168,8 @@ internal sealed partial class PrintService
         var zone = organisation.Zone;
         var sums = await facts.SumAsync(
             by,
-            zone.InstantOf(from.ToDateTime(default)),
-            zone.InstantOf(to.ToDateTime(default)),
+            zone.ToInstant(from.ToDateTime(default)),
+            zone.ToInstant(to.ToDateTime(default)),
             zone,
             MaxStatisticsRows,
             cancellationToken
@@ -179,9 +179,9 @@ internal sealed partial class PrintService
         {
             PrintSumBy.Member => (await members.ListAsync(keys.Select(long.Parse), cancellationToken)).ToDictionary(
                 member => $"{member.Id}",
-                MemberDirectory.LabelOf
+                MemberDirectory.GetLabel
             ),
-            PrintSumBy.Terminal => await names.AllAsync(cancellationToken),
+            PrintSumBy.Terminal => await names.LoadAllAsync(cancellationToken),
             _ => keys.ToDictionary(day => day),
         };
         return new PrintStatistics(
@@ -218,7 +218,7 @@ internal sealed partial class PrintService
     private async Task<TerminalBody> DescribeTerminalAsync(ApiToken token)
     {
         var state = await grains.GetTerminalGrain(token.Id).GetAsync();
-        var jobs = state.Jobs.Select((job, index) => JobBody.Of(job, isOpen: index < state.OpenJobs));
+        var jobs = state.Jobs.Select((job, index) => JobBody.From(job, isOpen: index < state.OpenJobs));
         return new(token.Id, token.Name, state.IsConnected, state.SeenAt, state.Waiting, [.. jobs], state.Printer);
     }
 
@@ -241,7 +241,7 @@ internal sealed partial class PrintService
 
     private static void CheckName(string name)
     {
-        if (!TokenService.IsName(name))
+        if (!TokenService.IsValidName(name))
         {
             throw new ProblemException(
                 new(StringComparer.Ordinal)
@@ -257,17 +257,17 @@ internal sealed partial class PrintService
     }
 
     /// <summary>Maps items concurrently in batches, to bound the number of parallel grain calls.</summary>
-    private static async Task<ImmutableArray<TResult>> AskEachAsync<T, TResult>(
+    private static async Task<ImmutableArray<TResult>> SelectInBatchesAsync<T, TResult>(
         IEnumerable<T> items,
-        Func<T, Task<TResult>> ask
+        Func<T, Task<TResult>> selector
     )
     {
-        var answers = new List<TResult>();
-        foreach (var chunk in items.Chunk(GrainsAtOnce))
+        var results = new List<TResult>();
+        foreach (var chunk in items.Chunk(MaxConcurrentGrainCalls))
         {
-            answers.AddRange(await Task.WhenAll(chunk.Select(ask)));
+            results.AddRange(await Task.WhenAll(chunk.Select(selector)));
         }
 
-        return [.. answers];
+        return [.. results];
     }
 }

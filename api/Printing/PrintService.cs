@@ -16,14 +16,14 @@ internal sealed partial class PrintService(
 )
 {
     /// <summary>How long a grain call that gets no response is retried.</summary>
-    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan RetryTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>
     /// Queues files as one job. If the job is rejected, nothing is queued and no sheets stay reserved.
     /// </summary>
     /// <param name="token">The scanned QR token without its prefix, or null for a PIN typed at the terminal.</param>
     /// <param name="surname">The surname that each file's owner must have, or null if the PINs are sufficient.</param>
-    public async Task<PrintAnswer> PrintAsync(
+    public async Task<PrintResult> PrintAsync(
         string terminal,
         string? token,
         ImmutableArray<string> pins,
@@ -33,12 +33,12 @@ internal sealed partial class PrintService(
     {
         var files = await Task.WhenAll(
             pins.Select(pin =>
-                PinLimiter.IsPossible(pin)
+                PinLimiter.IsWellFormed(pin)
                     ? grains.GetPrintFileGrain(pin).GetAsync()
                     : Task.FromResult<PrintFileInfo?>(null)
             )
         );
-        var missing = files.Count(file => file is null || !IsOf(file, surname));
+        var missing = files.Count(file => file is null || !MatchesSurname(file, surname));
         if (missing > 0)
         {
             return PrintProblems.FilesMissing(missing);
@@ -55,29 +55,29 @@ internal sealed partial class PrintService(
                 file!.Id,
                 file.Pin,
                 file.StoredName!,
-                file.Options.Numbered(file.Pages),
+                file.Options.WithExplicitPages(file.Pages),
                 file.Sheets,
                 file.Owner?.Id,
                 Guid.NewGuid(),
                 file.Name
             )),
         ];
-        if (await ReserveAsync(queued) is { } refused)
+        if (await ReserveAsync(queued) is { } rejection)
         {
-            return refused;
+            return rejection;
         }
 
         var command = new QueuePrint(Guid.NewGuid(), token, queued);
         // Link the files to the job before queuing it. Otherwise a job could print without its owners seeing it.
-        var place = new PrintJobPlace(command.Id, terminal);
+        var place = new PrintJobLocation(command.Id, terminal);
         var areBound = await Task.WhenAll(
             queued.Select(file => grains.GetPrintFileGrain(file.Pin).BindJobAsync(file.File, place))
         );
         var status = areBound.Contains(false)
             ? QueueStatus.Full
-            : await Retry.UntilAnsweredAsync(
+            : await Retry.ExecuteAsync(
                 _ => grains.GetTerminalGrain(terminal).PrintAsync(command),
-                Patience,
+                RetryTimeout,
                 time,
                 cancellationToken
             );
@@ -97,8 +97,8 @@ internal sealed partial class PrintService(
         CancellationToken cancellationToken
     ) => audit.DoAsync(caller, Scopes.PrintUserCreate, $"{list.Length} members", async () =>
         {
-            caller.Needs(Scopes.PrintUserUpdate);
-            caller.Needs(Scopes.PrintUserDelete);
+            caller.EnsureScope(Scopes.PrintUserUpdate);
+            caller.EnsureScope(Scopes.PrintUserDelete);
             if (
                 HasDuplicates(list.Select(member => member.UnionNumber))
                 || HasDuplicates(list.Select(member => member.StudentNumber))
@@ -120,7 +120,7 @@ internal sealed partial class PrintService(
         CancellationToken cancellationToken
     )
     {
-        caller.Needs(Scopes.PrintUserUpdate);
+        caller.EnsureScope(Scopes.PrintUserUpdate);
         await audit.AddAccessAsync(caller);
         return await members.ListAsync(after, limit, cancellationToken);
     }
@@ -144,13 +144,13 @@ internal sealed partial class PrintService(
     /// <summary>
     /// Returns whether the file's owner has this upper-case surname. A null surname matches any file.
     /// </summary>
-    public static bool IsOf(PrintFileInfo file, string? surname) =>
+    public static bool MatchesSurname(PrintFileInfo file, string? surname) =>
         surname is null || (file.Owner is { } owner && NameKey.AreSame(owner.Surname, surname));
 
     /// <summary>
     /// Reserves sheets from each owner's quota. If one is exceeded, releases all and returns the error.
     /// </summary>
-    private async Task<PrintAnswer?> ReserveAsync(ImmutableArray<QueuedFile> files)
+    private async Task<PrintResult?> ReserveAsync(ImmutableArray<QueuedFile> files)
     {
         var reserved = new List<QueuedFile>();
         foreach (var owner in files.Where(file => file.Owner is not null).GroupBy(file => file.Owner!.Value))
@@ -175,7 +175,7 @@ internal sealed partial class PrintService(
 public sealed record PrintedJob(Guid Id, int Files, int Sheets);
 
 /// <summary>The result of a print request: either the queued job, or a problem with optional custom messages.</summary>
-internal sealed record PrintAnswer(
+internal sealed record PrintResult(
     Problem? Problem,
     string? English = null,
     string? Russian = null,
@@ -193,68 +193,69 @@ internal sealed record PrintAnswer(
 /// </summary>
 internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, IOptions<PrintingOptions> options)
 {
-    private const int MaxPin = 64;
+    private const int MaxPinLength = 64;
 
     /// <summary>Returns whether a text has the form of a PIN. Other text must not be used as a grain key.</summary>
-    public static bool IsPossible(string pin) => pin.Length is > 0 and <= MaxPin && pin.All(char.IsAsciiLetterOrDigit);
+    public static bool IsWellFormed(string pin) =>
+        pin.Length is > 0 and <= MaxPinLength && pin.All(char.IsAsciiLetterOrDigit);
 
     /// <summary>Identifies the client to rate-limit: a terminal, another token or a network address.</summary>
-    public (GuessKind Kind, Asker Asker) AskerOf(HttpContext http)
+    public (GuessKind Kind, Requester Asker) GetClient(HttpContext http)
     {
-        if (TerminalNames.IdOf(http.User) is { } terminal)
+        if (TerminalNames.GetTerminalId(http.User) is { } terminal)
         {
-            return TerminalOf(terminal);
+            return GetTerminalClient(terminal);
         }
 
-        var client = limiter.AskerOf(http, GuessKind.Pins);
+        var client = limiter.GetRequester(http, GuessKind.Pins);
         if (client.IsTrusted)
         {
-            return (GuessKind.Pins, Asker.Trusted);
+            return (GuessKind.Pins, Requester.Trusted);
         }
 
         return (GuessKind.Pins, client with { Limit = options.Value.PinMisses });
     }
 
-    public (GuessKind Kind, Asker Asker) TerminalOf(string terminal) =>
-        (GuessKind.TerminalPins, new Asker("terminal " + terminal, options.Value.TerminalPinMisses));
+    public (GuessKind Kind, Requester Asker) GetTerminalClient(string terminal) =>
+        (GuessKind.TerminalPins, new Requester("terminal " + terminal, options.Value.TerminalPinMisses));
 
     /// <summary>Runs an attempt unless the client is rate-limited, and counts the attempt if it fails.</summary>
     /// <param name="surname">The surname sent with the PIN, or null.</param>
-    /// <param name="ask">Runs the attempt. Receives the surname that the owner must have, or null for any.</param>
-    public async Task<Guess<T>> JudgeAsync<T>(
-        (GuessKind Kind, Asker Asker) who,
+    /// <param name="attempt">Runs the attempt. Receives the surname that the owner must have, or null for any.</param>
+    public async Task<GuessResult<T>> AttemptAsync<T>(
+        (GuessKind Kind, Requester Asker) limitedClient,
         string? surname,
-        Func<string?, Task<T>> ask,
+        Func<string?, Task<T>> attempt,
         Func<T, bool> isFailedAttempt,
         CancellationToken cancellationToken
     )
     {
-        var (kind, asker) = who;
+        var (kind, asker) = limitedClient;
         if (asker.IsTrusted)
         {
-            return new(Wait: null, await ask(null));
+            return new(Wait: null, await attempt(null));
         }
 
         var isTerminal = kind == GuessKind.TerminalPins;
-        var total = isTerminal ? options.Value.TotalTerminalPinMisses : options.Value.TotalPinMisses;
-        var all = await counter.CountAsync(kind.Name, guesser: null, cancellationToken);
-        var isShort = all.Value >= total;
-        if (isShort && isTerminal)
+        var globalLimit = isTerminal ? options.Value.TotalTerminalPinMisses : options.Value.TotalPinMisses;
+        var globalFailures = await counter.CountAsync(kind.Name, guesser: null, cancellationToken);
+        var isGlobalLimitReached = globalFailures.Value >= globalLimit;
+        if (isGlobalLimitReached && isTerminal)
         {
             // Terminals cannot send a surname, so allow only those that have had no failed attempt.
             asker = asker with { Limit = 1 };
         }
-        else if (isShort && string.IsNullOrWhiteSpace(surname))
+        else if (isGlobalLimitReached && string.IsNullOrWhiteSpace(surname))
         {
-            return new(GuessLimiter.Until(all, total), default, PrintProblems.SurnameNeeded);
+            return new(GuessLimiter.GetRetryAfter(globalFailures, globalLimit), default, PrintProblems.SurnameNeeded);
         }
 
-        var needed = isShort && !isTerminal ? MemberEndpoints.Normalize(surname!) : null;
-        var guess = await limiter.JudgeAsync(
+        var requiredSurname = isGlobalLimitReached && !isTerminal ? MemberEndpoints.Normalize(surname!) : null;
+        var guess = await limiter.EvaluateAsync(
             kind,
             asker,
-            about: null,
-            () => ask(needed),
+            target: null,
+            () => attempt(requiredSurname),
             isFailedAttempt,
             cancellationToken
         );
@@ -265,7 +266,9 @@ internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, I
 
         await counter.AddAsync(kind.Name, guesser: null, cancellationToken);
         // Do not reveal whether the PIN or the surname was wrong.
-        return needed is null ? guess : new(GuessLimiter.Until(all, total), default, PrintProblems.SurnameNeeded);
+        return requiredSurname is null
+            ? guess
+            : new(GuessLimiter.GetRetryAfter(globalFailures, globalLimit), default, PrintProblems.SurnameNeeded);
     }
 }
 
@@ -277,15 +280,15 @@ internal sealed class PinGuessFilter(PinLimiter limiter, RecentPins recent, IGra
         var http = context.HttpContext;
         var pin = (string)http.Request.RouteValues["pin"]!;
         var needsSurname = false;
-        var guess = await limiter.JudgeAsync(
-            limiter.AskerOf(http),
+        var guess = await limiter.AttemptAsync(
+            limiter.GetClient(http),
             http.Request.Query["surname"],
             surname =>
             {
                 needsSurname = surname is not null;
-                return IsThereAsync(pin, surname);
+                return ExistsAsync(pin, surname);
             },
-            isThere => !isThere && (needsSurname || !recent.Contains(pin)),
+            exists => !exists && (needsSurname || !recent.Contains(pin)),
             http.RequestAborted
         );
         return guess switch
@@ -294,16 +297,16 @@ internal sealed class PinGuessFilter(PinLimiter limiter, RecentPins recent, IGra
             { Value: true } => await next(context),
             // For GET, print-api uses the "file(s) not found" message.
             _ when HttpMethods.IsGet(http.Request.Method) => PrintProblems.FilesMissing(1).ToResult(),
-            _ => PrintProblems.PinUnknown(PinLimiter.IsPossible(pin) ? pin : "").ToResult(),
+            _ => PrintProblems.PinUnknown(PinLimiter.IsWellFormed(pin) ? pin : "").ToResult(),
         };
     }
 
-    private async Task<bool> IsThereAsync(string pin, string? surname)
+    private async Task<bool> ExistsAsync(string pin, string? surname)
     {
         if (
-            !PinLimiter.IsPossible(pin)
+            !PinLimiter.IsWellFormed(pin)
             || await grains.GetPrintFileGrain(pin).GetAsync() is not { } file
-            || !PrintService.IsOf(file, surname)
+            || !PrintService.MatchesSurname(file, surname)
         )
         {
             return false;
@@ -323,7 +326,7 @@ internal sealed class RecentPins
     /// <summary>
     /// The size of each of the two generations. The cache keeps at least this many of the latest PINs.
     /// </summary>
-    public const int Kept = 10_000;
+    public const int GenerationSize = 10_000;
 
     private readonly Lock _lock = new();
     private HashSet<string> _newer = new(StringComparer.OrdinalIgnoreCase);
@@ -333,7 +336,7 @@ internal sealed class RecentPins
     {
         lock (_lock)
         {
-            if (_newer.Count == Kept && !_newer.Contains(pin))
+            if (_newer.Count == GenerationSize && !_newer.Contains(pin))
             {
                 (_older, _newer) = (_newer, _older);
                 _newer.Clear();
@@ -359,18 +362,18 @@ internal sealed class RecentPins
 /// </summary>
 internal sealed class MemberLookup(MemberDirectory members, GuessLimiter limiter, IOptions<PrintingOptions> options)
 {
-    private const int MaxSurname = 64;
+    private const int MaxSurnameLength = 64;
 
     /// <summary>Returns the member, if any, or the time that a rate-limited caller must wait.</summary>
-    public Task<Guess<PrintOwner?>> FindAsync(HttpContext http, string surname, string number)
+    public Task<GuessResult<PrintOwner?>> FindAsync(HttpContext http, string surname, string number)
     {
         // Count all spellings of a surname together.
-        surname = NameKey.Of(MemberEndpoints.Normalize(surname));
+        surname = NameKey.From(MemberEndpoints.Normalize(surname));
         number = MemberEndpoints.Normalize(number);
-        return limiter.JudgeAsync(
+        return limiter.EvaluateAsync(
             GuessKind.Members,
-            limiter.AskerOf(http, GuessKind.Members),
-            about: surname.Length > MaxSurname ? surname[..MaxSurname] : surname,
+            limiter.GetRequester(http, GuessKind.Members),
+            target: surname.Length > MaxSurnameLength ? surname[..MaxSurnameLength] : surname,
             () => members.FindAsync(surname, number, options.Value.AllowStudentNumber, http.RequestAborted).AsTask(),
             static member => member is null,
             http.RequestAborted

@@ -26,18 +26,18 @@ internal static class PrintStatisticsEndpoints
         string? format = null
     )
     {
-        var today = DateOnly.FromDateTime(organisation.Zone.LocalOf(time.GetUtcNow()));
+        var today = DateOnly.FromDateTime(organisation.Zone.ToLocalTime(time.GetUtcNow()));
         var errors = new Dictionary<string, string[]>(StringComparer.Ordinal);
-        var first = Day(from, new DateOnly(today.Year, today.Month, 1), "from", errors);
-        var end = Day(to, today.AddDays(1), "to", errors);
-        PrintSumBy? known = by switch
+        var first = ParseDay(from, new DateOnly(today.Year, today.Month, 1), "from", errors);
+        var end = ParseDay(to, today.AddDays(1), "to", errors);
+        PrintSumBy? grouping = by switch
         {
             null or "day" => PrintSumBy.Day,
             "member" => PrintSumBy.Member,
             "terminal" => PrintSumBy.Terminal,
             _ => null,
         };
-        if (known is null)
+        if (grouping is null)
         {
             errors["by"] = ["Must be day, member or terminal."];
         }
@@ -52,15 +52,22 @@ internal static class PrintStatisticsEndpoints
             throw new ProblemException(errors);
         }
 
-        var statistics = await print.GetStatisticsAsync(caller, known!.Value, first, end, cancellationToken);
-        return format is "csv" ? Results.Text(Csv(statistics.Rows), "text/csv", Encoding.UTF8) : Results.Ok(statistics);
+        var statistics = await print.GetStatisticsAsync(caller, grouping!.Value, first, end, cancellationToken);
+        return format is "csv"
+            ? Results.Text(ToCsv(statistics.Rows), "text/csv", Encoding.UTF8)
+            : Results.Ok(statistics);
     }
 
-    private static DateOnly Day(string? text, DateOnly otherwise, string name, Dictionary<string, string[]> errors)
+    private static DateOnly ParseDay(
+        string? text,
+        DateOnly defaultValue,
+        string name,
+        Dictionary<string, string[]> errors
+    )
     {
         if (text is null)
         {
-            return otherwise;
+            return defaultValue;
         }
 
         if (!DateOnly.TryParseExact(text, "yyyy-MM-dd", out var day) || day.Year < 1970)
@@ -72,21 +79,21 @@ internal static class PrintStatisticsEndpoints
     }
 
     /// <summary>Formats the rows as CSV (RFC 4180), escaping text that a spreadsheet would run as a formula.</summary>
-    private static string Csv(ImmutableArray<PrintStatisticsRow> rows)
+    private static string ToCsv(ImmutableArray<PrintStatisticsRow> rows)
     {
         var csv = new StringBuilder("key,label,prints,sheets\r\n");
         foreach (var row in rows)
         {
             csv.Append(
                 CultureInfo.InvariantCulture,
-                $"{Cell(row.Key)},{Cell(row.Label)},{row.Prints},{row.Sheets}\r\n"
+                $"{QuoteCell(row.Key)},{QuoteCell(row.Label)},{row.Prints},{row.Sheets}\r\n"
             );
         }
 
         return csv.ToString();
     }
 
-    private static string Cell(string text) =>
+    private static string QuoteCell(string text) =>
         $"\"{CsvFormulas.Escape(text).Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
 }
 

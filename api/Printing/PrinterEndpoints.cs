@@ -27,17 +27,17 @@ internal static class PrinterEndpoints
             .WithName("getPrinter")
             .WithSummary("Returns the printer's IPP address and its jobs with their PINs.");
         printer
-            .MapGet("qr.svg", DrawAsync)
+            .MapGet("qr.svg", GetQrCodeAsync)
             .WithName("getPrinterCode")
             .WithSummary("Returns a QR code that opens the member's page on another device.")
             .Produces(StatusCodes.Status200OK, contentType: "image/svg+xml");
         printer
-            .MapGet("printer.mobileconfig", ProfileAsync)
+            .MapGet("printer.mobileconfig", GetProfileAsync)
             .WithName("getPrinterProfile")
             .WithSummary("Returns a configuration profile that adds the printer to an iPhone or iPad.")
             .Produces(StatusCodes.Status200OK, contentType: "application/x-apple-aspen-config");
         printer
-            .MapPost("tokens", TokenAsync)
+            .MapPost("tokens", CreateUserTokenAsync)
             .WithName("createPrinterUserToken")
             .WithSummary("Creates a user token for subscribing to the printer's PIN notifications.");
         printer
@@ -67,8 +67,8 @@ internal static class PrinterEndpoints
         foreach (var path in (string[])["", "{job:int}"])
         {
             // IppPrinter enforces the size limit itself, after decompressing the document.
-            ipp.MapPost(path, (HttpContext http, IppPrinter printer, string key) => printer.AnswerAsync(http, key))
-                .ExpectLongBodies()
+            ipp.MapPost(path, (HttpContext http, IppPrinter printer, string key) => printer.HandleAsync(http, key))
+                .WithStreamedBody()
                 .WithMetadata(new DisableRequestSizeLimitAttribute());
         }
     }
@@ -106,7 +106,7 @@ internal static class PrinterEndpoints
         return new(
             options.Value.PrinterName,
             owner.Surname,
-            PrinterService.AddressOf(address.Of(http.Request), PrinterService.KeyOf(secret)),
+            PrinterService.GetIppAddress(address.GetBaseUrl(http.Request), PrinterService.DeriveKey(secret)),
             await mail.DescribeAsync(printer, http.RequestAborted),
             [.. jobs.Select(job => new PrinterJobBody(job.Id, job.Name, job.CreatedAt, job.Pin, job.Problem))]
         );
@@ -121,7 +121,7 @@ internal static class PrinterEndpoints
     )
     {
         var (printer, _) = await OpenAsync(secret, http, printers);
-        var caller = GuessLimiter.Network(http.Connection.RemoteIpAddress);
+        var caller = GuessLimiter.GetNetworkKey(http.Connection.RemoteIpAddress);
         var problem = await mail.SendCodeAsync(printer, body.Address, caller, http.RequestAborted);
         return problem?.ToResult() ?? Results.Accepted();
     }
@@ -139,7 +139,7 @@ internal static class PrinterEndpoints
         return isConfirmed ? Results.NoContent() : PrintProblems.MailCodeInvalid.ToResult();
     }
 
-    private static async Task<IResult> DrawAsync(
+    private static async Task<IResult> GetQrCodeAsync(
         string secret,
         HttpContext http,
         PrinterService printers,
@@ -148,14 +148,14 @@ internal static class PrinterEndpoints
     {
         await OpenAsync(secret, http, printers);
         return Results.Text(
-            QrImage.ToSvg($"{address.Of(http.Request)}/print#printer={secret}", label: null),
+            QrImage.ToSvg($"{address.GetBaseUrl(http.Request)}/print#printer={secret}", label: null),
             "image/svg+xml"
         );
     }
 
     /// <summary>Returns an AirPrint configuration profile, because iOS has no field for a printer's address.</summary>
     /// <remarks>See https://developer.apple.com/documentation/devicemanagement/airprint.</remarks>
-    private static async Task<IResult> ProfileAsync(
+    private static async Task<IResult> GetProfileAsync(
         string secret,
         HttpContext http,
         PrinterService printers,
@@ -164,11 +164,11 @@ internal static class PrinterEndpoints
     )
     {
         var printer = await OpenAsync(secret, http, printers);
-        var site = new Uri(address.Of(http.Request));
+        var site = new Uri(address.GetBaseUrl(http.Request));
         var destination = Dictionary(
             ("IPAddress", site.IdnHost),
             ("Port", site.Port),
-            ("ResourcePath", $"{PrinterService.Path}/{PrinterService.KeyOf(secret)}"),
+            ("ResourcePath", $"{PrinterService.Path}/{PrinterService.DeriveKey(secret)}"),
             ("ForceTLS", site.Scheme is "https")
         );
         var profile = Payload(
@@ -183,16 +183,16 @@ internal static class PrinterEndpoints
             "printer.mobileconfig"
         );
 
-        XElement Payload(string type, string key, XElement only)
+        XElement Payload(string type, string key, XElement content)
         {
-            var id = HashedUuid.Of(Encoding.ASCII.GetBytes(type + printer.Id));
+            var id = HashedUuid.Create(Encoding.ASCII.GetBytes(type + printer.Id));
             return Dictionary(
                 ("PayloadType", type),
                 ("PayloadVersion", 1),
                 ("PayloadIdentifier", $"actors.printer.{id}"),
                 ("PayloadUUID", $"{id}"),
                 ("PayloadDisplayName", options.Value.PrinterName),
-                (key, new XElement("array", only))
+                (key, new XElement("array", content))
             );
         }
 
@@ -215,8 +215,11 @@ internal static class PrinterEndpoints
             );
     }
 
-    private static async Task<UserTokenBody> TokenAsync(string secret, HttpContext http, PrinterService printers) =>
-        await printers.CreateUserTokenAsync(await OpenAsync(secret, http, printers), http.RequestAborted);
+    private static async Task<UserTokenBody> CreateUserTokenAsync(
+        string secret,
+        HttpContext http,
+        PrinterService printers
+    ) => await printers.CreateUserTokenAsync(await OpenAsync(secret, http, printers), http.RequestAborted);
 
     private static async Task<IResult> DeleteAsync(
         string secret,
@@ -237,8 +240,8 @@ internal static class PrinterEndpoints
 /// <summary>A request to create a personal printer, with the member's surname and number.</summary>
 /// <param name="Language">The language of the printer's notifications and emails: en, fr or ru.</param>
 public sealed record NewPrinter(
-    [property: Required, StringLength(MemberEndpoints.MaxText)] string Surname,
-    [property: Required, StringLength(MemberEndpoints.MaxText)] string Number,
+    [property: Required, StringLength(MemberEndpoints.MaxTextLength)] string Surname,
+    [property: Required, StringLength(MemberEndpoints.MaxTextLength)] string Number,
     [property: AllowedValues("en", "fr", "ru")] string Language = "en"
 );
 

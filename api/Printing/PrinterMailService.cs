@@ -67,7 +67,7 @@ internal sealed class PrinterMailService(
             return PrintProblems.TooManyMailCodes;
         }
 
-        await mails.EnqueueAsync(CodeMail(recipient, code, printer.Language), CancellationToken.None);
+        await mails.EnqueueAsync(CreateCodeMail(recipient, code, printer.Language), CancellationToken.None);
         return null;
     }
 
@@ -86,16 +86,16 @@ internal sealed class PrinterMailService(
 
     /// <summary>Creates the confirmation email, which contains no text from the request.</summary>
     /// <remarks>The code is kept out of the subject, because auto-replies quote the subject.</remarks>
-    private OutgoingMail CodeMail(string recipient, string code, string language)
+    private OutgoingMail CreateCodeMail(string recipient, string code, string language)
     {
         var minutes = (int)MailCodeStore.Lifetime.TotalMinutes;
-        var subject = PrinterTexts.In(
+        var subject = PrinterTexts.Localize(
             language,
             "confirm your email address",
             "confirmez votre adresse",
             "подтвердите адрес почты"
         );
-        var text = PrinterTexts.In(
+        var text = PrinterTexts.Localize(
             language,
             $"""
             Your confirmation code: {code}

@@ -38,14 +38,18 @@ internal sealed class PrinterService(
     /// Allows two concurrent documents per printer. A limit per member would let an impersonator's printer block the
     /// member's own printers.
     /// </summary>
-    private readonly PartitionedRateLimiter<string> _spools = PartitionedRateLimiter.Create<string, string>(printer =>
-        RateLimitPartition.GetConcurrencyLimiter(printer, static _ => new ConcurrencyLimiterOptions { PermitLimit = 2 })
+    private readonly PartitionedRateLimiter<string> _uploadLimiter = PartitionedRateLimiter.Create<string, string>(
+        printer =>
+            RateLimitPartition.GetConcurrencyLimiter(printer, static _ => new ConcurrencyLimiterOptions
+            {
+                PermitLimit = 2,
+            })
     );
 
-    public static string KeyOf(string secret) => Derive("key", secret);
+    public static string DeriveKey(string secret) => Derive("key", secret);
 
     /// <summary>Returns the printer's IPP address. The port is always explicit, because IPP defaults to 631.</summary>
-    public static string AddressOf(string site, string key)
+    public static string GetIppAddress(string site, string key)
     {
         var server = new Uri(site);
         return $"{(server.Scheme is "https" ? "ipps" : "ipp")}://{server.Host}:{server.Port}{Path}/{key}";
@@ -56,7 +60,7 @@ internal sealed class PrinterService(
     public async Task<string> CreateAsync(PrintOwner owner, string language, CancellationToken cancellationToken)
     {
         var secret = RandomNumberGenerator.GetString(Symbols, SecretLength);
-        var printer = new PersonalPrinter(Hash(KeyOf(secret)), owner.Id, owner.Surname, language, Mail: null);
+        var printer = new PersonalPrinter(Hash(DeriveKey(secret)), owner.Id, owner.Surname, language, Mail: null);
         return await store.AddAsync(printer, cancellationToken)
             ? secret
             : throw new ProblemException(PrintProblems.TooManyPrinters);
@@ -65,7 +69,7 @@ internal sealed class PrinterService(
     /// <summary>Returns the printer that has this secret.</summary>
     /// <exception cref="ProblemException">The printer does not exist, or its owner may no longer print.</exception>
     public async Task<OwnedPrinter> OpenAsync(string secret, CancellationToken cancellationToken) =>
-        await FindByKeyAsync(KeyOf(secret), cancellationToken)
+        await FindByKeyAsync(DeriveKey(secret), cancellationToken)
         ?? throw new ProblemException(PrintProblems.UnknownPrinter);
 
     public async Task<OwnedPrinter?> FindByKeyAsync(string key, CancellationToken cancellationToken) =>
@@ -80,7 +84,7 @@ internal sealed class PrinterService(
     public async Task<UserTokenBody> CreateUserTokenAsync(OwnedPrinter printer, CancellationToken cancellationToken)
     {
         var expires = time.GetUtcNow() + push.Value.UserTokenLifetime;
-        return new(await tokens.ForUserAsync(printer.Printer.User, expires, cancellationToken), expires);
+        return new(await tokens.CreateUserTokenAsync(printer.Printer.User, expires, cancellationToken), expires);
     }
 
     /// <summary>Stores a job's document as a print file, finishes the job and notifies the member.</summary>
@@ -96,38 +100,38 @@ internal sealed class PrinterService(
         CancellationToken cancellationToken
     )
     {
-        using var room = _spools.AttemptAcquire(printer.Id);
-        if (!room.IsAcquired)
+        using var lease = _uploadLimiter.AttemptAcquire(printer.Id);
+        if (!lease.IsAcquired)
         {
             throw new TimeoutException("This printer is already receiving two documents.");
         }
 
-        Intake taken;
+        IntakeResult result;
         try
         {
-            await using var spool = intake.NewSpool(job.File, printer.Owner, address, origin);
-            var maxBytes = FileIntake.RasterFactor * options.Value.MaxSize;
+            await using var spool = intake.CreateSpool(job.File, printer.Owner, address, origin);
+            var maxBytes = FileIntake.RasterSizeFactor * options.Value.MaxSize;
             var length = await UploadReader.CopyAsync(document, spool.Open, maxBytes, cancellationToken);
-            taken = length is null
-                ? Intake.Of(PrintProblems.TooLarge)
+            result = length is null
+                ? IntakeResult.Rejected(PrintProblems.TooLarge)
                 : await intake.AddAsync(printer.Owner, job, source, spool, address, cancellationToken);
         }
         catch (InvalidDataException)
         {
-            taken = Intake.Of(PrintProblems.Corrupted);
+            result = IntakeResult.Rejected(PrintProblems.Corrupted);
         }
-        catch (ProblemException refused)
+        catch (ProblemException exception)
         {
-            taken = Intake.Of(refused.Problem);
+            result = IntakeResult.Rejected(exception.Problem);
         }
 
-        var state = taken.File is null ? PrinterJobState.Aborted : PrinterJobState.Completed;
-        var problem = taken.Refused?.Problem!.Code;
+        var state = result.File is null ? PrinterJobState.Aborted : PrinterJobState.Completed;
+        var problem = result.Rejection?.Problem!.Code;
         if (!await store.AdvanceAsync(job, state, problem))
         {
-            if (taken.File is not null)
+            if (result.File is not null)
             {
-                await intake.RemoveAsync(taken.File);
+                await intake.RemoveAsync(result.File);
             }
 
             return job with
@@ -136,12 +140,12 @@ internal sealed class PrinterService(
             };
         }
 
-        job = job with { State = state, Problem = problem, Pin = taken.File?.Pin, EndedAt = time.GetUtcNow() };
+        job = job with { State = state, Problem = problem, Pin = result.File?.Pin, EndedAt = time.GetUtcNow() };
         await NotifyAsync(printer.Printer, job);
         return job;
     }
 
-    public void Dispose() => _spools.Dispose();
+    public void Dispose() => _uploadLimiter.Dispose();
 
     private static string Hash(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 
@@ -191,56 +195,56 @@ internal static class PrinterTexts
 {
     public static string Title(PrinterJob job, string language) =>
         job.State is PrinterJobState.Completed
-            ? In(language, "Ready to print", "Prêt à imprimer", "Готово к печати")
-            : In(language, "Cannot be printed", "Impression impossible", "Печать невозможна");
+            ? Localize(language, "Ready to print", "Prêt à imprimer", "Готово к печати")
+            : Localize(language, "Cannot be printed", "Impression impossible", "Печать невозможна");
 
     public static string Outcome(PrinterJob job, string language, PrintingOptions options) =>
         job.Pin is { } pin
-            ? In(language, $"PIN {pin}: {job.Name}", $"PIN {pin} : {job.Name}", $"ПИН-код {pin}: {job.Name}")
-            : $"{job.Name}{(language is "fr" ? " :" : ":")} {Why(job.Problem, language, options)}";
+            ? Localize(language, $"PIN {pin}: {job.Name}", $"PIN {pin} : {job.Name}", $"ПИН-код {pin}: {job.Name}")
+            : $"{job.Name}{(language is "fr" ? " :" : ":")} {ExplainProblem(job.Problem, language, options)}";
 
     /// <summary>Returns a localized explanation of why a document was rejected.</summary>
     /// <param name="problem">The error code, or null if the document was not fully received.</param>
-    public static string Why(string? problem, string language, PrintingOptions options) =>
+    public static string ExplainProblem(string? problem, string language, PrintingOptions options) =>
         problem switch
         {
-            _ when problem == PrintProblems.FormatUnknown.Code => In(
+            _ when problem == PrintProblems.FormatUnknown.Code => Localize(
                 language,
                 "This kind of file cannot be printed. Send it as a PDF.",
                 "Ce type de fichier ne s’imprime pas. Envoyez-le en PDF.",
                 "Такие файлы не печатаются. Отправьте его в формате PDF."
             ),
-            _ when problem == PrintProblems.TooLarge.Code => In(
+            _ when problem == PrintProblems.TooLarge.Code => Localize(
                 language,
                 $"It is larger than {options.MaxSize >> 20} MB. Send it in parts.",
                 $"Il dépasse {options.MaxSize >> 20} Mo. Envoyez-le en plusieurs parties.",
                 $"Файл больше {options.MaxSize >> 20} МБ. Отправьте его по частям."
             ),
-            _ when problem == PrintProblems.TooManySheets.Code => In(
+            _ when problem == PrintProblems.TooManySheets.Code => Localize(
                 language,
                 $"That is more than {options.MaxPageCount} sheets. Print fewer pages or copies.",
                 $"Cela fait plus de {options.MaxPageCount} feuilles. Imprimez moins de pages ou de copies.",
                 $"Это больше {options.MaxPageCount} листов. Выберите меньше страниц или копий."
             ),
-            _ when problem == PrintProblems.NoSuchPage.Code => In(
+            _ when problem == PrintProblems.NoSuchPage.Code => Localize(
                 language,
                 "It does not have the pages that were chosen.",
                 "Il n’a pas les pages choisies.",
                 "В нём нет выбранных страниц."
             ),
-            _ when problem == PrintProblems.TooMuchKept.Code => In(
+            _ when problem == PrintProblems.StorageQuotaExceeded.Code => Localize(
                 language,
                 "You have too many files here. Delete some.",
                 "Vous avez trop de fichiers ici. Supprimez-en.",
                 "У вас здесь слишком много файлов. Удалите ненужные."
             ),
-            null => In(
+            null => Localize(
                 language,
                 "It was not received. Send it again.",
                 "Il n’a pas été reçu. Renvoyez-le.",
                 "Файл не получен. Отправьте его ещё раз."
             ),
-            _ => In(
+            _ => Localize(
                 language,
                 "It cannot be opened: it is damaged or has a password.",
                 "Il ne s’ouvre pas : il est abîmé ou protégé par un mot de passe.",
@@ -248,7 +252,7 @@ internal static class PrinterTexts
             ),
         };
 
-    public static string In(string language, string english, string french, string russian) =>
+    public static string Localize(string language, string english, string french, string russian) =>
         language switch
         {
             "fr" => french,

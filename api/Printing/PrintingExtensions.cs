@@ -13,7 +13,7 @@ internal static class PrintingExtensions
             services.AddSingleton(new ErrorShapePath(path, StatusBody.Shape));
         }
 
-        services.AddSingleton<PdfCheckers>();
+        services.AddSingleton<PdfCheckerPool>();
         services.AddSingleton<PinLimiter>();
         services.AddSingleton<MemberLookup>();
         services.AddSingleton<MemberImport>();
@@ -38,15 +38,15 @@ internal static class PrintingExtensions
         services.AddHostedService(provider => provider.GetRequiredService<TerminalConnections>());
     }
 
-    public static void UseTerminalSockets(this WebApplication app) => app.UseMiddleware<TerminalSockets>();
+    public static void UseTerminalSockets(this WebApplication app) => app.UseMiddleware<TerminalSocketMiddleware>();
 
     /// <summary>
     /// Enables CORS on the print-api routes, because its web app runs on another origin. Any origin is safe, because
     /// these routes use no cookies or other credentials that a browser sends automatically.
     /// </summary>
-    public static void UsePrintingOrigins(this WebApplication app)
+    public static void UsePrintingCors(this WebApplication app)
     {
-        PathString[] paths = [PrefixOf(app), "/qr"];
+        PathString[] paths = [GetPrefix(app), "/qr"];
         app.UseWhen(
             context =>
                 Array.Exists(paths, path =>
@@ -61,15 +61,15 @@ internal static class PrintingExtensions
 
     public static void MapPrintingEndpoints(this WebApplication app)
     {
-        var print = app.MapPrinting(PrefixOf(app)).WithMetadata(StatusBody.Shape);
+        var print = app.MapPrinting(GetPrefix(app)).WithMetadata(StatusBody.Shape);
         print.MapMembers();
         print.MapFiles();
         print.MapQr();
         print.MapAdmin();
         // Existing print-api clients also call these routes without the prefix.
-        var bare = app.MapPrinting("").WithMetadata(StatusBody.Shape).ExcludeFromDescription();
-        bare.MapQr();
-        bare.MapAdmin();
+        var unprefixed = app.MapPrinting("").WithMetadata(StatusBody.Shape).ExcludeFromDescription();
+        unprefixed.MapQr();
+        unprefixed.MapAdmin();
         // These routes are not part of print-api.
         var api = app.MapPrinting("/api/print");
         api.MapMemberImport();
@@ -86,7 +86,7 @@ internal static class PrintingExtensions
         app.MapLimitedHub<TerminalsHub>("/hubs/terminals").RequireScope(Scopes.PrintQrTaskGet);
     }
 
-    private static string PrefixOf(WebApplication app) =>
+    private static string GetPrefix(WebApplication app) =>
         app.Services.GetRequiredService<IOptions<PrintingOptions>>().Value.Prefix;
 
     private static RouteGroupBuilder MapPrinting(this WebApplication app, string prefix) =>
@@ -97,12 +97,12 @@ internal static class PrintingExtensions
     /// </summary>
     private static void MapMe(this IEndpointRouteBuilder app) =>
         app.MapGet("/auth/me", (HttpContext http) =>
-                SnakeJson.Of(new { Id = Caller.IdOf(http.User), http.User.Identity?.Name })
+                SnakeJson.ToResult(new { Id = Caller.GetId(http.User), http.User.Identity?.Name })
             )
             .RequireAuthorization(new AuthorizationPolicyBuilder().RequireAuthenticatedUser().Build())
             .WithMetadata(StatusBody.Shape)
             .WithTags("Printing")
-            .WithExample(answer: PrintExamples.Me)
+            .WithExample(response: PrintExamples.Me)
             .WithName("me")
             .WithSummary("Returns the id and name of the caller's token.");
 

@@ -7,7 +7,7 @@ namespace Actors.Api.Printing;
 internal static class SenderAuthentication
 {
     /// <summary>Returns the results that the provider added, or null. Only the topmost header is considered.</summary>
-    public static AuthenticationResults? ProviderResults(HeaderList headers, MailboxOptions mailbox)
+    public static AuthenticationResults? GetProviderResults(HeaderList headers, MailboxOptions mailbox)
     {
         var position = headers.IndexOf(HeaderId.AuthenticationResults);
         if (position < 0)
@@ -31,9 +31,13 @@ internal static class SenderAuthentication
     }
 
     /// <summary>Returns the normalized From address, or null if it failed DMARC or the email is automated.</summary>
-    public static string? SenderOf(HeaderList headers, AuthenticationResults results)
+    public static string? GetSender(HeaderList headers, AuthenticationResults results)
     {
-        if (IsAutomatic(headers) || SingleFrom(headers) is not { } from || PassedDomain(results) is not { } domain)
+        if (
+            IsAutomatic(headers)
+            || GetSingleFrom(headers) is not { } from
+            || GetPassedDomain(results) is not { } domain
+        )
         {
             return null;
         }
@@ -51,7 +55,7 @@ internal static class SenderAuthentication
         || headers.Contains(HeaderId.ListId)
         || headers.Contains("X-Autoreply");
 
-    private static MailboxAddress? SingleFrom(HeaderList headers)
+    private static MailboxAddress? GetSingleFrom(HeaderList headers)
     {
         if (headers.Where(header => header.Id is HeaderId.From).ToList() is not [var header])
         {
@@ -66,7 +70,7 @@ internal static class SenderAuthentication
     /// <remarks>
     /// A second result or domain is rejected: it means that the sender injected text into the header.
     /// </remarks>
-    private static string? PassedDomain(AuthenticationResults results)
+    private static string? GetPassedDomain(AuthenticationResults results)
     {
         if (results.Results.Where(result => IsSame(result.Method, "dmarc")).ToList() is not [var dmarc])
         {

@@ -6,10 +6,10 @@ namespace Actors.Api.Printing;
 /// </summary>
 internal sealed class SpoolFile(
     string path,
-    KeptFile note,
+    StorageUsageEntry quotaEntry,
     Action abort,
     UploadSpool spool,
-    KeptFiles kept,
+    StorageUsageStore kept,
     PrintingOptions options,
     TimeProvider time
 ) : IAsyncDisposable
@@ -25,12 +25,12 @@ internal sealed class SpoolFile(
     private Task? _watching;
     private long _peakLength;
     private long _reserved;
-    private bool _hasNote;
+    private bool _hasQuotaEntry;
     private bool _isStored;
 
     public string Path => path;
 
-    private bool HasQuota => note.Member is not null || note.Address is not null;
+    private bool HasQuota => quotaEntry.Member is not null || quotaEntry.Address is not null;
 
     /// <summary>Opens or creates the file.</summary>
     /// <remarks>Writes throw <see cref="ProblemException"/> when a quota is exceeded.</remarks>
@@ -42,9 +42,9 @@ internal sealed class SpoolFile(
         await StopWatchingAsync();
         if (HasQuota)
         {
-            _hasNote = true;
-            var final = note with { Bytes = new FileInfo(path).Length, Until = expiry, UploadKey = null };
-            await kept.KeepAsync(final, CancellationToken.None);
+            _hasQuotaEntry = true;
+            var final = quotaEntry with { Bytes = new FileInfo(path).Length, Until = expiry, UploadKey = null };
+            await kept.RecordAsync(final, CancellationToken.None);
         }
     }
 
@@ -55,11 +55,11 @@ internal sealed class SpoolFile(
     {
         await StopWatchingAsync();
         _stopWatching.Dispose();
-        spool.Release(note.Address, _peakLength);
+        spool.Release(quotaEntry.Address, _peakLength);
         File.Delete(path);
-        if (_hasNote && !_isStored)
+        if (_hasQuotaEntry && !_isStored)
         {
-            await kept.ForgetAsync(note.Id, CancellationToken.None);
+            await kept.RemoveAsync(quotaEntry.Id, CancellationToken.None);
         }
     }
 
@@ -72,7 +72,7 @@ internal sealed class SpoolFile(
 
         if (length > _peakLength)
         {
-            spool.Acquire(note.Address, length - _peakLength);
+            spool.Acquire(quotaEntry.Address, length - _peakLength);
             _peakLength = length;
         }
     }
@@ -84,11 +84,11 @@ internal sealed class SpoolFile(
         {
             if (!hasEarlierAttempts)
             {
-                throw new ProblemException(PrintProblems.TooMuchKept);
+                throw new ProblemException(PrintProblems.StorageQuotaExceeded);
             }
 
             // A broken connection can go unnoticed for minutes, and must not lock out its own retry.
-            hasEarlierAttempts = await kept.SupersedeAsync(note, s_grace, cancellationToken);
+            hasEarlierAttempts = await kept.SupersedeAsync(quotaEntry, s_grace, cancellationToken);
             if (hasEarlierAttempts)
             {
                 await Task.Delay(s_pollInterval / 2, time, cancellationToken);
@@ -99,8 +99,8 @@ internal sealed class SpoolFile(
     private async Task<bool> TryReserveAsync(long length)
     {
         var requested = length + _headroom;
-        _hasNote = true;
-        var sum = await kept.KeepAsync(note with { Bytes = requested }, CancellationToken.None);
+        _hasQuotaEntry = true;
+        var sum = await kept.RecordAsync(quotaEntry with { Bytes = requested }, CancellationToken.None);
         _watching ??= AbortWhenSupersededAsync(_stopWatching.Token);
         var excess = Math.Max(sum.MemberBytes - options.MemberBytes, sum.AddressBytes - options.AddressBytes);
         _reserved = requested - Math.Max(excess, 0);
@@ -115,7 +115,7 @@ internal sealed class SpoolFile(
             await Task.Delay(s_pollInterval, time, cancellationToken);
             try
             {
-                if (!await kept.IsCurrentAsync(note, cancellationToken))
+                if (!await kept.IsCurrentAsync(quotaEntry, cancellationToken))
                 {
                     abort();
                     return;

@@ -14,21 +14,22 @@ internal sealed class TerminalCodes(
     private const int ClaimLength = 32;
     private const int ClaimSeconds = 600;
 
-    public string PrefixOf(HttpRequest request) => options.Value.QrTokenPrefix ?? address.Of(request) + PageLink;
+    public string GetPrefix(HttpRequest request) =>
+        options.Value.QrTokenPrefix ?? address.GetBaseUrl(request) + PageLink;
 
     /// <summary>Resolves a QR token or claim to its terminal. An unknown one counts as a failed attempt.</summary>
-    /// <param name="answer">Produces the response from the terminal's id and the token without its prefix.</param>
+    /// <param name="respond">Produces the response from the terminal's id and the token without its prefix.</param>
     public async Task<IResult> WithTerminalAsync(
         HttpContext http,
         string text,
-        Func<string, string, Task<IResult>> answer
+        Func<string, string, Task<IResult>> respond
     )
     {
-        var token = TokenOf(text);
+        var token = ParseToken(text);
         // Legitimate users often scan an expired code, so QR tokens have a separate rate limit from PINs.
-        var asker = limiter.AskerOf(http, GuessKind.QrTokens);
+        var asker = limiter.GetRequester(http, GuessKind.QrTokens);
         // Run both lookups concurrently to reduce the delay before printing.
-        var blocked = limiter.WaitAsync(GuessKind.QrTokens, asker, http.RequestAborted).AsTask();
+        var blocked = limiter.GetRetryAfterAsync(GuessKind.QrTokens, asker, http.RequestAborted).AsTask();
         var found = token is null ? Task.FromResult<string?>(null) : grains.GetQrTokenGrain(token).FindAsync();
         await Task.WhenAll(blocked, found);
         if (await blocked is { } wait)
@@ -38,20 +39,20 @@ internal sealed class TerminalCodes(
 
         if (await found is not { } terminal)
         {
-            await limiter.CountAsync(GuessKind.QrTokens, asker, http.RequestAborted);
+            await limiter.RecordFailureAsync(GuessKind.QrTokens, asker, http.RequestAborted);
             return PrintProblems.UnknownQr.ToResult();
         }
 
-        return await answer(terminal, token!);
+        return await respond(terminal, token!);
     }
 
     public Task<IResult> ClaimAsync(HttpContext http, string text) =>
         WithTerminalAsync(http, text, async (terminal, token) =>
         {
             var claim = RandomNumberGenerator.GetHexString(ClaimLength);
-            var isClaimed = await Retry.UntilAnsweredAsync(
+            var isClaimed = await Retry.ExecuteAsync(
                 _ => grains.GetTerminalGrain(terminal).ClaimAsync(token, claim, TimeSpan.FromSeconds(ClaimSeconds)),
-                PrintService.Patience,
+                PrintService.RetryTimeout,
                 time,
                 http.RequestAborted
             );
@@ -63,7 +64,7 @@ internal sealed class TerminalCodes(
         });
 
     /// <summary>Returns the token without its prefix, or null if the text is not a well-formed token.</summary>
-    private string? TokenOf(string text)
+    private string? ParseToken(string text)
     {
         // Accept any host in the link, because the terminal and the phone may use different host names.
         var token =

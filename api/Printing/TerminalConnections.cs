@@ -10,90 +10,91 @@ namespace Actors.Api.Printing;
 /// </summary>
 internal sealed partial class TerminalConnections(
     IGrainFactory grains,
-    Renewals renewals,
+    SubscriptionRenewer renewals,
     IOptions<PrintingOptions> options,
     IMeterFactory meters,
     TimeProvider time,
-    ILogger<TerminalConnections> log
+    ILogger<TerminalConnections> logger
 ) : BackgroundService
 {
     /// <summary>The timeout for a silent terminal. It is long, because terminals do not read while printing.</summary>
-    private static readonly TimeSpan LongestSilence = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan s_silenceTimeout = TimeSpan.FromMinutes(3);
 
     /// <summary>A terminal is pinged after it has been silent for this long.</summary>
-    private static readonly TimeSpan BeforeAsking = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan s_pingAfter = TimeSpan.FromSeconds(20);
 
-    private readonly ConcurrentDictionary<Guid, TerminalLine> _lines = new();
+    private readonly ConcurrentDictionary<Guid, TerminalSession> _sessions = new();
 
     /// <summary>Returns whether an exception is an expected disconnect: a close by either side, or an outage.</summary>
-    public static bool IsEnd(Exception end) =>
-        end is WebSocketException or OperationCanceledException or ObjectDisposedException || Outages.Include(end);
+    public static bool IsDisconnect(Exception exception) =>
+        exception is WebSocketException or OperationCanceledException or ObjectDisposedException
+        || Outages.IsOutage(exception);
 
     /// <summary>
     /// Registers a session with its grain. Returns false if the terminal has another live connection.
     /// </summary>
-    public async Task<bool> OpenAsync(TerminalLine line)
+    public async Task<bool> OpenAsync(TerminalSession session)
     {
-        line.Reference = grains.CreateObjectReference<IPushObserver>(line);
+        session.Reference = grains.CreateObjectReference<IPushObserver>(session);
         for (var isRepeated = false; ; isRepeated = true)
         {
-            var known = line.Abilities;
-            var outcome = await line.Grain.ConnectAsync(
-                new ConnectTerminal(line.Id, isRepeated, known),
-                line.Reference
+            var known = session.Abilities;
+            var outcome = await session.Grain.ConnectAsync(
+                new ConnectTerminal(session.Id, isRepeated, known),
+                session.Reference
             );
             if (outcome.Status is ConnectStatus.Asked)
             {
-                await Task.Delay(options.Value.ProbeTime, time, line.Ended);
+                await Task.Delay(options.Value.ProbeTime, time, session.Ended);
                 continue;
             }
 
             if (outcome.Token is null)
             {
-                LogRefused(line.Terminal);
+                LogRefused(session.Terminal);
                 return false;
             }
 
-            _lines[line.Id] = line;
-            await line.OnPushAsync(new TokenPush(outcome.Token));
-            if (line.Abilities != known)
+            _sessions[session.Id] = session;
+            await session.OnPushAsync(new TokenPush(outcome.Token));
+            if (session.Abilities != known)
             {
                 // The terminal's hello arrived during the call, possibly before the grain knew this connection.
-                await line.Grain.HelloAsync(line.Id, line.Abilities);
+                await session.Grain.HelloAsync(session.Id, session.Abilities);
             }
 
-            LogConnected(line.Terminal);
+            LogConnected(session.Terminal);
             return true;
         }
     }
 
     /// <summary>Unregisters a session. Must be called even if <see cref="OpenAsync"/> failed.</summary>
-    public async Task CloseAsync(TerminalLine line)
+    public async Task CloseAsync(TerminalSession session)
     {
-        _lines.TryRemove(line.Id, out _);
-        if (line.Failure is { } sendError && !IsEnd(sendError))
+        _sessions.TryRemove(session.Id, out _);
+        if (session.Failure is { } sendError && !IsDisconnect(sendError))
         {
-            LogNotSent(sendError, line.Terminal);
+            LogSendFailed(sendError, session.Terminal);
         }
 
         try
         {
-            await line.Grain.DisconnectAsync(line.Id);
+            await session.Grain.DisconnectAsync(session.Id);
         }
-        catch (Exception outage) when (Outages.Include(outage))
+        catch (Exception exception) when (Outages.IsOutage(exception))
         {
             // The grain drops the connection when it is no longer renewed.
-            LogNotReached(outage, line.Terminal);
+            LogConnectionUpdateFailed(exception, session.Terminal);
         }
 
-        grains.DeleteObjectReference<IPushObserver>(line.Reference!);
+        grains.DeleteObjectReference<IPushObserver>(session.Reference!);
     }
 
     public override async Task StopAsync(CancellationToken cancellationToken)
     {
-        foreach (var line in _lines.Values)
+        foreach (var session in _sessions.Values)
         {
-            line.End();
+            session.End();
         }
 
         await base.StopAsync(cancellationToken);
@@ -105,31 +106,34 @@ internal sealed partial class TerminalConnections(
             .Create(PrintingInstruments.MeterName)
             .CreateObservableGauge(
                 "actors.printing.terminals",
-                () => _lines.Count,
+                () => _sessions.Count,
                 description: "Terminals that are connected to this process."
             );
-        return renewals.RunAsync(() => _lines.Values, RenewAsync, stoppingToken);
+        return renewals.RunAsync(() => _sessions.Values, RenewAsync, stoppingToken);
     }
 
-    private async Task RenewAsync(TerminalLine line)
+    private async Task RenewAsync(TerminalSession session)
     {
         try
         {
-            var isGone = line.Silence > LongestSilence;
-            if (!isGone && line.Silence > BeforeAsking)
+            var hasTimedOut = session.Silence > s_silenceTimeout;
+            if (!hasTimedOut && session.Silence > s_pingAfter)
             {
-                await line.PingAsync();
+                await session.PingAsync();
             }
 
-            if (isGone || !await line.Grain.RenewAsync(new RenewTerminal(line.Id, line.Abilities), line.Reference!))
+            if (
+                hasTimedOut
+                || !await session.Grain.RenewAsync(new RenewTerminal(session.Id, session.Abilities), session.Reference!)
+            )
             {
-                line.End();
+                session.End();
             }
         }
-        catch (Exception failure) when (failure is not OutOfMemoryException)
+        catch (Exception exception) when (exception is not OutOfMemoryException)
         {
             // The next renewal retries.
-            LogNotReached(failure, line.Terminal);
+            LogConnectionUpdateFailed(exception, session.Terminal);
         }
     }
 
@@ -147,23 +151,24 @@ internal sealed partial class TerminalConnections(
         Level = LogLevel.Error,
         Message = "Sending to terminal {Terminal} failed. The connection was closed so that the terminal reconnects."
     )]
-    private partial void LogNotSent(Exception failure, string terminal);
+    private partial void LogSendFailed(Exception exception, string terminal);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
         Message = "Could not renew or close the connection of terminal {Terminal}."
     )]
-    private partial void LogNotReached(Exception failure, string terminal);
+    private partial void LogConnectionUpdateFailed(Exception exception, string terminal);
 }
 
 /// <summary>
 /// One connection of a terminal to this API process. It observes the terminal's grain, deduplicates the pushed items
 /// and sends them in order.
 /// </summary>
-internal abstract class TerminalLine(string terminal, ITerminalGrain grain, TerminalAbilities abilities) : IPushObserver
+internal abstract class TerminalSession(string terminal, ITerminalGrain grain, TerminalAbilities abilities)
+    : IPushObserver
 {
     /// <summary>The number of recent items remembered for deduplication.</summary>
-    private const int MaxKnown = 1_000;
+    private const int MaxRecentItems = 1_000;
 
     // The states of the send loop. Woken means that new work has arrived since the loop last checked.
     private const int Idle = 0;
@@ -173,7 +178,7 @@ internal abstract class TerminalLine(string terminal, ITerminalGrain grain, Term
     private readonly Lock _lock = new();
     private readonly List<TerminalItem> _waiting = [];
     private readonly Queue<Guid> _cancelled = new();
-    private ImmutableArray<TerminalItem> _known = [];
+    private ImmutableArray<TerminalItem> _recentItems = [];
     private QrToken? _token;
     private DateTimeOffset _shownUntil;
     private int _sending;
@@ -210,11 +215,11 @@ internal abstract class TerminalLine(string terminal, ITerminalGrain grain, Term
     /// <returns>
     /// The jobs already sent without an id. Commands are excluded, because the send loop reports them.
     /// </returns>
-    public ImmutableArray<Guid> Greet(TerminalAbilities abilities)
+    public ImmutableArray<Guid> ApplyHello(TerminalAbilities abilities)
     {
         lock (_lock)
         {
-            var sent = Abilities.Acknowledges ? [] : _known.Where(item => item.Command is null).Except(_waiting);
+            var sent = Abilities.Acknowledges ? [] : _recentItems.Where(item => item.Command is null).Except(_waiting);
             Abilities = abilities;
             return [.. sent.Select(item => item.Id)];
         }
@@ -225,13 +230,13 @@ internal abstract class TerminalLine(string terminal, ITerminalGrain grain, Term
         switch (push)
         {
             case ChallengePush:
-                _ = AnswerAsync();
+                _ = RespondToChallengeAsync();
                 break;
             case ReplacedPush:
                 End();
                 break;
             default:
-                Keep(push);
+                Enqueue(push);
                 Wake();
                 break;
         }
@@ -246,9 +251,9 @@ internal abstract class TerminalLine(string terminal, ITerminalGrain grain, Term
     protected abstract Task SendAsync(QrToken? token, TerminalItem? item, bool withId, Guid? cancelled);
 
     /// <summary>Pings the terminal and waits for a response.</summary>
-    protected abstract Task AskAsync();
+    protected abstract Task ProbeAsync();
 
-    private void Keep(Push push)
+    private void Enqueue(Push push)
     {
         lock (_lock)
         {
@@ -264,9 +269,9 @@ internal abstract class TerminalLine(string terminal, ITerminalGrain grain, Term
             {
                 case ItemsPush { Items: var items }:
                     // The grain pushes an item repeatedly until the terminal has taken it, so deduplicate.
-                    var added = items.ExceptBy(_known.Select(known => known.Id), item => item.Id).ToList();
+                    var added = items.ExceptBy(_recentItems.Select(known => known.Id), item => item.Id).ToList();
                     _waiting.AddRange(added);
-                    _known = [.. _known.Concat(added).TakeLast(MaxKnown)];
+                    _recentItems = [.. _recentItems.Concat(added).TakeLast(MaxRecentItems)];
                     break;
                 case CancelledPush { Item: var job }:
                     var wasUnsent = _waiting.RemoveAll(item => item.Id == job) > 0;
@@ -286,7 +291,7 @@ internal abstract class TerminalLine(string terminal, ITerminalGrain grain, Term
     {
         if (Interlocked.Exchange(ref _sending, Woken) is Idle)
         {
-            ThreadPool.UnsafeQueueUserWorkItem(static line => _ = line.SendAllAsync(), this, preferLocal: false);
+            ThreadPool.UnsafeQueueUserWorkItem(static session => _ = session.SendAllAsync(), this, preferLocal: false);
         }
     }
 
@@ -298,21 +303,21 @@ internal abstract class TerminalLine(string terminal, ITerminalGrain grain, Term
             do
             {
                 Interlocked.Exchange(ref _sending, Sending);
-                while (Next() is var (token, item, withId, cancelled))
+                while (DequeueNext() is var (token, item, withId, cancelled))
                 {
                     await SendAsync(token, item, withId, cancelled);
                 }
             } while (Interlocked.CompareExchange(ref _sending, Idle, Sending) is not Sending);
         }
-        catch (Exception failure)
+        catch (Exception exception)
         {
             // The exception is logged when the connection closes. The loop never restarts.
-            Failure = failure;
+            Failure = exception;
             End();
         }
     }
 
-    private (QrToken? Token, TerminalItem? Item, bool WithId, Guid? Cancelled)? Next()
+    private (QrToken? Token, TerminalItem? Item, bool WithId, Guid? Cancelled)? DequeueNext()
     {
         lock (_lock)
         {
@@ -334,14 +339,14 @@ internal abstract class TerminalLine(string terminal, ITerminalGrain grain, Term
         }
     }
 
-    private async Task AnswerAsync()
+    private async Task RespondToChallengeAsync()
     {
         try
         {
-            await AskAsync();
+            await ProbeAsync();
             await grain.MarkSeenAsync(Id);
         }
-        catch (Exception failure) when (failure is HubException || TerminalConnections.IsEnd(failure))
+        catch (Exception exception) when (exception is HubException || TerminalConnections.IsDisconnect(exception))
         {
             // The terminal did not respond, so the grain replaces this connection with the new one.
         }

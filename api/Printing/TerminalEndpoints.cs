@@ -157,7 +157,7 @@ internal static class TerminalEndpoints
         }
 
         await print.CommandAsync(caller, terminal.Id, command, http.RequestAborted);
-        return FileEndpoints.Done();
+        return FileEndpoints.OkResponse();
     }
 
     private sealed record CommandBody(
@@ -168,37 +168,39 @@ internal static class TerminalEndpoints
 /// <summary>Identifies terminal tokens, and caches terminal names to avoid listing all tokens per request.</summary>
 internal sealed class TerminalNames(TokenService tokens, TimeProvider time)
 {
-    private static readonly TimeSpan Fresh = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_cacheLifetime = TimeSpan.FromSeconds(30);
 
-    private volatile Tuple<FrozenDictionary<string, string>, DateTimeOffset>? _known;
+    private volatile Tuple<FrozenDictionary<string, string>, DateTimeOffset>? _cache;
 
     /// <summary>Returns whether the scopes are a terminal's. An admin token never counts as a terminal.</summary>
     public static bool IsTerminal(ImmutableArray<string> scopes) =>
         scopes.Contains(Scopes.PrintQrTaskGet) && !scopes.Contains(Scopes.Admin);
 
     /// <summary>Returns the id of the calling terminal, or null if the caller is not a terminal.</summary>
-    public static string? IdOf(ClaimsPrincipal user) =>
-        Caller.HasScope(user, Scopes.PrintQrTaskGet) && !Caller.HasScope(user, Scopes.Admin) ? Caller.IdOf(user) : null;
+    public static string? GetTerminalId(ClaimsPrincipal user) =>
+        Caller.HasScope(user, Scopes.PrintQrTaskGet) && !Caller.HasScope(user, Scopes.Admin)
+            ? Caller.GetId(user)
+            : null;
 
     /// <summary>Returns the name of a terminal, or null if the terminal no longer exists.</summary>
     public async ValueTask<string?> FindAsync(string terminal, CancellationToken cancellationToken)
     {
-        if (_known is var (names, until) && until > time.GetUtcNow() && names.TryGetValue(terminal, out var name))
+        if (_cache is var (names, until) && until > time.GetUtcNow() && names.TryGetValue(terminal, out var name))
         {
             return name;
         }
 
-        var currentNames = await AllAsync(cancellationToken);
+        var currentNames = await LoadAllAsync(cancellationToken);
         return currentNames.GetValueOrDefault(terminal);
     }
 
     /// <summary>Loads the current names by terminal id, and refreshes the cache.</summary>
-    public async ValueTask<FrozenDictionary<string, string>> AllAsync(CancellationToken cancellationToken)
+    public async ValueTask<FrozenDictionary<string, string>> LoadAllAsync(CancellationToken cancellationToken)
     {
         var names = (await tokens.ListAsync(cancellationToken))
             .Where(token => IsTerminal(token.Scopes))
             .ToFrozenDictionary(token => token.Id, token => token.Name, StringComparer.Ordinal);
-        _known = Tuple.Create(names, time.GetUtcNow() + Fresh);
+        _cache = Tuple.Create(names, time.GetUtcNow() + s_cacheLifetime);
         return names;
     }
 }
@@ -246,7 +248,7 @@ public sealed record JobBody(
     bool IsOpen
 )
 {
-    internal static JobBody Of(PrintJobInfo job, bool isOpen) =>
+    internal static JobBody From(PrintJobInfo job, bool isOpen) =>
         new(
             job.Id,
             job.Files,

@@ -6,10 +6,10 @@ namespace Actors.Api.Printing;
 /// <summary>
 /// A terminal session over print-api's WebSocket, with one JSON message per frame (protocols/print.md).
 /// </summary>
-internal sealed class TerminalSocket : TerminalLine, IDisposable
+internal sealed class TerminalSocket : TerminalSession, IDisposable
 {
-    private static readonly TimeSpan SendTime = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan GoodbyeTime = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_sendTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_closeTimeout = TimeSpan.FromSeconds(2);
 
     private readonly WebSocket _socket;
     private readonly LastSeenStream _stream;
@@ -74,17 +74,17 @@ internal sealed class TerminalSocket : TerminalLine, IDisposable
     {
         try
         {
-            using var limit = new CancellationTokenSource(GoodbyeTime, _time);
+            using var limit = new CancellationTokenSource(s_closeTimeout, _time);
             await _socket.CloseOutputAsync(WebSocketCloseStatus.NormalClosure, statusDescription: null, limit.Token);
         }
-        catch (Exception gone) when (TerminalConnections.IsEnd(gone))
+        catch (Exception exception) when (TerminalConnections.IsDisconnect(exception))
         {
             // The terminal has already disconnected.
         }
     }
 
     /// <summary>Handles messages until the terminal disconnects or sends a binary or oversized message.</summary>
-    public async Task ReceiveAsync(Func<TerminalMessage, Task> take)
+    public async Task ReceiveAsync(Func<TerminalMessage, Task> handler)
     {
         while (true)
         {
@@ -118,7 +118,7 @@ internal sealed class TerminalSocket : TerminalLine, IDisposable
 
                 if (TerminalMessage.Parse(buffer.AsSpan(0, length)) is { } message)
                 {
-                    await take(message);
+                    await handler(message);
                 }
             }
             finally
@@ -157,23 +157,23 @@ internal sealed class TerminalSocket : TerminalLine, IDisposable
 
         if (isPlainCommand)
         {
-            await AskAsync();
+            await ProbeAsync();
         }
 
         await SendAsync(frame);
         if (isPlainCommand)
         {
-            await Grain.SentAsync(Id, [item!.Id]);
+            await Grain.MarkSentAsync(Id, [item!.Id]);
         }
     }
 
-    protected override Task AskAsync() => _stream.AnswersAsync(_end.Token);
+    protected override Task ProbeAsync() => _stream.PingAndWaitAsync(_end.Token);
 
     private async Task SendAsync(object frame)
     {
-        using var late = new CancellationTokenSource(SendTime, _time);
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(late.Token, _end.Token);
-        await _socket.SendAsync(SnakeJson.Bytes(frame), WebSocketMessageType.Text, endOfMessage: true, limit.Token);
+        using var timeout = new CancellationTokenSource(s_sendTimeout, _time);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, _end.Token);
+        await _socket.SendAsync(SnakeJson.Serialize(frame), WebSocketMessageType.Text, endOfMessage: true, limit.Token);
     }
 }
 
@@ -196,20 +196,20 @@ internal sealed record TerminalMessage(
 {
     public const int MaxBytes = 4 << 10;
 
-    private const int MaxReason = 100;
+    private const int MaxReasonLength = 100;
     private static readonly JsonSerializerOptions s_options = new(JsonSerializerDefaults.Web) { MaxDepth = 4 };
 
     public TerminalAbilities? Abilities => Hello is null ? null : new(Hello.Ack, Hello.Progress);
 
-    public Guid? Acknowledged => IdOf(Ack);
+    public Guid? Acknowledged => ParseId(Ack);
 
-    public Guid? Reported => Progress is null ? null : IdOf(Id);
+    public Guid? Reported => Progress is null ? null : ParseId(Id);
 
     public PrintProgress? Progress
     {
         get
         {
-            if (StateOf(State) is not { } state)
+            if (ParseState(State) is not { } state)
             {
                 return null;
             }
@@ -218,7 +218,7 @@ internal sealed record TerminalMessage(
                 state,
                 Sheet is >= 0 ? Sheet : null,
                 Of is >= 0 ? Of : null,
-                Reason is { Length: <= MaxReason } ? Reason : null
+                Reason is { Length: <= MaxReasonLength } ? Reason : null
             );
         }
     }
@@ -236,9 +236,9 @@ internal sealed record TerminalMessage(
         }
     }
 
-    private static Guid? IdOf(string? text) => Guid.TryParse(text, out var id) ? id : null;
+    private static Guid? ParseId(string? text) => Guid.TryParse(text, out var id) ? id : null;
 
-    private static PrintState? StateOf(string? state) =>
+    private static PrintState? ParseState(string? state) =>
         state switch
         {
             "printing" => PrintState.Printing,
@@ -264,7 +264,7 @@ internal sealed class LastSeenStream(Stream inner, TimeProvider time) : ReadStre
     private static readonly byte[] s_ping = [0x89, 0x00];
 
     private readonly SemaphoreSlim _writing = new(1);
-    private TaskCompletionSource _received = New();
+    private TaskCompletionSource _received = CreateSignal();
     private long _lastSeen = time.GetTimestamp();
 
     public TimeSpan Silence => time.GetElapsedTime(Volatile.Read(ref _lastSeen));
@@ -280,7 +280,7 @@ internal sealed class LastSeenStream(Stream inner, TimeProvider time) : ReadStre
     /// <summary>
     /// Sends a ping and waits for a response, which shows that earlier data has reached the terminal.
     /// </summary>
-    public async Task AnswersAsync(CancellationToken cancellationToken)
+    public async Task PingAndWaitAsync(CancellationToken cancellationToken)
     {
         var received = Volatile.Read(ref _received).Task;
         await PingAsync(cancellationToken);
@@ -293,7 +293,7 @@ internal sealed class LastSeenStream(Stream inner, TimeProvider time) : ReadStre
         if (count > 0)
         {
             Volatile.Write(ref _lastSeen, time.GetTimestamp());
-            Interlocked.Exchange(ref _received, New()).TrySetResult();
+            Interlocked.Exchange(ref _received, CreateSignal()).TrySetResult();
         }
 
         return count;
@@ -328,5 +328,5 @@ internal sealed class LastSeenStream(Stream inner, TimeProvider time) : ReadStre
         base.Dispose(disposing);
     }
 
-    private static TaskCompletionSource New() => new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private static TaskCompletionSource CreateSignal() => new(TaskCreationOptions.RunContinuationsAsynchronously);
 }

@@ -14,21 +14,21 @@ internal sealed class TerminalsHub(
     TimeProvider time
 ) : Hub
 {
-    private TerminalPage Page => (TerminalPage)Context.Items[typeof(TerminalPage)]!;
+    private KioskSession Page => (KioskSession)Context.Items[typeof(KioskSession)]!;
 
     public override async Task OnConnectedAsync()
     {
-        var terminal = Caller.IdOf(Context.User!)!;
-        var page = new TerminalPage(
+        var terminal = Caller.GetId(Context.User!)!;
+        var page = new KioskSession(
             terminal,
             grains.GetTerminalGrain(terminal),
             Context.Features.GetRequiredFeature<HubConnectionContext>(),
             hub.Clients.Client(Context.ConnectionId),
-            codes.PrefixOf(Context.GetHttpContext()!.Request),
+            codes.GetPrefix(Context.GetHttpContext()!.Request),
             options.Value,
             time
         );
-        Context.Items[typeof(TerminalPage)] = page;
+        Context.Items[typeof(KioskSession)] = page;
         var isOpen = false;
         try
         {
@@ -45,7 +45,7 @@ internal sealed class TerminalsHub(
 
         if (!isOpen)
         {
-            throw HubProblems.Refuse(PrintProblems.TokenUsed);
+            throw HubProblems.CreateException(PrintProblems.TokenUsed);
         }
     }
 
@@ -59,7 +59,7 @@ internal sealed class TerminalsHub(
     public Task Progress(TerminalMessage report) =>
         report is { Reported: { } job, Progress: { } progress }
             ? Page.Grain.ReportAsync(Page.Id, job, progress)
-            : throw HubProblems.Refuse(
+            : throw HubProblems.CreateException(
                 Problem.Invalid,
                 "A report must be {id,state,sheet,of,reason}, where state is printing, stopped, done or failed."
             );
@@ -67,27 +67,27 @@ internal sealed class TerminalsHub(
     /// <summary>Queues a file on this kiosk by PIN. The job is then delivered like any other.</summary>
     public async Task<PrintedJob> Print(string pin)
     {
-        var answer = await limiter.JudgeAsync(
-            limiter.TerminalOf(Page.Terminal),
+        var result = await limiter.AttemptAsync(
+            limiter.GetTerminalClient(Page.Terminal),
             surname: null,
             surname => service.PrintAsync(Page.Terminal, token: null, [pin], surname, Context.ConnectionAborted),
-            static answer => answer.IsFailedAttempt,
+            static result => result.IsFailedAttempt,
             Context.ConnectionAborted
         );
-        if (answer.Wait is { } wait)
+        if (result.Wait is { } wait)
         {
-            throw HubProblems.Refuse(
+            throw HubProblems.CreateException(
                 Problem.TooManyAttempts,
                 $"Too many wrong PINs at this terminal. Try again in {Math.Ceiling(wait.TotalMinutes)} min."
             );
         }
 
-        return answer.Value!.Job ?? throw HubProblems.Refuse(answer.Value.Problem!, answer.Value.English);
+        return result.Value!.Job ?? throw HubProblems.CreateException(result.Value.Problem!, result.Value.English);
     }
 }
 
 /// <summary>A kiosk page's session over SignalR. It always acknowledges jobs, and SignalR detects timeouts.</summary>
-internal sealed class TerminalPage(
+internal sealed class KioskSession(
     string terminal,
     ITerminalGrain grain,
     HubConnectionContext page,
@@ -95,7 +95,7 @@ internal sealed class TerminalPage(
     string prefix,
     PrintingOptions options,
     TimeProvider time
-) : TerminalLine(terminal, grain, new TerminalAbilities(Acknowledges: true, Reports: true))
+) : TerminalSession(terminal, grain, new TerminalAbilities(Acknowledges: true, Reports: true))
 {
     public override CancellationToken Ended => page.ConnectionAborted;
 
@@ -134,10 +134,10 @@ internal sealed class TerminalPage(
         }
     }
 
-    protected override async Task AskAsync()
+    protected override async Task ProbeAsync()
     {
-        using var late = new CancellationTokenSource(options.ProbeTime, time);
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(late.Token, Ended);
+        using var timeout = new CancellationTokenSource(options.ProbeTime, time);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, Ended);
         try
         {
             await client.InvokeAsync<object?>("Alive", limit.Token);

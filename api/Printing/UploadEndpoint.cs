@@ -71,8 +71,8 @@ internal static class UploadEndpoint
             return PrintProblems.AlreadyUploaded.ToResult();
         }
 
-        var address = UploadQuota.AddressOf(http);
-        await using var spool = intake.NewSpool(file.Id, file.Owner, address, new($"file {file.Id}", http.Abort));
+        var address = UploadQuota.GetAddress(http);
+        await using var spool = intake.CreateSpool(file.Id, file.Owner, address, new($"file {file.Id}", http.Abort));
         try
         {
             if (await receive(spool) is { } error)
@@ -81,16 +81,16 @@ internal static class UploadEndpoint
             }
 
             var result = await intake.AcceptAsync(file, spool, conversion, address, http.RequestAborted);
-            if (result.Refused is not null)
+            if (result.Rejection is not null)
             {
-                return result.Refused.ToResult();
+                return result.Rejection.ToResult();
             }
 
-            return conversion is null ? FileEndpoints.Answer(result.File!) : Results.NoContent();
+            return conversion is null ? FileEndpoints.FileResponse(result.File!) : Results.NoContent();
         }
-        catch (ProblemException refused)
+        catch (ProblemException exception)
         {
-            return refused.Problem.ToResult();
+            return exception.Problem.ToResult();
         }
     }
 }
@@ -98,7 +98,7 @@ internal static class UploadEndpoint
 /// <summary>Copies the <c>file</c> field of a multipart body (RFC 7578) to a stream as it arrives.</summary>
 internal static class UploadReader
 {
-    private const int MaxBoundary = 70;
+    private const int MaxBoundaryLength = 70;
     private const int MaxSections = 16;
     private const int BufferBytes = 64 << 10;
 
@@ -114,10 +114,10 @@ internal static class UploadReader
         {
             return await ReadSectionsAsync(http, open, options);
         }
-        catch (BadHttpRequestException refused)
+        catch (BadHttpRequestException exception)
         {
             http.Response.Headers.Connection = "close";
-            return (0, Problem.OfStatus(refused.StatusCode).ToResult());
+            return (0, Problem.FromStatus(exception.StatusCode).ToResult());
         }
         catch (InvalidDataException)
         {
@@ -134,7 +134,7 @@ internal static class UploadReader
         if (
             !MediaTypeHeaderValue.TryParse(http.Request.ContentType, out var type)
             || !type.MediaType.Equals("multipart/form-data", StringComparison.OrdinalIgnoreCase)
-            || HeaderUtilities.RemoveQuotes(type.Boundary) is not { Length: > 0 and <= MaxBoundary } boundary
+            || HeaderUtilities.RemoveQuotes(type.Boundary) is not { Length: > 0 and <= MaxBoundaryLength } boundary
         )
         {
             return (0, PrintProblems.NothingReceived.ToResult());
@@ -148,7 +148,7 @@ internal static class UploadReader
         long? received = null;
         for (var count = 0; ; count++)
         {
-            var section = await FromClientAsync(() => reader.ReadNextSectionAsync(http.RequestAborted));
+            var section = await ReadFromClientAsync(() => reader.ReadNextSectionAsync(http.RequestAborted));
             if (section is null)
             {
                 break;
@@ -207,7 +207,7 @@ internal static class UploadReader
         var length = 0L;
         while (true)
         {
-            var count = await FromClientAsync(() =>
+            var count = await ReadFromClientAsync(() =>
                 body.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, cancellationToken).AsTask()
             );
             if (count == 0)
@@ -229,15 +229,15 @@ internal static class UploadReader
 
     /// <summary>Reports a failed read as invalid data, because any other IOException is treated as an outage.</summary>
     /// <exception cref="InvalidDataException">The body is malformed or incomplete.</exception>
-    private static async Task<T> FromClientAsync<T>(Func<Task<T>> read)
+    private static async Task<T> ReadFromClientAsync<T>(Func<Task<T>> read)
     {
         try
         {
             return await read();
         }
-        catch (IOException broken) when (broken is not BadHttpRequestException)
+        catch (IOException exception) when (exception is not BadHttpRequestException)
         {
-            throw new InvalidDataException("The request body is malformed or incomplete.", broken);
+            throw new InvalidDataException("The request body is malformed or incomplete.", exception);
         }
     }
 }

@@ -3,7 +3,7 @@ namespace Actors.Api.Printing;
 /// <summary>The folder of unfinished uploads, and the disk budget that they share in this process.</summary>
 internal sealed class UploadSpool(
     IFileStore store,
-    KeptFiles kept,
+    StorageUsageStore kept,
     IOptions<PrintingOptions> options,
     TimeProvider time
 )
@@ -18,13 +18,21 @@ internal sealed class UploadSpool(
 
     /// <summary>Creates the file for one upload. It reserves nothing until it is written to.</summary>
     /// <param name="file">The id of the print file that the upload becomes.</param>
-    /// <param name="address">See <see cref="UploadQuota.AddressOf"/>.</param>
+    /// <param name="address">See <see cref="UploadQuota.GetAddress"/>.</param>
     public SpoolFile Create(Guid file, PrintOwner? owner, string? address, UploadOrigin origin)
     {
         var id = Guid.NewGuid();
-        var note = new KeptFile(id, file, owner?.Id, address, Bytes: 0, time.GetUtcNow() + s_lifetime, origin.Key);
+        var quotaEntry = new StorageUsageEntry(
+            id,
+            file,
+            owner?.Id,
+            address,
+            Bytes: 0,
+            time.GetUtcNow() + s_lifetime,
+            origin.Key
+        );
         var path = Path.Combine(store.Spool, $"{id:N}.part");
-        return new SpoolFile(path, note, origin.Abort, this, kept, options.Value, time);
+        return new SpoolFile(path, quotaEntry, origin.Abort, this, kept, options.Value, time);
     }
 
     /// <exception cref="IOException">The budget is used up. The request may be retried.</exception>

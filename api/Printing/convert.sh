@@ -1,14 +1,14 @@
 #!/bin/bash
-# Turns one file into a PDF on A4 (DocumentConverter.cs is the other end). Files are hostile until proved otherwise, so it runs in a box:
-#   convert.sh --box             in one that bubblewrap makes for this file
-#   convert.sh --listen ADDRESS  in a container or service without network, for one file after the other; a socket's path, or a port
-# Request: the line "FORMAT BYTES fit|fill color|gray", then the file. Answer: the line "BYTES", then the PDF; 0 bytes when it failed.
-# Closing a socket, even for writing only, cancels the conversion.
-# The format "list" is answered with the names of those that the installed programs can do.
+# Converts one file to an A4 PDF for DocumentConverter.cs. Input is untrusted, so the conversion runs in a sandbox:
+#   convert.sh --box             converts one file in a new bubblewrap sandbox
+#   convert.sh --listen ADDRESS  serves a socket path or port, one file at a time, in a container or isolated service
+# Request: the line "FORMAT BYTES fit|fill color|gray", then the file. Response: the line "BYTES", then the PDF.
+# A response of 0 bytes means failure. Closing the socket, even for writing only, cancels the conversion.
+# The format "list" returns the names of the formats that the installed programs support.
 set -u
 self=$(realpath "$0") work=/tmp/actors-convert
 seconds=45 memory=$((2 << 30)) file_bytes=$((256 << 20))
-processes=128 # including threads; a conversion gets 8 fewer, so that this script can still answer
+processes=128 # Includes threads. A conversion gets 8 fewer, so that this script can still respond.
 raster=/usr/lib/cups/filter/rastertopdf
 
 has() { command -v "$@" >/dev/null; }
@@ -23,7 +23,7 @@ list() {
     if has gs; then echo gray; fi
 }
 
-photo() { # 300 dpi, turned as its EXIF says, without the place where it was taken
+photo() { # Scales to 300 dpi, applies the EXIF orientation, and strips metadata such as the GPS location.
     local layout=(--fit into --border 5mm)
     [ "$1" = fit ] || layout=(--fit fill)
     vips thumbnail in 'photo.jpg[Q=88,background=255,strip]' 3508 --size down --export-profile srgb &&
@@ -32,7 +32,7 @@ photo() { # 300 dpi, turned as its EXIF says, without the place where it was tak
 
 on_a4() { pdftocairo -pdf -paper A4 -expand "$1" out.pdf; }
 
-office() { # by the filter of the format that was recognised, whatever else LibreOffice might take it for
+office() { # Forces the import filter of the detected format, so that LibreOffice cannot choose another one.
     mkdir -p profile/user
     cat >profile/user/registrymodifications.xcu <<'END'
 <oor:items xmlns:oor="http://openoffice.org/2001/registry">
@@ -43,7 +43,8 @@ office() { # by the filter of the format that was recognised, whatever else Libr
 <item oor:path="/org.openoffice.Setup/L10N"><prop oor:name="ooSetupSystemLocale"><value>en-GB</value></prop></item>
 </oor:items>
 END
-    soffice "-env:UserInstallation=file://$work/profile" --headless --norestore --infilter="$1" --convert-to pdf --outdir made in &&
+    soffice "-env:UserInstallation=file://$work/profile" --headless --norestore --infilter="$1" \
+        --convert-to pdf --outdir made in &&
         on_a4 made/in.pdf
 }
 
@@ -62,10 +63,13 @@ convert() {
         pwg | urf) $raster 1 counter document 1 '' in >raster.pdf && on_a4 raster.pdf ;;
         *) false ;;
     esac || return
-    [ "$3" = color ] || { gs -q -dSAFER -dBATCH -dNOPAUSE -dAutoRotatePages=/None -sDEVICE=pdfwrite -sColorConversionStrategy=Gray -o gray.pdf out.pdf && mv gray.pdf out.pdf; }
+    [ "$3" = color ] || {
+        gs -q -dSAFER -dBATCH -dNOPAUSE -dAutoRotatePages=/None -sDEVICE=pdfwrite -sColorConversionStrategy=Gray \
+            -o gray.pdf out.pdf && mv gray.pdf out.pdf
+    }
 }
 
-answer() {
+handle_request() {
     local format bytes layout colors conversion
     read -r -t 30 format bytes layout colors || return 0
     mkdir $work && cd $work || return
@@ -73,12 +77,12 @@ answer() {
         list >out.pdf
     else
         timeout 60 head -c "$bytes" >in || return
-        env -i PATH=/usr/bin:/bin HOME=$work TMPDIR=$work LC_ALL=C.UTF-8 VIPS_BLOCK_UNTRUSTED=1 VIPS_CONCURRENCY=2 MALLOC_ARENA_MAX=2 \
-            MAX_CONCURRENCY=2 timeout -s KILL $seconds \
+        env -i PATH=/usr/bin:/bin HOME=$work TMPDIR=$work LC_ALL=C.UTF-8 VIPS_BLOCK_UNTRUSTED=1 VIPS_CONCURRENCY=2 \
+            MALLOC_ARENA_MAX=2 MAX_CONCURRENCY=2 timeout -s KILL $seconds \
             prlimit --as=$memory --fsize=$file_bytes --core=0 --nproc=$((processes - 8)) \
             bash "$self" --convert "$format" "$layout" "$colors" </dev/null >/dev/null 2>&1 &
         conversion=$!
-        if [ -S /dev/stdin ]; then # when the server disconnects, SIGALRM makes timeout act as if the time were up
+        if [ -S /dev/stdin ]; then # When the API process disconnects, SIGALRM makes timeout expire immediately.
             { read -r _; kill -ALRM $conversion; } <&0 >/dev/null 2>&1 &
             disown
         fi
@@ -88,7 +92,7 @@ answer() {
     stat -c %s out.pdf && timeout 60 cat out.pdf
 }
 
-strangers() { # the processes of this user, but for this one, its parent and a container's first
+find_other_processes() { # Sets "found" to this user's processes, except this one, its parent and PID 1.
     local process
     found=()
     for process in /proc/[0-9]*; do
@@ -96,11 +100,11 @@ strangers() { # the processes of this user, but for this one, its parent and a c
     done
 }
 
-clean() { # what one file left must not meet the next
-    strangers
-    for _ in {1..10}; do # stop them first, or a fork bomb replaces each process that is killed
+clean() { # Removes the processes and files left by one conversion, so that they cannot affect the next.
+    find_other_processes
+    for _ in {1..10}; do # Stop them first, or a fork bomb replaces each process that is killed.
         [ ${#found[@]} = 0 ] || kill -STOP "${found[@]}" 2>/dev/null
-        strangers
+        find_other_processes
     done
     [ ${#found[@]} = 0 ] || kill -KILL "${found[@]}" 2>/dev/null
     cd / && chmod -Rf u+rwx $work
@@ -127,24 +131,31 @@ case ${1:-} in
         # The process limit does not apply to root, even under another uid in a user namespace. The script is passed
         # as a descriptor because the unprivileged user may have no access to its folder.
         [ "$(id -u)" != 0 ] || wrapper=(setpriv --reuid 65534 --regid 65534 --clear-groups)
-        # no exec: --die-with-parent means the parent's thread, and a server's threads come and go
+        # Do not use exec: --die-with-parent tracks the parent thread, and the API process's threads can exit.
         "${wrapper[@]}" bwrap --disable-userns --as-pid-1 \
-            --unshare-all --unshare-user --uid 65534 --gid 65534 --hostname box --cap-drop ALL --die-with-parent --new-session --clearenv \
-            --ro-bind /usr /usr --tmpfs /usr/local --remount-ro /usr/local --symlink usr/lib /lib --symlink usr/lib64 /lib64 --symlink usr/bin /bin \
-            --ro-bind-try /etc/fonts{,} --ro-bind-try /etc/libreoffice{,} --ro-bind-try /etc/alternatives{,} --ro-bind-try /etc/ghostscript{,} \
+            --unshare-all --unshare-user --uid 65534 --gid 65534 --hostname box --cap-drop ALL \
+            --die-with-parent --new-session --clearenv \
+            --ro-bind /usr /usr --tmpfs /usr/local --remount-ro /usr/local \
+            --symlink usr/lib /lib --symlink usr/lib64 /lib64 --symlink usr/bin /bin \
+            --ro-bind-try /etc/fonts{,} --ro-bind-try /etc/libreoffice{,} \
+            --ro-bind-try /etc/alternatives{,} --ro-bind-try /etc/ghostscript{,} \
             --ro-bind-try /var/cache/fontconfig{,} --ro-bind-try /var/lib/ghostscript{,} --ro-bind-data 3 /convert.sh \
-            --proc /proc --dev /dev --remount-ro /dev --size $((2 * file_bytes)) --tmpfs /tmp --remount-ro / --chdir / --setenv PATH /usr/bin \
+            --proc /proc --dev /dev --remount-ro /dev --size $((2 * file_bytes)) --tmpfs /tmp \
+            --remount-ro / --chdir / --setenv PATH /usr/bin \
             prlimit --nproc=$processes bash /convert.sh --answer 3<"$self" ;;
     --listen)
-        strangers
-        [ "$(id -u)" != 0 ] && [ ${#found[@]} = 0 ] || { echo "--listen needs a user of its own, whose other processes it ends after each file." >&2; exit 2; }
+        find_other_processes
+        [ "$(id -u)" != 0 ] && [ ${#found[@]} = 0 ] || {
+            echo "--listen needs a dedicated non-root user: it kills that user's other processes after each file." >&2
+            exit 2
+        }
         [[ $2 == /* ]] && address="UNIX-LISTEN:$2,unlink-early,mode=666" || address="TCP-LISTEN:$2,reuseaddr"
         # The systemd unit and Docker already deny user namespaces. Podman and some Kubernetes runtimes do not.
         if unshare --user true 2>/dev/null; then wrapper=(/usr/bin/python3 -I -c "$deny_user_namespaces"); fi
         exec "${wrapper[@]}" prlimit --nproc=$processes \
             socat "$address,fork,max-children=1,backlog=64" "EXEC:bash $self --connection,nofork" ;;
-    --connection) clean; answer; clean ;;
-    --answer) answer ;;
+    --connection) clean; handle_request; clean ;;
+    --answer) handle_request ;;
     --convert) convert "${@:2}" ;;
     *) sed -n '2,7s/^# //p' "$self"; exit 2 ;;
 esac

@@ -6,7 +6,7 @@ namespace Actors.Api.Problems;
 internal static class Outages
 {
     /// <summary>Returns true if the exception is not caused by the request, so the client can retry.</summary>
-    public static bool Include(Exception exception) =>
+    public static bool IsOutage(Exception exception) =>
         exception is (IOException and not BadHttpRequestException) or TimeoutException or OrleansException;
 }
 
@@ -19,7 +19,7 @@ internal sealed partial class OutageLog(ILogger<OutageLog> logger) : IExceptionH
         CancellationToken cancellationToken
     )
     {
-        if (Outages.Include(exception))
+        if (Outages.IsOutage(exception))
         {
             LogOutage(exception, httpContext.GetEndpoint()?.DisplayName);
         }

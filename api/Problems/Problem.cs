@@ -44,7 +44,7 @@ internal sealed record Problem(string Code, int Status, string Title, string? Fr
     public static readonly Problem Unavailable = new("unavailable", 503, "The service is unavailable. Retry later.");
     private const string TypePrefix = "urn:actors:problem:";
 
-    private static readonly Problem[] All =
+    private static readonly Problem[] s_all =
     [
         Malformed,
         Unauthenticated,
@@ -82,9 +82,9 @@ internal sealed record Problem(string Code, int Status, string Title, string? Fr
     }
 
     /// <summary>Returns the generic problem for a status code that ASP.NET Core produced.</summary>
-    public static Problem OfStatus(int status)
+    public static Problem FromStatus(int status)
     {
-        if (Array.Find(All, problem => problem.Status == status) is { } known)
+        if (Array.Find(s_all, problem => problem.Status == status) is { } known)
         {
             return known;
         }
@@ -122,13 +122,13 @@ internal static class Patterns
 {
     public const string Line = @"\P{Cc}*";
     public const string Lines = @"[\P{Cc}\n\r\t]*";
-    public const string LineWords = "{0} must not contain control characters.";
+    public const string LineMessage = "{0} must not contain control characters.";
     public const string Id = "[A-Za-z0-9_-]*";
-    public const string IdWords = "{0} may contain only A-Z, a-z, 0-9, - and _.";
+    public const string IdMessage = "{0} may contain only A-Z, a-z, 0-9, - and _.";
 
     /// <summary>An HTTP or HTTPS URL, a same-site path, or empty. It never matches <c>javascript:</c>.</summary>
     public const string Link = @"(/(?!/)|(?i:https?)://[^/?#\s]).*|";
-    public const string LinkWords = "{0} must be an http or https address, or a path that begins with one slash.";
+    public const string LinkMessage = "{0} must be an http or https address, or a path that begins with one slash.";
 }
 
 /// <summary>Rejects an operation. The problem becomes an HTTP response, a hub error or a console message.</summary>

@@ -29,10 +29,10 @@ internal static class ProblemServices
         app.UseExceptionHandler(
             new ExceptionHandlerOptions
             {
-                StatusCodeSelector = Status,
+                StatusCodeSelector = GetStatusCode,
                 // Only unexpected exceptions are logged as errors. The response is enough for the expected ones.
                 SuppressDiagnosticsCallback = context =>
-                    Status(context.Exception) != StatusCodes.Status500InternalServerError,
+                    GetStatusCode(context.Exception) != StatusCodes.Status500InternalServerError,
             }
         );
         app.UseStatusCodePages(async pages =>
@@ -52,7 +52,7 @@ internal static class ProblemServices
 
     /// <summary>Rejects compressed bodies, to prevent decompression bombs, and unknown charsets.</summary>
     /// <remarks>Must come after routing.</remarks>
-    public static void UseKnownEncodings(this IApplicationBuilder app) =>
+    public static void UseEncodingValidation(this IApplicationBuilder app) =>
         app.Use(
             (context, next) =>
             {
@@ -80,13 +80,13 @@ internal static class ProblemServices
         );
 
     /// <summary>Maps an exception to an HTTP status code.</summary>
-    public static int Status(Exception exception) =>
+    public static int GetStatusCode(Exception exception) =>
         exception switch
         {
             ProblemException rejection => rejection.Problem.Status,
             BadHttpRequestException badRequest => badRequest.StatusCode,
             ListQueryException => StatusCodes.Status400BadRequest,
-            _ when Outages.Include(exception) => StatusCodes.Status503ServiceUnavailable,
+            _ when Outages.IsOutage(exception) => StatusCodes.Status503ServiceUnavailable,
             OperationCanceledException => StatusCodes.Status503ServiceUnavailable,
             _ => StatusCodes.Status500InternalServerError,
         };
@@ -121,7 +121,7 @@ internal sealed class ProblemWriter(
         if (SmallPage.IsNavigation(http))
         {
             await SmallPage
-                .OfError(http, http.Response.StatusCode, problem.Detail ?? problem.Title ?? "")
+                .CreateError(http, http.Response.StatusCode, problem.Detail ?? problem.Title ?? "")
                 .ExecuteAsync(http);
             return;
         }
@@ -184,14 +184,15 @@ internal sealed class ProblemWriter(
         var jsonError = (exception as BadHttpRequestException)?.InnerException as JsonException;
         if (!problem.Extensions.ContainsKey("code"))
         {
-            var reportsInvalid = handlerFeature?.Endpoint?.Metadata.GetMetadata<WrongBodyIsInvalid>() is not null;
+            var reportsInvalid =
+                handlerFeature?.Endpoint?.Metadata.GetMetadata<ReportBindingErrorsAsInvalid>() is not null;
             var isInvalid = problem is HttpValidationProblemDetails || (jsonError is not null && reportsInvalid);
-            var problemType = isInvalid ? Problem.Invalid : Problem.OfStatus(status);
+            var problemType = isInvalid ? Problem.Invalid : Problem.FromStatus(status);
             problemType.Fill(problem);
         }
 
         // Report only the location of a JSON error. The path comes from the caller's own input, so it leaks nothing.
-        problem.Detail ??= JsonFaults.Of(jsonError);
+        problem.Detail ??= JsonErrors.Describe(jsonError);
         if (problem is HttpValidationProblemDetails { Errors: var errors })
         {
             problem.Detail ??= errors.Values.FirstOrDefault()?.FirstOrDefault();
@@ -257,7 +258,7 @@ internal sealed class ProblemWriter(
 /// <summary>
 /// Endpoint metadata: missing or mistyped JSON properties are reported as <c>invalid</c> instead of <c>malformed</c>.
 /// </summary>
-internal sealed record WrongBodyIsInvalid;
+internal sealed record ReportBindingErrorsAsInvalid;
 
 /// <summary>Endpoint metadata: the route uses a legacy error format, for compatibility with its clients.</summary>
 internal interface IErrorShape
@@ -271,12 +272,12 @@ internal interface IErrorShape
 internal sealed record ErrorShapePath(PathString Path, IErrorShape Shape);
 
 /// <summary>Describes JSON deserialization errors without exposing .NET type names.</summary>
-internal static partial class JsonFaults
+internal static partial class JsonErrors
 {
     private const int MaxPathLength = 199;
 
     /// <summary>Returns the missing properties or the location of the error, or null if neither is known.</summary>
-    public static string? Of(JsonException? exception)
+    public static string? Describe(JsonException? exception)
     {
         if (exception is null)
         {

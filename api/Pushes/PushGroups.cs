@@ -20,7 +20,7 @@ internal interface IPushWriter
 /// Subscribes this process's hub connections to grains, with one group and one observer per grain. A grain loses its
 /// observers when it is deactivated, so subscriptions are renewed every few seconds and when silos join or leave.
 /// </summary>
-internal sealed partial class PushGroups(IGrainFactory grains, Renewals renewals, ILogger<PushGroups> logger)
+internal sealed partial class PushGroups(IGrainFactory grains, SubscriptionRenewer renewals, ILogger<PushGroups> logger)
     : BackgroundService
 {
     private readonly Lock _lock = new();
@@ -31,9 +31,9 @@ internal sealed partial class PushGroups(IGrainFactory grains, Renewals renewals
     /// Subscribes a page to a grain, which immediately pushes its current state. All pages in a group use the writer of
     /// the first page.
     /// </summary>
-    public async Task EnterAsync(HubConnectionContext page, IWatchedGrain grain, IPushWriter writer)
+    public async Task SubscribeAsync(HubConnectionContext page, IWatchedGrain grain, IPushWriter writer)
     {
-        var entering = new PushConnection(page.ConnectionId, page.WriteAsync, writer.Missed);
+        var connection = new PushConnection(page.ConnectionId, page.WriteAsync, writer.Missed);
         PushGroup group;
         lock (_lock)
         {
@@ -44,26 +44,26 @@ internal sealed partial class PushGroups(IGrainFactory grains, Renewals renewals
                 group.Reference = grains.CreateObjectReference<IPushObserver>(group);
             }
 
-            group.Pages[entering.Id] = entering;
+            group.Pages[connection.Id] = connection;
         }
 
-        _byConnection[entering.Id] = group;
-        _ = PumpAsync(entering, page.ConnectionAborted);
-        await RenewAsync(group, known: Guid.Empty);
+        _byConnection[connection.Id] = group;
+        _ = PumpAsync(connection, page.ConnectionAborted);
+        await RenewAsync(group, knownActivation: Guid.Empty);
     }
 
-    public async Task LeaveAsync(string page)
+    public async Task UnsubscribeAsync(string connectionId)
     {
-        if (!_byConnection.TryRemove(page, out var group))
+        if (!_byConnection.TryRemove(connectionId, out var group))
         {
             return;
         }
 
         lock (_lock)
         {
-            if (group.Pages.TryRemove(page, out var leaving))
+            if (group.Pages.TryRemove(connectionId, out var connection))
             {
-                leaving.Close();
+                connection.Close();
             }
 
             if (!group.Pages.IsEmpty || !_groups.Remove(group.Grain.GetGrainId()))
@@ -79,16 +79,16 @@ internal sealed partial class PushGroups(IGrainFactory grains, Renewals renewals
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
             // The subscription expires in the grain within a minute anyway.
-            LogNotReached(exception, group.Grain.GetGrainId().Type);
+            LogSubscriptionFailed(exception, group.Grain.GetGrainId().Type);
         }
 
         grains.DeleteObjectReference<IPushObserver>(group.Reference!);
     }
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        renewals.RunAsync(Groups, group => RenewAsync(group, group.Activation), stoppingToken);
+        renewals.RunAsync(GetGroups, group => RenewAsync(group, group.Activation), stoppingToken);
 
-    private PushGroup[] Groups()
+    private PushGroup[] GetGroups()
     {
         lock (_lock)
         {
@@ -96,24 +96,24 @@ internal sealed partial class PushGroups(IGrainFactory grains, Renewals renewals
         }
     }
 
-    private async Task RenewAsync(PushGroup group, Guid known)
+    private async Task RenewAsync(PushGroup group, Guid knownActivation)
     {
         try
         {
-            group.SetActivation(await group.Grain.WatchAsync(group.Reference!, known));
+            group.SetActivation(await group.Grain.WatchAsync(group.Reference!, knownActivation));
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
             // The next renewal retries. Until then, pages rely on polling.
-            LogNotReached(exception, group.Grain.GetGrainId().Type);
+            LogSubscriptionFailed(exception, group.Grain.GetGrainId().Type);
         }
     }
 
-    private async Task PumpAsync(PushConnection page, CancellationToken gone)
+    private async Task PumpAsync(PushConnection page, CancellationToken cancellationToken)
     {
         try
         {
-            await page.PumpAsync(gone);
+            await page.PumpAsync(cancellationToken);
         }
         catch (OperationCanceledException)
         {
@@ -126,7 +126,7 @@ internal sealed partial class PushGroups(IGrainFactory grains, Renewals renewals
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Could not update the subscription to a grain of type {Type}.")]
-    private partial void LogNotReached(Exception exception, GrainType type);
+    private partial void LogSubscriptionFailed(Exception exception, GrainType type);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Could not push to a hub connection. The page must poll.")]
     private partial void LogPushFailed(Exception exception);
@@ -195,10 +195,10 @@ internal sealed class PushConnection(
     SerializedHubMessage? missed
 )
 {
-    private const int MaxWaiting = 100;
+    private const int MaxQueuedMessages = 100;
 
     private readonly Channel<SerializedHubMessage> _waiting = Channel.CreateBounded<SerializedHubMessage>(
-        new BoundedChannelOptions(MaxWaiting)
+        new BoundedChannelOptions(MaxQueuedMessages)
         {
             SingleReader = true,
             FullMode = missed is null ? BoundedChannelFullMode.DropOldest : BoundedChannelFullMode.Wait,
@@ -220,14 +220,14 @@ internal sealed class PushConnection(
 
     public void Close() => _waiting.Writer.TryComplete();
 
-    public async Task PumpAsync(CancellationToken gone)
+    public async Task PumpAsync(CancellationToken cancellationToken)
     {
-        await foreach (var message in _waiting.Reader.ReadAllAsync(gone))
+        await foreach (var message in _waiting.Reader.ReadAllAsync(cancellationToken))
         {
-            await send(message, gone);
+            await send(message, cancellationToken);
             if (_waiting.Reader.Count == 0 && Interlocked.Exchange(ref _isBehind, 0) == 1)
             {
-                await send(missed!, gone);
+                await send(missed!, cancellationToken);
             }
         }
     }

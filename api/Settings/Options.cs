@@ -12,7 +12,7 @@ internal sealed class AdminOptions : ISettings
     /// The minimum number of distinct differences between adjacent characters. It rejects repeated words and sequences
     /// such as "abcd" or "aaaa". About one in 400 random 16-digit hexadecimal tokens also fails.
     /// </summary>
-    private const int LeastSteps = 9;
+    private const int MinDistinctDifferences = 9;
 
     public static string Section => "Admin";
 
@@ -21,7 +21,7 @@ internal sealed class AdminOptions : ISettings
     /// </summary>
     public string? Token { get; set; }
 
-    public IEnumerable<string> Problems()
+    public IEnumerable<string> Validate()
     {
         if (Token is null)
         {
@@ -36,7 +36,7 @@ internal sealed class AdminOptions : ISettings
             yield return $"Admin:Token must have at least {MinTokenLength} characters "
                 + "and contain only letters, digits and -._~+/=.";
         }
-        else if (Token.Zip(Token.Skip(1), (one, next) => next - one).Distinct().Count() < LeastSteps)
+        else if (Token.Zip(Token.Skip(1), (one, next) => next - one).Distinct().Count() < MinDistinctDifferences)
         {
             yield return "Admin:Token can be guessed. Use a random token, such as the output of openssl rand -hex 24.";
         }
@@ -62,7 +62,7 @@ internal sealed class CorsOptions : ISettings
     [NotSecret]
     public IReadOnlyList<string> Origins { get; set; } = [];
 
-    public IEnumerable<string> Problems() =>
+    public IEnumerable<string> Validate() =>
         Origins
             .Where(text =>
                 !Uri.TryCreate(text, UriKind.Absolute, out var uri)
@@ -95,7 +95,7 @@ internal sealed class HttpsOptions : ISettings
     [NotSecret]
     public IReadOnlyList<string> Names { get; set; } = [];
 
-    public IEnumerable<string> Problems() =>
+    public IEnumerable<string> Validate() =>
         Names
             .Where(name => Uri.CheckHostName(name) is UriHostNameType.Unknown or UriHostNameType.Basic)
             .Select(name => $"Https:Names has '{name}', which is not a valid host name or IP address.");
@@ -131,7 +131,7 @@ internal sealed class ProxyOptions : ISettings
     /// <summary>The trusted proxies as networks. A single address becomes a /32 or /128 network.</summary>
     public IEnumerable<IPNetwork> Networks => Known.Select(Parse).OfType<IPNetwork>();
 
-    public IEnumerable<string> Problems() =>
+    public IEnumerable<string> Validate() =>
         Known
             .Where(text => Parse(text) is null)
             .Select(text =>

@@ -63,12 +63,12 @@ internal static class AttendanceEndpoints
             )
             .WithName("getAttendance")
             .WithSummary("Returns attendance totals and the first entries in 15-minute intervals.");
-        read.MapGet("attendance.csv", CsvAsync)
+        read.MapGet("attendance.csv", ExportCsvAsync)
             .Produces(StatusCodes.Status200OK, contentType: "text/csv")
             .WithName("exportAttendanceCsv")
             .WithSummary("Exports the attendance list as CSV.")
             .WithDescription("The language is en (comma-separated, the default) or fr (semicolon-separated).");
-        read.MapGet("attendance.xlsx", WorkbookAsync)
+        read.MapGet("attendance.xlsx", ExportWorkbookAsync)
             .Produces(StatusCodes.Status200OK, contentType: Workbook.ContentType)
             .WithName("exportAttendanceXlsx")
             .WithSummary("Exports the attendance list as an Excel workbook.")
@@ -87,7 +87,7 @@ internal static class AttendanceEndpoints
             .WithSummary("Revokes a lost certificate and returns a replacement with the same content.");
     }
 
-    private static async Task<IResult> CsvAsync(
+    private static async Task<IResult> ExportCsvAsync(
         Caller caller,
         AttendanceService people,
         string slug,
@@ -103,7 +103,7 @@ internal static class AttendanceEndpoints
         );
     }
 
-    private static async Task<IResult> WorkbookAsync(
+    private static async Task<IResult> ExportWorkbookAsync(
         Caller caller,
         AttendanceService people,
         string slug,
@@ -140,7 +140,7 @@ internal static class AttendanceEndpoints
     )
     {
         var replacement = await people.ReplaceCertificateAsync(caller, slug, uuid);
-        return CampaignEndpoints.Answer(await tally.GetCertificateAsync(caller, slug, replacement.ToString()));
+        return CampaignEndpoints.ToResponse(await tally.GetCertificateAsync(caller, slug, replacement.ToString()));
     }
 
     private static bool IsFrench(string? language) =>

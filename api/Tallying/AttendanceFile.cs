@@ -20,11 +20,11 @@ internal sealed class AttendanceFile(
 
     private string[] Header =>
         [
-            AttendanceWords.Field(Attendee.NameField, isFrench),
+            AttendanceLabels.Field(Attendee.NameField, isFrench),
             $"{(isFrench ? "Première entrée" : "First entry")} ({zone.Id})",
             isFrench ? "Porte" : "Gate",
             isFrench ? "État" : "Status",
-            .. fields.Select(column => AttendanceWords.Field(column.Key, isFrench)),
+            .. fields.Select(column => AttendanceLabels.Field(column.Key, isFrench)),
             "uuid",
         ];
 
@@ -38,7 +38,7 @@ internal sealed class AttendanceFile(
     )
     {
         var fields = await store
-            .ReadWhoCameAsync(slug, cancellationToken)
+            .ReadCheckedInAsync(slug, cancellationToken)
             .SelectMany(person =>
                 person.Data.Select(pair => (true, pair.Key)).Concat(person.Metadata.Select(pair => (false, pair.Key)))
             )
@@ -95,13 +95,13 @@ internal sealed class AttendanceFile(
 
                 await book.StartWorksheetAsync(isFrench ? "Présences" : "Attendance", sheet, cancellationToken);
                 await book.AddRowAsync(
-                    Array.ConvertAll(Header, name => Workbook.TextOf(name, title)),
+                    Array.ConvertAll(Header, name => Workbook.CreateTextCell(name, title)),
                     cancellationToken
                 );
                 await foreach (var row in ReadRowsAsync(cancellationToken))
                 {
                     var cells = Array.ConvertAll(row, value =>
-                        value is DateTime time ? new Cell(time, date) : Workbook.TextOf($"{value}", text)
+                        value is DateTime time ? new Cell(time, date) : Workbook.CreateTextCell($"{value}", text)
                     );
                     await book.AddRowAsync(cells, cancellationToken);
                 }
@@ -114,7 +114,7 @@ internal sealed class AttendanceFile(
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        await foreach (var (line, data, metadata) in store.ReadWhoCameAsync(slug, cancellationToken))
+        await foreach (var (line, data, metadata) in store.ReadCheckedInAsync(slug, cancellationToken))
         {
             var values = fields.Select(column =>
                 (column.IsData ? data : metadata).FirstOrDefault(pair => pair.Key == column.Key)?.Value
@@ -122,9 +122,9 @@ internal sealed class AttendanceFile(
             yield return
             [
                 line.Name,
-                zone.LocalOf(line.FirstEntry!.Value),
+                zone.ToLocalTime(line.FirstEntry!.Value),
                 line.Gate,
-                AttendanceWords.Status(line.Status, isFrench),
+                AttendanceLabels.Status(line.Status, isFrench),
                 .. values,
                 line.Uuid,
             ];
@@ -133,7 +133,7 @@ internal sealed class AttendanceFile(
 }
 
 /// <summary>Localised labels shared by the console and the attendance export.</summary>
-internal static class AttendanceWords
+internal static class AttendanceLabels
 {
     public static string Field(string key, bool isFrench) =>
         key switch

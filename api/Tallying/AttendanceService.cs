@@ -29,8 +29,8 @@ internal sealed class AttendanceService(
         CancellationToken cancellationToken
     )
     {
-        caller.Needs(Scopes.TallyRead);
-        await SecretOfAsync(slug);
+        caller.EnsureScope(Scopes.TallyRead);
+        await GetCampaignSecretAsync(slug);
         status = status is "" ? null : status;
         if (status is not null && !Filters.Contains(status))
         {
@@ -40,7 +40,7 @@ internal sealed class AttendanceService(
         var exact = await FindExactMatchAsync(caller, slug, query.Search, cancellationToken);
         query = exact is null ? query : query with { Search = null };
         await audit.AddAccessAsync(caller, slug);
-        return await ReadAsync(
+        return await ReadCachedAsync(
             caller,
             slug,
             (query, status, exact),
@@ -50,7 +50,7 @@ internal sealed class AttendanceService(
     }
 
     public Task<Attendance> GetAttendanceAsync(Caller caller, string slug, CancellationToken cancellationToken) =>
-        ReadAsync(caller, slug, key: null, cancel => store.CountAsync(slug, cancel), cancellationToken);
+        ReadCachedAsync(caller, slug, key: null, cancel => store.CountAsync(slug, cancel), cancellationToken);
 
     public async Task<ListPage<OpenConflict>> ListOpenConflictsAsync(
         Caller caller,
@@ -59,7 +59,7 @@ internal sealed class AttendanceService(
         CancellationToken cancellationToken
     )
     {
-        var conflicts = await ReadAsync(
+        var conflicts = await ReadCachedAsync(
             caller,
             slug,
             query,
@@ -77,8 +77,8 @@ internal sealed class AttendanceService(
         CancellationToken cancellationToken
     )
     {
-        caller.Needs(Scopes.TallyRead);
-        await SecretOfAsync(slug);
+        caller.EnsureScope(Scopes.TallyRead);
+        await GetCampaignSecretAsync(slug);
         return [.. (await store.ListMetadataNamesAsync(slug, cancellationToken)).Take(SaveCampaign.MaxNames)];
     }
 
@@ -90,7 +90,7 @@ internal sealed class AttendanceService(
         CancellationToken cancellationToken
     ) =>
         audit.DoAsync(caller, Scopes.TallyRead, slug, () =>
-            ReadAsync(
+            ReadCachedAsync(
                 caller,
                 slug,
                 isFrench,
@@ -107,7 +107,7 @@ internal sealed class AttendanceService(
         CancellationToken cancellationToken
     )
     {
-        caller.Needs(Scopes.TallyRead);
+        caller.EnsureScope(Scopes.TallyRead);
         var person = await FindAsync(slug, uuid, cancellationToken);
         await audit.AddAccessAsync(caller, slug, $"{person.Certificate.Id}");
         return person;
@@ -123,23 +123,23 @@ internal sealed class AttendanceService(
     )
     {
         var person = await GetAttendeeAsync(caller, slug, uuid, cancellationToken);
-        var undone = person.UndoneEvents();
-        var moved = person.MovedEvents();
-        var undoable = person.Undoable?.EventId;
+        var undone = person.GetUndoneEventIds();
+        var moved = person.GetMovedEventIds();
+        var undoable = person.UndoableScan?.EventId;
         return person
             .Rows.Where(row => row.Scan.Campaign == slug && !IsPartOfMove(row.Scan))
             .Reverse()
             .Page(query, row => $"{row.Scan.ReaderName} {row.Scan.Gate}")
-            .Select(LineOf);
+            .Select(ToScanLine);
 
         bool IsPartOfMove(Scan scan) =>
             scan is { Type: TallyEventType.Undo, RelatedEventId: { } entry } && moved.Contains(entry);
 
-        ScanLine LineOf(TallyRow row)
+        ScanLine ToScanLine(TallyRow row)
         {
             var scan = row.Scan;
             var isMoved = scan is { Type: TallyEventType.Seen, RelatedEventId: not null };
-            var type = isMoved ? "moved" : Names.Of(scan.Type);
+            var type = isMoved ? "moved" : WireNames.Format(scan.Type);
             var reader = isMoved ? "" : scan.ReaderName;
             return new(
                 scan.EventId,
@@ -147,7 +147,7 @@ internal sealed class AttendanceService(
                 scan.Time,
                 scan.ReceivedAt,
                 type,
-                Names.Of(row.Answer.Outcome),
+                WireNames.Format(row.Decision.Outcome),
                 reader,
                 scan.Gate,
                 scan.Offline,
@@ -170,18 +170,18 @@ internal sealed class AttendanceService(
                 throw new ProblemException(TallyProblems.ScanUnknown);
             }
 
-            if (person.UndoneEvents().Contains(id))
+            if (person.GetUndoneEventIds().Contains(id))
             {
                 return false;
             }
 
-            if (person.Undoable?.EventId != id)
+            if (person.UndoableScan?.EventId != id)
             {
                 throw new ProblemException(TallyProblems.ScanNotLast);
             }
 
             await UndoAsync(target.Certificate, target.Scan);
-            await MoveStayAsync(slug, uuid);
+            await MoveCheckInAsync(slug, uuid);
             cache.Invalidate(caller);
             return true;
         });
@@ -193,7 +193,7 @@ internal sealed class AttendanceService(
     public Task<Guid> ReplaceCertificateAsync(Caller caller, string slug, string uuid) =>
         audit.DoAsync(caller, Scopes.TallyWrite, uuid, async () =>
         {
-            var secret = await SecretOfAsync(slug);
+            var secret = await GetCampaignSecretAsync(slug);
             if (
                 !Uuids.TryParse(uuid, out var id)
                 || await grains.GetCertificateGrain(id).RevokeAsync(slug) is not { } lost
@@ -202,21 +202,21 @@ internal sealed class AttendanceService(
                 throw new ProblemException(TallyProblems.CertificateUnknown);
             }
 
-            var replacement = secret.ReplacementOf(id);
+            var replacement = secret.GetReplacementId(id);
             var grain = grains.GetCertificateGrain(replacement);
             if (await grain.GetAsync() is null)
             {
-                await store.NoteReplacementAsync(id, replacement, CancellationToken.None);
+                await store.SaveReplacementAsync(id, replacement, CancellationToken.None);
                 var saved = await grain.SaveAsync(
                     new SaveCertificate(slug, lost.Data, lost.Metadata, lost.ValidityStart, lost.ValidityEnd)
                 );
-                if (TallyProblems.Of(saved.Status) is { } problem)
+                if (TallyProblems.FromStatus(saved.Status) is { } problem)
                 {
                     throw new ProblemException(problem);
                 }
             }
 
-            await MoveStayAsync(slug, uuid);
+            await MoveCheckInAsync(slug, uuid);
             cache.Invalidate(caller);
             return replacement;
         });
@@ -247,7 +247,7 @@ internal sealed class AttendanceService(
     /// Moves an active check-in from a replaced certificate to the current one. The attendee is still counted once,
     /// can check out with the new code, and cannot use it to admit a second person.
     /// </summary>
-    private async Task MoveStayAsync(string slug, string uuid)
+    private async Task MoveCheckInAsync(string slug, string uuid)
     {
         // Undoing a scan that displaced another makes the displaced scan the first again, so repeat.
         for (var step = 0; step <= VisitState.MaxDisplacements; step++)
@@ -256,7 +256,7 @@ internal sealed class AttendanceService(
             var current = person.Certificate.Id;
             if (
                 person.Certificate.Revoked
-                || person.EntryByEarlierCode is not { Scan: var entry, Certificate: var lost }
+                || person.OpenEntryOnReplacedCertificate is not { Scan: var entry, Certificate: var lost }
             )
             {
                 return;
@@ -265,7 +265,7 @@ internal sealed class AttendanceService(
             if ((await certificates.FindAsync(current)).Visit is { First: null, Closed: [] })
             {
                 // The event ID is deterministic, so concurrent callers create a single event.
-                var id = HashedUuid.Of(Encoding.UTF8.GetBytes($"moved:{entry.EventId}:{current}"));
+                var id = HashedUuid.Create(Encoding.UTF8.GetBytes($"moved:{entry.EventId}:{current}"));
                 var moved = entry with { EventId = id, RelatedEventId = entry.EventId, ReceivedAt = time.GetUtcNow() };
                 if ((await grains.GetCertificateGrain(current).ScanAsync(moved)).Decision.First is null)
                 {
@@ -281,7 +281,7 @@ internal sealed class AttendanceService(
     /// Records an undo event with the original scan's time and gate, so that the same counters are decremented.
     /// Readers receive the event from the log.
     /// </summary>
-    private Task<ScanAnswer> UndoAsync(Guid certificate, Scan scan) =>
+    private Task<ScanResponse> UndoAsync(Guid certificate, Scan scan) =>
         grains
             .GetCertificateGrain(certificate)
             .ScanAsync(
@@ -299,7 +299,7 @@ internal sealed class AttendanceService(
                 )
             );
 
-    private async Task<T> ReadAsync<T>(
+    private async Task<T> ReadCachedAsync<T>(
         Caller caller,
         string slug,
         object? key,
@@ -307,8 +307,8 @@ internal sealed class AttendanceService(
         CancellationToken cancellationToken
     )
     {
-        caller.Needs(Scopes.TallyRead);
-        await SecretOfAsync(slug);
+        caller.EnsureScope(Scopes.TallyRead);
+        await GetCampaignSecretAsync(slug);
         return await cache.ReadAsync(
             caller,
             (slug, key),
@@ -333,7 +333,7 @@ internal sealed class AttendanceService(
 
     /// <summary>Returns the campaign's secret. Callers also use this to check that the campaign exists.</summary>
     /// <exception cref="ProblemException">The campaign does not exist.</exception>
-    private async Task<CertificateSecret> SecretOfAsync(string slug)
+    private async Task<CertificateSecret> GetCampaignSecretAsync(string slug)
     {
         var secret = Texts.IsSlug(slug) ? await secrets.FindAsync(slug) : null;
         return secret ?? throw new ProblemException(TallyProblems.CampaignUnknown);

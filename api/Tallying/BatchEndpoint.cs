@@ -9,13 +9,13 @@ internal static class BatchEndpoint
     private const int MaxBytes = 256 << 20;
 
     /// <summary>Long enough to save 100,000 certificates, while still ending stalled requests.</summary>
-    private static readonly TimeSpan Timeout = BodyTimes.Most;
+    private static readonly TimeSpan s_timeout = BodyTimeouts.MaxTimeout;
 
     public static void MapBatch(this IEndpointRouteBuilder app) =>
         app.MapPost("/api/campaigns/{slug}/certificates", CreateAsync)
             .RequireScope(Scopes.TallyWrite)
             .WithMetadata(new RequestSizeLimitAttribute(MaxBytes))
-            .ExpectLongBodies()
+            .WithStreamedBody()
             .WithExample(
                 """[{"uuid":"1b4e28ba-2fa1-4d2e-883f-b9a761bde3fb","data":{"name":"Ada"},"metadata":{"seat":"A2"}}]"""
             )
@@ -34,24 +34,24 @@ internal static class BatchEndpoint
         string slug
     )
     {
-        using var timeout = new CancellationTokenSource(Timeout, time);
+        using var timeout = new CancellationTokenSource(s_timeout, time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, http.RequestAborted);
         try
         {
-            var charset = Bodies.CharsetOf(http);
+            var charset = RequestBodies.GetCharset(http);
             http.HoldBodyBytes(Math.Min(http.Request.ContentLength ?? MaxBytes, BatchRow.MaxBytes));
             await using var body = await charset.OpenAsync(http.Request.Body, linked.Token);
             var zone = http.Zone();
             var mediaType = http.Request.ContentType?.Split(';')[0].Trim().ToLowerInvariant();
             var rows = mediaType switch
             {
-                "application/json" => new JsonRows(slug, zone, charset).ReadAsync(body, linked.Token),
-                "application/x-ndjson" or "application/jsonl" or "application/json-lines" => new JsonRows(
+                "application/json" => new JsonBatchReader(slug, zone, charset).ReadAsync(body, linked.Token),
+                "application/x-ndjson" or "application/jsonl" or "application/json-lines" => new JsonBatchReader(
                     slug,
                     zone,
                     charset
                 ).ReadLinesAsync(body, linked.Token),
-                "text/csv" => new CsvRows(slug, zone, charset).ReadAsync(body, linked.Token),
+                "text/csv" => new CsvBatchReader(slug, zone, charset).ReadAsync(body, linked.Token),
                 _ => throw new ProblemException(
                     Problem.UnsupportedType,
                     "The content type must be application/json, application/x-ndjson or text/csv."
@@ -79,7 +79,7 @@ internal static class BatchEndpoint
 internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, Caller caller)
 {
     private const int MaxRows = 100_000;
-    private const int AtOnce = 64;
+    private const int MaxConcurrency = 64;
     private const int MaxRefused = 1_000;
 
     private readonly Lock _lock = new();
@@ -91,10 +91,10 @@ internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, 
     /// <summary>Saves all rows. A storage failure aborts the import. Rows with a UUID are safe to retry.</summary>
     public async Task<BatchReport> RunAsync(IAsyncEnumerable<BatchRow> rows, CancellationToken cancellationToken)
     {
-        await FanOut.InOrderAsync(
-            TakeGoodAsync(rows, cancellationToken),
+        await FanOut.ForEachByKeyAsync(
+            FilterValidRowsAsync(rows, cancellationToken),
             row => row.Id,
-            AtOnce,
+            MaxConcurrency,
             SaveAsync,
             cancellationToken
         );
@@ -114,7 +114,7 @@ internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, 
         );
     }
 
-    private async IAsyncEnumerable<BatchRow> TakeGoodAsync(
+    private async IAsyncEnumerable<BatchRow> FilterValidRowsAsync(
         IAsyncEnumerable<BatchRow> rows,
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
@@ -125,7 +125,7 @@ internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, 
             count++;
             if (count > MaxRows)
             {
-                Refuse(
+                Reject(
                     new RefusedLine(
                         row.Line,
                         "too_many",
@@ -136,9 +136,9 @@ internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, 
                 yield break;
             }
 
-            if (row.Wrong is { } error)
+            if (row.Error is { } error)
             {
-                Refuse(new RefusedLine(row.Line, row.Code, error), isComplete: row.Code != BatchRow.Malformed);
+                Reject(new RefusedLine(row.Line, row.Code, error), isComplete: row.Code != BatchRow.Malformed);
                 continue;
             }
 
@@ -149,20 +149,20 @@ internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, 
     private async Task SaveAsync(BatchRow row)
     {
         var outcome = await grains.GetCertificateGrain(row.Id).SaveAsync(row.Command!);
-        if (TallyProblems.Of(outcome.Status) is { } problem)
+        if (TallyProblems.FromStatus(outcome.Status) is { } problem)
         {
-            Refuse(new RefusedLine(row.Line, problem.Code, problem.Title), isComplete: true);
+            Reject(new RefusedLine(row.Line, problem.Code, problem.Title), isComplete: true);
             return;
         }
 
-        var link = await links.OfAsync(caller, row.Command!.Campaign, row.Id);
+        var link = await links.CreateAsync(caller, row.Command!.Campaign, row.Id);
         lock (_lock)
         {
             _saved.Add(new SavedLine(row.Line, row.Id, link.QrCodeUrl));
         }
     }
 
-    private void Refuse(RefusedLine line, bool isComplete)
+    private void Reject(RefusedLine line, bool isComplete)
     {
         lock (_lock)
         {

@@ -9,9 +9,9 @@ namespace Actors.Api.Tallying;
 /// <param name="Line">The one-based line number, or the one-based index in a JSON array.</param>
 /// <param name="Id">The certificate's UUID, taken from the row or generated.</param>
 /// <param name="Command">The command that saves the certificate, or null if the row could not be parsed.</param>
-/// <param name="Wrong">The error message, or null if the row is valid.</param>
+/// <param name="Error">The error message, or null if the row is valid.</param>
 /// <param name="Code">The machine-readable error code.</param>
-internal sealed record BatchRow(int Line, Guid Id, SaveCertificate? Command, string? Wrong, string Code = "invalid")
+internal sealed record BatchRow(int Line, Guid Id, SaveCertificate? Command, string? Error, string Code = "invalid")
 {
     /// <summary>The error code of a row at which parsing had to stop. No rows follow it.</summary>
     public const string Malformed = "malformed";
@@ -19,20 +19,28 @@ internal sealed record BatchRow(int Line, Guid Id, SaveCertificate? Command, str
     /// <summary>The maximum number of bytes buffered to find the end of a row. Valid rows are far shorter.</summary>
     public const int MaxBytes = 1 << 20;
 
-    public static BatchRow Bad(int line, string wrong, string code = "invalid") =>
-        new(line, default, Command: null, wrong, code);
+    public static BatchRow Invalid(int line, string error, string code = "invalid") =>
+        new(line, default, Command: null, error, code);
 
-    public static BatchRow Of(int line, Guid id, CertificateBody body, string campaign) =>
-        new(line, id, body.ToCommand(campaign), Bodies.WrongOf(body));
+    public static BatchRow Create(int line, Guid id, CertificateBody body, string campaign) =>
+        new(line, id, body.ToCommand(campaign), RequestBodies.GetValidationError(body));
 }
 
 /// <summary>Streams the rows of a batch from a JSON array or from newline-delimited JSON.</summary>
-internal sealed class JsonRows(string campaign, TimeZoneInfo zone, Charset charset)
+internal sealed class JsonBatchReader(string campaign, TimeZoneInfo zone, Charset charset)
 {
     private const int MaxLineBytes = 64 << 10;
 
-    private static readonly JsonSerializerOptions s_array = new() { MaxDepth = 8, AllowDuplicateProperties = false };
-    private static readonly JsonDocumentOptions s_line = new() { MaxDepth = 8, AllowDuplicateProperties = false };
+    private static readonly JsonSerializerOptions s_arrayOptions = new()
+    {
+        MaxDepth = 8,
+        AllowDuplicateProperties = false,
+    };
+    private static readonly JsonDocumentOptions s_lineOptions = new()
+    {
+        MaxDepth = 8,
+        AllowDuplicateProperties = false,
+    };
 
     public async IAsyncEnumerable<BatchRow> ReadAsync(
         Stream body,
@@ -41,7 +49,7 @@ internal sealed class JsonRows(string campaign, TimeZoneInfo zone, Charset chars
     {
         await using var limited = new RecordLimitStream(body, BatchRow.MaxBytes);
         await using var items = JsonSerializer
-            .DeserializeAsyncEnumerable<JsonElement>(limited, s_array, cancellationToken)
+            .DeserializeAsyncEnumerable<JsonElement>(limited, s_arrayOptions, cancellationToken)
             .GetAsyncEnumerator(cancellationToken);
         for (var line = 1; ; line++)
         {
@@ -60,7 +68,7 @@ internal sealed class JsonRows(string campaign, TimeZoneInfo zone, Charset chars
             }
             catch (JsonException)
             {
-                row = BatchRow.Bad(
+                row = BatchRow.Invalid(
                     line,
                     "The body is not valid JSON at or shortly after this row.",
                     BatchRow.Malformed
@@ -68,7 +76,7 @@ internal sealed class JsonRows(string campaign, TimeZoneInfo zone, Charset chars
             }
             catch (RecordTooLongException tooLong)
             {
-                row = BatchRow.Bad(line, tooLong.Message, BatchRow.Malformed);
+                row = BatchRow.Invalid(line, tooLong.Message, BatchRow.Malformed);
             }
 
             yield return row;
@@ -85,10 +93,10 @@ internal sealed class JsonRows(string campaign, TimeZoneInfo zone, Charset chars
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        await foreach (var line in Lines.ReadAsync(body, MaxLineBytes, hold: null, cancellationToken))
+        await foreach (var line in LineReader.ReadAsync(body, MaxLineBytes, hold: null, cancellationToken))
         {
             yield return line.IsTooLong
-                ? BatchRow.Bad(line.Number, $"The line is longer than {MaxLineBytes} bytes.")
+                ? BatchRow.Invalid(line.Number, $"The line is longer than {MaxLineBytes} bytes.")
                 : ReadLine(line);
         }
     }
@@ -97,17 +105,17 @@ internal sealed class JsonRows(string campaign, TimeZoneInfo zone, Charset chars
     {
         if (!charset.TryToUtf8(line.Text, out var text))
         {
-            return BatchRow.Bad(line.Number, Charset.Unreadable);
+            return BatchRow.Invalid(line.Number, Charset.UnreadableMessage);
         }
 
         try
         {
-            using var document = JsonDocument.Parse(text, s_line);
+            using var document = JsonDocument.Parse(text, s_lineOptions);
             return Read(document.RootElement, line.Number);
         }
         catch (Exception exception) when (exception is JsonException or InvalidOperationException)
         {
-            return BatchRow.Bad(line.Number, "The line is not a valid JSON object.");
+            return BatchRow.Invalid(line.Number, "The line is not a valid JSON object.");
         }
     }
 
@@ -115,7 +123,7 @@ internal sealed class JsonRows(string campaign, TimeZoneInfo zone, Charset chars
     {
         if (item.ValueKind != JsonValueKind.Object)
         {
-            return BatchRow.Bad(line, "The row must be a JSON object.");
+            return BatchRow.Invalid(line, "The row must be a JSON object.");
         }
 
         try
@@ -124,20 +132,20 @@ internal sealed class JsonRows(string campaign, TimeZoneInfo zone, Charset chars
             var hasUuid = item.TryGetProperty("uuid", out var uuid) && uuid.ValueKind != JsonValueKind.Null;
             if (hasUuid && (uuid.ValueKind != JsonValueKind.String || !Uuids.TryParse(uuid.GetString(), out id)))
             {
-                return BatchRow.Bad(line, "'uuid' must be a UUID.");
+                return BatchRow.Invalid(line, "'uuid' must be a UUID.");
             }
 
-            var body = item.Deserialize<CertificateBody>(Bodies.Snake.In(zone))!;
-            return BatchRow.Of(line, id, body, campaign);
+            var body = item.Deserialize<CertificateBody>(RequestBodies.SnakeCaseOptions.WithTimeZone(zone))!;
+            return BatchRow.Create(line, id, body, campaign);
         }
         catch (JsonException exception)
         {
-            return BatchRow.Bad(line, $"The value at {exception.Path} is not valid.");
+            return BatchRow.Invalid(line, $"The value at {exception.Path} is not valid.");
         }
         catch (InvalidOperationException)
         {
             // System.Text.Json throws this for a string with an unpaired surrogate.
-            return BatchRow.Bad(line, "A string is not valid Unicode.");
+            return BatchRow.Invalid(line, "A string is not valid Unicode.");
         }
     }
 }
@@ -146,7 +154,7 @@ internal sealed class JsonRows(string campaign, TimeZoneInfo zone, Charset chars
 /// Reads a batch as CSV. The first line names the columns: <c>uuid</c>, <c>validity_start</c>,
 /// <c>validity_end</c>, <c>data.x</c> and <c>metadata.x</c>. Empty fields are ignored.
 /// </summary>
-internal sealed class CsvRows(string campaign, TimeZoneInfo zone, Charset charset)
+internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset charset)
 {
     private const string DataPrefix = "data.";
     private const string MetadataPrefix = "metadata.";
@@ -178,18 +186,18 @@ internal sealed class CsvRows(string campaign, TimeZoneInfo zone, Charset charse
         while (true)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            var (fields, broken) = await NextAsync(csv);
+            var (fields, fatalError) = await ReadRecordAsync(csv);
             limited.EndRecord();
             var isReadable = fields is null || TryDecode(fields);
             if (header is null)
             {
-                fields = fields?.Select(ColumnOf).ToArray();
-                broken ??= isReadable ? WrongOf(fields) : Charset.Unreadable;
+                fields = fields?.Select(NormalizeColumn).ToArray();
+                fatalError ??= isReadable ? ValidateHeader(fields) : Charset.UnreadableMessage;
             }
 
-            if (broken is not null)
+            if (fatalError is not null)
             {
-                yield return BatchRow.Bad(LineOf(csv), broken, BatchRow.Malformed);
+                yield return BatchRow.Invalid(GetLineNumber(csv), fatalError, BatchRow.Malformed);
                 yield break;
             }
 
@@ -204,11 +212,13 @@ internal sealed class CsvRows(string campaign, TimeZoneInfo zone, Charset charse
                 continue;
             }
 
-            yield return isReadable ? Read(header, fields, LineOf(csv)) : BatchRow.Bad(LineOf(csv), Charset.Unreadable);
+            yield return isReadable
+                ? Read(header, fields, GetLineNumber(csv))
+                : BatchRow.Invalid(GetLineNumber(csv), Charset.UnreadableMessage);
         }
     }
 
-    private static async ValueTask<(string[]? Fields, string? Error)> NextAsync(CsvParser csv)
+    private static async ValueTask<(string[]? Fields, string? Error)> ReadRecordAsync(CsvParser csv)
     {
         try
         {
@@ -248,17 +258,17 @@ internal sealed class CsvRows(string campaign, TimeZoneInfo zone, Charset charse
     /// Returns the canonical spelling of a column name, so that <c>UUID</c>, <c>Validity end</c> and
     /// <c>Data.name</c> are recognised.
     /// </summary>
-    private static string ColumnOf(string name) =>
+    private static string NormalizeColumn(string name) =>
         name.Trim().Split('.', 2) is [var kind, var key]
             ? $"{kind.ToLowerInvariant()}.{key}"
             : Array.Find(s_columns, column => NameKey.AreSame(column, name)) ?? name;
 
     /// <summary>Returns the line on which the current record starts. A quoted field can span several lines.</summary>
-    private static int LineOf(CsvParser csv) =>
+    private static int GetLineNumber(CsvParser csv) =>
         Math.Max(1, csv.RawRow - csv.RawRecord.TrimEnd('\n').Count(c => c == '\n'));
 
     /// <summary>Returns the error in the header row, or null if it is valid.</summary>
-    private static string? WrongOf(string[]? header)
+    private static string? ValidateHeader(string[]? header)
     {
         if (header is null)
         {
@@ -285,7 +295,7 @@ internal sealed class CsvRows(string campaign, TimeZoneInfo zone, Charset charse
     {
         if (fields.Length != header.Length)
         {
-            return BatchRow.Bad(line, $"The row has {fields.Length} fields, but the header has {header.Length}.");
+            return BatchRow.Invalid(line, $"The row has {fields.Length} fields, but the header has {header.Length}.");
         }
 
         var given = header
@@ -295,17 +305,17 @@ internal sealed class CsvRows(string campaign, TimeZoneInfo zone, Charset charse
         var id = Guid.NewGuid();
         if (Value("uuid") is { } uuid && !Uuids.TryParse(uuid.Trim(), out id))
         {
-            return BatchRow.Bad(line, "'uuid' must be a UUID.");
+            return BatchRow.Invalid(line, "'uuid' must be a UUID.");
         }
 
         if (!Times.TryParse(Value("validity_start"), zone, out var start))
         {
-            return BatchRow.Bad(line, "'validity_start' must be an ISO 8601 time.");
+            return BatchRow.Invalid(line, "'validity_start' must be an ISO 8601 time.");
         }
 
         if (!Times.TryParse(Value("validity_end"), zone, out var end))
         {
-            return BatchRow.Bad(line, "'validity_end' must be an ISO 8601 time.");
+            return BatchRow.Invalid(line, "'validity_end' must be an ISO 8601 time.");
         }
 
         var body = new CertificateBody
@@ -315,7 +325,7 @@ internal sealed class CsvRows(string campaign, TimeZoneInfo zone, Charset charse
             ValidityStart = start,
             ValidityEnd = end,
         };
-        return BatchRow.Of(line, id, body, campaign);
+        return BatchRow.Create(line, id, body, campaign);
 
         string? Value(string column) => given.Find(field => field.Key == column)?.Value;
 

@@ -8,7 +8,7 @@ namespace Actors.Api.Tallying;
 /// </summary>
 internal sealed class BulkLimiter : IDisposable
 {
-    private const int LeastRows = 50_000;
+    private const int MinRowsPerOperation = 50_000;
 
     private static readonly Problem s_busy = new(
         "busy",
@@ -17,14 +17,16 @@ internal sealed class BulkLimiter : IDisposable
         "Trop d’imports et de PDF sont en cours. Réessayez dans une minute."
     );
 
-    private readonly ConcurrencyLimiter _rows = new(new() { PermitLimit = 160_000, QueueLimit = 10 * LeastRows });
+    private readonly ConcurrencyLimiter _rows = new(
+        new() { PermitLimit = 160_000, QueueLimit = 10 * MinRowsPerOperation }
+    );
 
     /// <summary>Waits for capacity and returns a lease. Dispose the lease to release the capacity.</summary>
     /// <param name="rows">The number of rows in the imported file, or 0 if there is no file.</param>
     /// <exception cref="ProblemException">The queue is full.</exception>
-    public async Task<IDisposable> EnterAsync(int rows, CancellationToken cancellationToken)
+    public async Task<IDisposable> AcquireAsync(int rows, CancellationToken cancellationToken)
     {
-        var lease = await _rows.AcquireAsync(Math.Max(rows, LeastRows), cancellationToken);
+        var lease = await _rows.AcquireAsync(Math.Max(rows, MinRowsPerOperation), cancellationToken);
         return lease.IsAcquired ? lease : throw new ProblemException(s_busy);
     }
 

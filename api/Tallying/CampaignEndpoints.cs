@@ -27,7 +27,7 @@ internal static class CampaignEndpoints
             .WithTags("Campaigns")
             .WithName("createCampaign")
             .WithSummary("Creates a campaign with a slug derived from its name.")
-            .Produces<CampaignAnswer>(StatusCodes.Status201Created)
+            .Produces<CampaignResponse>(StatusCodes.Status201Created)
             .ProducesValidationProblem()
             .ProducesProblem(StatusCodes.Status409Conflict);
         var campaigns = app.MapGroup("/api/campaigns/{slug}").WithTags("Campaigns");
@@ -36,21 +36,21 @@ internal static class CampaignEndpoints
             .RequireScope(Scopes.TallyAdmin)
             .WithName("saveCampaign")
             .WithSummary("Creates a campaign with a signing key, or updates its name and settings.")
-            .Produces<CampaignAnswer>()
+            .Produces<CampaignResponse>()
             .ProducesValidationProblem();
         campaigns
             .MapGet("", GetAsync)
             .RequireScope(Scopes.TallyRead)
             .WithName("getCampaign")
             .WithSummary("Returns a campaign.")
-            .Produces<CampaignAnswer>()
+            .Produces<CampaignResponse>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         campaigns
-            .MapGet("keys", KeysAsync)
+            .MapGet("keys", GetKeysAsync)
             .LimitAttempts(GuessKind.Campaigns, TallyProblems.CampaignUnknown)
             .WithName("campaignKeys")
             .WithSummary("Returns the public signing keys as a JWK set. No token is required.")
-            .WithExample(answer: """{"keys":[{"kty":"EC","crv":"P-256","kid":"ugpsPf-Oa44","x":"…","y":"…"}]}""")
+            .WithExample(response: """{"keys":[{"kty":"EC","crv":"P-256","kid":"ugpsPf-Oa44","x":"…","y":"…"}]}""")
             .Produces(StatusCodes.Status200OK)
             .ProducesProblem(StatusCodes.Status404NotFound);
         campaigns
@@ -58,22 +58,22 @@ internal static class CampaignEndpoints
             .RequireScope(Scopes.TallyAdmin)
             .WithName("rotateKeys")
             .WithSummary("Creates a new signing key. Certificates signed with older keys remain valid.")
-            .Produces<CampaignAnswer>(StatusCodes.Status201Created)
+            .Produces<CampaignResponse>(StatusCodes.Status201Created)
             .ProducesProblem(StatusCodes.Status404NotFound)
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaigns
-            .MapGet("events", EventsAsync)
+            .MapGet("events", ListEventsAsync)
             .RequireScope(Scopes.TallyRead)
             .WithName("campaignEvents")
             .WithSummary("Lists scan events in the order received, from the beginning or after a cursor.")
-            .Produces<EventsAnswer>()
+            .Produces<EventsResponse>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         campaigns
-            .MapGet("conflicts", ConflictsAsync)
+            .MapGet("conflicts", ListConflictsAsync)
             .RequireScope(Scopes.TallyRead)
             .WithName("campaignConflicts")
             .WithSummary("Lists conflicts (certificates admitted twice), both open and resolved.")
-            .Produces<ConflictsAnswer>()
+            .Produces<ConflictsResponse>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         campaigns
             .MapPost("conflicts/{eventId}/resolve", ResolveAsync)
@@ -83,7 +83,7 @@ internal static class CampaignEndpoints
             .Produces<ConflictView>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         campaigns
-            .MapGet("certificates/{uuid}", CertificateAsync)
+            .MapGet("certificates/{uuid}", GetCertificateAsync)
             .RequireScope(Scopes.TallyRead)
             .WithName("viewCertificate")
             .WithSummary("Returns a certificate.")
@@ -101,30 +101,30 @@ internal static class CampaignEndpoints
     private static async Task<IResult> CreateAsync(Caller caller, TallyService tally, SaveCampaign body)
     {
         var campaign = await tally.CreateCampaignAsync(caller, body);
-        return Results.Created($"/api/campaigns/{campaign.Slug}", Answer(campaign));
+        return Results.Created($"/api/campaigns/{campaign.Slug}", ToResponse(campaign));
     }
 
-    private static async Task<CampaignAnswer> SaveAsync(
+    private static async Task<CampaignResponse> SaveAsync(
         Caller caller,
         TallyService tally,
         string slug,
         SaveCampaign body
-    ) => Answer(await tally.SaveCampaignAsync(caller, slug, body));
+    ) => ToResponse(await tally.SaveCampaignAsync(caller, slug, body));
 
-    private static async Task<CampaignAnswer> GetAsync(Caller caller, TallyService tally, string slug) =>
-        Answer(await tally.GetCampaignAsync(caller, slug));
+    private static async Task<CampaignResponse> GetAsync(Caller caller, TallyService tally, string slug) =>
+        ToResponse(await tally.GetCampaignAsync(caller, slug));
 
-    private static async Task<IResult> KeysAsync(HttpContext http, TallyService tally, string slug)
+    private static async Task<IResult> GetKeysAsync(HttpContext http, TallyService tally, string slug)
     {
         var keys = await tally.GetKeysAsync(slug);
         http.Response.Headers.CacheControl = "public, max-age=60";
-        return Envelope.Plain(new { Keys = JwkSet.Of(keys) });
+        return Envelope.Plain(new { Keys = JwkSet.Create(keys) });
     }
 
     private static async Task<IResult> RotateAsync(Caller caller, TallyService tally, string slug) =>
-        Results.Created($"/api/campaigns/{slug}/keys", Answer(await tally.RotateKeyAsync(caller, slug)));
+        Results.Created($"/api/campaigns/{slug}/keys", ToResponse(await tally.RotateKeyAsync(caller, slug)));
 
-    private static async Task<EventsAnswer> EventsAsync(
+    private static async Task<EventsResponse> ListEventsAsync(
         Caller caller,
         TallyService tally,
         string slug,
@@ -132,15 +132,15 @@ internal static class CampaignEndpoints
         int? limit
     )
     {
-        var page = await tally.ReadEventsAsync(caller, slug, PositionOf(cursor), LimitOf(limit));
-        return new EventsAnswer(
-            [.. page.Events.Select(tallied => Answer(tallied, ReaderIdFor(caller)))],
+        var page = await tally.ReadEventsAsync(caller, slug, ParseCursor(cursor), ValidateLimit(limit));
+        return new EventsResponse(
+            [.. page.Events.Select(tallied => ToResponse(tallied, GetReaderIdMapper(caller)))],
             Cursors.Format(page.Cursor),
             page.More
         );
     }
 
-    private static async Task<ConflictsAnswer> ConflictsAsync(
+    private static async Task<ConflictsResponse> ListConflictsAsync(
         Caller caller,
         TallyService tally,
         string slug,
@@ -148,8 +148,8 @@ internal static class CampaignEndpoints
         int? limit
     )
     {
-        var page = await tally.ReadConflictsAsync(caller, slug, PositionOf(cursor), LimitOf(limit));
-        return new ConflictsAnswer([.. page.Conflicts.Select(Answer)], Cursors.Format(page.Cursor), page.More);
+        var page = await tally.ReadConflictsAsync(caller, slug, ParseCursor(cursor), ValidateLimit(limit));
+        return new ConflictsResponse([.. page.Conflicts.Select(ToResponse)], Cursors.Format(page.Cursor), page.More);
     }
 
     private static async Task<ConflictView> ResolveAsync(
@@ -157,9 +157,9 @@ internal static class CampaignEndpoints
         TallyService tally,
         string slug,
         string eventId
-    ) => Answer(await tally.ResolveConflictAsync(caller, slug, eventId));
+    ) => ToResponse(await tally.ResolveConflictAsync(caller, slug, eventId));
 
-    private static long PositionOf(string? cursor) =>
+    private static long ParseCursor(string? cursor) =>
         Cursors.TryParse(cursor, out var after)
             ? after
             : throw new ProblemException(
@@ -167,33 +167,33 @@ internal static class CampaignEndpoints
                 "'cursor' must be a cursor from an earlier response or a number of seconds."
             );
 
-    private static int LimitOf(int? limit) =>
+    private static int ValidateLimit(int? limit) =>
         limit is < 1 or > MaxLimit
             ? throw new ProblemException(Problem.Invalid, $"'limit' must be between 1 and {MaxLimit}.")
             : limit ?? DefaultLimit;
 
-    private static async Task<CertificateView> CertificateAsync(
+    private static async Task<CertificateView> GetCertificateAsync(
         Caller caller,
         TallyService tally,
         string slug,
         string uuid
-    ) => Answer(await tally.GetCertificateAsync(caller, slug, uuid));
+    ) => ToResponse(await tally.GetCertificateAsync(caller, slug, uuid));
 
     private static async Task<CertificateView> RevokeAsync(
         Caller caller,
         TallyService tally,
         string slug,
         string uuid
-    ) => Answer(await tally.RevokeAsync(caller, slug, uuid));
+    ) => ToResponse(await tally.RevokeAsync(caller, slug, uuid));
 
     /// <summary>
     /// Returns a function that maps a reader's UUID to the ID that the caller may see. The UUID is a credential, so
     /// callers without the write scope get the public ID.
     /// </summary>
-    public static Func<Guid, Guid> ReaderIdFor(Caller caller) =>
-        caller.HasScope(Scopes.TallyWrite) ? static reader => reader : static reader => ReaderRules.PublicId(reader);
+    public static Func<Guid, Guid> GetReaderIdMapper(Caller caller) =>
+        caller.HasScope(Scopes.TallyWrite) ? static reader => reader : static reader => ReaderRules.GetPublicId(reader);
 
-    private static CampaignAnswer Answer(CampaignInfo campaign) =>
+    private static CampaignResponse ToResponse(CampaignInfo campaign) =>
         new(
             campaign.Slug,
             campaign.Name,
@@ -204,7 +204,7 @@ internal static class CampaignEndpoints
             campaign.Doors?.OfflineRoster
         );
 
-    private static LoggedEvent Answer(TallyEvent tallied, Func<Guid, Guid> readerId) =>
+    private static LoggedEvent ToResponse(TallyEvent tallied, Func<Guid, Guid> readerId) =>
         new(
             tallied.EventId,
             tallied.CertificateId,
@@ -213,8 +213,8 @@ internal static class CampaignEndpoints
             tallied.Time,
             tallied.ReaderTime,
             tallied.ReceivedAt,
-            Names.Of(tallied.Type),
-            Names.Of(tallied.Outcome),
+            WireNames.Format(tallied.Type),
+            WireNames.Format(tallied.Outcome),
             tallied.Offset.TotalSeconds,
             tallied.RelatedEventId,
             tallied.WinnerEventId,
@@ -222,7 +222,7 @@ internal static class CampaignEndpoints
             tallied.Gate
         );
 
-    private static ConflictView Answer(ConflictInfo conflict) =>
+    private static ConflictView ToResponse(ConflictInfo conflict) =>
         new(
             conflict.Later.EventId,
             conflict.CertificateId,
@@ -234,11 +234,11 @@ internal static class CampaignEndpoints
             conflict.ResolvedAt
         );
 
-    public static CertificateView Answer((CertificateInfo Certificate, CertificateLink? Link) found) =>
+    public static CertificateView ToResponse((CertificateInfo Certificate, CertificateLink? Link) found) =>
         new(
             found.Certificate.Id,
-            CertificateAnswer.TextsOf(found.Certificate.Data),
-            CertificateAnswer.TextsOf(found.Certificate.Metadata),
+            CertificateResponses.ToDictionary(found.Certificate.Data),
+            CertificateResponses.ToDictionary(found.Certificate.Metadata),
             found.Certificate.ValidityStart,
             found.Certificate.ValidityEnd,
             found.Certificate.Version,
@@ -252,7 +252,7 @@ internal static class CampaignEndpoints
 internal static class JwkSet
 {
     /// <summary>Returns the value of a JWK set's <c>keys</c> property.</summary>
-    public static IEnumerable<object> Of(ImmutableArray<SigningKeyInfo> keys) =>
+    public static IEnumerable<object> Create(ImmutableArray<SigningKeyInfo> keys) =>
         keys.Select(static key => new
         {
             Kty = "EC",
@@ -275,7 +275,7 @@ public sealed record SaveCampaign(
     [property:
         Required,
         StringLength(Texts.MaxNameLength),
-        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)
+        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
     ]
         string Name,
     [property: Range(0, 10_000_000)] int? Capacity = null,
@@ -290,7 +290,7 @@ public sealed record SaveCampaign(
 /// <summary>A campaign and its settings.</summary>
 /// <param name="Keys">The IDs of its signing keys, oldest first.</param>
 /// <param name="Capacity">The maximum occupancy, or null if none is set.</param>
-public sealed record CampaignAnswer(
+public sealed record CampaignResponse(
     string Slug,
     string Name,
     IReadOnlyList<string> Keys,
@@ -303,7 +303,7 @@ public sealed record CampaignAnswer(
 /// <summary>A page of a campaign's event log, in the order received.</summary>
 /// <param name="Cursor">The cursor for the next page.</param>
 /// <param name="More">Whether more events are already available.</param>
-public sealed record EventsAnswer(IReadOnlyList<LoggedEvent> Events, string Cursor, bool More);
+public sealed record EventsResponse(IReadOnlyList<LoggedEvent> Events, string Cursor, bool More);
 
 /// <summary>An event in a campaign's log.</summary>
 /// <param name="ReaderId">
@@ -341,7 +341,7 @@ public sealed record LoggedEvent(
 /// <summary>A page of a campaign's conflicts, in the order detected.</summary>
 /// <param name="Cursor">The cursor for the next page.</param>
 /// <param name="More">Whether more conflicts are already available.</param>
-public sealed record ConflictsAnswer(IReadOnlyList<ConflictView> Conflicts, string Cursor, bool More);
+public sealed record ConflictsResponse(IReadOnlyList<ConflictView> Conflicts, string Cursor, bool More);
 
 /// <summary>A conflict: a scan that admitted a certificate that an earlier scan had already admitted.</summary>
 /// <param name="EventId">The ID of the later scan. Use it to resolve the conflict.</param>

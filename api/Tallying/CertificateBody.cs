@@ -5,15 +5,15 @@ namespace Actors.Api.Tallying;
 /// <summary>The base of request bodies that have a validity period. It accepts snake case and camel case.</summary>
 internal abstract class ValidityBody : IValidatableObject
 {
-    [JsonConverter(typeof(TimeConverter)), AlsoNamed("validityStart")]
+    [JsonConverter(typeof(TimeConverter)), AlternativeNames("validityStart")]
     public DateTimeOffset? ValidityStart { get; set; }
 
-    [JsonConverter(typeof(TimeConverter)), AlsoNamed("validityEnd")]
+    [JsonConverter(typeof(TimeConverter)), AlternativeNames("validityEnd")]
     public DateTimeOffset? ValidityEnd { get; set; }
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {
-        foreach (var error in Problems())
+        foreach (var error in GetErrors())
         {
             yield return new ValidationResult(error);
         }
@@ -25,7 +25,7 @@ internal abstract class ValidityBody : IValidatableObject
     }
 
     /// <summary>Returns the validation errors of the derived type's properties.</summary>
-    protected abstract IEnumerable<string> Problems();
+    protected abstract IEnumerable<string> GetErrors();
 }
 
 /// <summary>The request body that creates or updates a certificate.</summary>
@@ -41,15 +41,15 @@ internal sealed class CertificateBody : ValidityBody
 
     public SaveCertificate ToCommand(string campaign) => new(campaign, Data, Metadata, ValidityStart, ValidityEnd);
 
-    protected override IEnumerable<string> Problems()
+    protected override IEnumerable<string> GetErrors()
     {
         foreach (var pair in Data.Concat(Metadata))
         {
-            if (pair.Key.Length is 0 or > MaxKeyLength || !Texts.IsLine(pair.Key))
+            if (pair.Key.Length is 0 or > MaxKeyLength || !Texts.IsSingleLine(pair.Key))
             {
                 yield return $"Keys in 'data' and 'metadata' must be a single line of 1 to {MaxKeyLength} characters.";
             }
-            else if (!Texts.IsProse(pair.Value))
+            else if (!Texts.IsMultilineText(pair.Value))
             {
                 yield return $"'{pair.Key}' must not contain control characters.";
             }
@@ -65,13 +65,13 @@ internal sealed class ReaderBody : ValidityBody
 
     public string? Name { get; set; }
 
-    [JsonConverter(typeof(NamesConverter)), AlsoNamed("readableMetadata")]
+    [JsonConverter(typeof(NamesConverter)), AlternativeNames("readableMetadata")]
     public ImmutableArray<string> ReadableMetadatas { get; set; } = [];
 
-    [AlsoNamed("enableTallying", "tally")]
+    [AlternativeNames("enableTallying", "tally")]
     public bool? EnableTallying { get; set; }
 
-    [AlsoNamed("offlineRoster")]
+    [AlternativeNames("offlineRoster")]
     public bool? OfflineRoster { get; set; }
 
     public string? Gate { get; set; }
@@ -88,10 +88,10 @@ internal sealed class ReaderBody : ValidityBody
             ValidityStart,
             ValidityEnd,
             Gate is "" ? null : Gate,
-            Names.DirectionOf(Direction)!.Value
+            WireNames.ParseDirection(Direction)!.Value
         );
 
-    protected override IEnumerable<string> Problems()
+    protected override IEnumerable<string> GetErrors()
     {
         if (Name is not null && !Texts.IsName(Name))
         {
@@ -100,7 +100,7 @@ internal sealed class ReaderBody : ValidityBody
 
         if (
             ReadableMetadatas.Length > MaxReadable
-            || !ReadableMetadatas.All(key => key.Length is > 0 and <= MaxLength && Texts.IsLine(key))
+            || !ReadableMetadatas.All(key => key.Length is > 0 and <= MaxLength && Texts.IsSingleLine(key))
         )
         {
             yield return $"'readable_metadatas' must have at most {MaxReadable} keys of 1 to {MaxLength} characters.";
@@ -111,7 +111,7 @@ internal sealed class ReaderBody : ValidityBody
             yield return $"'gate' must be a single line of 1 to {MaxLength} characters.";
         }
 
-        if (Names.DirectionOf(Direction) is null)
+        if (WireNames.ParseDirection(Direction) is null)
         {
             yield return "'direction' must be entry, exit or both.";
         }

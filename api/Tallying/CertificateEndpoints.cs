@@ -7,12 +7,12 @@ internal static class CertificateEndpoints
 {
     public static void MapCertificates(this IEndpointRouteBuilder app)
     {
-        var seed = app.MapGroup("/qrcode/{campaign}")
+        var passerelle = app.MapGroup("/qrcode/{campaign}")
             .WithMetadata(Envelope.Shape)
-            .TimesBodiesItself()
+            .DisableBodyTimeout()
             .ProducesProblem(StatusCodes.Status404NotFound)
             .WithTags("Certificates");
-        var staff = seed.MapGroup("").RequireScope(Scopes.TallyWrite);
+        var staff = passerelle.MapGroup("").RequireScope(Scopes.TallyWrite);
         staff
             .MapPost("save-certificate", (HttpContext http, Caller caller, TallyService tally, string campaign) =>
                 SaveAsync(http, caller, tally, campaign, Guid.NewGuid().ToString())
@@ -30,10 +30,11 @@ internal static class CertificateEndpoints
             .WithDescription("Previously issued QR codes remain valid, but readers mark them as outdated.");
         staff
             .MapGet("get-certificate/{uuid}", GetAsync)
-            .WithExample(answer: Examples.Certificate)
+            .WithExample(response: Examples.Certificate)
             .WithName("getCertificate")
             .WithSummary("Returns a certificate.");
-        seed.MapGet("get-qrcode/{uuid}", QrCodeAsync)
+        passerelle
+            .MapGet("get-qrcode/{uuid}", QrCodeAsync)
             .ProducesProblem(StatusCodes.Status401Unauthorized)
             .ProducesProblem(StatusCodes.Status403Forbidden)
             .Produces(StatusCodes.Status200OK, contentType: "image/png", additionalContentTypes: "image/svg+xml")
@@ -53,15 +54,15 @@ internal static class CertificateEndpoints
         string uuid
     )
     {
-        var body = await Bodies.BindAsync<CertificateBody>(http, Bodies.MaxEntityBytes);
+        var body = await RequestBodies.BindAsync<CertificateBody>(http, RequestBodies.MaxEntityBytes);
         var (id, link) = await tally.SaveCertificateAsync(caller, campaign, uuid, body);
-        return Envelope.Of(new { Uuid = id, QrcodeUrl = link.QrCodeUrl }, SnakeJson.Options);
+        return Envelope.Success(new { Uuid = id, QrcodeUrl = link.QrCodeUrl }, SnakeJson.Options);
     }
 
     private static async Task<IResult> GetAsync(Caller caller, TallyService tally, string campaign, string uuid)
     {
         var (certificate, link) = await tally.GetCertificateAsync(caller, campaign, uuid);
-        return Envelope.Of(CertificateAnswer.ForStaff(certificate, link!), SnakeJson.Options);
+        return Envelope.Success(CertificateResponses.ForStaff(certificate, link!), SnakeJson.Options);
     }
 
     /// <summary>
@@ -81,7 +82,7 @@ internal static class CertificateEndpoints
         string? label
     )
     {
-        var hasKey = await links.IsKeyAsync(campaign, uuid, key);
+        var hasKey = await links.IsValidKeyAsync(campaign, uuid, key);
         if (!hasKey && !caller.HasScope(Scopes.TallyWrite))
         {
             return http.User.Identity?.IsAuthenticated == true ? Results.Forbid() : Results.Challenge();
@@ -101,7 +102,7 @@ internal static class CertificateEndpoints
             await audit.AddAccessAsync(caller, campaign, $"{id}");
         }
 
-        var code = label is "1" or "true" ? (await links.OfAsync(caller, campaign, id)).ShortCode : null;
+        var code = label is "1" or "true" ? (await links.CreateAsync(caller, campaign, id)).ShortCode : null;
         return format == "svg"
             ? Results.Text(QrImage.ToSvg(certificate.QrText, code), "image/svg+xml; charset=utf-8")
             : Results.Bytes(QrImage.ToPng(certificate.QrText, code), "image/png");
@@ -112,23 +113,23 @@ internal static class CertificateEndpoints
 internal sealed class CertificateLinks(CertificateSecrets secrets)
 {
     /// <summary>Returns a certificate's QR code URL and short code. The campaign must exist.</summary>
-    public async ValueTask<CertificateLink> OfAsync(Caller caller, string campaign, Guid certificate)
+    public async ValueTask<CertificateLink> CreateAsync(Caller caller, string campaign, Guid certificate)
     {
         var secret = await secrets.FindAsync(campaign)
             ?? throw new InvalidOperationException($"The campaign {campaign} does not exist.");
         return new(
-            $"{caller.Site}/qrcode/{campaign}/get-qrcode/{certificate}?key={secret.KeyOf(certificate)}",
-            ShortCode.Format(secret.CodeOf(certificate))
+            $"{caller.BaseUrl}/qrcode/{campaign}/get-qrcode/{certificate}?key={secret.GetAccessKey(certificate)}",
+            ShortCode.Format(secret.GetShortCode(certificate))
         );
     }
 
     /// <summary>Returns whether the key from a QR code URL is valid for the certificate.</summary>
-    public async ValueTask<bool> IsKeyAsync(string campaign, string certificate, string? key) =>
+    public async ValueTask<bool> IsValidKeyAsync(string campaign, string certificate, string? key) =>
         key is { Length: > 0 }
         && Texts.IsSlug(campaign)
         && Uuids.TryParse(certificate, out var id)
         && await secrets.FindAsync(campaign) is { } secret
-        && secret.IsKeyOf(id, key);
+        && secret.VerifyAccessKey(id, key);
 }
 
 /// <summary>The QR code URL and short code that an attendee receives.</summary>
@@ -137,14 +138,14 @@ internal sealed class CertificateLinks(CertificateSecrets secrets)
 internal sealed record CertificateLink(string QrCodeUrl, string ShortCode);
 
 /// <summary>Builds the certificate responses for readers and staff.</summary>
-internal static class CertificateAnswer
+internal static class CertificateResponses
 {
     public const char CursorWithoutData = 'n';
 
     public static char CursorKind(bool withData) => withData ? 'c' : CursorWithoutData;
 
     /// <summary>Builds a page of the change feed. Data is included only for readers with an offline roster.</summary>
-    public static object PageOf(CertificateChanges changes, bool withData) =>
+    public static object ToChangesPage(CertificateChanges changes, bool withData) =>
         new
         {
             Cursor = Cursors.Format(changes.Cursor, CursorKind(withData)),
@@ -155,7 +156,7 @@ internal static class CertificateAnswer
                 change.Version,
                 Times.Format(change.ValidityStart),
                 Times.Format(change.ValidityEnd),
-                withData ? TextsOf(change.Data) : null
+                withData ? ToDictionary(change.Data) : null
             )),
         };
 
@@ -163,7 +164,7 @@ internal static class CertificateAnswer
         new
         {
             Certificate = certificate.Id,
-            Data = TextsOf(certificate.Data),
+            Data = ToDictionary(certificate.Data),
             ValidityStart = Times.Format(certificate.ValidityStart),
             ValidityEnd = Times.Format(certificate.ValidityEnd),
             certificate.Revoked,
@@ -177,8 +178,8 @@ internal static class CertificateAnswer
             Uuid = certificate.Id,
             QrcodeUrl = link.QrCodeUrl,
             QrcodeText = certificate.QrText,
-            Data = TextsOf(certificate.Data),
-            Metadata = TextsOf(certificate.Metadata),
+            Data = ToDictionary(certificate.Data),
+            Metadata = ToDictionary(certificate.Metadata),
             ValidityStart = Times.Format(certificate.ValidityStart),
             ValidityEnd = Times.Format(certificate.ValidityEnd),
             certificate.Revoked,
@@ -186,7 +187,7 @@ internal static class CertificateAnswer
             Code = link.ShortCode,
         };
 
-    public static Dictionary<string, string> TextsOf(ImmutableArray<TextPair> texts) =>
+    public static Dictionary<string, string> ToDictionary(ImmutableArray<TextPair> texts) =>
         texts.ToDictionary(text => text.Key, text => text.Value);
 
     private sealed record Change(

@@ -17,8 +17,8 @@ internal static class CodeEndpoints
             .WithSummary("Returns a PDF of badges or labels, each with a QR code, name and short code.")
             .WithDescription("A part has at most 2,000 labels. The Total-Parts header gives the number of parts.");
         campaign
-            .MapGet("mailing", (Caller caller, CodeService codes, string slug, CancellationToken stop) =>
-                codes.GetMailingAsync(caller, slug, stop)
+            .MapGet("mailing", (Caller caller, CodeService codes, string slug, CancellationToken cancellationToken) =>
+                codes.GetMailingAsync(caller, slug, cancellationToken)
             )
             .WithName("getMailing")
             .WithSummary("Returns the progress of emailing the codes.");
@@ -45,8 +45,8 @@ internal static class CodeEndpoints
                     string slug,
                     [AsParameters] ListQuery query,
                     bool? failed,
-                    CancellationToken stop
-                ) => codes.ListMailsAsync(caller, slug, query, failed ?? false, stop)
+                    CancellationToken cancellationToken
+                ) => codes.ListMailsAsync(caller, slug, query, failed ?? false, cancellationToken)
             )
             .WithName("listCodeMails")
             .WithSummary("Lists each attendee's latest email, or only failed emails. Sort by name or state.");
@@ -96,9 +96,9 @@ internal sealed record PrintCodes(string Format, Guid? Certificate, DateTimeOffs
 /// </summary>
 /// <param name="RetryFailed">Whether to resend emails that failed.</param>
 public sealed record SendCodes(
-    [property: Required, StringLength(300), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)]
+    [property: Required, StringLength(300), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)]
         string Subject,
-    [property: Required, StringLength(5_000), RegularExpression(Patterns.Lines, ErrorMessage = Patterns.LineWords)]
+    [property: Required, StringLength(5_000), RegularExpression(Patterns.Lines, ErrorMessage = Patterns.LineMessage)]
         string Text,
     bool RetryFailed = false
 );
@@ -106,12 +106,12 @@ public sealed record SendCodes(
 /// <summary>The request to resend a code.</summary>
 /// <param name="Email">A new address to save for the attendee, or null to use the current one.</param>
 public sealed record ResendCode(
-    [property: StringLength(254), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)]
+    [property: StringLength(254), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)]
         string? Email = null
 );
 
 /// <summary>The number of emails that a request queued or cancelled.</summary>
-public sealed record MailsOrdered(int Count);
+public sealed record MailCountResponse(int Count);
 
 /// <summary>The status of emailing a campaign's codes.</summary>
 /// <param name="HasMailServer">Whether Mail:Host is set.</param>

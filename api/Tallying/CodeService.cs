@@ -5,7 +5,7 @@ internal sealed class CodeService(
     IGrainFactory grains,
     HolderStore holders,
     CodeMailStore mails,
-    MailOptions server,
+    MailOptions mailOptions,
     BulkLimiter limiter,
     AuditTrail audit
 )
@@ -38,13 +38,13 @@ internal sealed class CodeService(
     public Task<(byte[] Pdf, int Parts)> PrintCodesAsync(
         Caller caller,
         string slug,
-        PrintCodes order,
+        PrintCodes request,
         CancellationToken cancellationToken
-    ) => audit.DoAsync(caller, Scopes.TallyWrite, order.Certificate?.ToString() ?? $"part {order.Part}", async () =>
+    ) => audit.DoAsync(caller, Scopes.TallyWrite, request.Certificate?.ToString() ?? $"part {request.Part}", async () =>
         {
             var campaign = await FindCampaignAsync(caller, slug);
-            var format = LabelFormat.Named(order.Format);
-            if (order.Part is < 1 or > 100_000 || order.Skip < 0 || order.Skip >= format.PerSheet)
+            var format = LabelFormat.GetByName(request.Format);
+            if (request.Part is < 1 or > 100_000 || request.Skip < 0 || request.Skip >= format.PerSheet)
             {
                 throw new ProblemException(
                     Problem.Invalid,
@@ -52,19 +52,21 @@ internal sealed class CodeService(
                 );
             }
 
-            using var lease = order.Certificate is null ? await limiter.EnterAsync(rows: 0, cancellationToken) : null;
-            var people = order.Certificate is { } id
+            using var lease = request.Certificate is null
+                ? await limiter.AcquireAsync(rows: 0, cancellationToken)
+                : null;
+            var people = request.Certificate is { } id
                 ? [await FindHolderAsync(slug, id, cancellationToken)]
-                : await holders.ListAsync(slug, order.Since, cancellationToken);
+                : await holders.ListAsync(slug, request.Since, cancellationToken);
             Holder?[] labels =
             [
-                .. new Holder?[order.Skip],
+                .. new Holder?[request.Skip],
                 .. people
                     .Where(holder => !holder.Revoked)
-                    .OrderBy(holder => NameKey.Of(holder.Name), StringComparer.Ordinal)
+                    .OrderBy(holder => NameKey.From(holder.Name), StringComparer.Ordinal)
                     .ThenBy(holder => holder.Id),
             ];
-            var part = labels.Chunk(format.PerFile).ElementAtOrDefault(order.Part - 1);
+            var part = labels.Chunk(format.PerFile).ElementAtOrDefault(request.Part - 1);
             if (part is null || part[^1] is null)
             {
                 // The part does not exist, or contains only skipped labels.
@@ -72,17 +74,17 @@ internal sealed class CodeService(
             }
 
             var pdf = await CodeSheets.WriteAsync(campaign.Name, format, part, cancellationToken);
-            return (pdf, format.FilesFor(labels.Length));
+            return (pdf, format.CountFiles(labels.Length));
         });
 
     public async Task<CodeMailing> GetMailingAsync(Caller caller, string slug, CancellationToken cancellationToken)
     {
         var campaign = await FindCampaignAsync(caller, slug);
-        var letter = await mails.FindLetterAsync(slug, cancellationToken);
+        var letter = await mails.FindTemplateAsync(slug, cancellationToken);
         return new(
             campaign.Name,
-            server.Host is not null,
-            !server.Enabled,
+            mailOptions.Host is not null,
+            !mailOptions.Enabled,
             letter?.Subject,
             letter?.Text,
             await mails.CountAsync(slug, cancellationToken)
@@ -106,7 +108,7 @@ internal sealed class CodeService(
     /// Queues an email for every attendee whose code has not been sent to their current address. The operation is
     /// idempotent and continues if the caller disconnects.
     /// </summary>
-    public Task<MailsOrdered> SendCodesAsync(Caller caller, string slug, SendCodes order) =>
+    public Task<MailCountResponse> SendCodesAsync(Caller caller, string slug, SendCodes request) =>
         audit.DoAsync(
             caller,
             Scopes.TallyWrite,
@@ -114,15 +116,18 @@ internal sealed class CodeService(
             async () =>
             {
                 await FindCampaignAsync(caller, slug);
-                ProblemException.ThrowIfInvalid(order);
-                RequireServer();
-                await mails.SaveLetterAsync(new(slug, order.Subject, order.Text, caller.Site), CancellationToken.None);
+                ProblemException.ThrowIfInvalid(request);
+                RequireMailServer();
+                await mails.SaveTemplateAsync(
+                    new(slug, request.Subject, request.Text, caller.BaseUrl),
+                    CancellationToken.None
+                );
                 var people = await holders.ListAsync(slug, since: null, CancellationToken.None);
-                return new MailsOrdered(
-                    await mails.OrderAsync(
+                return new MailCountResponse(
+                    await mails.RequestAsync(
                         slug,
                         people,
-                        order.RetryFailed ? [MailState.Failed] : [],
+                        request.RetryFailed ? [MailState.Failed] : [],
                         CancellationToken.None
                     )
                 );
@@ -131,24 +136,24 @@ internal sealed class CodeService(
         );
 
     /// <summary>Cancels the pending emails. Their recipients are treated as not yet emailed.</summary>
-    public Task<MailsOrdered> StopMailingAsync(Caller caller, string slug) =>
+    public Task<MailCountResponse> StopMailingAsync(Caller caller, string slug) =>
         audit.DoAsync(caller, Scopes.TallyWrite, slug, async () =>
         {
             await FindCampaignAsync(caller, slug);
-            return new MailsOrdered(await mails.StopAsync(slug, CancellationToken.None));
+            return new MailCountResponse(await mails.StopAsync(slug, CancellationToken.None));
         });
 
     /// <summary>Resends one attendee's code, unless an email to the same address is still pending.</summary>
-    public Task<MailsOrdered> ResendCodeAsync(Caller caller, string slug, Guid uuid, ResendCode order) =>
+    public Task<MailCountResponse> ResendCodeAsync(Caller caller, string slug, Guid uuid, ResendCode request) =>
         audit.DoAsync(caller, Scopes.TallyWrite, $"{uuid}", async () =>
         {
             await FindCampaignAsync(caller, slug);
-            ProblemException.ThrowIfInvalid(order);
-            RequireServer();
+            ProblemException.ThrowIfInvalid(request);
+            RequireMailServer();
             var holder = await FindHolderAsync(slug, uuid, CancellationToken.None);
             holder = holder with
             {
-                Metadata = Holder.Set(holder.Metadata, Attendee.EmailField, order.Email?.Trim() ?? holder.Email),
+                Metadata = Holder.Set(holder.Metadata, Attendee.EmailField, request.Email?.Trim() ?? holder.Email),
             };
             if (!MailAddresses.IsValid(holder.Email))
             {
@@ -158,7 +163,7 @@ internal sealed class CodeService(
                 };
             }
 
-            if (await mails.FindLetterAsync(slug, CancellationToken.None) is null)
+            if (await mails.FindTemplateAsync(slug, CancellationToken.None) is null)
             {
                 throw new ProblemException(Problem.Conflict, "Send the campaign's codes first.");
             }
@@ -166,19 +171,19 @@ internal sealed class CodeService(
             var saved = await grains
                 .GetCertificateGrain(uuid)
                 .SaveAsync(new(slug, holder.Data, holder.Metadata, holder.ValidityStart, holder.ValidityEnd));
-            if (TallyProblems.Of(saved.Status) is { } problem)
+            if (TallyProblems.FromStatus(saved.Status) is { } problem)
             {
                 throw new ProblemException(problem);
             }
 
-            return new MailsOrdered(
-                await mails.OrderAsync(slug, [holder], [MailState.Sent, MailState.Failed], CancellationToken.None)
+            return new MailCountResponse(
+                await mails.RequestAsync(slug, [holder], [MailState.Sent, MailState.Failed], CancellationToken.None)
             );
         });
 
-    private void RequireServer()
+    private void RequireMailServer()
     {
-        if (server.Host is null)
+        if (mailOptions.Host is null)
         {
             throw new ProblemException(NoMailServer);
         }
@@ -190,7 +195,7 @@ internal sealed class CodeService(
 
     private async Task<CampaignInfo> FindCampaignAsync(Caller caller, string slug)
     {
-        caller.Needs(Scopes.TallyWrite);
+        caller.EnsureScope(Scopes.TallyWrite);
         var campaign = Texts.IsSlug(slug) ? await grains.GetCampaignGrain(slug).GetAsync() : null;
         return campaign ?? throw new ProblemException(TallyProblems.CampaignUnknown);
     }
@@ -204,40 +209,40 @@ internal sealed class CodeMailer(
     CodeMailStore mails,
     MailQueue queue,
     CertificateLinks links,
-    MailOptions server,
+    MailOptions mailOptions,
     SkippedItems skipped,
     TimeProvider time,
-    ILogger<CodeMailer> log
-) : PeriodicService(TimeSpan.FromSeconds(1), time, log)
+    ILogger<CodeMailer> logger
+) : PeriodicService(TimeSpan.FromSeconds(1), time, logger)
 {
-    private const int Window = 200;
+    private const int BatchSize = 200;
 
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        if (server is not { Host: not null, Enabled: true })
+        if (mailOptions is not { Host: not null, Enabled: true })
         {
             return;
         }
 
-        var ordered = await mails.ListOrderedAsync(Window, cancellationToken);
+        var ordered = await mails.ListRequestedAsync(BatchSize, cancellationToken);
         foreach (var mail in ordered)
         {
             try
             {
                 await EnqueueAsync(mail, cancellationToken);
             }
-            catch (Exception failure) when (Failures.IsBadItem(failure))
+            catch (Exception exception) when (Failures.IsBadItem(exception))
             {
-                skipped.Add(nameof(CodeMailer), $"the email of ticket {new Masked(mail.Holder.Id)}", failure);
-                var reason = $"The email could not be queued ({failure.GetType().Name}).";
+                skipped.Add(nameof(CodeMailer), $"the email of ticket {new MaskedUuid(mail.Holder.Id)}", exception);
+                var reason = $"The email could not be queued ({exception.GetType().Name}).";
                 await mails.FailAsync(mail, reason, cancellationToken);
             }
         }
 
-        await mails.FollowQueueAsync(ordered.Select(mail => mail.Holder.Id), cancellationToken);
+        await mails.SyncWithQueueAsync(ordered.Select(mail => mail.Holder.Id), cancellationToken);
     }
 
-    private async Task EnqueueAsync(OrderedMail ordered, CancellationToken cancellationToken)
+    private async Task EnqueueAsync(RequestedMail ordered, CancellationToken cancellationToken)
     {
         var (holder, queueId, address, letter) = ordered;
         var recipient = MailAddresses.Parse(address);
@@ -248,7 +253,7 @@ internal sealed class CodeMailer(
             throw new FormatException("An earlier version encoded this address differently. Send the email again.");
         }
 
-        var link = await links.OfAsync(new Caller("", "", [], Site: letter.Site), letter.Campaign, holder.Id);
+        var link = await links.CreateAsync(new Caller("", "", [], BaseUrl: letter.Site), letter.Campaign, holder.Id);
         var text = $"{Fill(letter.Text)}\n\n{holder.Name}\n{holder.Code}\n{link.QrCodeUrl}&label=1\n";
         var mail = new OutgoingMail(id, [recipient], Fill(letter.Subject), text)
         {

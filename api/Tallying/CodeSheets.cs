@@ -8,7 +8,7 @@ namespace Actors.Api.Tallying;
 
 /// <summary>A grid of labels centred on a sheet. Sizes are in millimetres.</summary>
 /// <param name="Gap">The space between two columns.</param>
-/// <param name="IsCut">Whether to draw cutting lines, for printing on plain paper.</param>
+/// <param name="HasCutLines">Whether to draw cutting lines, for printing on plain paper.</param>
 internal sealed record LabelFormat(
     string Name,
     string English,
@@ -18,7 +18,7 @@ internal sealed record LabelFormat(
     int Columns,
     int Rows,
     double Gap = 0,
-    bool IsCut = false
+    bool HasCutLines = false
 )
 {
     public const double PointsPerMillimetre = 72 / 25.4;
@@ -38,9 +38,9 @@ internal sealed record LabelFormat(
             new(90, 54),
             2,
             5,
-            IsCut: true
+            HasCutLines: true
         ),
-        new("a6", "Badges A6, 4 on A4", "Badges A6, 4 par A4", s_a4, new(105, 148.5), 2, 2, IsCut: true),
+        new("a6", "Badges A6, 4 on A4", "Badges A6, 4 par A4", s_a4, new(105, 148.5), 2, 2, HasCutLines: true),
         new(
             "l7160",
             "Labels 63.5 × 38.1 mm, 21 on A4 (Avery L7160)",
@@ -100,17 +100,17 @@ internal sealed record LabelFormat(
 
     /// <summary>Returns the format with the given name.</summary>
     /// <exception cref="ProblemException">The format does not exist.</exception>
-    public static LabelFormat Named(string name) =>
+    public static LabelFormat GetByName(string name) =>
         All.FirstOrDefault(format => format.Name == name)
         ?? throw new ProblemException(
             Problem.Invalid,
             $"'format' must be one of: {string.Join(", ", All.Select(format => format.Name))}."
         );
 
-    public int FilesFor(int labels) => (labels + PerFile - 1) / PerFile;
+    public int CountFiles(int labels) => (labels + PerFile - 1) / PerFile;
 
     /// <summary>Returns the bounds of a label on its sheet, in points.</summary>
-    public XRect PlaceOf(int index)
+    public XRect GetLabelBounds(int index)
     {
         var columnPitch = Label.Width + Gap;
         var leftMargin = (Paper.Width + Gap - (Columns * columnPitch)) / 2;
@@ -131,13 +131,13 @@ internal sealed record LabelFormat(
 /// <summary>Draws badges and labels into a PDF.</summary>
 internal static class CodeSheets
 {
-    private const int SmallestFont = 5;
+    private const int MinFontSize = 5;
     private const double LineHeight = 1.2;
 
     /// <summary>
     /// Limits rendering to one PDF at a time: PDFsharp's fonts are shared, and scans need the other CPU cores.
     /// </summary>
-    private static readonly SemaphoreSlim s_turn = new(1);
+    private static readonly SemaphoreSlim s_renderLock = new(1);
     private static readonly Dictionary<(int Size, bool IsBold), XFont> s_fonts = [];
 
     static CodeSheets() => GlobalFontSettings.FontResolver = new BundledFonts();
@@ -151,7 +151,7 @@ internal static class CodeSheets
         CancellationToken cancellationToken
     )
     {
-        await s_turn.WaitAsync(cancellationToken);
+        await s_renderLock.WaitAsync(cancellationToken);
         try
         {
             using var document = new PdfDocument
@@ -171,7 +171,7 @@ internal static class CodeSheets
         }
         finally
         {
-            s_turn.Release();
+            s_renderLock.Release();
         }
     }
 
@@ -184,8 +184,8 @@ internal static class CodeSheets
         {
             foreach (var (index, holder) in labels.Index().Where(label => label.Item is not null))
             {
-                var bounds = format.PlaceOf(index);
-                if (format.IsCut)
+                var bounds = format.GetLabelBounds(index);
+                if (format.HasCutLines)
                 {
                     graphics.DrawRectangle(new XPen(XColors.Silver, 0.3), bounds);
                 }
@@ -205,15 +205,15 @@ internal static class CodeSheets
     private static XRect DrawLabel(XGraphics graphics, XRect label, string title, Holder holder)
     {
         var unit = Math.Min(label.Width, label.Height) / 16;
-        var isUpright = label.Height > label.Width;
-        var side = isUpright ? 10 * unit : Math.Min(13 * unit, label.Width / 2);
-        var code = isUpright
+        var isPortrait = label.Height > label.Width;
+        var side = isPortrait ? 10 * unit : Math.Min(13 * unit, label.Width / 2);
+        var code = isPortrait
             ? new XRect(label.Center.X - (side / 2), label.Bottom - side - (3 * unit), side, side)
             : new XRect(label.X + (unit / 2), label.Center.Y - (side / 2) - unit, side, side);
-        var words = isUpright
+        var textArea = isPortrait
             ? new XRect(new XPoint(label.X + unit, label.Y + unit), new XPoint(label.Right - unit, code.Y))
             : new XRect(new XPoint(code.Right, label.Y + unit), new XPoint(label.Right - unit, label.Bottom - unit));
-        var small = unit * (isUpright ? 0.75 : 1);
+        var small = unit * (isPortrait ? 0.75 : 1);
         DrawText(graphics, title, Band(0, 0.22), small, isBold: false);
         DrawText(graphics, holder.Name, Band(0.22, 0.56), 2 * small, isBold: true);
         DrawText(graphics, holder.Category, Band(0.78, 0.22), small, isBold: false);
@@ -221,22 +221,22 @@ internal static class CodeSheets
         return code;
 
         XRect Band(double top, double height) =>
-            new(words.X, words.Y + (top * words.Height), words.Width, height * words.Height);
+            new(textArea.X, textArea.Y + (top * textArea.Height), textArea.Width, height * textArea.Height);
     }
 
     /// <summary>
     /// Draws text centred in a box, in the largest font size that fits. Text that overflows at the minimum size is
     /// clipped.
     /// </summary>
-    private static void DrawText(XGraphics graphics, string text, XRect box, double largest, bool isBold)
+    private static void DrawText(XGraphics graphics, string text, XRect box, double maxFontSize, bool isBold)
     {
-        var size = (int)largest;
-        var words = Printable(text, FontOf(size, isBold))
+        var size = (int)maxFontSize;
+        var words = ToPrintable(text, GetFont(size, isBold))
             .Replace("-", "-\n", StringComparison.Ordinal)
             .Replace(" ", " \n", StringComparison.Ordinal)
             .Split('\n');
         var lines = Wrap();
-        while (size > SmallestFont && (lines.Count * size * LineHeight > box.Height || !lines.TrueForAll(Fits)))
+        while (size > MinFontSize && (lines.Count * size * LineHeight > box.Height || !lines.TrueForAll(Fits)))
         {
             size--;
             lines = Wrap();
@@ -249,7 +249,7 @@ internal static class CodeSheets
         {
             graphics.DrawString(
                 line.Trim(),
-                FontOf(size, isBold),
+                GetFont(size, isBold),
                 XBrushes.Black,
                 box.Center.X,
                 top + (index * size * LineHeight),
@@ -259,7 +259,7 @@ internal static class CodeSheets
 
         graphics.Restore(state);
 
-        bool Fits(string line) => graphics.MeasureString(line.Trim(), FontOf(size, isBold)).Width <= box.Width;
+        bool Fits(string line) => graphics.MeasureString(line.Trim(), GetFont(size, isBold)).Width <= box.Width;
 
         List<string> Wrap()
         {
@@ -281,10 +281,10 @@ internal static class CodeSheets
     }
 
     /// <summary>Transliterates characters that the font lacks. It covers Latin, Greek and Cyrillic.</summary>
-    private static string Printable(string text, XFont font) =>
+    private static string ToPrintable(string text, XFont font) =>
         string.Concat(
             ColumnText
-                .Cut(MailMessages.OneLine(text))
+                .Truncate(MailMessages.ToSingleLine(text))
                 .EnumerateRunes()
                 .Select(letter =>
                     letter.IsBmp && GlyphHelper.GlyphIndexFromCodePoint(letter.Value, font) > 0
@@ -323,7 +323,7 @@ internal static class CodeSheets
         content.Append("f Q\n");
     }
 
-    private static XFont FontOf(int size, bool isBold)
+    private static XFont GetFont(int size, bool isBold)
     {
         if (!s_fonts.TryGetValue((size, isBold), out var font))
         {

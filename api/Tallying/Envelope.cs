@@ -30,15 +30,15 @@ internal sealed class Envelope : IErrorShape
     /// <summary>Creates a success response.</summary>
     /// <param name="data">The value of the <c>data</c> property.</param>
     /// <param name="options">The serialiser options. The default uses camel case.</param>
-    public static IResult Of(object data, JsonSerializerOptions? options = null) =>
+    public static IResult Success(object data, JsonSerializerOptions? options = null) =>
         Plain(new { Err = 0, Data = data }, options);
 
     /// <summary>
     /// Creates a success response whose data is written directly, without the serialiser. The sync endpoint uses this
     /// because it handles thousands of requests per second.
     /// </summary>
-    public static IResult OfMembers(Action<Utf8JsonWriter> members) =>
-        new Answer(json =>
+    public static IResult WriteSuccess(Action<Utf8JsonWriter> members) =>
+        new JsonWriterResult(json =>
         {
             json.WriteStartObject();
             json.WriteNumber("err", 0);
@@ -53,7 +53,11 @@ internal sealed class Envelope : IErrorShape
         object value,
         JsonSerializerOptions? options = null,
         string contentType = MediaTypeNames.Application.Json
-    ) => new Answer(json => JsonSerializer.Serialize(json, value, options ?? JsonSerializerOptions.Web), contentType);
+    ) =>
+        new JsonWriterResult(
+            json => JsonSerializer.Serialize(json, value, options ?? JsonSerializerOptions.Web),
+            contentType
+        );
 
     private static async ValueTask WriteAsync(
         HttpContext context,
@@ -70,8 +74,10 @@ internal sealed class Envelope : IErrorShape
         await context.Response.BodyWriter.WriteAsync(body, context.RequestAborted);
     }
 
-    private sealed class Answer(Action<Utf8JsonWriter> write, string contentType = MediaTypeNames.Application.Json)
-        : IResult
+    private sealed class JsonWriterResult(
+        Action<Utf8JsonWriter> write,
+        string contentType = MediaTypeNames.Application.Json
+    ) : IResult
     {
         public Task ExecuteAsync(HttpContext httpContext) =>
             Envelope.WriteAsync(httpContext, write, contentType).AsTask();

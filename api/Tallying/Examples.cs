@@ -8,7 +8,7 @@ internal static class Examples
         "timestamp":1795350018.25}],"since":"","now":1795350020.5,"limit":500}
         """;
 
-    public const string SyncAnswer = """
+    public const string SyncResponse = """
         {"err":0,"data":{"timestamp":"phoeceurj71","more":false,
         "events":[{"certificate":"1b4e28ba-2fa1-4d2e-883f-b9a761bde3fb","event":"11111111-1111-4111-8111-111111111111",
         "reader":"3d5c9e0a-7b21-4f6d-8e90-1a2b3c4d5e6f","reader_name":"Door A","timestamp":1795350018.25,"type":"seen",
@@ -46,7 +46,7 @@ internal static class Examples
         "calls":[{"phone":"7c9e6679-7425-80de-944b-e07fc1f90ae7","code":"AL1:…"}]}
         """;
 
-    public const string PeerNews = """
+    public const string PeerResponse = """
         {"err":0,"data":{"pass":{"text":"…","signature":"…"},"passKey":"MFkw…","revocations":{"text":"…",
         "signature":"…"},
         "phones":["7c9e6679-7425-80de-944b-e07fc1f90ae7"],"calls":[{"phone":"7c9e6679-7425-80de-944b-e07fc1f90ae7",

@@ -22,13 +22,13 @@ internal static class MetadataLimiter
         }
 
         var excess = new AuditEvent(
-            Who: $"reader {ReaderRules.PublicId(reader.Id)} {reader.Name}",
+            Who: $"reader {ReaderRules.GetPublicId(reader.Id)} {reader.Name}",
             Address: http.Connection.RemoteIpAddress?.ToString() ?? "",
             What: "read metadata over the limit",
             About: reader.Campaign,
             Outcome: "429"
         );
-        await http.RequestServices.GetRequiredService<AuditTrail>().AddProblemAsync(excess);
+        await http.RequestServices.GetRequiredService<AuditTrail>().AddFailedAttemptAsync(excess);
         return http.TooManyAttempts(wait.Value, TallyProblems.TooManyReads);
     }
 }

@@ -21,40 +21,43 @@ internal sealed record Pass(
     decimal? NotBefore = null
 )
 {
-    public const string OwnKind = "pass";
+    public const string PassKind = "pass";
 
     /// <summary>
     /// Verifies and parses a pass. Returns null if the payload is not a pass signed with the key. An expired pass is
     /// returned, because it still authenticates the scans made before it expired.
     /// </summary>
-    public static Pass? Read(Signed? signed, ECDsa key)
+    public static Pass? Read(SignedPayload? signed, ECDsa key)
     {
-        if (signed is null || !signed.IsBy(key))
+        if (signed is null || !signed.IsSignedBy(key))
         {
             return null;
         }
 
         var pass = JsonSerializer.Deserialize<Pass>(signed.Text, JsonSerializerOptions.Web);
-        return pass is { Kind: OwnKind } ? pass : null;
+        return pass is { Kind: PassKind } ? pass : null;
     }
 
     /// <summary>
     /// Returns the scans that have a valid signature and predate their pass's expiry, each with its reader's public ID.
     /// </summary>
-    public static List<(Guid Reader, ScanReport Scan)> ReadScans(IEnumerable<Pass> passes, IEnumerable<Signed?> scans)
+    public static List<(Guid Reader, ScanReport Scan)> ReadScans(
+        IEnumerable<Pass> passes,
+        IEnumerable<SignedPayload?> scans
+    )
     {
         var byPhone = scans
-            .OfType<Signed>()
+            .OfType<SignedPayload>()
             .Select(static signed => (Signed: signed, Parsed: ReadScan(signed.Text)))
             .ToLookup(static scan => scan.Parsed?.Phone);
         var verified = new List<(Guid, ScanReport)>();
         foreach (var pass in passes)
         {
-            using var key = Signed.ImportKey(pass.Key)!;
+            using var key = SignedPayload.ImportKey(pass.Key)!;
             foreach (var candidate in byPhone[pass.Phone])
             {
                 var report = candidate.Parsed!.Value.Scan;
-                if (Times.ToSeconds(report.ReaderTime) < pass.Expires && candidate.Signed.IsBy(key))
+                if (Times.ToSeconds(report.ReaderTime) < pass.Expires && candidate.Signed.IsSignedBy(key))
                 {
                     verified.Add((pass.Reader, report));
                 }
@@ -96,11 +99,11 @@ internal sealed record Revocations(string Kind, ImmutableArray<Guid> Readers, de
 /// <param name="Signature">
 /// ECDSA P-256 with SHA-256 over the UTF-8 text, as base64 of the concatenated r and s (the Web Crypto format).
 /// </param>
-internal sealed record Signed(string Text, string Signature)
+internal sealed record SignedPayload(string Text, string Signature)
 {
     private const int SignatureBytes = 64;
 
-    public static Signed Of<T>(T value, ECDsa key)
+    public static SignedPayload Create<T>(T value, ECDsa key)
     {
         var text = JsonSerializer.Serialize(value, JsonSerializerOptions.Web);
         return new(text, Convert.ToBase64String(key.SignData(Encoding.UTF8.GetBytes(text), HashAlgorithmName.SHA256)));
@@ -129,7 +132,7 @@ internal sealed record Signed(string Text, string Signature)
         return null;
     }
 
-    public bool IsBy(ECDsa key)
+    public bool IsSignedBy(ECDsa key)
     {
         Span<byte> signature = stackalloc byte[SignatureBytes];
         return Convert.TryFromBase64String(Signature, signature, out var length)

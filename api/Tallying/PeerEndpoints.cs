@@ -13,7 +13,7 @@ internal static class PeerEndpoints
         pages
             .MapPost("/pointage/peers", ReportAsync)
             .WithMetadata(new RequestSizeLimitAttribute(MaxReportBytes))
-            .WithExample(Examples.PeerReport, Examples.PeerNews)
+            .WithExample(Examples.PeerReport, Examples.PeerResponse)
             .WithName("readerPeers")
             .WithSummary("Issues a pass to a phone, lists other online phones and exchanges link codes with them.");
         pages
@@ -32,9 +32,9 @@ internal static class PeerEndpoints
             return problem!.ToResult();
         }
 
-        var body = await Bodies.BindAsync<PeerBody>(http, MaxReportBytes);
-        var network = GuessLimiter.Network(http.Connection.RemoteIpAddress);
-        return Envelope.Of(await peers.ReportAsync(reader, body, network));
+        var body = await RequestBodies.BindAsync<PeerBody>(http, MaxReportBytes);
+        var network = GuessLimiter.GetNetworkKey(http.Connection.RemoteIpAddress);
+        return Envelope.Success(await peers.ReportAsync(reader, body, network));
     }
 
     private static async Task<IResult> RelayAsync(HttpContext http, PeerService peers, string? uuid)
@@ -45,9 +45,9 @@ internal static class PeerEndpoints
             return problem!.ToResult();
         }
 
-        var body = await Bodies.BindAsync<RelayBody>(http, MaxRelayBytes);
+        var body = await RequestBodies.BindAsync<RelayBody>(http, MaxRelayBytes);
         var outcomes = await peers.RelayAsync(reader, body, http.RequestAborted);
-        return Envelope.Of(new { Outcomes = outcomes });
+        return Envelope.Success(new { Outcomes = outcomes });
     }
 }
 
@@ -62,8 +62,8 @@ internal sealed record PeerBody(
 /// <summary>Signed scans that a phone received from other phones.</summary>
 /// <param name="Passes">The passes of the phones that signed the scans.</param>
 internal sealed record RelayBody(
-    [property: MaxLength(500)] Signed?[] Passes,
-    [property: MaxLength(500)] Signed?[] Scans
+    [property: MaxLength(500)] SignedPayload?[] Passes,
+    [property: MaxLength(500)] SignedPayload?[] Scans
 );
 
 /// <summary>The response to a phone's peer registration.</summary>
@@ -71,10 +71,10 @@ internal sealed record RelayBody(
 /// <param name="Revocations">A signed <see cref="Tallying.Revocations"/>.</param>
 /// <param name="Phones">The phones that this phone can try to connect to, best candidates first.</param>
 /// <param name="Calls">The link codes that other phones sent to this phone.</param>
-internal sealed record PeerAnswer(
-    Signed Pass,
+internal sealed record PeerResponse(
+    SignedPayload Pass,
     string PassKey,
-    Signed Revocations,
+    SignedPayload Revocations,
     ImmutableArray<Guid> Phones,
     ImmutableArray<PeerCall> Calls
 );

@@ -26,15 +26,15 @@ internal sealed class PeerService(
 
     /// <summary>Registers a phone in the peer directory and issues its pass.</summary>
     /// <exception cref="ProblemException">The public key or a call is not valid.</exception>
-    public async Task<PeerAnswer> ReportAsync(ReaderInfo reader, PeerBody body, string network)
+    public async Task<PeerResponse> ReportAsync(ReaderInfo reader, PeerBody body, string network)
     {
-        using var phoneKey = Signed.ImportKey(body.Key)
+        using var phoneKey = SignedPayload.ImportKey(body.Key)
             ?? throw new ProblemException(Problem.Invalid, "'key' must be a base64-encoded P-256 public key.");
         ImmutableArray<PeerCall> calls = [.. (body.Calls ?? []).Select(ValidateCall)];
 
         // The phone ID includes the reader, so presenting another phone's public key does not yield its ID.
-        var readerId = ReaderRules.PublicId(reader.Id);
-        var phone = HashedUuid.Of(Encoding.UTF8.GetBytes($"phone:{readerId}:{body.Key}"));
+        var readerId = ReaderRules.GetPublicId(reader.Id);
+        var phone = HashedUuid.Create(Encoding.UTF8.GetBytes($"phone:{readerId}:{body.Key}"));
         var news = await grains
             .GetPeerDirectoryGrain(reader.Campaign)
             .ReportAsync(new PeerReport(phone, readerId, network, calls));
@@ -46,22 +46,22 @@ internal sealed class PeerService(
             expires = validityEnd;
         }
 
-        using var key = await PassKeyAsync(reader);
+        using var key = await GetPassKeyAsync(reader);
         var pass = new Pass(
-            Pass.OwnKind,
+            Pass.PassKind,
             phone,
             readerId,
             reader.Name,
             body.Key,
             Times.ToSeconds(now),
             Times.ToSeconds(expires),
-            Names.Of(reader.Direction),
+            WireNames.Format(reader.Direction),
             reader.CreatedAt is { } created ? Times.ToSeconds(created) : null
         );
         return new(
-            Signed.Of(pass, key),
+            SignedPayload.Create(pass, key),
             Convert.ToBase64String(key.ExportSubjectPublicKeyInfo()),
-            Signed.Of(new Revocations("revocations", news.Revoked, Times.ToSeconds(now)), key),
+            SignedPayload.Create(new Revocations("revocations", news.Revoked, Times.ToSeconds(now)), key),
             news.Phones,
             news.Calls
         );
@@ -77,7 +77,7 @@ internal sealed class PeerService(
         CancellationToken cancellationToken
     )
     {
-        using var key = await PassKeyAsync(carrier);
+        using var key = await GetPassKeyAsync(carrier);
         var passes = body
             .Passes.Select(pass => Pass.Read(pass, key))
             .OfType<Pass>()
@@ -86,7 +86,7 @@ internal sealed class PeerService(
             .ToList();
         var verified = Pass.ReadScans(passes, body.Scans);
         var readers = (await store.ListReadersAsync(carrier.Campaign, cancellationToken)).ToDictionary(
-            reader => ReaderRules.PublicId(reader.Id),
+            reader => ReaderRules.GetPublicId(reader.Id),
             reader => reader.Id
         );
         var outcomes = new Dictionary<Guid, string>();
@@ -118,11 +118,11 @@ internal sealed class PeerService(
                 }
                 else if (confirmed.TryGetValue(scan.EventId, out var scanResult))
                 {
-                    outcomes[scan.EventId] = Names.Of(scanResult.Outcome);
+                    outcomes[scan.EventId] = WireNames.Format(scanResult.Outcome);
                 }
                 else
                 {
-                    outcomes[scan.EventId] = Names.Of(ScanOutcome.Unconfirmed);
+                    outcomes[scan.EventId] = WireNames.Format(ScanOutcome.Unconfirmed);
                     unconfirmedCertificates.Add(scan.CertificateId);
                 }
             }
@@ -169,6 +169,6 @@ internal sealed class PeerService(
         return assigned.GroupBy(item => item.Batch, item => item.Scan).OrderBy(batch => batch.Key.Round);
     }
 
-    private async Task<ECDsa> PassKeyAsync(ReaderInfo reader) =>
+    private async Task<ECDsa> GetPassKeyAsync(ReaderInfo reader) =>
         (await secrets.FindAsync(reader.Campaign))!.CreatePassKey();
 }

@@ -13,7 +13,7 @@ internal sealed class PeopleImport(
     AuditTrail audit
 )
 {
-    private const int RowsPerStep = 200;
+    private const int BatchSize = 200;
 
     public static readonly ImportProblem StillValid = new(
         "cancelled_but_valid",
@@ -53,8 +53,8 @@ internal sealed class PeopleImport(
         CancellationToken cancellationToken
     )
     {
-        caller.Needs(Scopes.TallyWrite);
-        using var turn = await limiter.EnterAsync(table.Rows.Count, cancellationToken);
+        caller.EnsureScope(Scopes.TallyWrite);
+        using var lease = await limiter.AcquireAsync(table.Rows.Count, cancellationToken);
         var rows = await PlanAsync(slug, table, cancellationToken);
         await audit.AddAccessAsync(caller, slug);
         return new(table, rows.ConvertAll(row => row.Result));
@@ -79,10 +79,10 @@ internal sealed class PeopleImport(
             $"{table.Rows.Count} rows",
             async () =>
             {
-                using var turn = await limiter.EnterAsync(table.Rows.Count, cancellationToken);
+                using var lease = await limiter.AcquireAsync(table.Rows.Count, cancellationToken);
                 var rows = await PlanAsync(slug, table, cancellationToken);
                 var done = 0;
-                foreach (var batch in rows.Chunk(RowsPerStep))
+                foreach (var batch in rows.Chunk(BatchSize))
                 {
                     await SaveAsync(caller, slug, batch);
                     done += batch.Length;
@@ -98,7 +98,7 @@ internal sealed class PeopleImport(
     {
         var changed = rows.Index()
             .Where(row => row.Item.Result.Outcome is ImportOutcome.New or ImportOutcome.Updated)
-            .Select(row => BatchRow.Of(row.Index, row.Item.Id, row.Item.ToBody(), slug));
+            .Select(row => BatchRow.Create(row.Index, row.Item.Id, row.Item.ToBody(), slug));
         var import = new BatchImport(grains, links, caller);
         var report = await import.RunAsync(changed.ToAsyncEnumerable(), CancellationToken.None);
         foreach (var (index, code, reason) in report.Refused)
@@ -130,12 +130,12 @@ internal sealed class PeopleImport(
         var absent = known
             .Where(holder => !holder.Revoked)
             .ExceptBy(people.Select(row => row.Id), holder => holder.Id)
-            .Select(holder => NameKey.Of(holder.Name))
+            .Select(holder => NameKey.From(holder.Name))
             .ToHashSet();
         foreach (var row in people.Where(row => row.Result.Problem is null))
         {
             row.Result = Decide(row, table.Revoke);
-            row.Result = row.Result with { Warning = WarningOf(row, absent) };
+            row.Result = row.Result with { Warning = GetWarning(row, absent) };
         }
 
         return rows;
@@ -163,14 +163,14 @@ internal sealed class PeopleImport(
             }
             else
             {
-                row.Result = row.Result.Refuse(SameAs(firsts[row.Key.Identity]));
+                row.Result = row.Result.Refuse(CreateDuplicateProblem(firsts[row.Key.Identity]));
             }
         }
 
         return [.. firsts.Values];
     }
 
-    private static ImportProblem SameAs(PersonRow first)
+    private static ImportProblem CreateDuplicateProblem(PersonRow first)
     {
         var line = first.Result.Source.Line;
         return first.Key.Reference.Length > 0
@@ -188,7 +188,7 @@ internal sealed class PeopleImport(
         // A replaced certificate is revoked but has the same key as its replacement, so prefer the valid one.
         var candidates = known
             .OrderBy(holder => holder.Revoked)
-            .Select(holder => (Holder: holder, Key: PersonKey.Of(holder.Reference, holder.Email, holder.Name)))
+            .Select(holder => (Holder: holder, Key: PersonKey.Create(holder.Reference, holder.Email, holder.Name)))
             .DistinctBy(candidate => candidate.Key)
             .ToList();
         var taken = new HashSet<Guid>();
@@ -218,16 +218,16 @@ internal sealed class PeopleImport(
         // The UUID is derived from the row, so concurrent imports create the same certificate. It also finds a
         // certificate whose email address was corrected after an earlier import of this row.
         var byId = known.ToDictionary(holder => holder.Id);
-        foreach (var row in rows.Where(IsOpen))
+        foreach (var row in rows.Where(IsUnmatched))
         {
             row.Id = Enumerable
                 .Range(0, int.MaxValue)
-                .Select(attempt => secret.IdOf($"{attempt}:{row.Key.Identity}"))
+                .Select(attempt => secret.GetAttendeeId($"{attempt}:{row.Key.Identity}"))
                 .First(taken.Add);
-            row.Known = byId.GetValueOrDefault(row.Id);
+            row.Existing = byId.GetValueOrDefault(row.Id);
         }
 
-        static bool IsOpen(PersonRow row) => row is { Known: null, Result.Problem: null };
+        static bool IsUnmatched(PersonRow row) => row is { Existing: null, Result.Problem: null };
 
         void MatchBy(
             IEnumerable<PersonRow> rowsToMatch,
@@ -241,7 +241,7 @@ internal sealed class PeopleImport(
                 .ToDictionary(group => group.Key, group => new Queue<Holder>(group));
 
             // A key is ambiguous if it fits rows with different email addresses, or several valid certificates.
-            var sharedByRows = rows.Where(row => row is { Known: null, IsCancelled: false })
+            var sharedByRows = rows.Where(row => row is { Existing: null, IsCancelled: false })
                 .Select(row => (Key: keySelector(row.Key), row.Key.Email))
                 .Where(pair => available.ContainsKey(pair.Key))
                 .Distinct()
@@ -252,7 +252,7 @@ internal sealed class PeopleImport(
                 .Where(pair => pair.Value.Count(holder => !holder.Revoked) > 1)
                 .Select(pair => pair.Key);
             var ambiguous = sharedByRows.Concat(sharedByCertificates).ToHashSet();
-            foreach (var row in rowsToMatch.Where(IsOpen))
+            foreach (var row in rowsToMatch.Where(IsUnmatched))
             {
                 var key = keySelector(row.Key);
                 if (ambiguous.Contains(key))
@@ -261,7 +261,7 @@ internal sealed class PeopleImport(
                 }
                 else if (available.TryGetValue(key, out var queue) && queue.TryDequeue(out var holder))
                 {
-                    row.Known = holder;
+                    row.Existing = holder;
                     row.Id = holder.Id;
                     taken.Add(holder.Id);
                 }
@@ -271,16 +271,16 @@ internal sealed class PeopleImport(
 
     /// <summary>Returns a warning if the row may have been matched incorrectly, otherwise null.</summary>
     /// <param name="absent">The normalised names of attendees with a valid certificate but no row in the file.</param>
-    private static ImportProblem? WarningOf(PersonRow row, HashSet<string> absent)
+    private static ImportProblem? GetWarning(PersonRow row, HashSet<string> absent)
     {
-        if (row is not { Known: { } known, Result.Outcome: ImportOutcome.Updated or ImportOutcome.Unchanged })
+        if (row is not { Existing: { } known, Result.Outcome: ImportOutcome.Updated or ImportOutcome.Unchanged })
         {
             return row is { Result.Outcome: ImportOutcome.New, Key.Reference: "" } && absent.Contains(row.Key.Name)
                 ? s_namesake
                 : null;
         }
 
-        var old = PersonKey.Of(known.Reference, known.Email, known.Name);
+        var old = PersonKey.Create(known.Reference, known.Email, known.Name);
         if (old.Name != row.Key.Name)
         {
             return new("renamed", $"Takes over the code of {known.Name}.", $"Reprend le code de « {known.Name} ».");
@@ -293,7 +293,7 @@ internal sealed class PeopleImport(
     private static ImportRow Decide(PersonRow row, bool revoke)
     {
         var result = row.Result;
-        var known = row.Known;
+        var known = row.Existing;
         if (row.IsCancelled)
         {
             if (known is null || known.Revoked)

@@ -9,11 +9,11 @@ internal sealed record PersonKey(string Reference, string Email, string Name)
     public string Identity => Reference.Length > 0 ? Reference : $"{Email}\n{Name}";
 
     /// <summary>Creates a key. Leading zeros of a ticket number are ignored, because spreadsheets drop them.</summary>
-    public static PersonKey Of(string reference, string email, string name)
+    public static PersonKey Create(string reference, string email, string name)
     {
         var isNumeric = reference.Length > 0 && reference.All(char.IsAsciiDigit);
         var number = isNumeric ? reference.TrimStart('0').PadLeft(1, '0') : reference;
-        return new(number, email.ToLowerInvariant(), NameKey.Of(name));
+        return new(number, email.ToLowerInvariant(), NameKey.From(name));
     }
 }
 
@@ -118,27 +118,27 @@ internal sealed class PersonRow
     public PersonRow(ImportTable table, SheetRow row, TimeZoneInfo zone)
     {
         _table = table;
-        var first = table.Cell(row, s_firstName);
-        var last = table.Cell(row, s_name);
-        var reference = table.Cell(row, s_reference);
+        var first = table.GetCell(row, s_firstName);
+        var last = table.GetCell(row, s_name);
+        var reference = table.GetCell(row, s_reference);
 
         // Some files have a first name column in addition to a full name column.
         var isFullName = last != first && table.Rows.Take(NameSampleRows).Prepend(row).All(HasFullName);
         var name = isFullName ? last : $"{first} {last}".Trim();
-        var attendeeEmail = table.Cell(row, s_email);
-        _email = attendeeEmail.Length > 0 ? attendeeEmail : table.Cell(row, s_buyerEmail);
+        var attendeeEmail = table.GetCell(row, s_email);
+        _email = attendeeEmail.Length > 0 ? attendeeEmail : table.GetCell(row, s_buyerEmail);
         var hasDates =
-            table.TryReadTime(table.Cell(row, s_start), zone, isEnd: false, out _start)
-            && table.TryReadTime(table.Cell(row, s_end), zone, isEnd: true, out _end);
+            table.TryReadTime(table.GetCell(row, s_start), zone, isEnd: false, out _start)
+            && table.TryReadTime(table.GetCell(row, s_end), zone, isEnd: true, out _end);
         var details = ImportRow.Join(
             _email,
             reference,
-            table.Cell(row, s_category),
+            table.GetCell(row, s_category),
             (_start ?? _end) is null ? null : $"{Local(_start)} → {Local(_end)}"
         );
-        Key = PersonKey.Of(reference, _email, name);
-        IsCancelled = SaysCancelled(table, row);
-        var problem = table.ProblemOf(row, s_reference);
+        Key = PersonKey.Create(reference, _email, name);
+        IsCancelled = HasCancelledStatus(table, row);
+        var problem = table.Validate(row, s_reference);
         if (problem is null && !IsCancelled)
         {
             problem = Validate(name, hasDates);
@@ -148,12 +148,12 @@ internal sealed class PersonRow
 
         bool HasFullName(SheetRow sample)
         {
-            var firstName = table.Cell(sample, s_firstName);
+            var firstName = table.GetCell(sample, s_firstName);
             return firstName.Length == 0
-                || $" {table.Cell(sample, s_name)} ".Contains($" {firstName} ", StringComparison.OrdinalIgnoreCase);
+                || $" {table.GetCell(sample, s_name)} ".Contains($" {firstName} ", StringComparison.OrdinalIgnoreCase);
         }
 
-        string Local(DateTimeOffset? time) => time is { } known ? $"{zone.LocalOf(known):yyyy-MM-dd HH:mm}" : "…";
+        string Local(DateTimeOffset? time) => time is { } known ? $"{zone.ToLocalTime(known):yyyy-MM-dd HH:mm}" : "…";
     }
 
     /// <summary>The fields that can be imported. The first one is required.</summary>
@@ -167,7 +167,7 @@ internal sealed class PersonRow
     public ImportRow Result { get; set; }
 
     /// <summary>The attendee's existing certificate, or null if there is none.</summary>
-    public Holder? Known { get; set; }
+    public Holder? Existing { get; set; }
 
     public Guid Id { get; set; }
 
@@ -179,12 +179,12 @@ internal sealed class PersonRow
     {
         var row = Result.Source;
         var data =
-            Known is { } known && known.Name == Result.Name
+            Existing is { } known && known.Name == Result.Name
                 ? known.Data
-                : Holder.Set(Known?.Data ?? [], Attendee.NameField, Result.Name);
+                : Holder.Set(Existing?.Data ?? [], Attendee.NameField, Result.Name);
         if (_table.Columns[s_category] > 0)
         {
-            data = Holder.Set(data, Holder.CategoryField, _table.Cell(row, s_category));
+            data = Holder.Set(data, Holder.CategoryField, _table.GetCell(row, s_category));
         }
 
         var extraFields = _table
@@ -196,25 +196,25 @@ internal sealed class PersonRow
         TextPair[] standardFields =
         [
             new(Attendee.EmailField, _email),
-            new(Attendee.ReferenceField, _table.Cell(row, s_reference)),
+            new(Attendee.ReferenceField, _table.GetCell(row, s_reference)),
         ];
         var metadata = standardFields
             .Where(entry => entry.Value.Length > 0)
             .Concat(extraFields.ExceptBy(standardFields.Select(entry => entry.Key), entry => entry.Key))
-            .Aggregate(Known?.Metadata ?? [], (all, entry) => Holder.Set(all, entry.Key, entry.Value));
+            .Aggregate(Existing?.Metadata ?? [], (all, entry) => Holder.Set(all, entry.Key, entry.Value));
         return new()
         {
             Data = data,
             Metadata = metadata,
-            ValidityStart = _table.Columns[s_start] > 0 ? _start : Known?.ValidityStart,
-            ValidityEnd = _table.Columns[s_end] > 0 ? _end : Known?.ValidityEnd,
+            ValidityStart = _table.Columns[s_start] > 0 ? _start : Existing?.ValidityStart,
+            ValidityEnd = _table.Columns[s_end] > 0 ? _end : Existing?.ValidityEnd,
         };
     }
 
     /// <summary>Returns whether the row's status column marks the ticket as cancelled.</summary>
-    private static bool SaysCancelled(ImportTable table, SheetRow row)
+    private static bool HasCancelledStatus(ImportTable table, SheetRow row)
     {
-        var cell = table.Cell(row, s_status);
+        var cell = table.GetCell(row, s_status);
 
         // pretix exports cancelled, expired and refunded as single letters.
         if (cell is "c" or "e" or "r")
@@ -222,11 +222,11 @@ internal sealed class PersonRow
             return true;
         }
 
-        var status = NameKey.Of(cell);
+        var status = NameKey.From(cell);
         if (status is "YES" or "OUI" or "TRUE" or "VRAI" or "1" or "X")
         {
             // In a yes/no column, the header (such as "Cancelled") names the status.
-            status = NameKey.Of(table.Headers[table.Columns[s_status] - 1]);
+            status = NameKey.From(table.Headers[table.Columns[s_status] - 1]);
         }
 
         // A partial refund or cancellation leaves the ticket valid.

@@ -16,47 +16,47 @@ internal static class PointageEndpoints
         var pages = app.MapGroup("")
             .WithMetadata(Envelope.Shape)
             .LimitAttempts(GuessKind.Readers, TallyProblems.ReaderUnknown)
-            .TimesBodiesItself()
+            .DisableBodyTimeout()
             .ProducesProblem(StatusCodes.Status403Forbidden)
             .ProducesProblem(StatusCodes.Status404NotFound)
             .WithTags("Readers' pages");
         pages
             .MapPost("/pointage/", (HttpContext http, TallySync sync, string? uuid) => SyncAsync(http, sync, uuid))
-            .WithMetadata(new RequestSizeLimitAttribute(Bodies.MaxSyncBytes))
-            .WithExample(Examples.Sync, Examples.SyncAnswer)
+            .WithMetadata(new RequestSizeLimitAttribute(RequestBodies.MaxSyncBytes))
+            .WithExample(Examples.Sync, Examples.SyncResponse)
             .WithName("synchronise")
             .WithSummary("Uploads scans and returns the events of all the campaign's readers after a cursor.");
         pages
             .MapPost("/qrcode/{campaign}/tally/{reader}", (HttpContext http, TallySync sync, string reader) =>
                 SyncAsync(http, sync, reader)
             )
-            .WithMetadata(new RequestSizeLimitAttribute(Bodies.MaxSyncBytes))
-            .WithExample(Examples.Sync, Examples.SyncAnswer)
+            .WithMetadata(new RequestSizeLimitAttribute(RequestBodies.MaxSyncBytes))
+            .WithExample(Examples.Sync, Examples.SyncResponse)
             .WithName("tally")
             .WithSummary("Passerelle-compatible alias of POST /pointage/.");
         pages
-            .MapGet("/pointage/configuration", ConfigurationAsync)
-            .WithExample(answer: Examples.Configuration)
+            .MapGet("/pointage/configuration", GetConfigurationAsync)
+            .WithExample(response: Examples.Configuration)
             .WithName("readerConfiguration")
             .WithSummary("Returns the settings and public keys that a reader needs to verify certificates offline.");
         pages
             .MapGet("/pointage/certificates", CertificatesAsync)
-            .WithExample(answer: Examples.Changes)
+            .WithExample(response: Examples.Changes)
             .WithName("readerCertificates")
             .WithSummary("Lists certificate revocations and updates in the order they occurred.");
         pages
-            .MapGet("/pointage/readers", ReadersAsync)
-            .WithExample(answer: Examples.Readers)
+            .MapGet("/pointage/readers", ListReaderContactsAsync)
+            .WithExample(response: Examples.Readers)
             .WithName("readerContacts")
             .WithSummary("Returns the last contact time of each of the campaign's readers.");
         pages
-            .MapGet("/pointage/code/{code}", CodeAsync)
-            .WithExample(answer: Examples.Found)
+            .MapGet("/pointage/code/{code}", FindByCodeAsync)
+            .WithExample(response: Examples.Found)
             .WithName("readerCode")
             .WithSummary("Looks up a certificate by its short code.");
         pages
-            .MapGet("/qrcode/{campaign}/read-metadata/{reader}", MetadataAsync)
-            .WithExample(answer: Examples.Metadata)
+            .MapGet("/qrcode/{campaign}/read-metadata/{reader}", GetMetadataAsync)
+            .WithExample(response: Examples.Metadata)
             .WithName("readMetadata")
             .WithSummary("Returns the certificate metadata that this reader is allowed to read.")
             .WithDescription(
@@ -78,21 +78,21 @@ internal static class PointageEndpoints
         }
 
         BodyLease.ChargeToReader(http, reader);
-        var request = await Bodies.ReadAsync(http, Bodies.MaxSyncBytes, static body =>
+        var request = await RequestBodies.ReadAsync(http, RequestBodies.MaxSyncBytes, static body =>
             SyncBody.TryParse(body, out var read, out var error)
                 ? read
                 : throw new ProblemException(Problem.Invalid, error)
         );
         var outcome = await sync.RunAsync(reader, request, http.RequestAborted);
-        return TallyProblems.Of(outcome.Status)?.ToResult()
-            ?? Envelope.OfMembers(json =>
-                SyncAnswer.WriteMembers(json, outcome, reader, "timestamp", request.NumericCursor)
+        return TallyProblems.FromStatus(outcome.Status)?.ToResult()
+            ?? Envelope.WriteSuccess(json =>
+                SyncResponseWriter.WriteProperties(json, outcome, reader, "timestamp", request.NumericCursor)
             );
     }
 
-    private static Task<IResult> ConfigurationAsync(IGrainFactory grains, TimeProvider time, string? uuid) =>
+    private static Task<IResult> GetConfigurationAsync(IGrainFactory grains, TimeProvider time, string? uuid) =>
         ForReaderAsync(grains, time, uuid, async reader =>
-            Envelope.Plain(await ReaderConfiguration.OfAsync(reader, grains, time))
+            Envelope.Plain(await ReaderConfiguration.CreateAsync(reader, grains, time))
         );
 
     private static Task<IResult> CertificatesAsync(
@@ -105,8 +105,8 @@ internal static class PointageEndpoints
         int? limit
     ) => ForReaderAsync(grains, time, uuid, async reader =>
         {
-            var hadData = cursor is not [CertificateAnswer.CursorWithoutData, ..];
-            if (!Cursors.TryParse(cursor, out var after, CertificateAnswer.CursorKind(hadData)))
+            var hadData = cursor is not [CertificateResponses.CursorWithoutData, ..];
+            if (!Cursors.TryParse(cursor, out var after, CertificateResponses.CursorKind(hadData)))
             {
                 return Problem.Invalid.ToResult("'cursor' must be a value returned by this endpoint.");
             }
@@ -121,25 +121,27 @@ internal static class PointageEndpoints
                 );
             if (withData && !changes!.Certificates.IsEmpty)
             {
-                var caller = new Caller($"reader {ReaderRules.PublicId(reader.Id)}", reader.Name, []).At(http);
+                var caller = new Caller($"reader {ReaderRules.GetPublicId(reader.Id)}", reader.Name, []).WithRequest(
+                    http
+                );
                 await audit.AddAccessAsync(caller, reader.Campaign);
             }
 
-            return Envelope.Of(CertificateAnswer.PageOf(changes!, withData));
+            return Envelope.Success(CertificateResponses.ToChangesPage(changes!, withData));
         });
 
-    private static Task<IResult> ReadersAsync(IGrainFactory grains, TimeProvider time, string? uuid) =>
+    private static Task<IResult> ListReaderContactsAsync(IGrainFactory grains, TimeProvider time, string? uuid) =>
         ForReaderAsync(grains, time, uuid, async reader =>
         {
             var contacts = await grains.GetReaderDirectoryGrain(reader.Campaign).ReadContactsAsync();
-            return Envelope.Of(
+            return Envelope.Success(
                 new
                 {
                     Readers = contacts
                         .OrderBy(static contact => contact.At)
                         .Select(seen => new
                         {
-                            Reader = ReaderRules.PublicId(seen.Reader, reader.Id),
+                            Reader = ReaderRules.GetPublicId(seen.Reader, reader.Id),
                             ReaderName = seen.Name,
                             Contact = Times.ToSeconds(seen.At),
                         }),
@@ -152,7 +154,7 @@ internal static class PointageEndpoints
     /// Looks up a short code. Codes are short enough to guess, so a reader is temporarily blocked after too many
     /// failed lookups.
     /// </summary>
-    private static Task<IResult> CodeAsync(
+    private static Task<IResult> FindByCodeAsync(
         HttpContext http,
         IGrainFactory grains,
         GuessLimiter limiter,
@@ -166,10 +168,10 @@ internal static class PointageEndpoints
                 return TallyProblems.CodeUnknown.ToResult();
             }
 
-            var guess = await limiter.JudgeAsync(
+            var guess = await limiter.EvaluateAsync(
                 GuessKind.Codes,
-                limiter.ReaderOf(reader.Id, http),
-                about: null,
+                limiter.GetReaderRequester(reader.Id, http),
+                target: null,
                 FindAsync,
                 static certificate => certificate is null,
                 http.RequestAborted
@@ -177,7 +179,7 @@ internal static class PointageEndpoints
             return guess switch
             {
                 { Wait: { } wait } => http.TooManyAttempts(wait),
-                { Value: { } certificate } => Envelope.Of(CertificateAnswer.ForReader(certificate)),
+                { Value: { } certificate } => Envelope.Success(CertificateResponses.ForReader(certificate)),
                 _ => TallyProblems.CodeUnknown.ToResult(),
             };
 
@@ -189,7 +191,7 @@ internal static class PointageEndpoints
             }
         });
 
-    private static Task<IResult> MetadataAsync(
+    private static Task<IResult> GetMetadataAsync(
         HttpContext http,
         IGrainFactory grains,
         TimeProvider time,
@@ -218,7 +220,7 @@ internal static class PointageEndpoints
                 .GetCertificateGrain(id)
                 .ReadMetadataAsync(campaign, restricted.ReadableMetadata);
             return metadata is { } pairs
-                ? Envelope.Of(CertificateAnswer.TextsOf(pairs))
+                ? Envelope.Success(CertificateResponses.ToDictionary(pairs))
                 : TallyProblems.CertificateUnknown.ToResult();
         });
 
@@ -230,11 +232,11 @@ internal static class PointageEndpoints
         IGrainFactory grains,
         TimeProvider time,
         string? uuid,
-        Func<ReaderInfo, Task<IResult>> answer
+        Func<ReaderInfo, Task<IResult>> handler
     )
     {
         var (reader, problem) = await grains.OpenReaderAsync(uuid, time);
-        return reader is null ? problem!.ToResult() : await answer(reader);
+        return reader is null ? problem!.ToResult() : await handler(reader);
     }
 }
 
@@ -252,13 +254,13 @@ internal static class ReaderConfiguration
     )
     {
         var reader = Uuids.TryParse(uuid, out var id) ? await grains.GetReaderGrain(id).GetAsync() : null;
-        return TallyProblems.Of(ReaderRules.MayOpen(reader, time.GetUtcNow())) is { } problem
+        return TallyProblems.FromStatus(ReaderRules.GetOpenStatus(reader, time.GetUtcNow())) is { } problem
             ? (null, problem)
             : (reader, null);
     }
 
     /// <summary>Creates the configuration object, which is sent to the page as camel-case JSON.</summary>
-    public static async Task<object> OfAsync(ReaderInfo reader, IGrainFactory grains, TimeProvider time)
+    public static async Task<object> CreateAsync(ReaderInfo reader, IGrainFactory grains, TimeProvider time)
     {
         var campaign = (await grains.GetCampaignGrain(reader.Campaign).GetAsync())!;
         return new
@@ -266,17 +268,17 @@ internal static class ReaderConfiguration
             Reader = new
             {
                 Uuid = reader.Id,
-                Id = ReaderRules.PublicId(reader.Id),
+                Id = ReaderRules.GetPublicId(reader.Id),
                 reader.Name,
                 reader.Tally,
                 ReaderRules.Restrict(reader, campaign.Doors).ReadableMetadata,
                 reader.Gate,
-                Direction = Names.Of(reader.Direction),
+                Direction = WireNames.Format(reader.Direction),
                 ValidityStart = Times.Format(reader.ValidityStart),
                 ValidityEnd = Times.Format(reader.ValidityEnd),
             },
             Campaign = new { campaign.Slug, campaign.Name },
-            Keys = JwkSet.Of(campaign.Keys),
+            Keys = JwkSet.Create(campaign.Keys),
             Now = Times.ToSeconds(time.GetUtcNow()),
         };
     }
@@ -285,16 +287,16 @@ internal static class ReaderConfiguration
 /// <summary>Runs a reader's sync request from HTTP or SignalR: stores its scans and lists new events.</summary>
 internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisposable
 {
-    private const int ScansPerCall = 1_000;
+    private const int MaxScansPerCall = 1_000;
 
     /// <summary>
     /// The limit per certificate in one grain call. A certificate's scans are committed sequentially, and 1,000
     /// commits on a slow disk would exceed the timeout.
     /// </summary>
-    private const int ScansPerCertificate = 100;
+    private const int MaxScansPerCertificate = 100;
 
     /// <summary>Includes retries. It is shorter than the page's timeout, so the page receives the error.</summary>
-    private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_syncTimeout = TimeSpan.FromSeconds(10);
 
     private static readonly MemoryCacheEntryOptions s_authorization = new()
     {
@@ -318,8 +320,8 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
         }
 
         var grain = grains.GetReaderGrain(readerId);
-        var reader = await Retry.UntilAnsweredAsync(_ => grain.GetAsync(), Deadline, time, cancellationToken);
-        var problem = TallyProblems.Of(ReaderRules.MayTally(reader, time.GetUtcNow()));
+        var reader = await Retry.ExecuteAsync(_ => grain.GetAsync(), s_syncTimeout, time, cancellationToken);
+        var problem = TallyProblems.FromStatus(ReaderRules.GetTallyStatus(reader, time.GetUtcNow()));
         if (problem is null)
         {
             _authorized.Set(readerId, true, s_authorization);
@@ -332,24 +334,24 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
     {
         var reader = grains.GetReaderGrain(readerId);
         var results = ImmutableArray.CreateBuilder<ScanResult>(request.Scans.Length);
-        var rest = request.Scans;
+        var remaining = request.Scans;
         while (true)
         {
             // All batches of a request belong to one sync. Only the last batch requests the event list.
-            var part = FirstPart(rest);
-            rest = rest[part.Length..];
-            var list = rest.IsEmpty && request.Limit > 0 ? new ListEvents(request.After, request.Limit) : null;
+            var batch = GetNextBatch(remaining);
+            remaining = remaining[batch.Length..];
+            var list = remaining.IsEmpty && request.Limit > 0 ? new ListEvents(request.After, request.Limit) : null;
             var command = new SyncScans(
-                part,
+                batch,
                 request.ReaderNow,
-                request.More || !rest.IsEmpty,
+                request.More || !remaining.IsEmpty,
                 list,
-                request.Unsent + rest.Length,
+                request.Unsent + remaining.Length,
                 request.Relayed
             );
             var outcome = await SyncAsync(reader, command, cancellationToken);
             results.AddRange(outcome.Results);
-            if (!rest.IsEmpty && outcome.Status == ReaderStatus.Usable)
+            if (!remaining.IsEmpty && outcome.Status == ReaderStatus.Usable)
             {
                 continue;
             }
@@ -368,19 +370,19 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
     }
 
     /// <summary>Returns the longest prefix of the scans that one grain call can process within the timeout.</summary>
-    internal static ImmutableArray<ScanReport> FirstPart(ImmutableArray<ScanReport> scans)
+    internal static ImmutableArray<ScanReport> GetNextBatch(ImmutableArray<ScanReport> scans)
     {
-        if (scans.Length <= ScansPerCertificate)
+        if (scans.Length <= MaxScansPerCertificate)
         {
             return scans;
         }
 
         var counts = new Dictionary<Guid, int>();
         var length = 0;
-        foreach (var scan in scans.Take(ScansPerCall))
+        foreach (var scan in scans.Take(MaxScansPerCall))
         {
             var count = counts.GetValueOrDefault(scan.CertificateId) + 1;
-            if (count > ScansPerCertificate)
+            if (count > MaxScansPerCertificate)
             {
                 break;
             }
@@ -405,7 +407,7 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
         var started = time.GetTimestamp();
         var outcome = await SendAsync();
         var hasUnconfirmed = outcome.Results.Any(static result => result.Outcome == ScanOutcome.Unconfirmed);
-        if (hasUnconfirmed && time.GetElapsedTime(started) < Deadline / 2)
+        if (hasUnconfirmed && time.GetElapsedTime(started) < s_syncTimeout / 2)
         {
             return await SendAsync();
         }
@@ -413,9 +415,9 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
         return outcome;
 
         Task<SyncOutcome> SendAsync() =>
-            Retry.UntilAnsweredAsync(
+            Retry.ExecuteAsync(
                 _ => reader.SyncAsync(command),
-                Deadline - time.GetElapsedTime(started),
+                s_syncTimeout - time.GetElapsedTime(started),
                 time,
                 cancellationToken
             );

@@ -14,7 +14,7 @@ internal sealed class PollCache : IDisposable
         Size = 1,
     };
 
-    private readonly MemoryCache _readings = new(new MemoryCacheOptions { SizeLimit = 1_000 });
+    private readonly MemoryCache _cache = new(new MemoryCacheOptions { SizeLimit = 1_000 });
 
     /// <summary>Returns the cached result or runs the query. Check the caller's scope before calling this.</summary>
     /// <param name="key">With <typeparamref name="T"/>, the cache key. It must cover all inputs of the query.</param>
@@ -25,13 +25,13 @@ internal sealed class PollCache : IDisposable
         CancellationToken cancellationToken
     )
     {
-        if (!caller.IsAtConsole)
+        if (!caller.IsConsole)
         {
             return read(cancellationToken);
         }
 
         // The query is shared, so one caller's cancellation must not cancel it.
-        var query = _readings.GetOrCreate(
+        var query = _cache.GetOrCreate(
             (typeof(T), key),
             _ => Task.Run(() => read(CancellationToken.None), CancellationToken.None),
             s_entry
@@ -42,11 +42,11 @@ internal sealed class PollCache : IDisposable
     /// <summary>Clears the cache after a console user's change, so that the user sees it immediately.</summary>
     public void Invalidate(Caller caller)
     {
-        if (caller.IsAtConsole)
+        if (caller.IsConsole)
         {
-            _readings.Clear();
+            _cache.Clear();
         }
     }
 
-    public void Dispose() => _readings.Dispose();
+    public void Dispose() => _cache.Dispose();
 }

@@ -93,7 +93,7 @@ internal static class LabelFont
 
     private const string Characters = "-0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 
-    private static readonly ulong[] s_dots =
+    private static readonly ulong[] s_glyphs =
     [
         0x0000001F000000,
         0x0E11131519110E,
@@ -132,7 +132,7 @@ internal static class LabelFont
 
     public static bool IsDark(char character, int x, int y)
     {
-        var glyph = s_dots[Characters.IndexOf(character, StringComparison.Ordinal)];
+        var glyph = s_glyphs[Characters.IndexOf(character, StringComparison.Ordinal)];
         var bit = (8 * (Height - 1 - y)) + (Width - 1 - x);
         return ((glyph >> bit) & 1) == 1;
     }

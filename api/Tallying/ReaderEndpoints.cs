@@ -9,12 +9,12 @@ internal static class ReaderEndpoints
 
     public static void MapReaders(this IEndpointRouteBuilder app)
     {
-        var seed = app.MapGroup("/qrcode/{campaign}")
+        var passerelle = app.MapGroup("/qrcode/{campaign}")
             .WithMetadata(Envelope.Shape)
-            .TimesBodiesItself()
+            .DisableBodyTimeout()
             .ProducesProblem(StatusCodes.Status404NotFound)
             .WithTags("Readers");
-        var staff = seed.MapGroup("").RequireScope(Scopes.TallyWrite);
+        var staff = passerelle.MapGroup("").RequireScope(Scopes.TallyWrite);
         staff
             .MapPost("save-reader", (HttpContext http, Caller caller, TallyService tally, string campaign) =>
                 SaveAsync(http, caller, tally, campaign, Guid.NewGuid().ToString())
@@ -31,11 +31,12 @@ internal static class ReaderEndpoints
             .WithSummary("Creates or updates the reader with this UUID.");
         staff
             .MapGet("get-reader/{uuid}", GetAsync)
-            .WithExample(answer: Examples.Reader)
+            .WithExample(response: Examples.Reader)
             .WithName("getReader")
             .WithSummary("Returns a reader's settings and permissions.");
-        seed.MapGet("open-reader/{uuid}", OpenAsync).ExcludeFromDescription();
-        seed.MapGet("reader/{uuid}/manifest.webmanifest", ManifestAsync)
+        passerelle.MapGet("open-reader/{uuid}", OpenAsync).ExcludeFromDescription();
+        passerelle
+            .MapGet("reader/{uuid}/manifest.webmanifest", GetManifestAsync)
             .LimitAttempts(GuessKind.Readers, TallyProblems.ReaderUnknown)
             .ExcludeFromDescription();
         MapByPublicId(
@@ -107,25 +108,25 @@ internal static class ReaderEndpoints
         string uuid
     )
     {
-        var body = await Bodies.BindAsync<ReaderBody>(http, Bodies.MaxEntityBytes);
+        var body = await RequestBodies.BindAsync<ReaderBody>(http, RequestBodies.MaxEntityBytes);
         var id = await tally.SaveReaderAsync(caller, campaign, uuid, body);
-        return Envelope.Of(new { Uuid = id, Url = Url(caller, campaign, id) });
+        return Envelope.Success(new { Uuid = id, Url = GetUrl(caller, campaign, id) });
     }
 
     private static async Task<IResult> GetAsync(Caller caller, TallyService tally, string campaign, string uuid)
     {
         var reader = await tally.GetReaderAsync(caller, campaign, uuid);
-        return Envelope.Of(
+        return Envelope.Success(
             new
             {
                 Uuid = reader.Id,
-                Url = Url(caller, campaign, reader.Id),
+                Url = GetUrl(caller, campaign, reader.Id),
                 reader.Name,
                 ReadableMetadatas = string.Join(',', reader.ReadableMetadata),
                 EnableTallying = reader.Tally,
                 reader.OfflineRoster,
                 reader.Gate,
-                Direction = Names.Of(reader.Direction),
+                Direction = WireNames.Format(reader.Direction),
                 ValidityStart = Times.Format(reader.ValidityStart),
                 ValidityEnd = Times.Format(reader.ValidityEnd),
             },
@@ -160,7 +161,7 @@ internal static class ReaderEndpoints
         return Results.Empty;
     }
 
-    private static async Task<IResult> ManifestAsync(TallyService tally, string campaign, string uuid)
+    private static async Task<IResult> GetManifestAsync(TallyService tally, string campaign, string uuid)
     {
         if (await tally.FindReaderAsync(campaign, uuid) is not { } reader)
         {
@@ -201,6 +202,6 @@ internal static class ReaderEndpoints
         );
     }
 
-    public static string Url(Caller caller, string campaign, Guid reader) =>
-        $"{caller.Site}/qrcode/{campaign}/open-reader/{reader}";
+    public static string GetUrl(Caller caller, string campaign, Guid reader) =>
+        $"{caller.BaseUrl}/qrcode/{campaign}/open-reader/{reader}";
 }

@@ -16,7 +16,7 @@ internal sealed class ReaderService(
 )
 {
     /// <summary>How long a reader is shown as online after a contact. An open page syncs every 30 seconds.</summary>
-    private static readonly TimeSpan s_onlineFor = TimeSpan.FromSeconds(45);
+    private static readonly TimeSpan s_onlineThreshold = TimeSpan.FromSeconds(45);
 
     /// <summary>Lists the readers by name, with expired readers last.</summary>
     public async Task<ListPage<ReaderLine>> ListReadersAsync(
@@ -26,7 +26,7 @@ internal sealed class ReaderService(
         CancellationToken cancellationToken
     )
     {
-        caller.Needs(Scopes.TallyRead);
+        caller.EnsureScope(Scopes.TallyRead);
         var lines = await cache.ReadAsync(caller, slug, cancel => ReadLinesAsync(slug, cancel), cancellationToken);
         return lines.Page(
             query,
@@ -53,7 +53,7 @@ internal sealed class ReaderService(
 
                 var id = uuid ?? Guid.NewGuid();
                 var reader = new ReaderInfo(
-                    Checked(slug),
+                    ValidateSlug(slug),
                     "",
                     [],
                     Tally: true,
@@ -69,17 +69,17 @@ internal sealed class ReaderService(
 
     /// <summary>Returns a reader's link. The call is audited because the link is a credential.</summary>
     public Task<ReaderLink> GetReaderLinkAsync(Caller caller, string slug, string readerId) =>
-        WithReaderAsync(caller, slug, readerId, reader => Task.FromResult(LinkOf(caller, reader)));
+        WithReaderAsync(caller, slug, readerId, reader => Task.FromResult(ToLink(caller, reader)));
 
     public Task<ReaderLink> UpdateReaderAsync(Caller caller, string slug, string readerId, ReaderSettings settings) =>
         WithReaderAsync(caller, slug, readerId, reader => SaveAsync(caller, Apply(settings, reader)));
 
     public Task<ReaderLink> EndReaderAsync(Caller caller, string slug, string readerId) =>
-        WithReaderAsync(caller, slug, readerId, reader => SaveAsync(caller, Ended(reader)));
+        WithReaderAsync(caller, slug, readerId, reader => SaveAsync(caller, AsEnded(reader)));
 
     /// <summary>Reactivates an expired reader, so that a recovered phone can upload its remaining scans.</summary>
     public Task<ReaderLink> ReopenReaderAsync(Caller caller, string slug, string readerId) =>
-        WithReaderAsync(caller, slug, readerId, reader => SaveAsync(caller, Reopened(reader)));
+        WithReaderAsync(caller, slug, readerId, reader => SaveAsync(caller, AsReopened(reader)));
 
     /// <summary>
     /// Expires a reader and creates a replacement with the same settings. A retry returns the same replacement,
@@ -89,24 +89,28 @@ internal sealed class ReaderService(
         WithReaderAsync(caller, slug, readerId, async reader =>
         {
             var secret = (await secrets.FindAsync(slug))!;
-            var id = secret.ReplacementOf(reader.Id);
+            var id = secret.GetReplacementId(reader.Id);
             while (await grains.GetReaderGrain(id).GetAsync() is { } earlier && HasEnded(earlier))
             {
-                id = secret.ReplacementOf(id);
+                id = secret.GetReplacementId(id);
             }
 
-            var link = await CreateAsync(caller, Reopened(reader) with { Id = id });
-            await SaveAsync(caller, Ended(reader));
+            var link = await CreateAsync(caller, AsReopened(reader) with { Id = id });
+            await SaveAsync(caller, AsEnded(reader));
             return link;
         });
 
     private static string Describe(ReaderLink link) => $"reader {link.ReaderId} {link.Name}";
 
-    private static string Checked(string slug) =>
+    private static string ValidateSlug(string slug) =>
         Texts.IsSlug(slug) ? slug : throw new ProblemException(TallyProblems.CampaignUnknown);
 
-    private static ReaderLink LinkOf(Caller caller, ReaderInfo reader) =>
-        new(ReaderRules.PublicId(reader.Id), reader.Name, ReaderEndpoints.Url(caller, reader.Campaign, reader.Id));
+    private static ReaderLink ToLink(Caller caller, ReaderInfo reader) =>
+        new(
+            ReaderRules.GetPublicId(reader.Id),
+            reader.Name,
+            ReaderEndpoints.GetUrl(caller, reader.Campaign, reader.Id)
+        );
 
     private static ReaderInfo Apply(ReaderSettings settings, ReaderInfo reader)
     {
@@ -116,16 +120,17 @@ internal sealed class ReaderService(
         {
             Name = settings.Name.Trim(),
             Gate = gate,
-            Direction = Names.DirectionOf(settings.Direction)!.Value,
+            Direction = WireNames.ParseDirection(settings.Direction)!.Value,
         };
     }
 
-    private bool HasEnded(ReaderInfo reader) => ReaderRules.MayOpen(reader, time.GetUtcNow()) == ReaderStatus.Expired;
+    private bool HasEnded(ReaderInfo reader) =>
+        ReaderRules.GetOpenStatus(reader, time.GetUtcNow()) == ReaderStatus.Expired;
 
-    private ReaderInfo Ended(ReaderInfo reader) =>
+    private ReaderInfo AsEnded(ReaderInfo reader) =>
         HasEnded(reader) ? reader : reader with { ValidityEnd = time.GetUtcNow() };
 
-    private ReaderInfo Reopened(ReaderInfo reader) => HasEnded(reader) ? reader with { ValidityEnd = null } : reader;
+    private ReaderInfo AsReopened(ReaderInfo reader) => HasEnded(reader) ? reader with { ValidityEnd = null } : reader;
 
     /// <summary>Looks up a reader and runs an audited operation on it.</summary>
     /// <param name="readerId">The reader's public ID or its UUID. Events and statistics can return either.</param>
@@ -143,9 +148,11 @@ internal sealed class ReaderService(
             async () =>
             {
                 var readers = Uuids.TryParse(readerId, out var id)
-                    ? await store.ListReadersAsync(Checked(slug), CancellationToken.None)
+                    ? await store.ListReadersAsync(ValidateSlug(slug), CancellationToken.None)
                     : [];
-                var found = readers.FirstOrDefault(reader => reader.Id == id || ReaderRules.PublicId(reader.Id) == id);
+                var found = readers.FirstOrDefault(reader =>
+                    reader.Id == id || ReaderRules.GetPublicId(reader.Id) == id
+                );
                 return await act(found ?? throw new ProblemException(TallyProblems.ReaderUnknown));
             },
             Describe,
@@ -157,7 +164,7 @@ internal sealed class ReaderService(
         var existing = await grains.GetReaderGrain(reader.Id).GetAsync();
         if (existing is not null && existing.Campaign == reader.Campaign)
         {
-            return LinkOf(caller, existing);
+            return ToLink(caller, existing);
         }
 
         return await SaveAsync(caller, reader);
@@ -167,17 +174,17 @@ internal sealed class ReaderService(
     {
         var status = await grains.GetReaderGrain(reader.Id).SaveAsync(reader);
         cache.Invalidate(caller);
-        if (TallyProblems.Of(status) is { } problem)
+        if (TallyProblems.FromStatus(status) is { } problem)
         {
             throw new ProblemException(problem);
         }
 
-        return LinkOf(caller, reader);
+        return ToLink(caller, reader);
     }
 
     private async Task<List<ReaderLine>> ReadLinesAsync(string slug, CancellationToken cancellationToken)
     {
-        var statistics = await grains.GetCampaignGrain(Checked(slug)).GetStatisticsAsync()
+        var statistics = await grains.GetCampaignGrain(ValidateSlug(slug)).GetStatisticsAsync()
             ?? throw new ProblemException(TallyProblems.CampaignUnknown);
         var counts = statistics.Readers.ToDictionary(count => count.ReaderId);
         var contacts = (await grains.GetReaderDirectoryGrain(slug).ReadContactsAsync())
@@ -188,10 +195,10 @@ internal sealed class ReaderService(
         [
             .. readers
                 .OrderBy(HasEnded)
-                .ThenBy(reader => NameKey.Of(reader.Name))
+                .ThenBy(reader => NameKey.From(reader.Name))
                 .ThenBy(reader => reader.Id)
                 .Select(reader =>
-                    LineOf(
+                    ToReaderLine(
                         reader,
                         contacts[reader.Id].MaxBy(contact => contact.At),
                         counts.GetValueOrDefault(reader.Id)
@@ -200,24 +207,24 @@ internal sealed class ReaderService(
         ];
     }
 
-    private ReaderLine LineOf(ReaderInfo reader, ReaderContact? contact, ReaderCount? count)
+    private ReaderLine ToReaderLine(ReaderInfo reader, ReaderContact? contact, ReaderCount? count)
     {
         var now = time.GetUtcNow();
         var seen = contact?.At ?? count?.LastReceivedAt;
-        var status = ReaderRules.MayTally(reader, now) switch
+        var status = ReaderRules.GetTallyStatus(reader, now) switch
         {
             ReaderStatus.Expired => "ended",
             ReaderStatus.Early => "early",
             ReaderStatus.NotTallying => "verifying",
             _ when seen is null => "unused",
-            _ when now - seen < s_onlineFor => "online",
+            _ when now - seen < s_onlineThreshold => "online",
             _ => "offline",
         };
         return new ReaderLine(
-            ReaderRules.PublicId(reader.Id),
+            ReaderRules.GetPublicId(reader.Id),
             reader.Name,
             reader.Gate,
-            Names.Of(reader.Direction),
+            WireNames.Format(reader.Direction),
             status,
             seen,
             contact?.Unsent,
@@ -234,10 +241,10 @@ public sealed record ReaderSettings(
     [property:
         Required,
         StringLength(Texts.MaxNameLength),
-        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)
+        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
     ]
         string Name,
-    [property: StringLength(100), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)]
+    [property: StringLength(100), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)]
         string? Gate = null,
     [property: RegularExpression("entry|exit|both")] string? Direction = null
 );

@@ -13,35 +13,35 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
     private Guid Reader => (Guid)Context.Items[typeof(ReadersHub)]!;
 
     internal static void Map(IEndpointRouteBuilder app) =>
-        app.MapLimitedHub<ReadersHub>("/hubs/readers").Add(RefuseStrangers);
+        app.MapLimitedHub<ReadersHub>("/hubs/readers").Add(RejectInvalidReaders);
 
     public override async Task OnConnectedAsync()
     {
         // The reader was validated before the connection was accepted.
         var id = Guid.Parse(Context.GetHttpContext()!.Request.Query["reader"]!);
         Context.Items[typeof(ReadersHub)] = id;
-        await groups.EnterAsync(
+        await groups.SubscribeAsync(
             Context.Features.GetRequiredFeature<HubConnectionContext>(),
             grains.GetReaderGrain(id),
             new ReaderPushes(id, grains, time)
         );
     }
 
-    public override Task OnDisconnectedAsync(Exception? exception) => groups.LeaveAsync(Context.ConnectionId);
+    public override Task OnDisconnectedAsync(Exception? exception) => groups.UnsubscribeAsync(Context.ConnectionId);
 
     /// <summary>Records one scan, <c>{certificate,event,timestamp,now?,more?}</c>, and returns its outcome.</summary>
     public async Task<JsonElement> Scan(JsonElement scan)
     {
         if (!SyncBody.TryParseScan(scan, out var request, out var error))
         {
-            throw HubProblems.Refuse(Problem.Invalid, error);
+            throw HubProblems.CreateException(Problem.Invalid, error);
         }
 
         var outcome = await RunAsync(request);
         return Write(json =>
         {
-            SyncAnswer.WriteOutcome(json, outcome.Results[0]);
-            SyncAnswer.WriteFirst(json, outcome.Results[0].First, Reader);
+            SyncResponseWriter.WriteOutcome(json, outcome.Results[0]);
+            SyncResponseWriter.WriteFirst(json, outcome.Results[0].First, Reader);
         });
     }
 
@@ -53,19 +53,19 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
     {
         if (!SyncBody.TryParse(body, out var request, out var error))
         {
-            throw HubProblems.Refuse(Problem.Invalid, error);
+            throw HubProblems.CreateException(Problem.Invalid, error);
         }
 
         var outcome = await RunAsync(request);
-        return Write(json => SyncAnswer.WriteMembers(json, outcome, Reader, "cursor", numericCursor: false));
+        return Write(json => SyncResponseWriter.WriteProperties(json, outcome, Reader, "cursor", numericCursor: false));
     }
 
     private async Task<SyncOutcome> RunAsync(SyncRequest request)
     {
         var outcome = await sync.RunAsync(Reader, request, Context.ConnectionAborted);
-        if (TallyProblems.Of(outcome.Status) is { } problem)
+        if (TallyProblems.FromStatus(outcome.Status) is { } problem)
         {
-            throw HubProblems.Refuse(problem);
+            throw HubProblems.CreateException(problem);
         }
 
         return outcome;
@@ -81,7 +81,7 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
     }
 
     /// <summary>Rejects connections from unknown, expired or not yet valid readers with an HTTP error.</summary>
-    private static void RefuseStrangers(EndpointBuilder endpoint)
+    private static void RejectInvalidReaders(EndpointBuilder endpoint)
     {
         var next = endpoint.RequestDelegate!;
         endpoint.RequestDelegate = async http =>
@@ -107,30 +107,30 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
 /// <summary>Converts grain pushes into hub messages for one reader's pages (protocols/hubs.md).</summary>
 internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvider time) : IPushWriter
 {
-    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(500);
-    private static readonly SerializedHubMessage s_missed = Events(new EventsPush([], More: true));
+    private static readonly TimeSpan s_retryDelay = TimeSpan.FromMilliseconds(500);
+    private static readonly SerializedHubMessage s_missed = SerializeEvents(new EventsPush([], More: true));
 
     /// <summary>Caches each serialised push, because all readers of a campaign receive the same events.</summary>
     private static readonly ConditionalWeakTable<EventsPush, SerializedHubMessage> s_events = [];
 
-    private int _changes;
+    private int _pendingChanges;
 
     public SerializedHubMessage? Missed => s_missed;
 
     public async ValueTask<SerializedHubMessage?> WriteAsync(Push push) =>
         push switch
         {
-            EventsPush events => s_events.GetValue(events, Events),
+            EventsPush events => s_events.GetValue(events, SerializeEvents),
             ConflictPush { Conflict: var conflict } => HubRecords.Invocation("Conflict", json =>
             {
                 json.WriteString("event", conflict.EventId);
                 json.WriteString("certificate", conflict.CertificateId);
-                SyncAnswer.WriteFirst(json, conflict.First, reader);
+                SyncResponseWriter.WriteFirst(json, conflict.First, reader);
             }),
             CountersPush { Counters: var counters } => HubRecords.Invocation("Counters", json =>
-                SyncAnswer.WriteCounters(json, counters)
+                SyncResponseWriter.WriteCounters(json, counters)
             ),
-            ConfigurationPush => await LoadAsync(),
+            ConfigurationPush => await LoadConfigurationAsync(),
             _ => null,
         };
 
@@ -138,20 +138,20 @@ internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvid
     /// Serialises an events push. Pushes must not advance the client's cursor, so the cursor is empty. A client that
     /// uses it anyway restarts from the beginning and misses nothing.
     /// </summary>
-    private static SerializedHubMessage Events(EventsPush push) => HubRecords.Invocation("Events", json =>
+    private static SerializedHubMessage SerializeEvents(EventsPush push) => HubRecords.Invocation("Events", json =>
         {
             json.WriteString("cursor", "");
             json.WriteBoolean("more", push.More);
-            SyncAnswer.WriteEvents(json, push.Events);
+            SyncResponseWriter.WriteEvents(json, push.Events);
         });
 
     /// <summary>
     /// Loads the reader's configuration, coalescing rapid changes into one message. It retries during an outage,
     /// because this push is the page's only notification of the change.
     /// </summary>
-    private async Task<SerializedHubMessage?> LoadAsync()
+    private async Task<SerializedHubMessage?> LoadConfigurationAsync()
     {
-        if (Interlocked.Increment(ref _changes) > 1)
+        if (Interlocked.Increment(ref _pendingChanges) > 1)
         {
             // A load is already in progress and will reload to pick up this change.
             return null;
@@ -159,25 +159,25 @@ internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvid
 
         while (true)
         {
-            var seen = Volatile.Read(ref _changes);
+            var seen = Volatile.Read(ref _pendingChanges);
             try
             {
                 var (opened, _) = await grains.OpenReaderAsync(reader.ToString(), time);
                 // If the reader is no longer valid, trigger a sync. The sync is rejected and the page closes.
                 var configuration = opened is null
                     ? s_missed
-                    : HubRecords.Call("Configuration", await ReaderConfiguration.OfAsync(opened, grains, time));
-                if (Interlocked.CompareExchange(ref _changes, 0, seen) == seen)
+                    : HubRecords.Call("Configuration", await ReaderConfiguration.CreateAsync(opened, grains, time));
+                if (Interlocked.CompareExchange(ref _pendingChanges, 0, seen) == seen)
                 {
                     return configuration;
                 }
             }
-            catch (Exception exception) when (Outages.Include(exception))
+            catch (Exception exception) when (Outages.IsOutage(exception))
             {
                 // Retry after the delay.
             }
 
-            await Task.Delay(s_pause, TimeProvider.System);
+            await Task.Delay(s_retryDelay, TimeProvider.System);
         }
     }
 }

@@ -11,13 +11,13 @@ internal static class StatisticsEndpoints
             .ExcludeFromDescription();
         var campaigns = app.MapGroup("/api/campaigns/{slug}").WithTags("Campaigns").RequireScope(Scopes.TallyRead);
         campaigns
-            .MapGet("statistics", StatisticsAsync)
+            .MapGet("statistics", GetStatisticsAsync)
             .WithName("campaignStatistics")
             .WithSummary("Returns the campaign's scan statistics and current occupancy.")
-            .Produces<StatisticsAnswer>()
+            .Produces<StatisticsResponse>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         campaigns
-            .MapGet("statistics.csv", CsvAsync)
+            .MapGet("statistics.csv", ExportCsvAsync)
             .WithName("campaignStatisticsCsv")
             .WithSummary("Exports scan statistics as CSV, in 15-minute intervals.")
             .WithDescription(
@@ -28,17 +28,17 @@ internal static class StatisticsEndpoints
             .ProducesProblem(StatusCodes.Status404NotFound);
     }
 
-    private static async Task<StatisticsAnswer> StatisticsAsync(Caller caller, TallyService tally, string slug) =>
-        Answer(await tally.GetStatisticsAsync(caller, slug), CampaignEndpoints.ReaderIdFor(caller));
+    private static async Task<StatisticsResponse> GetStatisticsAsync(Caller caller, TallyService tally, string slug) =>
+        ToResponse(await tally.GetStatisticsAsync(caller, slug), CampaignEndpoints.GetReaderIdMapper(caller));
 
-    private static async Task<IResult> CsvAsync(Caller caller, TallyService tally, string slug) =>
-        Results.Text(Csv(await tally.GetStatisticsAsync(caller, slug)), "text/csv", Encoding.UTF8);
+    private static async Task<IResult> ExportCsvAsync(Caller caller, TallyService tally, string slug) =>
+        Results.Text(FormatCsv(await tally.GetStatisticsAsync(caller, slug)), "text/csv", Encoding.UTF8);
 
     /// <summary>
     /// Formats the statistics as CSV (RFC 4180). The "inside" column is the occupancy at the end of each interval,
     /// calculated so that the last row equals the current occupancy.
     /// </summary>
-    private static string Csv(CampaignStatistics counts)
+    private static string FormatCsv(CampaignStatistics counts)
     {
         var csv = new StringBuilder("start,seen,entries,exits,refused,inside\r\n");
         var inside = counts.Counters.Inside - counts.Quarters.Sum(quarter => quarter.Entries - quarter.Exits);
@@ -55,13 +55,13 @@ internal static class StatisticsEndpoints
         return csv.ToString();
     }
 
-    private static StatisticsAnswer Answer(CampaignStatistics counts, Func<Guid, Guid> readerId) =>
+    private static StatisticsResponse ToResponse(CampaignStatistics counts, Func<Guid, Guid> readerId) =>
         new(
             Cursors.Format(counts.Cursor),
             counts.Seen,
             counts.Outcomes.Where(o => o.Outcome == ScanOutcome.First).Sum(o => o.Count),
             counts.Reordered,
-            counts.Outcomes.ToDictionary(o => Names.Of(o.Outcome), o => o.Count, StringComparer.Ordinal),
+            counts.Outcomes.ToDictionary(o => WireNames.Format(o.Outcome), o => o.Count, StringComparer.Ordinal),
             [
                 .. counts.Readers.Select(r => new ReaderStatistics(
                     readerId(r.ReaderId),
@@ -93,7 +93,7 @@ internal static class StatisticsEndpoints
 /// <param name="Exits">The number of exits, excluding undone ones.</param>
 /// <param name="Capacity">The maximum occupancy, or null if none is set.</param>
 /// <param name="Quarters">The counts in 15-minute intervals of corrected scan time, at most 672 intervals.</param>
-public sealed record StatisticsAnswer(
+public sealed record StatisticsResponse(
     string Cursor,
     long Seen,
     long Certificates,

@@ -34,7 +34,7 @@ internal static class SyncBody
 {
     private const int MaxUnsent = 10_000_000;
 
-    private static readonly JsonDocumentOptions Options = new() { MaxDepth = 8, AllowDuplicateProperties = false };
+    private static readonly JsonDocumentOptions s_options = new() { MaxDepth = 8, AllowDuplicateProperties = false };
 
     /// <summary>Parses a body. Returns false and an error message if it is malformed or invalid.</summary>
     public static bool TryParse(
@@ -45,7 +45,7 @@ internal static class SyncBody
     {
         try
         {
-            using var document = JsonDocument.Parse(body, Options);
+            using var document = JsonDocument.Parse(body, s_options);
             return TryParse(document.RootElement, out request, out error);
         }
         catch (JsonException)
@@ -75,7 +75,7 @@ internal static class SyncBody
                     [ReadScan(scan)],
                     After: 0,
                     NumericCursor: false,
-                    Time(scan, "now"),
+                    ReadTime(scan, "now"),
                     Limit: 0,
                     IsTrue(scan, "more")
                 ),
@@ -121,12 +121,12 @@ internal static class SyncBody
         var (after, isNumeric) = ReadCursor(body);
         var limit = ReadLimit(body);
         var unsent = ReadUnsent(body);
-        return new SyncRequest(scans, after, isNumeric, Time(body, "now"), limit, IsTrue(body, "more"), unsent);
+        return new SyncRequest(scans, after, isNumeric, ReadTime(body, "now"), limit, IsTrue(body, "more"), unsent);
     }
 
     private static int ReadLimit(JsonElement body)
     {
-        if (Member(body, "limit") is not { } value)
+        if (GetOptionalProperty(body, "limit") is not { } value)
         {
             return SyncRequest.DefaultLimit;
         }
@@ -146,7 +146,7 @@ internal static class SyncBody
     /// <summary>Reads <c>unsent</c>. It is informational, so an invalid value must not fail the request.</summary>
     private static int? ReadUnsent(JsonElement body)
     {
-        if (Member(body, "unsent") is not { ValueKind: JsonValueKind.Number } value)
+        if (GetOptionalProperty(body, "unsent") is not { ValueKind: JsonValueKind.Number } value)
         {
             return null;
         }
@@ -156,7 +156,7 @@ internal static class SyncBody
 
     private static ImmutableArray<ScanReport> ReadScans(JsonElement body)
     {
-        if (Member(body, "events") is not { } events)
+        if (GetOptionalProperty(body, "events") is not { } events)
         {
             return [];
         }
@@ -218,12 +218,12 @@ internal static class SyncBody
 
         var type = ReadType(item);
         var certificate = ReadCertificate(item, type);
-        var eventId = Uuid(item, "event", "event_uuid") ?? throw new FormatException("'event' must be a UUID.");
-        var time = Time(item, "timestamp") ?? throw new FormatException("'timestamp' must be a number of seconds.");
+        var eventId = ReadUuid(item, "event", "event_uuid") ?? throw new FormatException("'event' must be a UUID.");
+        var time = ReadTime(item, "timestamp") ?? throw new FormatException("'timestamp' must be a number of seconds.");
         Guid? related = null;
         if (type is TallyEventType.Undo or TallyEventType.Resolve)
         {
-            related = Uuid(item, "related", "related")
+            related = ReadUuid(item, "related", "related")
                 ?? throw new FormatException("'related' must be the UUID of the event to undo or resolve.");
         }
 
@@ -233,12 +233,12 @@ internal static class SyncBody
 
     private static TallyEventType ReadType(JsonElement item)
     {
-        if (Member(item, "type") is not { } name)
+        if (GetOptionalProperty(item, "type") is not { } name)
         {
             return TallyEventType.Seen;
         }
 
-        return Text(name) switch
+        return ReadString(name) switch
         {
             "seen" => TallyEventType.Seen,
             "exit" => TallyEventType.Exit,
@@ -251,13 +251,13 @@ internal static class SyncBody
 
     private static Guid ReadCertificate(JsonElement item, TallyEventType type)
     {
-        if (Uuid(item, "certificate", "certificate_uuid") is { } certificate)
+        if (ReadUuid(item, "certificate", "certificate_uuid") is { } certificate)
         {
             return certificate;
         }
 
         // A forged code has no certificate.
-        if (type == TallyEventType.Refused && Member(item, "certificate") is null)
+        if (type == TallyEventType.Refused && GetOptionalProperty(item, "certificate") is null)
         {
             return Guid.Empty;
         }
@@ -266,7 +266,7 @@ internal static class SyncBody
     }
 
     private static ScanOutcome ReadReason(JsonElement item) =>
-        Text(Member(item, "reason")) switch
+        ReadString(GetOptionalProperty(item, "reason")) switch
         {
             "forged" => ScanOutcome.Forged,
             "foreign" => ScanOutcome.Foreign,
@@ -277,19 +277,19 @@ internal static class SyncBody
             _ => throw new FormatException("'reason' must be forged, foreign, expired, early, revoked or unknown."),
         };
 
-    private static JsonElement? Member(JsonElement item, string name) =>
+    private static JsonElement? GetOptionalProperty(JsonElement item, string name) =>
         item.TryGetProperty(name, out var value) && value.ValueKind != JsonValueKind.Null ? value : null;
 
     private static bool IsTrue(JsonElement item, string name) =>
         item.TryGetProperty(name, out var value) && value.ValueKind == JsonValueKind.True;
 
-    private static string? Text(JsonElement? value) =>
+    private static string? ReadString(JsonElement? value) =>
         value is { ValueKind: JsonValueKind.String } text ? text.GetString() : null;
 
     /// <summary>Reads an optional time, given in seconds since the Unix epoch.</summary>
-    private static DateTimeOffset? Time(JsonElement item, string name)
+    private static DateTimeOffset? ReadTime(JsonElement item, string name)
     {
-        if (Member(item, name) is not { } value)
+        if (GetOptionalProperty(item, name) is not { } value)
         {
             return null;
         }
@@ -302,7 +302,7 @@ internal static class SyncBody
         return Times.FromSeconds(seconds);
     }
 
-    private static Guid? Uuid(JsonElement item, string name, string legacyName)
+    private static Guid? ReadUuid(JsonElement item, string name, string legacyName)
     {
         var exists = item.TryGetProperty(name, out var value) || item.TryGetProperty(legacyName, out value);
         if (!exists || value.ValueKind != JsonValueKind.String)

@@ -62,7 +62,7 @@ internal static class TallyProblems
         "A campaign can have at most 16 signing keys. Old keys are kept to verify existing certificates."
     );
 
-    public static Problem? Of(ReaderStatus status) =>
+    public static Problem? FromStatus(ReaderStatus status) =>
         status switch
         {
             ReaderStatus.Unknown => ReaderUnknown,
@@ -72,7 +72,7 @@ internal static class TallyProblems
             _ => null,
         };
 
-    public static Problem? Of(SaveCertificateStatus status) =>
+    public static Problem? FromStatus(SaveCertificateStatus status) =>
         status switch
         {
             SaveCertificateStatus.UnknownCampaign => CampaignUnknown,
@@ -82,7 +82,7 @@ internal static class TallyProblems
             _ => null,
         };
 
-    public static Problem? Of(SaveReaderStatus status) =>
+    public static Problem? FromStatus(SaveReaderStatus status) =>
         status switch
         {
             SaveReaderStatus.UnknownCampaign => CampaignUnknown,

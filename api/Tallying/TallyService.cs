@@ -18,7 +18,7 @@ internal sealed class TallyService(
         CancellationToken cancellationToken
     )
     {
-        caller.Needs(Scopes.TallyRead);
+        caller.EnsureScope(Scopes.TallyRead);
         return (await campaigns.ListAsync(cancellationToken)).Page(
             query,
             line => $"{line.Name} {line.Slug}",
@@ -35,8 +35,8 @@ internal sealed class TallyService(
             about: "",
             async () =>
             {
-                var slug = Texts.SlugOf(campaign.Name);
-                if (await GrainOf(slug).GetAsync() is not null)
+                var slug = Texts.ToSlug(campaign.Name);
+                if (await GetCampaignGrain(slug).GetAsync() is not null)
                 {
                     throw new ProblemException(TallyProblems.CampaignExists);
                 }
@@ -52,7 +52,7 @@ internal sealed class TallyService(
 
     public async Task<CampaignInfo> GetCampaignAsync(Caller caller, string slug)
     {
-        caller.Needs(Scopes.TallyRead);
+        caller.EnsureScope(Scopes.TallyRead);
         return await FindCampaignAsync(slug);
     }
 
@@ -66,7 +66,7 @@ internal sealed class TallyService(
             Scopes.TallyAdmin,
             slug,
             async () =>
-                await GrainOf(slug).RotateKeyAsync() switch
+                await GetCampaignGrain(slug).RotateKeyAsync() switch
                 {
                     { Status: RotateKeyStatus.Rotated, Campaign: { } campaign } => campaign,
                     { Status: RotateKeyStatus.TooManyKeys } => throw new ProblemException(TallyProblems.TooManyKeys),
@@ -79,8 +79,8 @@ internal sealed class TallyService(
     /// <param name="after">The log position after which to read, or 0 for the beginning.</param>
     public async Task<EventPage> ReadEventsAsync(Caller caller, string slug, long after, int limit)
     {
-        caller.Needs(Scopes.TallyRead);
-        var page = await GrainOf(slug).ReadEventsAsync(Math.Max(FromTheBeginning, after), limit)
+        caller.EnsureScope(Scopes.TallyRead);
+        var page = await GetCampaignGrain(slug).ReadEventsAsync(Math.Max(FromTheBeginning, after), limit)
             ?? throw new ProblemException(TallyProblems.CampaignUnknown);
         await audit.AddAccessAsync(caller, slug);
         return page;
@@ -89,8 +89,8 @@ internal sealed class TallyService(
     /// <summary>Reads a page of conflicts (certificates admitted twice), in the order detected.</summary>
     public async Task<ConflictPage> ReadConflictsAsync(Caller caller, string slug, long after, int limit)
     {
-        caller.Needs(Scopes.TallyRead);
-        var page = await GrainOf(slug).ReadConflictsAsync(after, limit)
+        caller.EnsureScope(Scopes.TallyRead);
+        var page = await GetCampaignGrain(slug).ReadConflictsAsync(after, limit)
             ?? throw new ProblemException(TallyProblems.CampaignUnknown);
         await audit.AddAccessAsync(caller, slug);
         return page;
@@ -100,15 +100,17 @@ internal sealed class TallyService(
     public Task<ConflictInfo> ResolveConflictAsync(Caller caller, string slug, string eventId) =>
         audit.DoAsync(caller, Scopes.TallyWrite, eventId, async () =>
         {
-            var conflict = await GrainOf(slug).ResolveConflictAsync(IdOf(eventId, TallyProblems.ConflictUnknown));
+            var conflict = await GetCampaignGrain(slug)
+                .ResolveConflictAsync(ParseUuid(eventId, TallyProblems.ConflictUnknown));
             cache.Invalidate(caller);
             return conflict ?? throw new ProblemException(TallyProblems.ConflictUnknown);
         });
 
     public async Task<CampaignStatistics> GetStatisticsAsync(Caller caller, string slug)
     {
-        caller.Needs(Scopes.TallyRead);
-        return await GrainOf(slug).GetStatisticsAsync() ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+        caller.EnsureScope(Scopes.TallyRead);
+        return await GetCampaignGrain(slug).GetStatisticsAsync()
+            ?? throw new ProblemException(TallyProblems.CampaignUnknown);
     }
 
     /// <summary>Creates or updates a certificate.</summary>
@@ -121,15 +123,15 @@ internal sealed class TallyService(
         {
             ThrowIfInvalidSlug(campaign);
             ProblemException.ThrowIfInvalid(certificate);
-            var id = IdOf(uuid, TallyProblems.CertificateUnknown);
+            var id = ParseUuid(uuid, TallyProblems.CertificateUnknown);
             var outcome = await grains.GetCertificateGrain(id).SaveAsync(certificate.ToCommand(campaign));
             cache.Invalidate(caller);
-            if (TallyProblems.Of(outcome.Status) is { } problem)
+            if (TallyProblems.FromStatus(outcome.Status) is { } problem)
             {
                 throw new ProblemException(problem);
             }
 
-            return (id, await links.OfAsync(caller, campaign, id));
+            return (id, await links.CreateAsync(caller, campaign, id));
         });
 
     /// <summary>Returns a certificate. Its link is included only if the caller has the write scope.</summary>
@@ -142,17 +144,17 @@ internal sealed class TallyService(
         var mayWrite = caller.HasScope(Scopes.TallyWrite);
         if (!mayWrite)
         {
-            caller.Needs(Scopes.TallyRead);
+            caller.EnsureScope(Scopes.TallyRead);
         }
 
-        var id = IdOf(uuid, TallyProblems.CertificateUnknown);
+        var id = ParseUuid(uuid, TallyProblems.CertificateUnknown);
         if (await grains.GetCertificateGrain(id).GetAsync() is not { } certificate || certificate.Campaign != campaign)
         {
             throw new ProblemException(TallyProblems.CertificateUnknown);
         }
 
         await audit.AddAccessAsync(caller, campaign, $"{id}");
-        return (certificate, mayWrite ? await links.OfAsync(caller, campaign, id) : null);
+        return (certificate, mayWrite ? await links.CreateAsync(caller, campaign, id) : null);
     }
 
     /// <summary>Revokes a certificate permanently.</summary>
@@ -162,11 +164,11 @@ internal sealed class TallyService(
         string uuid
     ) => audit.DoAsync(caller, Scopes.TallyWrite, uuid, async () =>
         {
-            var id = IdOf(uuid, TallyProblems.CertificateUnknown);
+            var id = ParseUuid(uuid, TallyProblems.CertificateUnknown);
             var certificate = await grains.GetCertificateGrain(id).RevokeAsync(campaign)
                 ?? throw new ProblemException(TallyProblems.CertificateUnknown);
             cache.Invalidate(caller);
-            return (certificate, (CertificateLink?)await links.OfAsync(caller, campaign, id));
+            return (certificate, (CertificateLink?)await links.CreateAsync(caller, campaign, id));
         });
 
     /// <summary>Saves a batch of certificates.</summary>
@@ -192,13 +194,13 @@ internal sealed class TallyService(
     public Task<Guid> SaveReaderAsync(Caller caller, string campaign, string uuid, ReaderBody reader)
     {
         ThrowIfInvalidSlug(campaign);
-        var id = IdOf(uuid, TallyProblems.ReaderUnknown);
-        return audit.DoAsync(caller, Scopes.TallyWrite, $"reader {ReaderRules.PublicId(id)}", async () =>
+        var id = ParseUuid(uuid, TallyProblems.ReaderUnknown);
+        return audit.DoAsync(caller, Scopes.TallyWrite, $"reader {ReaderRules.GetPublicId(id)}", async () =>
         {
             var status = await grains
                 .GetReaderGrain(id)
                 .SaveAsync(reader.ToReader(campaign, $"Reader {id.ToString()[..8]}"));
-            if (TallyProblems.Of(status) is { } problem)
+            if (TallyProblems.FromStatus(status) is { } problem)
             {
                 throw new ProblemException(problem);
             }
@@ -209,7 +211,7 @@ internal sealed class TallyService(
 
     public async Task<ReaderInfo> GetReaderAsync(Caller caller, string campaign, string uuid)
     {
-        caller.Needs(Scopes.TallyWrite);
+        caller.EnsureScope(Scopes.TallyWrite);
         return await FindReaderAsync(campaign, uuid) ?? throw new ProblemException(TallyProblems.ReaderUnknown);
     }
 
@@ -234,8 +236,8 @@ internal sealed class TallyService(
 
         ProblemException.ThrowIfInvalid(campaign);
         var doors = new DoorSettings(
-            CheckNames(campaign.Gates, "gates", "portes"),
-            CheckNames(campaign.ReadableMetadata, "fields", "champs"),
+            ValidateNames(campaign.Gates, "gates", "portes"),
+            ValidateNames(campaign.ReadableMetadata, "fields", "champs"),
             campaign.OfflineRoster
         );
         var grain = grains.GetCampaignGrain(slug);
@@ -248,7 +250,7 @@ internal sealed class TallyService(
         return (await grain.ConfigureAsync(doors))!;
     }
 
-    private static string[]? CheckNames(string[]? names, string english, string french)
+    private static string[]? ValidateNames(string[]? names, string english, string french)
     {
         if (names is null)
         {
@@ -271,8 +273,8 @@ internal sealed class TallyService(
         static bool IsValid(string name) => Texts.IsName(name) && name.Length <= 100;
     }
 
-    private static Guid IdOf(string uuid, Problem unknown) =>
-        Uuids.TryParse(uuid, out var id) ? id : throw new ProblemException(unknown);
+    private static Guid ParseUuid(string uuid, Problem notFound) =>
+        Uuids.TryParse(uuid, out var id) ? id : throw new ProblemException(notFound);
 
     private static void ThrowIfInvalidSlug(string slug)
     {
@@ -283,12 +285,12 @@ internal sealed class TallyService(
     }
 
     /// <exception cref="ProblemException">The slug is not valid.</exception>
-    private ICampaignGrain GrainOf(string slug)
+    private ICampaignGrain GetCampaignGrain(string slug)
     {
         ThrowIfInvalidSlug(slug);
         return grains.GetCampaignGrain(slug);
     }
 
     private async Task<CampaignInfo> FindCampaignAsync(string slug) =>
-        await GrainOf(slug).GetAsync() ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+        await GetCampaignGrain(slug).GetAsync() ?? throw new ProblemException(TallyProblems.CampaignUnknown);
 }

@@ -13,7 +13,7 @@ internal static class Texts
         && text.All(c => c is (>= 'a' and <= 'z') or (>= '0' and <= '9') or '-' or '_');
 
     /// <summary>Derives a slug from a name. For example, "Fête d’été 2027" becomes <c>fete-d-ete-2027</c>.</summary>
-    public static string SlugOf(string name)
+    public static string ToSlug(string name)
     {
         var words = string.Concat(
             name.Transliterate().Select(c => char.IsAsciiLetterOrDigit(c) ? char.ToLowerInvariant(c) : ' ')
@@ -31,13 +31,14 @@ internal static class Texts
 
     /// <summary>Returns whether the text is a single non-blank line of at most 200 characters.</summary>
     public static bool IsName(string? text) =>
-        text is { Length: <= MaxNameLength } && !string.IsNullOrWhiteSpace(text) && IsLine(text);
+        text is { Length: <= MaxNameLength } && !string.IsNullOrWhiteSpace(text) && IsSingleLine(text);
 
     /// <summary>Returns whether the text is free of control characters.</summary>
-    public static bool IsLine(string text) => !text.Any(char.IsControl);
+    public static bool IsSingleLine(string text) => !text.Any(char.IsControl);
 
     /// <summary>Returns whether the text is free of control characters other than line breaks and tabs.</summary>
-    public static bool IsProse(string text) => !text.Any(c => char.IsControl(c) && c is not ('\n' or '\r' or '\t'));
+    public static bool IsMultilineText(string text) =>
+        !text.Any(c => char.IsControl(c) && c is not ('\n' or '\r' or '\t'));
 }
 
 /// <summary>Parses UUIDs from clients, with or without hyphens. The all-zero UUID is rejected.</summary>
@@ -53,7 +54,7 @@ internal static class Uuids
 }
 
 /// <summary>The wire names of the tallying enums, indexed by enum value. The names must never change.</summary>
-internal static class Names
+internal static class WireNames
 {
     private static readonly string[] s_outcomes =
     [
@@ -77,14 +78,14 @@ internal static class Names
     private static readonly string[] s_types = ["", "seen", "reorder", "exit", "undo", "refused", "revoked", "resolve"];
     private static readonly string[] s_directions = ["entry", "exit", "both"];
 
-    public static string Of(ScanOutcome outcome) => s_outcomes[(int)outcome];
+    public static string Format(ScanOutcome outcome) => s_outcomes[(int)outcome];
 
-    public static string Of(TallyEventType type) => s_types[(int)type];
+    public static string Format(TallyEventType type) => s_types[(int)type];
 
-    public static string Of(ReaderDirection direction) => s_directions[(int)direction];
+    public static string Format(ReaderDirection direction) => s_directions[(int)direction];
 
     /// <summary>Parses a direction. Returns <c>Entry</c> for a missing name and null for an unknown one.</summary>
-    public static ReaderDirection? DirectionOf(string? name)
+    public static ReaderDirection? ParseDirection(string? name)
     {
         if (string.IsNullOrEmpty(name))
         {

@@ -37,7 +37,7 @@ internal sealed class WebhookService(
         $"Il y a déjà {WebhookStore.MaxHooks} webhooks. Supprimez-en un d’abord."
     );
 
-    private static readonly Problem s_address = new(
+    private static readonly Problem s_addressRefused = new(
         "address_refused",
         400,
         "Give a public https address, without a user name or a #. "
@@ -52,7 +52,7 @@ internal sealed class WebhookService(
         CancellationToken cancellationToken
     )
     {
-        caller.Needs(Scopes.Admin);
+        caller.EnsureScope(Scopes.Admin);
         var page = (await hooks.ListAsync(cancellationToken)).Page(
             query,
             hook => $"{hook.Name} {hook.Url} {hook.Events}",
@@ -80,7 +80,7 @@ internal sealed class WebhookService(
         audit.DoAsync(
             caller,
             Scopes.Admin,
-            HostOf(body),
+            GetHost(body),
             async () =>
             {
                 var blank = new Webhook(
@@ -90,9 +90,9 @@ internal sealed class WebhookService(
                     Events: "",
                     Email: "",
                     Secret: WebhookSender.CreateSecret(),
-                    Site: caller.Site
+                    Site: caller.BaseUrl
                 );
-                var hook = Apply(body, blank);
+                var hook = ValidateAndApply(body, blank);
                 if (!await hooks.AddAsync(hook, cancellationToken))
                 {
                     throw new ProblemException(await IsNameTakenAsync(hook, cancellationToken) ? s_exists : s_tooMany);
@@ -102,7 +102,7 @@ internal sealed class WebhookService(
                 grains.GetWebhookGrain(hook.Id).WakeAsync().Ignore();
                 return new WebhookSecret(hook.Id, hook.Secret);
             },
-            created => $"{body.Name} ({created.Id}) {HostOf(body)}"
+            created => $"{body.Name} ({created.Id}) {GetHost(body)}"
         );
 
     public Task<WebhookInfo> UpdateAsync(
@@ -116,7 +116,7 @@ internal sealed class WebhookService(
             id,
             async old =>
             {
-                var hook = Apply(body, old);
+                var hook = ValidateAndApply(body, old);
                 if (await IsNameTakenAsync(hook, cancellationToken))
                 {
                     throw new ProblemException(s_exists);
@@ -125,7 +125,7 @@ internal sealed class WebhookService(
                 return await hooks.UpdateAsync(hook, cancellationToken);
             },
             cancellationToken,
-            HostOf(body)
+            GetHost(body)
         );
 
     public Task<WebhookInfo> EnableAsync(Caller caller, string id, CancellationToken cancellationToken) =>
@@ -162,10 +162,15 @@ internal sealed class WebhookService(
             id,
             async hook =>
             {
-                var test = WebhookEvent.Of(WebhookEvent.Test, $"{Guid.NewGuid()}", time.GetUtcNow(), new { hook.Name });
+                var test = WebhookEvent.Create(
+                    WebhookEvent.Test,
+                    $"{Guid.NewGuid()}",
+                    time.GetUtcNow(),
+                    new { hook.Name }
+                );
                 await queue.AddAsync(hook.Id, [test], cursor: 0, cancellationToken);
                 // Reset the backoff, which could otherwise delay the test event for hours.
-                return await hooks.RestartAsync(hook.Id, cancellationToken);
+                return await hooks.ResetBackoffAsync(hook.Id, cancellationToken);
             },
             cancellationToken
         );
@@ -179,7 +184,7 @@ internal sealed class WebhookService(
         ChangeAsync(
             caller,
             id,
-            hook => queue.SetWaitingAsync(hook.Id, eventId, waits: true, cancellationToken),
+            hook => queue.SetWaitingAsync(hook.Id, eventId, isWaiting: true, cancellationToken),
             cancellationToken,
             eventId
         );
@@ -188,7 +193,7 @@ internal sealed class WebhookService(
         ChangeAsync(
             caller,
             id,
-            hook => queue.SetWaitingAsync(hook.Id, eventId, waits: false, cancellationToken),
+            hook => queue.SetWaitingAsync(hook.Id, eventId, isWaiting: false, cancellationToken),
             cancellationToken,
             eventId
         );
@@ -198,10 +203,10 @@ internal sealed class WebhookService(
             await hooks.DeleteAsync((await FindAsync(caller, id, cancellationToken)).Id, cancellationToken)
         );
 
-    private static string HostOf(WebhookBody body) =>
+    private static string GetHost(WebhookBody body) =>
         Uri.TryCreate(body.Url, UriKind.Absolute, out var url) ? url.Host : "";
 
-    private Webhook Apply(WebhookBody body, Webhook hook)
+    private Webhook ValidateAndApply(WebhookBody body, Webhook hook)
     {
         ProblemException.ThrowIfInvalid(body);
         if (body.Events.Count == 0)
@@ -230,7 +235,7 @@ internal sealed class WebhookService(
 
         if (!options.Allows(body.Url))
         {
-            throw new ProblemException(s_address);
+            throw new ProblemException(s_addressRefused);
         }
 
         return hook with
@@ -247,13 +252,13 @@ internal sealed class WebhookService(
         string id,
         Func<Webhook, Task<bool>> change,
         CancellationToken cancellationToken,
-        string? about = null,
+        string? auditSubject = null,
         [CallerMemberName] string action = ""
     ) =>
         audit.DoAsync(
             caller,
             Scopes.Admin,
-            about ?? id,
+            auditSubject ?? id,
             async () =>
             {
                 var hook = await FindAsync(caller, id, cancellationToken);
@@ -273,7 +278,7 @@ internal sealed class WebhookService(
 
     private async Task<Webhook> FindAsync(Caller caller, string id, CancellationToken cancellationToken)
     {
-        caller.Needs(Scopes.Admin);
+        caller.EnsureScope(Scopes.Admin);
         return await hooks.FindAsync(id, cancellationToken) ?? throw new ProblemException(s_unknown);
     }
 

@@ -7,8 +7,8 @@ namespace Actors.Bench.Auth;
 internal static class Revocation
 {
     private const int Pages = 1_000;
-    private const int Thrown = 100;
-    private static readonly TimeSpan Idle = TimeSpan.FromSeconds(15);
+    private const int Revocations = 100;
+    private static readonly TimeSpan s_idle = TimeSpan.FromSeconds(15);
 
     public static async Task RunAsync()
     {
@@ -16,7 +16,7 @@ internal static class Revocation
         var (office, door) = (cluster.Apis[0].Process, cluster.Apis[1].Process);
         using var staff = office.CreateClient();
         (await staff.PutAsJsonAsync("/api/campaigns/bench", new { name = "Door" })).EnsureSuccessStatusCode();
-        Console.WriteLine($"baseline, no page connected: {await IdleAsync(door):0.0} % of a processor");
+        Console.WriteLine($"baseline, no page connected: {await MeasureIdleCpuAsync(door):0.0} % of a processor");
 
         var readers = new List<(Guid Id, HubClient Page)>();
         for (var i = 0; i < Pages; i++)
@@ -34,15 +34,17 @@ internal static class Revocation
             );
         }
 
-        Console.WriteLine($"{Pages:N0} readers' pages connected: {await IdleAsync(door):0.0} % of a processor");
+        Console.WriteLine(
+            $"{Pages:N0} readers' pages connected: {await MeasureIdleCpuAsync(door):0.0} % of a processor"
+        );
         var calls = new Samples();
         var ends = new Samples();
-        foreach (var (reader, page) in readers.Take(Thrown))
+        foreach (var (reader, page) in readers.Take(Revocations))
         {
             var begun = Stopwatch.GetTimestamp();
             await SaveAsync(staff, reader, end: "2020-01-01T00:00:00Z");
             calls.Add(begun);
-            await EndAsync(page);
+            await WaitForDisconnectAsync(page);
             ends.Add(begun);
         }
 
@@ -50,7 +52,7 @@ internal static class Revocation
         Console.WriteLine($"expired readers, time to disconnect: {ends}, longest {ends.Percentile(1):0} ms");
 
         ends.Clear();
-        for (var i = 0; i < Thrown; i++)
+        for (var i = 0; i < Revocations; i++)
         {
             using var made = await staff.PostAsJsonAsync("/api/print/terminals", new { name = "Hall" });
             var terminal = await made.Content.ReadFromJsonAsync<JsonElement>();
@@ -63,7 +65,7 @@ internal static class Revocation
             (
                 await staff.DeleteAsync(new Uri($"/api/tokens/{terminal.GetProperty("id")}", UriKind.Relative))
             ).EnsureSuccessStatusCode();
-            await EndAsync(kiosk);
+            await WaitForDisconnectAsync(kiosk);
             ends.Add(begun);
         }
 
@@ -74,12 +76,12 @@ internal static class Revocation
         }
     }
 
-    private static async Task<double> IdleAsync(ApiProcess process)
+    private static async Task<double> MeasureIdleCpuAsync(ApiProcess process)
     {
         await Task.Delay(TimeSpan.FromSeconds(2), TimeProvider.System);
-        var before = ProcessUsage.Of(process.Id);
-        await Task.Delay(Idle, TimeProvider.System);
-        return 100 * (ProcessUsage.Of(process.Id).Since(before).Processor / Idle);
+        var before = ProcessUsage.Read(process.Id);
+        await Task.Delay(s_idle, TimeProvider.System);
+        return 100 * (ProcessUsage.Read(process.Id).Since(before).Processor / s_idle);
     }
 
     private static async Task SaveAsync(HttpClient staff, Guid reader, string? end) =>
@@ -95,7 +97,7 @@ internal static class Revocation
             )
         ).EnsureSuccessStatusCode();
 
-    private static async Task EndAsync(HubClient page)
+    private static async Task WaitForDisconnectAsync(HubClient page)
     {
         while (await page.Events.WaitToReadAsync())
         {

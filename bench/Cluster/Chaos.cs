@@ -18,8 +18,8 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
     /// </param>
     public static async Task RunAsync(string[] arguments)
     {
-        var kills = Number(arguments, "--kills") ?? DefaultKills;
-        var seed = Number(arguments, "--seed") ?? Random.Shared.Next();
+        var kills = GetIntOption(arguments, "--kills") ?? DefaultKills;
+        var seed = GetIntOption(arguments, "--seed") ?? Random.Shared.Next();
         Console.WriteLine($"{kills} rounds of faults, --seed {seed}");
         await using var cluster = await ProcessCluster.StartAsync(Silos, Apis, CancellationToken.None);
         var venue = await Venue.OpenAsync(
@@ -39,9 +39,9 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
         var chaos = new Chaos(cluster, load, pages, new ChaosFaults(cluster, new Random(seed)));
         await chaos.RunAsync(kills);
         await load.StopAsync(CancellationToken.None);
-        if (Text(arguments, "--log") is { } folder)
+        if (GetOption(arguments, "--log") is { } folder)
         {
-            ChaosLog.Write(folder, cluster, chaos.Story);
+            ChaosLog.Write(folder, cluster, chaos.Timeline);
         }
 
         var violations = load.History.Check(
@@ -49,7 +49,7 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
         );
         Console.WriteLine(
             $"in {TimeProvider.System.GetElapsedTime(started).TotalSeconds:N0} s: "
-                + $"{string.Join(", ", chaos.Done.Select(fault => $"{fault.Value} {fault.Key}"))}"
+                + $"{string.Join(", ", chaos.FaultCounts.Select(fault => $"{fault.Value} {fault.Key}"))}"
         );
         Console.WriteLine(
             load.History.Report(violations, chaos.Waits.Values.SelectMany(times => times).Max(wait => wait.Client))
@@ -60,8 +60,8 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
         foreach (var (fault, times) in chaos.Waits)
         {
             Console.WriteLine(
-                $"{fault, -30}{times.Count, 6}{Spread(times.Select(wait => wait.Client)), 29}"
-                    + $"{Spread(times.Select(wait => wait.Page)), 36}"
+                $"{fault, -30}{times.Count, 6}{FormatMedianAndMax(times.Select(wait => wait.Client)), 29}"
+                    + $"{FormatMedianAndMax(times.Select(wait => wait.Page)), 36}"
             );
         }
 
@@ -69,57 +69,57 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
     }
 
     /// <summary>How often each fault was injected.</summary>
-    public SortedDictionary<string, int> Done { get; } = new(StringComparer.Ordinal);
+    public SortedDictionary<string, int> FaultCounts { get; } = new(StringComparer.Ordinal);
 
     /// <summary>The timeline of faults and of the waits that they caused.</summary>
-    public List<string> Story { get; } = [];
+    public List<string> Timeline { get; } = [];
 
     /// <summary>The longest wait of any client and of any page, for each occurrence of a fault.</summary>
     public SortedDictionary<string, List<(TimeSpan Client, TimeSpan Page)>> Waits { get; } =
         new(StringComparer.Ordinal);
 
-    private static string Spread(IEnumerable<TimeSpan> times) =>
+    private static string FormatMedianAndMax(IEnumerable<TimeSpan> times) =>
         $"{times.Order().ElementAt(times.Count() / 2).TotalSeconds:N2} s{times.Max().TotalSeconds, 7:N2} s";
 
-    private static int? Number(string[] arguments, string name) =>
-        Text(arguments, name) is { } text ? int.Parse(text, CultureInfo.InvariantCulture) : null;
+    private static int? GetIntOption(string[] arguments, string name) =>
+        GetOption(arguments, name) is { } text ? int.Parse(text, CultureInfo.InvariantCulture) : null;
 
-    private static string? Text(string[] arguments, string name) =>
+    private static string? GetOption(string[] arguments, string name) =>
         Array.IndexOf(arguments, name) is >= 0 and var at ? arguments[at + 1] : null;
 
     private async Task RunAsync(int kills)
     {
-        await load.UntilServedAsync(ScansBetween, CancellationToken.None);
+        await load.WaitForAcknowledgementsAsync(ScansBetween, CancellationToken.None);
         for (var round = 0; round < kills; round++)
         {
             // Each round kills a silo, sometimes during another fault. A further fault may follow.
             var kill = faults.Kill();
-            if (faults.HasCompany)
+            if (faults.ShouldOverlap)
             {
-                await OvercomeAsync("concurrent faults", () =>
-                    Task.WhenAll(MakeAsync(kill), MakeAsync(faults.Other()))
+                await InjectAndRecoverAsync("concurrent faults", () =>
+                    Task.WhenAll(InjectAsync(kill), InjectAsync(faults.OnAnotherSilo()))
                 );
             }
             else
             {
-                await OvercomeAsync(kill.Name, () => MakeAsync(kill));
+                await InjectAndRecoverAsync(kill.Name, () => InjectAsync(kill));
             }
 
-            if (faults.Now() is { } other)
+            if (faults.NextOrNone() is { } other)
             {
-                await OvercomeAsync(other.Name, () => MakeAsync(other));
+                await InjectAndRecoverAsync(other.Name, () => InjectAsync(other));
             }
         }
     }
 
-    private async Task OvercomeAsync(string name, Func<Task> make)
+    private async Task InjectAndRecoverAsync(string name, Func<Task> inject)
     {
         load.History.Gaps.TakeLongest();
         pages.Gaps.TakeLongest();
-        await make();
-        await cluster.UntilWholeAsync(CancellationToken.None);
-        await load.UntilServedAsync(ScansBetween, CancellationToken.None);
-        await pages.UntilToldAsync();
+        await inject();
+        await cluster.UntilHealthyAsync(CancellationToken.None);
+        await load.WaitForAcknowledgementsAsync(ScansBetween, CancellationToken.None);
+        await pages.WaitForPushesAsync();
         if (!Waits.TryGetValue(name, out var waits))
         {
             Waits[name] = waits = [];
@@ -127,13 +127,13 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
 
         var (client, page) = (load.History.Gaps.TakeLongest(), pages.Gaps.TakeLongest());
         waits.Add((client.Length, page.Length));
-        Story.Add($"    client {client}\n    page   {page}");
+        Timeline.Add($"    client {client}\n    page   {page}");
     }
 
-    private async Task MakeAsync(ChaosFault fault)
+    private async Task InjectAsync(ChaosFault fault)
     {
-        Done[fault.Name] = Done.GetValueOrDefault(fault.Name) + 1;
-        Story.Add($"{TimeProvider.System.GetUtcNow():HH:mm:ss.fff} {fault.Name}: {fault.Whom}");
+        FaultCounts[fault.Name] = FaultCounts.GetValueOrDefault(fault.Name) + 1;
+        Timeline.Add($"{TimeProvider.System.GetUtcNow():HH:mm:ss.fff} {fault.Name}: {fault.Target}");
         await fault.RunAsync();
     }
 }

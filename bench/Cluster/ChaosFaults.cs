@@ -2,21 +2,21 @@ namespace Actors.Bench.Cluster;
 
 /// <summary>A fault that can be injected into the cluster.</summary>
 /// <param name="Name">The label in the report.</param>
-/// <param name="Whom">The affected process and the duration.</param>
+/// <param name="Target">The affected process and the duration.</param>
 /// <param name="RunAsync">Injects the fault and then repairs it.</param>
-internal sealed record ChaosFault(string Name, string Whom, Func<Task> RunAsync);
+internal sealed record ChaosFault(string Name, string Target, Func<Task> RunAsync);
 
 /// <summary>Chooses the next fault at random.</summary>
 internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
 {
-    private static readonly TimeSpan Shortest = TimeSpan.FromMilliseconds(300);
-    private static readonly TimeSpan Longest = TimeSpan.FromSeconds(8);
-    private static readonly string[] ServerStops = ["fast", "immediate"];
+    private static readonly TimeSpan s_shortest = TimeSpan.FromMilliseconds(300);
+    private static readonly TimeSpan s_longest = TimeSpan.FromSeconds(8);
+    private static readonly string[] s_databaseStopModes = ["fast", "immediate"];
 
     private ClusterSilo _killed = cluster.Silos[0];
 
     /// <summary>Randomly decides whether a second fault occurs while a silo is down.</summary>
-    public bool HasCompany => random.Next(3) == 0;
+    public bool ShouldOverlap => random.Next(3) == 0;
 
     /// <summary>Returns a fault that kills a silo (kill -9) and restarts it.</summary>
     public ChaosFault Kill()
@@ -30,25 +30,25 @@ internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
     }
 
     /// <summary>Returns a fault for a silo other than the one that was killed last.</summary>
-    public ChaosFault Other()
+    public ChaosFault OnAnotherSilo()
     {
         var others = cluster.Silos.Remove(_killed);
-        return Befalling(others[random.Next(others.Length)]);
+        return CreateSiloFault(others[random.Next(others.Length)]);
     }
 
     /// <summary>Returns a fault for the database, an API process or any silo, or null for no fault.</summary>
-    public ChaosFault? Now() =>
+    public ChaosFault? NextOrNone() =>
         random.Next(8) switch
         {
             0 => DatabaseRestart(),
-            1 => ServerKill(),
-            2 or 3 or 4 => Befalling(cluster.Silos[random.Next(cluster.Silos.Length)]),
+            1 => ApiKill(),
+            2 or 3 or 4 => CreateSiloFault(cluster.Silos[random.Next(cluster.Silos.Length)]),
             _ => null,
         };
 
-    private ChaosFault Befalling(ClusterSilo silo)
+    private ChaosFault CreateSiloFault(ClusterSilo silo)
     {
-        var time = Shortest + ((Longest - Shortest) * random.NextDouble());
+        var time = s_shortest + ((s_longest - s_shortest) * random.NextDouble());
         var target = $"{silo.Name}, {time.TotalSeconds:N1} s";
         return random.Next(4) switch
         {
@@ -74,7 +74,7 @@ internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
         };
     }
 
-    private ChaosFault ServerKill()
+    private ChaosFault ApiKill()
     {
         var api = cluster.Apis[random.Next(cluster.Apis.Length)];
         return new ChaosFault("API processes killed", api.Process.BaseAddress.Authority, async () =>
@@ -86,8 +86,8 @@ internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
 
     private ChaosFault DatabaseRestart()
     {
-        var mode = ServerStops[random.Next(ServerStops.Length)];
-        var time = Longest * random.NextDouble();
+        var mode = s_databaseStopModes[random.Next(s_databaseStopModes.Length)];
+        var time = s_longest * random.NextDouble();
         return new ChaosFault("database restarts", $"{mode}, {time.TotalSeconds:N1} s", () =>
             ForAsync(time, () => cluster.Server.StopAsync(mode), cluster.Server.StartAgainAsync)
         );

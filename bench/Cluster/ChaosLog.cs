@@ -4,10 +4,10 @@ namespace Actors.Bench.Cluster;
 internal static class ChaosLog
 {
     /// <summary>Writes one log file per process, and the timeline of faults.</summary>
-    public static void Write(string folder, ProcessCluster cluster, IEnumerable<string> story)
+    public static void Write(string folder, ProcessCluster cluster, IEnumerable<string> timeline)
     {
         Directory.CreateDirectory(folder);
-        File.WriteAllLines(Path.Combine(folder, "story.txt"), story);
+        File.WriteAllLines(Path.Combine(folder, "story.txt"), timeline);
         foreach (var silo in cluster.Silos)
         {
             File.WriteAllText(Path.Combine(folder, $"silo-{silo.Name.Replace(':', '-')}.log"), silo.Output);

@@ -6,8 +6,8 @@ namespace Actors.Bench.Cluster;
 /// <summary>Connected reader pages that measure how long pushes are interrupted by a fault.</summary>
 internal sealed class ChaosPages : IAsyncDisposable
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan s_pushTimeout = TimeSpan.FromMinutes(1);
 
     private readonly CancellationTokenSource _stop = new();
     private readonly Task _running;
@@ -16,25 +16,25 @@ internal sealed class ChaosPages : IAsyncDisposable
         _running = Task.WhenAll(venue.Readers.Select((reader, i) => Task.Run(() => ListenAsync(apis, reader, i))));
 
     /// <summary>The intervals between two event pushes on each page.</summary>
-    public Gaps Gaps { get; } = new();
+    public GapTracker Gaps { get; } = new();
 
     /// <summary>Opens one page per reader, distributed round-robin over the API processes.</summary>
     public static ChaosPages Open(Venue venue, IReadOnlyList<ApiProcess> apis) => new(venue, apis);
 
     /// <summary>Waits until every page has received a new push.</summary>
-    public async Task UntilToldAsync()
+    public async Task WaitForPushesAsync()
     {
         var now = TimeProvider.System.GetUtcNow();
         while (!Gaps.AllServedSince(now))
         {
-            if (TimeProvider.System.GetUtcNow() - now > Patience)
+            if (TimeProvider.System.GetUtcNow() - now > s_pushTimeout)
             {
                 throw new TimeoutException(
-                    $"A page received no push for {Patience.TotalSeconds} s: {Gaps.TakeLongest()}."
+                    $"A page received no push for {s_pushTimeout.TotalSeconds} s: {Gaps.TakeLongest()}."
                 );
             }
 
-            await Task.Delay(Pause, TimeProvider.System);
+            await Task.Delay(s_pause, TimeProvider.System);
         }
     }
 
@@ -60,7 +60,7 @@ internal sealed class ChaosPages : IAsyncDisposable
                 {
                     if (message.Method == "Events")
                     {
-                        Gaps.Served(reader);
+                        Gaps.RecordSuccess(reader);
                     }
                 }
             }
@@ -74,7 +74,7 @@ internal sealed class ChaosPages : IAsyncDisposable
                             or InvalidOperationException
                 )
             {
-                await Task.Delay(Pause, TimeProvider.System);
+                await Task.Delay(s_pause, TimeProvider.System);
             }
         }
     }

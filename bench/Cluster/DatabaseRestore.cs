@@ -13,7 +13,7 @@ internal static class DatabaseRestore
         await cluster.Server.StopAsync();
         await cluster.Server.BackUpAsync();
         await cluster.Server.StartAgainAsync();
-        await cluster.UntilWholeAsync(deadline.Token);
+        await cluster.UntilHealthyAsync(deadline.Token);
         await Venue.OpenAsync(cluster.Apis[0].Process.BaseAddress, ApiProcess.AdminToken, "lost", 1, deadline.Token);
         var silo = cluster.Silos[0].Process;
 
@@ -21,10 +21,10 @@ internal static class DatabaseRestore
         await cluster.Server.RestoreAsync();
         await cluster.Server.StartAgainAsync();
 
-        await silo.PrintsAsync(Problem).WaitAsync(deadline.Token);
+        await silo.WaitForOutputAsync(Problem).WaitAsync(deadline.Token);
         await cluster.Apis[0].Process.KillAsync();
         await cluster.Apis[0].StartAsync(deadline.Token);
-        await cluster.UntilWholeAsync(deadline.Token);
+        await cluster.UntilHealthyAsync(deadline.Token);
         await Venue.OpenAsync(cluster.Apis[0].Process.BaseAddress, ApiProcess.AdminToken, "kept", 1, deadline.Token);
         return "The silo stopped itself, and a new one serves the restored database.";
     }

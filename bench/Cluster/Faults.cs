@@ -110,7 +110,7 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
     {
         var process = Silo.Process;
         Silo.Database.Cut();
-        await process.EndsAsync(run.Cancel);
+        await process.WaitForExitAsync(run.Cancel);
         await run.WaitUntilServedAsync();
         Silo.Database.Heal();
     }
@@ -132,7 +132,7 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
         await cluster.Server.StopAsync();
         await Task.Delay(s_databaseOutage, TimeProvider.System, run.Cancel);
         await cluster.Server.StartAgainAsync();
-        await cluster.UntilWholeAsync(run.Cancel);
+        await cluster.UntilHealthyAsync(run.Cancel);
         await run.WaitUntilServedAsync();
         var after = await ReadGenerationsAsync();
         Check.That(before.SequenceEqual(after));
@@ -173,5 +173,5 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
     }
 
     private async Task<int[]> ReadGenerationsAsync() =>
-        [.. (await cluster.MembersAsync(run.Cancel)).Select(member => member.Generation)];
+        [.. (await cluster.GetMembersAsync(run.Cancel)).Select(member => member.Generation)];
 }

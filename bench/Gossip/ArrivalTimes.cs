@@ -31,7 +31,7 @@ internal sealed class ArrivalTimes(int scans, int pages)
     }
 
     /// <summary>Records the arrival of an event if its UUID belongs to this run.</summary>
-    public void TakeEvent(string uuid, ScanRun run, int page)
+    public void RecordEvent(string uuid, ScanRun run, int page)
     {
         if (uuid.StartsWith(run.Prefix, StringComparison.Ordinal))
         {
@@ -89,7 +89,7 @@ internal sealed class ArrivalTimes(int scans, int pages)
         return string.Join(
             " | ",
             new[] { acknowledgements, given, all }
-                .Select(list => Samples.Of(list))
+                .Select(list => Samples.From(list))
                 .Select(samples =>
                     string.Create(
                         CultureInfo.InvariantCulture,

@@ -57,7 +57,7 @@ internal static class DoubleEntry
 
     internal static void Describe(string what, IReadOnlyCollection<double> times)
     {
-        var samples = Samples.Of(times);
+        var samples = Samples.From(times);
         Console.WriteLine(
             string.Create(
                 CultureInfo.InvariantCulture,

@@ -9,7 +9,7 @@ namespace Actors.Bench.Gossip;
 internal static class DoubleEntryPolls
 {
     private const int Pairs = 60;
-    private static readonly TimeSpan Period = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_period = TimeSpan.FromSeconds(10);
 
     public static async Task RunAsync(ApiProcess api)
     {
@@ -51,7 +51,7 @@ internal static class DoubleEntryPolls
 
     private static async Task PollUntilKnownAsync(HttpClient client, Guid reader, Guid certificate, long cursor)
     {
-        await Task.Delay(Period * Random.Shared.NextDouble(), TimeProvider.System);
+        await Task.Delay(s_period * Random.Shared.NextDouble(), TimeProvider.System);
         object[] events =
         [
             new
@@ -62,7 +62,7 @@ internal static class DoubleEntryPolls
             },
         ];
         object since = cursor;
-        using var timer = new PeriodicTimer(Period);
+        using var timer = new PeriodicTimer(s_period);
         do
         {
             using var response = await client.PostAsJsonAsync($"/pointage/?uuid={reader}", new { events, since });

@@ -10,11 +10,11 @@ internal static class GossipBench
 {
     private const int ReaderCount = 200;
     private const int CertificateCount = 10_000;
-    private static readonly TimeSpan ArrivalTimeout = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan PollPeriod = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_arrivalTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_pollPeriod = TimeSpan.FromSeconds(10);
 
     /// <summary>The scan rates and durations. The first load is a warm-up.</summary>
-    private static readonly (int PerSecond, int Seconds)[] Loads =
+    private static readonly (int PerSecond, int Seconds)[] s_loads =
     [
         (100, 10),
         (50, 10),
@@ -58,7 +58,7 @@ internal static class GossipBench
         );
         Console.WriteLine("|---|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|");
         var next = -1;
-        foreach (var load in Loads)
+        foreach (var load in s_loads)
         {
             await MeasureAsync(api, silos, readers, load, () =>
                 certificates[Interlocked.Increment(ref next) % certificates.Length]
@@ -124,14 +124,14 @@ internal static class GossipBench
         );
         await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System);
         var before = Processor(silos);
-        var (apiBefore, clientBefore) = (ProcessUsage.Of(api.Id).Processor, Environment.CpuUsage.TotalTime);
+        var (apiBefore, clientBefore) = (ProcessUsage.Read(api.Id).Processor, Environment.CpuUsage.TotalTime);
         var started = Stopwatch.GetTimestamp();
         await run.SendAsync(number => pages[number % pages.Length].ScanAsync(number, certificate()));
-        await times.SettleAsync(ArrivalTimeout);
+        await times.SettleAsync(s_arrivalTimeout);
         var elapsed = Stopwatch.GetElapsedTime(started);
         var (used, apiUsed, clientUsed) = (
             (Processor(silos) - before) / elapsed,
-            (ProcessUsage.Of(api.Id).Processor - apiBefore) / elapsed,
+            (ProcessUsage.Read(api.Id).Processor - apiBefore) / elapsed,
             (Environment.CpuUsage.TotalTime - clientBefore) / elapsed
         );
         Console.WriteLine(
@@ -172,7 +172,7 @@ internal static class GossipBench
         var started = Stopwatch.GetTimestamp();
         var polling = Task.WhenAll(readers.Select((reader, i) => PollAsync(client, reader, i, run, times, stop.Token)));
         await run.SendAsync(number => scanners[number % scanners.Length].ScanAsync(number, certificate()));
-        await times.SettleAsync(ArrivalTimeout);
+        await times.SettleAsync(s_arrivalTimeout);
         await stop.CancelAsync();
         var bytes = (await polling).Sum();
         var used = (Processor(silos) - before) / Stopwatch.GetElapsedTime(started);
@@ -207,8 +207,8 @@ internal static class GossipBench
         var (bytes, since) = (0L, (object)TimeProvider.System.GetUtcNow().ToUnixTimeSeconds());
         try
         {
-            await Task.Delay(PollPeriod * Random.Shared.NextDouble(), TimeProvider.System, cancellationToken);
-            using var timer = new PeriodicTimer(PollPeriod);
+            await Task.Delay(s_pollPeriod * Random.Shared.NextDouble(), TimeProvider.System, cancellationToken);
+            using var timer = new PeriodicTimer(s_pollPeriod);
             do
             {
                 var more = true;
@@ -229,7 +229,7 @@ internal static class GossipBench
                     var data = JsonDocument.Parse(body).RootElement.GetProperty("data");
                     foreach (var row in data.GetProperty("events").EnumerateArray())
                     {
-                        times.TakeEvent(row.GetProperty("event").GetString()!, run, index);
+                        times.RecordEvent(row.GetProperty("event").GetString()!, run, index);
                     }
 
                     since = data.GetProperty("timestamp").Clone();
@@ -246,5 +246,5 @@ internal static class GossipBench
     }
 
     private static TimeSpan Processor(List<SiloProcess> silos) =>
-        silos.Aggregate(TimeSpan.Zero, (sum, silo) => sum + ProcessUsage.Of(silo.Id).Processor);
+        silos.Aggregate(TimeSpan.Zero, (sum, silo) => sum + ProcessUsage.Read(silo.Id).Processor);
 }

@@ -10,9 +10,9 @@ internal static class GossipWire
 {
     private const int Idle = 1_000;
     private const int Scanning = 200;
-    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(25);
-    private static readonly TimeSpan Resting = TimeSpan.FromSeconds(30);
-    private static readonly (int PerSecond, int Seconds)[] Loads = [(50, 8), (50, 10), (200, 10)];
+    private static readonly TimeSpan s_settling = TimeSpan.FromSeconds(25);
+    private static readonly TimeSpan s_resting = TimeSpan.FromSeconds(30);
+    private static readonly (int PerSecond, int Seconds)[] s_loads = [(50, 8), (50, 10), (200, 10)];
 
     public static async Task RunAsync()
     {
@@ -27,7 +27,7 @@ internal static class GossipWire
         var pages = await Task.WhenAll(
             readers.Select(reader => ScanPage.ConnectAsync(api.BaseAddress, reader, nothing))
         );
-        await Task.Delay(Settling, TimeProvider.System);
+        await Task.Delay(s_settling, TimeProvider.System);
         var (_, atRest) = await MeasureIdleAsync(cluster, $"{Idle:N0} connected pages, no scans");
         foreach (var page in pages)
         {
@@ -41,7 +41,7 @@ internal static class GossipWire
         );
         Console.WriteLine("|---:|---:|---:|---:|");
         var next = 0;
-        foreach (var load in Loads)
+        foreach (var load in s_loads)
         {
             await LoadAsync(cluster, readers[..Scanning], load, atRest, () =>
                 certificates[next++ % certificates.Length]
@@ -58,7 +58,7 @@ internal static class GossipWire
         var server = GetApiCpuTime(cluster);
         var bytes = GetBytesBetweenSilos(cluster);
         var started = Stopwatch.GetTimestamp();
-        await Task.Delay(Resting, TimeProvider.System);
+        await Task.Delay(s_resting, TimeProvider.System);
         var minutes = Stopwatch.GetElapsedTime(started).TotalMinutes;
         var perMinute = (GetSiloCpuTime(cluster) - silos).TotalSeconds / minutes;
         var perSecond = (GetBytesBetweenSilos(cluster) - bytes) / minutes / 60;
@@ -120,12 +120,12 @@ internal static class GossipWire
     /// </summary>
     private static long GetBytesBetweenSilos(ProcessCluster cluster) =>
         cluster.Silos.Sum(silo =>
-            cluster.Silos.Where(other => other != silo).Sum(other => silo.Network.PassedFor(other.Process.Id))
+            cluster.Silos.Where(other => other != silo).Sum(other => silo.Network.GetBytesForwarded(other.Process.Id))
         );
 
     private static TimeSpan GetSiloCpuTime(ProcessCluster cluster) =>
-        cluster.Silos.Aggregate(TimeSpan.Zero, (sum, silo) => sum + ProcessUsage.Of(silo.Process.Id).Processor);
+        cluster.Silos.Aggregate(TimeSpan.Zero, (sum, silo) => sum + ProcessUsage.Read(silo.Process.Id).Processor);
 
     private static TimeSpan GetApiCpuTime(ProcessCluster cluster) =>
-        ProcessUsage.Of(cluster.Apis[0].Process.Id).Processor;
+        ProcessUsage.Read(cluster.Apis[0].Process.Id).Processor;
 }

@@ -44,11 +44,11 @@ internal static class MeetingCalls
             $"is-running, {Meetings} meetings, {GetRate.Callers} connections, medians of {GetRate.Rounds} "
                 + $"rounds of {GetRate.Window.TotalSeconds:0} s"
         );
-        var health = GetRate.Ask(server.BaseAddress, "/healthz");
-        var asked = links.Select(link => GetRate.Ask(server.BaseAddress, link.Running)).ToList();
+        var health = GetRate.BuildRequest(server.BaseAddress, "/healthz");
+        var asked = links.Select(link => GetRate.BuildRequest(server.BaseAddress, link.Running)).ToList();
         var direct = links
             .Select(link =>
-                GetRate.Ask(
+                GetRate.BuildRequest(
                     bbb.Address,
                     $"/bigbluebutton/api/isMeetingRunning?meetingID={link.Running.Split('/')[4]}&checksum=0"
                 )
@@ -58,12 +58,12 @@ internal static class MeetingCalls
         await Task.Delay(TimeSpan.FromSeconds(4), TimeProvider.System);
         GetRate.Print("baseline: GET /healthz", server.BaseAddress, _ => health);
         GetRate.Print("baseline: calling the double directly", bbb.Address, number => direct[number % Meetings]);
-        var before = bbb.CallsOf("getMeetings");
+        var before = bbb.GetCallCount("getMeetings");
         GetRate.Print("is-running", server.BaseAddress, number => asked[number % Meetings]);
-        var calls = bbb.CallsOf("getMeetings") - before;
+        var calls = bbb.GetCallCount("getMeetings") - before;
         Console.WriteLine(
             $"  calls to BigBlueButton meanwhile: {calls} in {GetRate.Rounds * GetRate.Window.TotalSeconds:0} "
-                + $"s, all of them getMeetings ({bbb.CallsOf("isMeetingRunning")} isMeetingRunning calls, from the "
+                + $"s, all of them getMeetings ({bbb.GetCallCount("isMeetingRunning")} isMeetingRunning calls, from the "
                 + "baseline)"
         );
     }

@@ -9,7 +9,7 @@ namespace Actors.Bench.Meetings;
 internal static class MeetingMoves
 {
     private const int Deaths = 10;
-    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan s_retryDelay = TimeSpan.FromMilliseconds(100);
 
     public static async Task RunAsync()
     {
@@ -79,7 +79,7 @@ internal static class MeetingMoves
                 // The link redirected to the stopped BigBlueButton server.
             }
 
-            await Task.Delay(RetryDelay, TimeProvider.System);
+            await Task.Delay(s_retryDelay, TimeProvider.System);
         }
     }
 }

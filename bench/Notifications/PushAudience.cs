@@ -17,12 +17,12 @@ internal sealed class PushAudience(ApiProcess server, PushSink sink) : IDisposab
     private readonly object _keys = NewKeys();
 
     /// <summary>Returns the ID of the user with this number.</summary>
-    public static string UserOf(int number) => string.Create(CultureInfo.InvariantCulture, $"user-{number}");
+    public static string GetUserId(int number) => string.Create(CultureInfo.InvariantCulture, $"user-{number}");
 
     /// <summary>Subscribes one browser for each of the given number of users.</summary>
     public Task SubscribeAsync(int users) =>
         Parallel.ForAsync(0, users, new ParallelOptions { MaxDegreeOfParallelism = Callers }, async (number, _) =>
-            await SubscribeAsync(UserOf(number), sink.EndpointOf(number))
+            await SubscribeAsync(GetUserId(number), sink.GetEndpoint(number))
         );
 
     /// <summary>Subscribes a browser of a user.</summary>

@@ -15,10 +15,10 @@ internal static class PushDeliveries
     private const int BareRequests = 30_000;
     private const int BareCallers = 256;
     private const int BareBytes = 512;
-    private static readonly TimeSpan Down = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan DeliveryTimeout = TimeSpan.FromMinutes(10);
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(5);
-    private static readonly TimeSpan SingleSendInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_down = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_deliveryTimeout = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(5);
+    private static readonly TimeSpan s_singleSendInterval = TimeSpan.FromSeconds(1);
 
     private static readonly string[] s_settings = ["--Push:AllowPrivateEndpoints=true", "--Push:Http2Cleartext=true"];
 
@@ -37,7 +37,7 @@ internal static class PushDeliveries
         );
         if (arguments.Contains("kill", StringComparer.Ordinal))
         {
-            await KillAsync(server, sink, audience, [.. Enumerable.Range(0, users).Select(PushAudience.UserOf)]);
+            await KillAsync(server, sink, audience, [.. Enumerable.Range(0, users).Select(PushAudience.GetUserId)]);
             return;
         }
 
@@ -46,8 +46,8 @@ internal static class PushDeliveries
                 + $"{await BareAsync(sink):0} a second"
         );
 
-        var everybody = Enumerable.Range(0, users).Select(PushAudience.UserOf).ToList();
-        var accepted = Samples.Of(await MeasureAcceptanceAsync(audience, everybody));
+        var everybody = Enumerable.Range(0, users).Select(PushAudience.GetUserId).ToList();
+        var accepted = Samples.From(await MeasureAcceptanceAsync(audience, everybody));
         Console.WriteLine(
             $"from POST /api/notifications for {users} users to its 202: {accepted.Percentile(0.5):0} ms at "
                 + $"the median of {AcceptanceRounds}, {accepted.Percentile(1):0} at most"
@@ -55,12 +55,12 @@ internal static class PushDeliveries
 
         await DeliverAsync("all at once", server, sink, audience, everybody, down: null);
         await DeliverAsync(
-            $"after {Down.TotalSeconds:0} s without the push service",
+            $"after {s_down.TotalSeconds:0} s without the push service",
             server,
             sink,
             audience,
             everybody,
-            Down
+            s_down
         );
     }
 
@@ -79,22 +79,22 @@ internal static class PushDeliveries
                 summary = "Open again on Tuesday",
             }
         );
-        using var over = new CancellationTokenSource(DeliveryTimeout);
+        using var deadline = new CancellationTokenSource(s_deliveryTimeout);
         await UntilAsync(users.Count / 10);
         await server.KillAsync();
         var before = sink.Count;
         var began = Stopwatch.GetTimestamp();
-        await server.RestartAsync(over.Token, s_settings);
+        await server.RestartAsync(deadline.Token, s_settings);
         await UntilAsync(users.Count);
         Console.WriteLine(
             $"killed after {before} deliveries: {sink.Count} of {users.Count} delivered "
-                + $"{Stopwatch.GetElapsedTime(began, sink.LastAt).TotalSeconds:0.0} s later, {sink.Twice} of them "
+                + $"{Stopwatch.GetElapsedTime(began, sink.LastAt).TotalSeconds:0.0} s later, {sink.Duplicates} of them "
                 + "twice"
         );
 
         async Task UntilAsync(int count)
         {
-            while (sink.Count < count && !over.IsCancellationRequested)
+            while (sink.Count < count && !deadline.IsCancellationRequested)
             {
                 await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System);
             }
@@ -135,7 +135,7 @@ internal static class PushDeliveries
         TimeSpan? down
     )
     {
-        var before = ProcessUsage.Of(server.Id);
+        var before = ProcessUsage.Read(server.Id);
         sink.Expect(users.Count);
         if (down is not null)
         {
@@ -160,26 +160,26 @@ internal static class PushDeliveries
             began = Stopwatch.GetTimestamp();
         }
 
-        using var over = new CancellationTokenSource(DeliveryTimeout);
-        var singles = MeasureSingleSendsAsync(what, sink, audience, users.Count, over.Token);
-        var most = 0L;
-        while (sink.Count < users.Count && !over.IsCancellationRequested)
+        using var deadline = new CancellationTokenSource(s_deliveryTimeout);
+        var singles = MeasureSingleSendsAsync(what, sink, audience, users.Count, deadline.Token);
+        var peakBytes = 0L;
+        while (sink.Count < users.Count && !deadline.IsCancellationRequested)
         {
-            most = Math.Max(most, server.ResidentBytes);
+            peakBytes = Math.Max(peakBytes, server.ResidentBytes);
             await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System);
         }
 
         var took = Stopwatch.GetElapsedTime(began, sink.LastAt);
-        var used = ProcessUsage.Of(server.Id).Since(before);
-        var single = Samples.Of(await singles);
+        var used = ProcessUsage.Read(server.Id).Since(before);
+        var single = Samples.From(await singles);
         Console.WriteLine(what);
         Console.WriteLine(
             $"  202 after {accepted.TotalMilliseconds:0} ms; {sink.Count} of {users.Count} delivered in "
-                + $"{took.TotalSeconds:0.0} s, {sink.Count / took.TotalSeconds:0} a second, {sink.Twice} of them "
+                + $"{took.TotalSeconds:0.0} s, {sink.Count / took.TotalSeconds:0} a second, {sink.Duplicates} of them "
                 + "twice"
         );
         Console.WriteLine(
-            $"  API process: {most >> 20} MB at most, {used.Processor.TotalSeconds:0} s of processor, "
+            $"  API process: {peakBytes >> 20} MB at most, {used.Processor.TotalSeconds:0} s of processor, "
                 + $"{used.Written >> 20} MB written"
         );
         Console.WriteLine(
@@ -193,14 +193,14 @@ internal static class PushDeliveries
         PushSink sink,
         PushAudience audience,
         int others,
-        CancellationToken over
+        CancellationToken deadline
     )
     {
         var times = new List<double>();
-        for (var i = 0; sink.Count < others && !over.IsCancellationRequested; i++)
+        for (var i = 0; sink.Count < others && !deadline.IsCancellationRequested; i++)
         {
             var user = string.Create(CultureInfo.InvariantCulture, $"single-{what.Length}-{i}");
-            await audience.SubscribeAsync(user, sink.EndpointOf(user));
+            await audience.SubscribeAsync(user, sink.GetEndpoint(user));
             var began = Stopwatch.GetTimestamp();
             await audience.SendAsync(
                 new
@@ -210,15 +210,15 @@ internal static class PushDeliveries
                     summary = "Your permit is ready",
                 }
             );
-            while (sink.ArrivedAt(user) is null && !over.IsCancellationRequested)
+            while (sink.ArrivedAt(user) is null && !deadline.IsCancellationRequested)
             {
-                await Task.Delay(Pause, TimeProvider.System, over);
+                await Task.Delay(s_pause, TimeProvider.System, deadline);
             }
 
             times.Add(
                 Stopwatch.GetElapsedTime(began, sink.ArrivedAt(user) ?? Stopwatch.GetTimestamp()).TotalMilliseconds
             );
-            await Task.Delay(SingleSendInterval, TimeProvider.System, CancellationToken.None);
+            await Task.Delay(s_singleSendInterval, TimeProvider.System, CancellationToken.None);
         }
 
         return times;
@@ -236,7 +236,7 @@ internal static class PushDeliveries
             new ParallelOptions { MaxDegreeOfParallelism = BareCallers },
             async (_, cancellationToken) =>
             {
-                using var request = new HttpRequestMessage(HttpMethod.Post, sink.EndpointOf("bare"))
+                using var request = new HttpRequestMessage(HttpMethod.Post, sink.GetEndpoint("bare"))
                 {
                     Version = HttpVersion.Version20,
                     VersionPolicy = HttpVersionPolicy.RequestVersionExact,

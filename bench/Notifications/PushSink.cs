@@ -26,14 +26,14 @@ internal sealed class PushSink : IAsyncDisposable
     public long LastAt { get; private set; }
 
     /// <summary>The number of duplicate deliveries.</summary>
-    public int Twice => _deliveries.Sum(times => Math.Max(0, times - 1));
+    public int Duplicates => _deliveries.Sum(times => Math.Max(0, times - 1));
 
     /// <summary>Returns the endpoint of a counted device.</summary>
-    public Uri EndpointOf(int device) =>
+    public Uri GetEndpoint(int device) =>
         new(string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{_port}{Prefix}{device}"));
 
     /// <summary>Returns the endpoint of a device whose arrival time is recorded.</summary>
-    public Uri EndpointOf(string device) => new($"http://127.0.0.1:{_port}{Prefix}{device}");
+    public Uri GetEndpoint(string device) => new($"http://127.0.0.1:{_port}{Prefix}{device}");
 
     /// <summary>Resets the counters for this many devices.</summary>
     public void Expect(int devices)

@@ -11,9 +11,9 @@ internal static class PermitDelays
 {
     private const int Watched = 20;
     private const int FirstWatched = 9_000_000;
-    private static readonly TimeSpan Allowed = TimeSpan.FromDays(7);
-    private static readonly TimeSpan UntilTheFirst = TimeSpan.FromSeconds(45);
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan s_allowed = TimeSpan.FromDays(7);
+    private static readonly TimeSpan s_untilTheFirst = TimeSpan.FromSeconds(45);
+    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(200);
 
     public static async Task RunAsync(string[] arguments)
     {
@@ -27,23 +27,27 @@ internal static class PermitDelays
             staff,
             Enumerable
                 .Range(0, count)
-                .Select(i => new SampleDossier().Numbered(1_000_000 + i).In("received", now.AddMinutes(-i % 7_200)))
+                .Select(i =>
+                    new SampleDossier().WithNumber(1_000_000 + i).WithState("received", now.AddMinutes(-i % 7_200))
+                )
         );
-        var limit = TimeProvider.System.GetUtcNow() + UntilTheFirst;
+        var limit = TimeProvider.System.GetUtcNow() + s_untilTheFirst;
         var limits = Enumerable
             .Range(0, Watched)
-            .ToDictionary(i => new SampleDossier().Numbered(FirstWatched + i).Key, i => limit.AddSeconds(i));
+            .ToDictionary(i => new SampleDossier().WithNumber(FirstWatched + i).Key, i => limit.AddSeconds(i));
         await ImportAsync(
             staff,
             Enumerable
                 .Range(0, Watched)
                 .Select(i =>
-                    new SampleDossier().Numbered(FirstWatched + i).In("received", limit.AddSeconds(i) - Allowed)
+                    new SampleDossier()
+                        .WithNumber(FirstWatched + i)
+                        .WithState("received", limit.AddSeconds(i) - s_allowed)
                 )
         );
         Console.WriteLine(
             $"{count:N0} open dossiers; {Watched} more fall due a second apart, starting in "
-                + $"{UntilTheFirst.TotalSeconds:0} s; kill -9 and restart"
+                + $"{s_untilTheFirst.TotalSeconds:0} s; kill -9 and restart"
         );
         await server.KillAsync();
         await server.RestartAsync(CancellationToken.None);
@@ -51,7 +55,7 @@ internal static class PermitDelays
         var late = new Dictionary<string, TimeSpan>(StringComparer.Ordinal);
         while (late.Count < Watched)
         {
-            await Task.Delay(Pause, TimeProvider.System);
+            await Task.Delay(s_pause, TimeProvider.System);
             var alerts = JsonNode.Parse(
                 await again.GetStringAsync(new Uri("/api/alerts?open=true", UriKind.Relative))
             )!;

@@ -9,7 +9,7 @@ namespace Actors.Bench.Permits;
 internal static class PermitOffice
 {
     private const int First = 1_000_000;
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(50);
 
     public static async Task RunAsync(string[] arguments)
     {
@@ -47,10 +47,10 @@ internal static class PermitOffice
             File.Delete(file);
         }
 
-        var health = GetRate.Ask(server.BaseAddress, "/healthz");
+        var health = GetRate.BuildRequest(server.BaseAddress, "/healthz");
         GetRate.Print("baseline: GET /healthz", server.BaseAddress, _ => health);
         GetRate.Print("permit checks, each recorded", server.BaseAddress, number =>
-            GetRate.Ask(
+            GetRate.BuildRequest(
                 server.BaseAddress,
                 $"/api/v1/apt_validity_check/{First + (number % (count / 2) * 2)}/1990-12-10"
             )
@@ -70,13 +70,13 @@ internal static class PermitOffice
         using var lines = new StreamWriter(path);
         for (var i = 0; i < count; i++)
         {
-            var dossier = new SampleDossier().Numbered(First + i);
+            var dossier = new SampleDossier().WithNumber(First + i);
             lines.WriteLine(
                 i % 2 == 0
                     ? dossier
-                        .In("closed", decided.AddSeconds(i))
-                        .Lasting(today.AddDays(-20), today.AddDays(60 + (i % 100)))
-                    : dossier.In("received", now.AddMinutes(-i % 20_000))
+                        .WithState("closed", decided.AddSeconds(i))
+                        .WithDates(today.AddDays(-20), today.AddDays(60 + (i % 100)))
+                    : dossier.WithState("received", now.AddMinutes(-i % 20_000))
             );
         }
 
@@ -113,7 +113,7 @@ internal static class PermitOffice
                 return;
             }
 
-            await Task.Delay(Pause, TimeProvider.System);
+            await Task.Delay(s_pause, TimeProvider.System);
         }
     }
 

@@ -37,7 +37,7 @@ internal sealed class BenchTerminal(Uri server, string token) : IAsyncDisposable
     /// Reconnects after the connection broke, retrying until it succeeds. print-winapp waits five seconds between
     /// attempts, and the benchmarks use a shorter delay.
     /// </summary>
-    public async Task ReconnectAsync(TimeSpan between)
+    public async Task ReconnectAsync(TimeSpan retryDelay)
     {
         await _reading.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         while (true)
@@ -53,13 +53,13 @@ internal sealed class BenchTerminal(Uri server, string token) : IAsyncDisposable
             catch (Exception exception)
                 when (exception is WebSocketException or HttpRequestException or TimeoutException or IOException)
             {
-                await Task.Delay(between, TimeProvider.System, _stop.Token);
+                await Task.Delay(retryDelay, TimeProvider.System, _stop.Token);
             }
         }
     }
 
     /// <summary>Waits for the next job and returns the timestamp of its arrival.</summary>
-    public Task<long> JobAsync()
+    public Task<long> WaitForJobAsync()
     {
         _job = NewJob();
         return _job.Task;

@@ -8,7 +8,7 @@ internal sealed class PdfCorpus : IDisposable
     private const int CutFilesPerKind = 40;
 
     /// <summary>Some files make either program hang. They count as rejected.</summary>
-    private static readonly TimeSpan CheckTimeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_checkTimeout = TimeSpan.FromSeconds(10);
     private static readonly int[] s_cutPercents = [25, 50, 75, 90];
 
     private Process _checker = StartChecker();
@@ -100,7 +100,7 @@ internal sealed class PdfCorpus : IDisposable
     {
         const string Label = "Pages:";
         using var process = Start("pdfinfo", path);
-        using var limit = new CancellationTokenSource(CheckTimeout);
+        using var limit = new CancellationTokenSource(s_checkTimeout);
         await using var kill = limit.Token.Register(process.Kill);
         var lines = (await process.StandardOutput.ReadToEndAsync(CancellationToken.None)).Split('\n');
         return ParsePageCount(
@@ -110,7 +110,7 @@ internal sealed class PdfCorpus : IDisposable
 
     private async Task<int> CheckAsync(string path)
     {
-        using var limit = new CancellationTokenSource(CheckTimeout);
+        using var limit = new CancellationTokenSource(s_checkTimeout);
         await using var kill = limit.Token.Register(_checker.Kill);
         await _checker.StandardInput.WriteLineAsync(path);
         var response = await _checker.StandardOutput.ReadLineAsync(CancellationToken.None);

@@ -8,7 +8,7 @@ internal static class PrintCluster
 {
     private const int Deaths = 5;
     private const int StormTerminals = 500;
-    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan s_retryDelay = TimeSpan.FromMilliseconds(100);
 
     public static async Task RunAsync()
     {
@@ -71,11 +71,11 @@ internal static class PrintCluster
                 shop,
                 terminals,
                 GetOtherClient,
-                count == 1 ? PrintJobs.ToMeasure - 1 : PrintJobs.ToWarmUp
+                count == 1 ? PrintJobs.MeasuredJobs - 1 : PrintJobs.WarmUpJobs
             );
             Console.WriteLine(
                 $"{count, 6} terminals: "
-                    + $"{await PrintJobs.RunAsync(shop, terminals, GetOtherClient, PrintJobs.ToMeasure)}"
+                    + $"{await PrintJobs.RunAsync(shop, terminals, GetOtherClient, PrintJobs.MeasuredJobs)}"
             );
         }
     }
@@ -100,7 +100,7 @@ internal static class PrintCluster
             var start = Stopwatch.GetTimestamp();
             await dying.KillAsync();
             some.ForEach(terminal => terminal.Server = living.BaseAddress);
-            await Task.WhenAll(some.Select(terminal => terminal.ReconnectAsync(RetryDelay)));
+            await Task.WhenAll(some.Select(terminal => terminal.ReconnectAsync(s_retryDelay)));
             times.Add(Stopwatch.GetElapsedTime(start).TotalMilliseconds);
             await dying.RestartAsync(CancellationToken.None, "--ConnectionStrings:Actors", database);
         }

@@ -6,20 +6,20 @@ namespace Actors.Bench.Printing;
 internal static class PrintJobs
 {
     /// <summary>The number of jobs that completes JIT compilation.</summary>
-    public const int ToWarmUp = 500;
+    public const int WarmUpJobs = 500;
 
     /// <summary>The number of measured jobs.</summary>
-    public const int ToMeasure = 1_000;
+    public const int MeasuredJobs = 1_000;
 
     /// <summary>Runs the jobs, and reports the same client's GET /healthz latency as a baseline.</summary>
     /// <param name="shop">Uploads the file to print.</param>
     /// <param name="terminals">The terminals, which are used in turn.</param>
-    /// <param name="clientOf">Returns the client that submits jobs for a terminal.</param>
+    /// <param name="getClient">Returns the client that submits jobs for a terminal.</param>
     /// <param name="jobs">The number of jobs.</param>
     public static async Task<Samples> RunAsync(
         PrintShop shop,
         IReadOnlyList<BenchTerminal> terminals,
-        Func<BenchTerminal, HttpClient> clientOf,
+        Func<BenchTerminal, HttpClient> getClient,
         int jobs
     )
     {
@@ -29,14 +29,14 @@ internal static class PrintJobs
         for (var i = 0; i < jobs; i++)
         {
             var terminal = terminals[i * 7 % terminals.Count];
-            var client = clientOf(terminal);
+            var client = getClient(terminal);
             var asked = Stopwatch.GetTimestamp();
             using (var health = await client.GetAsync(new Uri("/healthz", UriKind.Relative)))
             {
                 baseline.Add(Stopwatch.GetElapsedTime(asked).TotalMilliseconds);
             }
 
-            var job = terminal.JobAsync();
+            var job = terminal.WaitForJobAsync();
             var started = Stopwatch.GetTimestamp();
             using var response = await client.PostAsJsonAsync(
                 new Uri("/print/qr", UriKind.Relative),
@@ -48,14 +48,14 @@ internal static class PrintJobs
             }
         }
 
-        if (jobs >= ToMeasure)
+        if (jobs >= MeasuredJobs)
         {
             Console.WriteLine(
-                $"         baseline GET /healthz by the same client: {Samples.Of(baseline)}; {samples.Count} "
+                $"         baseline GET /healthz by the same client: {Samples.From(baseline)}; {samples.Count} "
                     + $"of {jobs} jobs were accepted"
             );
         }
 
-        return Samples.Of(samples);
+        return Samples.From(samples);
     }
 }

@@ -8,8 +8,8 @@ internal static class PrintTerminals
 {
     private const int StormTerminals = 500;
     private const int IdleTerminals = 4_000;
-    private static readonly TimeSpan Rest = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan s_rest = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_retryDelay = TimeSpan.FromMilliseconds(100);
 
     public static async Task RunAsync()
     {
@@ -24,10 +24,10 @@ internal static class PrintTerminals
             var connecting = Stopwatch.GetTimestamp();
             var added = await AddAsync(server, shop, terminals, count - terminals.Count);
             var connected = Stopwatch.GetElapsedTime(connecting);
-            await PrintJobs.RunAsync(shop, terminals, _ => client, PrintJobs.ToWarmUp);
+            await PrintJobs.RunAsync(shop, terminals, _ => client, PrintJobs.WarmUpJobs);
             Console.WriteLine(
                 $"{count, 6} terminals: "
-                    + $"{await PrintJobs.RunAsync(shop, terminals, _ => client, PrintJobs.ToMeasure)}; the last "
+                    + $"{await PrintJobs.RunAsync(shop, terminals, _ => client, PrintJobs.MeasuredJobs)}; the last "
                     + $"{added} connected in {connected.TotalMilliseconds:0} ms"
             );
         }
@@ -46,10 +46,10 @@ internal static class PrintTerminals
     /// </summary>
     private static async Task MeasureIdleMemoryAsync(ApiProcess server, PrintShop shop, List<BenchTerminal> terminals)
     {
-        await Task.Delay(Rest, TimeProvider.System);
+        await Task.Delay(s_rest, TimeProvider.System);
         var before = server.ResidentBytes;
         var added = await AddAsync(server, shop, terminals, IdleTerminals);
-        await Task.Delay(Rest, TimeProvider.System);
+        await Task.Delay(s_rest, TimeProvider.System);
         var after = server.ResidentBytes;
         Console.WriteLine(
             $"{added} more idle terminals: {(after - before) / added / 1000.0:0.0} KB each; the API process "
@@ -81,14 +81,14 @@ internal static class PrintTerminals
 
         terminals.RemoveRange(StormTerminals, terminals.Count - StormTerminals);
         await server.KillAsync();
-        var coming = some.Select(terminal => terminal.ReconnectAsync(RetryDelay)).ToList();
+        var coming = some.Select(terminal => terminal.ReconnectAsync(s_retryDelay)).ToList();
         var start = Stopwatch.GetTimestamp();
         await server.RestartAsync(CancellationToken.None, "--MAX_PAGE_COUNT", "50");
         var up = Stopwatch.GetElapsedTime(start);
         await Task.WhenAll(coming);
         var served = Stopwatch.GetElapsedTime(start);
         Console.WriteLine(
-            $"kill -9 with {some.Count} terminals that retry every {RetryDelay.TotalMilliseconds:0} ms: the "
+            $"kill -9 with {some.Count} terminals that retry every {s_retryDelay.TotalMilliseconds:0} ms: the "
                 + $"API process responds after {up.TotalMilliseconds:0} ms, all show a code "
                 + $"{(served - up).TotalMilliseconds:0} ms later"
         );

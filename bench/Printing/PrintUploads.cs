@@ -5,10 +5,10 @@ internal static class PrintUploads
 {
     private const int FileBytes = 189_000;
     private const int Rounds = 3;
-    private static readonly TimeSpan Window = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_window = TimeSpan.FromSeconds(5);
 
     /// <summary>Authenticates as an integration, because a member's quota would not allow this many files.</summary>
-    private static readonly string Bot = $"Authorization: Bearer {ApiProcess.AdminToken}\r\n";
+    private static readonly string s_authorizationHeader = $"Authorization: Bearer {ApiProcess.AdminToken}\r\n";
 
     public static async Task RunAsync()
     {
@@ -21,11 +21,11 @@ internal static class PrintUploads
             "POST /print/file",
             "application/json",
             """{"filename":"a.pdf"}"""u8.ToArray(),
-            Bot
+            s_authorizationHeader
         );
         var upload = Multipart(PdfBuilder.OfLength(FileBytes));
         Console.WriteLine(
-            $"medians of {Rounds} rounds of {Window.TotalSeconds:0} s; print-api registered 142 a second and "
+            $"medians of {Rounds} rounds of {s_window.TotalSeconds:0} s; print-api registered 142 a second and "
                 + "took 42 files of 189 KB a second"
         );
         foreach (var callers in (int[])[16, 64])
@@ -41,7 +41,7 @@ internal static class PrintUploads
                 connection.Send(
                     Encoding.ASCII.GetBytes(
                         $"POST /print/file/{pin} HTTP/1.1\r\nHost: "
-                            + $"{server.BaseAddress.Authority}\r\n{Bot}Content-Type: multipart/form-data; "
+                            + $"{server.BaseAddress.Authority}\r\n{s_authorizationHeader}Content-Type: multipart/form-data; "
                             + $"boundary=cut\r\nContent-Length: {upload.Length}\r\n\r\n"
                     )
                 );
@@ -61,7 +61,7 @@ internal static class PrintUploads
                     .ToList();
                 var until =
                     TimeProvider.System.GetTimestamp()
-                    + (long)(Window.TotalSeconds * TimeProvider.System.TimestampFrequency);
+                    + (long)(s_window.TotalSeconds * TimeProvider.System.TimestampFrequency);
                 var result = ClosedLoop.Run(connections, (number, connection) =>
                 {
                     exchange(number, connection);

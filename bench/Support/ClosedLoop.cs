@@ -27,7 +27,7 @@ internal static class ClosedLoop
         Array.ForEach(threads, thread => thread.Join());
         return failures.Count > 0
             ? throw new InvalidOperationException($"{failures.Count} connections failed.", failures[0])
-            : new LoopResult(Stopwatch.GetElapsedTime(started), Samples.Of(latencies.SelectMany(own => own)));
+            : new LoopResult(Stopwatch.GetElapsedTime(started), Samples.From(latencies.SelectMany(own => own)));
 
         List<double> Loop(int number)
         {
@@ -44,12 +44,12 @@ internal static class ClosedLoop
                 }
             }
 #pragma warning disable CA1031 // Rethrown to the caller, because any failure invalidates the measurement.
-            catch (Exception failure)
+            catch (Exception exception)
 #pragma warning restore CA1031
             {
                 lock (failures)
                 {
-                    failures.Add(failure);
+                    failures.Add(exception);
                 }
             }
 

@@ -4,8 +4,8 @@ namespace Actors.Bench.Support;
 internal static class DiskSync
 {
     private const int FileBytes = 32 << 20;
-    private static readonly int[] Sizes = [4 << 10, 64 << 10, 256 << 10];
-    private static readonly TimeSpan Window = TimeSpan.FromSeconds(1);
+    private static readonly int[] s_sizes = [4 << 10, 64 << 10, 256 << 10];
+    private static readonly TimeSpan s_window = TimeSpan.FromSeconds(1);
 
     /// <summary>
     /// Overwrites a file in the folder block by block, flushing each block to disk, and prints the rates.
@@ -21,7 +21,7 @@ internal static class DiskSync
             bufferSize: 0,
             FileOptions.DeleteOnClose
         );
-        var bytes = new byte[Sizes[^1]];
+        var bytes = new byte[s_sizes[^1]];
         Random.Shared.NextBytes(bytes);
         for (var at = 0; at < FileBytes; at += bytes.Length)
         {
@@ -29,11 +29,11 @@ internal static class DiskSync
         }
 
         file.Flush(flushToDisk: true);
-        foreach (var size in Sizes)
+        foreach (var size in s_sizes)
         {
             var count = 0;
             var started = Stopwatch.GetTimestamp();
-            for (; Stopwatch.GetElapsedTime(started) < Window; count++)
+            for (; Stopwatch.GetElapsedTime(started) < s_window; count++)
             {
                 file.Position = (long)count * size % (FileBytes - size);
                 file.Write(bytes, 0, size);

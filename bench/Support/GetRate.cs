@@ -12,14 +12,14 @@ internal static class GetRate
     public static readonly TimeSpan Window = TimeSpan.FromSeconds(5);
 
     /// <summary>Builds the bytes of a GET request.</summary>
-    public static byte[] Ask(Uri server, string path) =>
+    public static byte[] BuildRequest(Uri server, string path) =>
         Encoding.ASCII.GetBytes($"GET {path} HTTP/1.1\r\nHost: {server.Authority}\r\n\r\n");
 
     /// <summary>Measures the request rate and prints it.</summary>
-    /// <param name="what">The label to print.</param>
+    /// <param name="label">The label to print.</param>
     /// <param name="server">The base address to connect to.</param>
     /// <param name="request">Returns the request for a sequence number, starting at 1.</param>
-    public static void Print(string what, Uri server, Func<int, byte[]> request)
+    public static void Print(string label, Uri server, Func<int, byte[]> request)
     {
         var rates = new List<double>();
         Samples? latencies = null;
@@ -40,6 +40,6 @@ internal static class GetRate
             latencies = result.Latencies;
         }
 
-        Console.WriteLine($"{what, -56} {rates.Order().ElementAt(Rounds / 2), 9:0} a second; last round {latencies}");
+        Console.WriteLine($"{label, -56} {rates.Order().ElementAt(Rounds / 2), 9:0} a second; last round {latencies}");
     }
 }

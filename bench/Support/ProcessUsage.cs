@@ -5,7 +5,7 @@ namespace Actors.Bench.Support;
 /// <param name="Written">The bytes written to disk on Linux, or 0 on other systems.</param>
 internal sealed record ProcessUsage(TimeSpan Processor, long Written)
 {
-    public static ProcessUsage Of(int id)
+    public static ProcessUsage Read(int id)
     {
         using var process = Process.GetProcessById(id);
         return new(process.TotalProcessorTime, ReadBytesWritten(id));

@@ -9,7 +9,7 @@ namespace Actors.Bench.Support;
 /// </summary>
 internal sealed class RawConnection : IDisposable
 {
-    private static readonly TimeSpan ReceiveTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_receiveTimeout = TimeSpan.FromSeconds(30);
 
     private readonly Socket _socket = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp)
     {
@@ -19,7 +19,7 @@ internal sealed class RawConnection : IDisposable
 
     public RawConnection(Uri server)
     {
-        _socket.ReceiveTimeout = (int)ReceiveTimeout.TotalMilliseconds;
+        _socket.ReceiveTimeout = (int)s_receiveTimeout.TotalMilliseconds;
         _socket.Connect(server.Host, server.Port);
     }
 

@@ -7,7 +7,7 @@ internal sealed class Samples
     private readonly List<double> _milliseconds = [];
 
     /// <summary>Creates a collection from latencies in milliseconds.</summary>
-    public static Samples Of(IEnumerable<double> milliseconds)
+    public static Samples From(IEnumerable<double> milliseconds)
     {
         var samples = new Samples();
         samples._milliseconds.AddRange(milliseconds);
@@ -45,7 +45,7 @@ internal sealed class Samples
     /// <summary>
     /// Returns the latency in milliseconds at a quantile between 0 and 1, or NaN if there are no samples.
     /// </summary>
-    public double Percentile(double share)
+    public double Percentile(double quantile)
     {
         lock (_lock)
         {
@@ -55,7 +55,7 @@ internal sealed class Samples
             }
 
             _milliseconds.Sort();
-            return _milliseconds[(int)Math.Min(_milliseconds.Count - 1, share * _milliseconds.Count)];
+            return _milliseconds[(int)Math.Min(_milliseconds.Count - 1, quantile * _milliseconds.Count)];
         }
     }
 

@@ -8,7 +8,7 @@ internal static class AnswerOnScreen
 {
     private const int Codes = 45;
     private const int DecoderRounds = 240;
-    private static readonly TimeSpan RunTimeout = TimeSpan.FromSeconds(100);
+    private static readonly TimeSpan s_runTimeout = TimeSpan.FromSeconds(100);
 
     public static async Task RunAsync(string[] arguments)
     {
@@ -51,7 +51,7 @@ internal static class AnswerOnScreen
             "count => Object.keys(answerOnScreen.shown).length === count && "
                 + "Object.keys(answerOnScreen.answers).length >= count - 1",
             Codes,
-            new() { Timeout = (float)RunTimeout.TotalMilliseconds, PollingInterval = 1_000 }
+            new() { Timeout = (float)s_runTimeout.TotalMilliseconds, PollingInterval = 1_000 }
         );
         await phone.Page.WaitForTimeoutAsync(1_000);
         var seen = await phone.Page.EvaluateAsync<JsonElement>("() => answerOnScreen");

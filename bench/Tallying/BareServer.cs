@@ -14,7 +14,7 @@ internal sealed class BareServer : IAsyncDisposable
     /// <summary>The first argument of the child process.</summary>
     public const string Argument = "bare";
 
-    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan s_interval = TimeSpan.FromMilliseconds(10);
 
     private BareServer(Process process, Uri address) => (Process, Address) = (process, address);
 
@@ -106,7 +106,7 @@ internal sealed class BareServer : IAsyncDisposable
                 }
             );
             batch.Clear();
-            await Task.Delay(Interval, TimeProvider.System);
+            await Task.Delay(s_interval, TimeProvider.System);
         }
     }
 }

@@ -9,7 +9,7 @@ internal static class CatchUp
     private const int Batch = 1_000;
     private const int Missed = 10_000;
     private const int Rounds = 5;
-    private static readonly int[] Sizes = [1_000, 10_000, 30_000, 100_000];
+    private static readonly int[] s_sizes = [1_000, 10_000, 30_000, 100_000];
 
     public static async Task RunAsync()
     {
@@ -22,7 +22,7 @@ internal static class CatchUp
             $"{"events in the log", 18} {"sync of 1,000, ms", 20} {"last 10,000, ms", 16} {"requests", 9} "
                 + $"{"bytes", 11} {"bare, ms", 9} {"all, ms", 9} {"per 1,000", 10} {"database, bytes per event", 26}"
         );
-        foreach (var size in Sizes)
+        foreach (var size in s_sizes)
         {
             var appends = new Samples();
             while ((cursors.Count - 1) * Batch < size)

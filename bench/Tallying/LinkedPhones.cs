@@ -8,7 +8,7 @@ internal static class LinkedPhones
 {
     private const int Rounds = 30;
     private const int Missed = 10_000;
-    private static readonly TimeSpan Rest = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_rest = TimeSpan.FromMinutes(1);
 
     public static async Task RunAsync()
     {
@@ -116,13 +116,13 @@ internal static class LinkedPhones
             await Task.Delay(TimeSpan.FromMilliseconds(500), TimeProvider.System);
         }
 
-        var samples = Samples.Of(times);
+        var samples = Samples.From(times);
         return $"p50 {samples.Percentile(0.5):0} ms, p95 {samples.Percentile(0.95):0} ms";
     }
 
     private static async Task<string> MeasureIdleAsync(DoorPhone phone)
     {
-        await Task.Delay(Rest / 2, TimeProvider.System);
+        await Task.Delay(s_rest / 2, TimeProvider.System);
         await phone.RunAsync(
             """
             (self.realSend ??= RTCDataChannel.prototype.send), (self.messages = 0),
@@ -133,12 +133,12 @@ internal static class LinkedPhones
             .Where(id => File.ReadAllText($"/proc/{id}/comm").StartsWith("chrom", StringComparison.Ordinal))
             .ToList();
         var (used, sent) = (Used(), await phone.Host.ReadSentAsync());
-        await Task.Delay(Rest, TimeProvider.System);
+        await Task.Delay(s_rest, TimeProvider.System);
         var (packets, bytes) = await phone.Host.ReadSentAsync();
         return $"{await phone.RunAsync("messages")} messages, {packets - sent.Packets} packets, "
             + $"{(bytes - sent.Bytes) / 1000d:0.0} kB, {Used() - used:0} ms";
 
-        double Used() => processes.Sum(id => ProcessUsage.Of(id).Processor.TotalMilliseconds);
+        double Used() => processes.Sum(id => ProcessUsage.Read(id).Processor.TotalMilliseconds);
     }
 
     /// <summary>

@@ -58,7 +58,7 @@ internal static class OpenConsoles
         await MeasureTableAsync(door);
 
         static double Median(List<(double Answer, long Heap)> all) =>
-            Samples.Of(all.Select(round => round.Answer)).Percentile(0.5);
+            Samples.From(all.Select(round => round.Answer)).Percentile(0.5);
 
         static double Growth(List<(double Answer, long Heap)> all) =>
             (all[^1].Heap - all[0].Heap) / 1e6 / (all.Count - 1);
@@ -79,18 +79,18 @@ internal static class OpenConsoles
             var pages = await Task.WhenAll(
                 door.Readers.Select(reader => ScanPage.ConnectAsync(door.Api.BaseAddress, reader, run))
             );
-            var used = ProcessUsage.Of(door.Api.Id);
+            var used = ProcessUsage.Read(door.Api.Id);
             await run.SendAsync(number => pages[number % pages.Length].ScanAsync(number, waiting.Dequeue()));
             using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(1));
-            while (pages.Sum(page => page.Answers.Count) < run.Count)
+            while (pages.Sum(page => page.ResponseTimes.Count) < run.Count)
             {
                 await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, timeout.Token);
             }
 
-            var cores = ProcessUsage.Of(door.Api.Id).Since(used).Processor.TotalSeconds / Seconds;
+            var cores = ProcessUsage.Read(door.Api.Id).Since(used).Processor.TotalSeconds / Seconds;
             await Task.WhenAll(pages.Select(page => page.DisposeAsync().AsTask()));
             var (answers, heap) = (
-                Samples.Of(pages.SelectMany(page => page.Answers)),
+                Samples.From(pages.SelectMany(page => page.ResponseTimes)),
                 await ManagedHeap.LiveBytesAsync(door.Api.Id)
             );
             Console.WriteLine(

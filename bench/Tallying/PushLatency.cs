@@ -8,10 +8,10 @@ internal static class PushLatency
 {
     private const int PageCount = 50;
     private const int CertificateCount = 5_000;
-    private static readonly TimeSpan PushTimeout = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan s_pushTimeout = TimeSpan.FromSeconds(15);
 
     /// <summary>The scan rate, the number of scanning pages and the duration of each load.</summary>
-    private static readonly (int PerSecond, int Scanning, int Seconds)[] Loads =
+    private static readonly (int PerSecond, int Scanning, int Seconds)[] s_loads =
     [
         (10, 1, 5),
         (100, 50, 5),
@@ -20,7 +20,7 @@ internal static class PushLatency
     ];
 
     /// <summary>The load that covers JIT compilation. It is reported separately.</summary>
-    private static readonly (int PerSecond, int Scanning, int Seconds) WarmUp = (1_000, 50, 6);
+    private static readonly (int PerSecond, int Scanning, int Seconds) s_warmUp = (1_000, 50, 6);
 
     public static async Task RunAsync(string[] arguments)
     {
@@ -38,10 +38,10 @@ internal static class PushLatency
         await using var door = await DoorFixture.StartAsync(PageCount);
         var certificates = await door.CreateCertificatesAsync(CertificateCount);
         using var server = Process.GetProcessById(door.Api.Id);
-        await MeasureAsync("warm-up: ", door.Api.BaseAddress, server, door.Readers, WarmUp, () =>
+        await MeasureAsync("warm-up: ", door.Api.BaseAddress, server, door.Readers, s_warmUp, () =>
             certificates[Random.Shared.Next(CertificateCount)]
         );
-        foreach (var load in Loads)
+        foreach (var load in s_loads)
         {
             await MeasureAsync("", door.Api.BaseAddress, server, door.Readers, load, () =>
                 certificates[Random.Shared.Next(CertificateCount)]
@@ -53,7 +53,7 @@ internal static class PushLatency
     {
         await using var bare = await BareServer.StartAsync();
         var readers = Enumerable.Range(0, PageCount).Select(_ => Guid.NewGuid().ToString()).ToArray();
-        foreach (var load in Loads.Prepend(WarmUp))
+        foreach (var load in s_loads.Prepend(s_warmUp))
         {
             await MeasureAsync("bare: ", bare.Address, bare.Process, readers, load, () => Guid.NewGuid());
         }
@@ -73,12 +73,12 @@ internal static class PushLatency
         await SettleAsync(pages, 1, TimeSpan.FromMilliseconds(500));
         var (serverBefore, clientBefore) = (Processor(server), Environment.CpuUsage.TotalTime);
         await run.SendAsync(number => pages[number % load.Scanning].ScanAsync(number, certificate()));
-        await SettleAsync(pages, run.Count * pages.Length, PushTimeout);
+        await SettleAsync(pages, run.Count * pages.Length, s_pushTimeout);
         var (serverAfter, clientAfter) = (Processor(server), Environment.CpuUsage.TotalTime);
 
         var (answers, pushes) = (
-            Samples.Of(pages.SelectMany(page => page.Answers)),
-            Samples.Of(pages.SelectMany(page => page.Pushes))
+            Samples.From(pages.SelectMany(page => page.ResponseTimes)),
+            Samples.From(pages.SelectMany(page => page.Pushes))
         );
         Console.WriteLine(
             $"{$"{what}{load.PerSecond} by {load.Scanning}", -26} {answers.Percentile(0.5), 15:0.0} "

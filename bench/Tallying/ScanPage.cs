@@ -25,7 +25,7 @@ internal sealed class ScanPage(
     private Task _reading = Task.CompletedTask;
 
     /// <summary>The milliseconds from each scan's scheduled time to its response.</summary>
-    public IReadOnlyCollection<double> Answers => _answers;
+    public IReadOnlyCollection<double> ResponseTimes => _answers;
 
     /// <summary>The milliseconds from each scan's scheduled time to its push to this page.</summary>
     public IReadOnlyCollection<double> Pushes => _pushes;
@@ -110,8 +110,8 @@ internal sealed class ScanPage(
                 }
             }
         }
-        catch (Exception ended)
-            when (_stop.IsCancellationRequested && ended is OperationCanceledException or WebSocketException)
+        catch (Exception exception)
+            when (_stop.IsCancellationRequested && exception is OperationCanceledException or WebSocketException)
         {
             // The page was disposed.
         }

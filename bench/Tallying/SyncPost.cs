@@ -12,7 +12,7 @@ internal sealed class SyncPost
     private static double s_lastScan;
 
     /// <summary>How far the cursor lags behind the clock, in seconds.</summary>
-    private const double UpToDate = 0.05;
+    private const double CursorLagSeconds = 0.05;
 
     private static ReadOnlySpan<byte> Cursor => "\"timestamp\":"u8;
 
@@ -52,7 +52,7 @@ internal sealed class SyncPost
         var now = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0;
         if (_batch > 0 || !_isUpToDate)
         {
-            Write((_batch > 0 ? now : s_lastScan) - UpToDate, _times[0]);
+            Write((_batch > 0 ? now : s_lastScan) - CursorLagSeconds, _times[0]);
         }
 
         if (_batch > 0)
@@ -81,8 +81,8 @@ internal sealed class SyncPost
         }
     }
 
-    private void Write(double time, int place) =>
-        time.TryFormat(_bytes.AsSpan(place), out _, NoTime, CultureInfo.InvariantCulture);
+    private void Write(double time, int offset) =>
+        time.TryFormat(_bytes.AsSpan(offset), out _, NoTime, CultureInfo.InvariantCulture);
 
     private static int[] FindOffsets(string text, string what, int count)
     {

@@ -9,16 +9,16 @@ internal static class TallyGrowth
     private const int ReaderCount = 50;
     private const int Measured = 5_000;
     private const int WarmCount = 2_000;
-    private static readonly int[] Sizes = [1_000, 10_000, 100_000];
-    private static readonly TimeSpan MaxDuration = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(4);
+    private static readonly int[] s_sizes = [1_000, 10_000, 100_000];
+    private static readonly TimeSpan s_maxDuration = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_warmUp = TimeSpan.FromSeconds(4);
 
     public static async Task RunAsync()
     {
         Console.WriteLine(TallyLoad.Header);
         await GrowAsync("batches of 1, warm", 1, WarmCount);
         await GrowAsync("batches of 100, warm", 100, WarmCount);
-        await GrowAsync("batches of 100, untouched", 100, Sizes[^1] + Sizes.Length * Measured);
+        await GrowAsync("batches of 100, untouched", 100, s_sizes[^1] + s_sizes.Length * Measured);
     }
 
     private static async Task GrowAsync(string what, int batch, int certificateCount)
@@ -29,17 +29,17 @@ internal static class TallyGrowth
         await door.Api.RestartAsync(CancellationToken.None);
         using var load = new TallyLoad(door);
         // Repeated events are deduplicated, so the warm-up does not grow the log.
-        _ = load.Repeats("warm-up", WarmUp, certificates[0]);
+        _ = load.MeasureRepeats("warm-up", s_warmUp, certificates[0]);
         var next = -1;
         var done = 0;
-        foreach (var size in Sizes)
+        foreach (var size in s_sizes)
         {
-            _ = load.Syncs("growth", 100, MaxDuration, size - done, _ => Next());
+            _ = load.MeasureSyncs("growth", 100, s_maxDuration, size - done, _ => Next());
             Console.WriteLine(
-                load.Syncs(
+                load.MeasureSyncs(
                     string.Create(CultureInfo.InvariantCulture, $"{what}, after {size:N0} events"),
                     batch,
-                    MaxDuration,
+                    s_maxDuration,
                     Measured,
                     _ => Next()
                 )

@@ -22,46 +22,46 @@ internal sealed class TallyLoad : IDisposable
     public List<(string What, double Rate)> Rates { get; } = [];
 
     /// <summary>Measures plain GET requests, as a baseline for the cost of a request.</summary>
-    public string Requests(string what, string path, TimeSpan window)
+    public string MeasureRequests(string label, string path, TimeSpan window)
     {
         var request = Encoding.ASCII.GetBytes(
             $"GET {path} HTTP/1.1\r\nHost: {_door.Api.BaseAddress.Authority}\r\n\r\n"
         );
-        return Measure(what, 1, window, int.MaxValue, (_, connection) => connection.Exchange(request));
+        return Measure(label, 1, window, int.MaxValue, (_, connection) => connection.Exchange(request));
     }
 
     /// <summary>Posts scans until the duration or the scan limit is reached, and returns the result line.</summary>
-    /// <param name="what">The label of the result line.</param>
+    /// <param name="label">The label of the result line.</param>
     /// <param name="batch">The number of scans per sync request.</param>
     /// <param name="window">The maximum duration.</param>
-    /// <param name="most">The maximum number of scans.</param>
+    /// <param name="maxScans">The maximum number of scans.</param>
     /// <param name="certificate">Returns the certificate to scan for a reader index.</param>
-    public string Syncs(string what, int batch, TimeSpan window, int most, Func<int, Guid> certificate)
+    public string MeasureSyncs(string label, int batch, TimeSpan window, int maxScans, Func<int, Guid> certificate)
     {
         var posts = _door.Readers.Select(reader => new SyncPost(_door.Api.BaseAddress, reader, batch)).ToArray();
-        return Measure(what, Math.Max(1, batch), window, most, (caller, connection) =>
+        return Measure(label, Math.Max(1, batch), window, maxScans, (caller, connection) =>
             posts[caller].Send(connection, () => certificate(caller))
         );
     }
 
     /// <summary>Measures each reader resending the same scan.</summary>
-    public string Repeats(string what, TimeSpan window, Guid certificate)
+    public string MeasureRepeats(string label, TimeSpan window, Guid certificate)
     {
         var posts = _door
             .Readers.Select(reader => (Post: new SyncPost(_door.Api.BaseAddress, reader, 1), Event: Guid.NewGuid()))
             .ToArray();
-        return Measure(what, 1, window, int.MaxValue, (caller, connection) =>
+        return Measure(label, 1, window, int.MaxValue, (caller, connection) =>
             posts[caller].Post.Send(connection, () => certificate, posts[caller].Event)
         );
     }
 
     public void Dispose() => Array.ForEach(_connections, connection => connection.Dispose());
 
-    private string Measure(string what, int events, TimeSpan window, int most, Action<int, RawConnection> exchange)
+    private string Measure(string label, int events, TimeSpan window, int maxScans, Action<int, RawConnection> exchange)
     {
-        var left = most;
-        var server = ProcessUsage.Of(_door.Api.Id);
-        var generator = ProcessUsage.Of(Environment.ProcessId);
+        var left = maxScans;
+        var server = ProcessUsage.Read(_door.Api.Id);
+        var generator = ProcessUsage.Read(Environment.ProcessId);
         var started = Stopwatch.GetTimestamp();
         var result = ClosedLoop.Run(_connections, (caller, connection) =>
         {
@@ -73,11 +73,11 @@ internal sealed class TallyLoad : IDisposable
             exchange(caller, connection);
             return true;
         });
-        server = ProcessUsage.Of(_door.Api.Id).Since(server);
-        generator = ProcessUsage.Of(Environment.ProcessId).Since(generator);
+        server = ProcessUsage.Read(_door.Api.Id).Since(server);
+        generator = ProcessUsage.Read(Environment.ProcessId).Since(generator);
         var count = (double)result.Latencies.Count * events;
-        Rates.Add((what, count / result.Elapsed.TotalSeconds));
-        return $"{what, -50} {count / result.Elapsed.TotalSeconds, 9:0}"
+        Rates.Add((label, count / result.Elapsed.TotalSeconds));
+        return $"{label, -50} {count / result.Elapsed.TotalSeconds, 9:0}"
             + $" {result.Latencies.Percentile(0.5), 8:0.00}"
             + $" {result.Latencies.Percentile(0.95), 8:0.00} {result.Latencies.Percentile(0.99), 8:0.00}"
             + $" {server.Processor.TotalMicroseconds / count, 17:0.0} "

@@ -10,10 +10,10 @@ internal static class TallyOverHttp
     private const int CampaignCount = 20;
     private const int UntouchedCount = 80_000;
     private const int UntouchedWarmUp = 30_000;
-    private static readonly TimeSpan Window = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_window = TimeSpan.FromSeconds(5);
 
     // A new process spends about 20 s under load on JIT compilation. That phase is measured separately.
-    private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_warmUp = TimeSpan.FromSeconds(10);
 
     public static async Task RunAsync(string[] arguments)
     {
@@ -30,43 +30,51 @@ internal static class TallyOverHttp
         {
             Console.WriteLine(TallyLoad.Header);
             DiskSync.Print(door.Api.DataPath);
-            Console.WriteLine(load.Syncs("a new process: batches of 1", 1, Window, int.MaxValue, _ => AnyOf(warm)));
             Console.WriteLine(
-                load.Syncs("a new process: then batches of 100", 100, Window, int.MaxValue, _ => AnyOf(warm))
+                load.MeasureSyncs("a new process: batches of 1", 1, s_window, int.MaxValue, _ => AnyOf(warm))
+            );
+            Console.WriteLine(
+                load.MeasureSyncs("a new process: then batches of 100", 100, s_window, int.MaxValue, _ => AnyOf(warm))
             );
             WarmUpWith(load, warm);
-            _ = spreadLoad.Syncs("warm-up", 100, Window, int.MaxValue, AnyOfItsCampaign);
-            _ = load.Requests("warm-up", "/healthz", Window);
+            _ = spreadLoad.MeasureSyncs("warm-up", 100, s_window, int.MaxValue, AnyOfItsCampaign);
+            _ = load.MeasureRequests("warm-up", "/healthz", s_window);
             for (var round = 1; round <= rounds; round++)
             {
-                Console.WriteLine(load.Requests($"baseline: GET /healthz ({round})", "/healthz", Window));
+                Console.WriteLine(load.MeasureRequests($"baseline: GET /healthz ({round})", "/healthz", s_window));
                 Console.WriteLine(
-                    load.Syncs($"baseline: a synchronisation without scans ({round})", 0, Window, int.MaxValue, _ =>
+                    load.MeasureSyncs(
+                        $"baseline: a synchronisation without scans ({round})",
+                        0,
+                        s_window,
+                        int.MaxValue,
+                        _ => AnyOf(warm)
+                    )
+                );
+                Console.WriteLine(
+                    load.MeasureSyncs($"batches of 1, warm certificates ({round})", 1, s_window, int.MaxValue, _ =>
                         AnyOf(warm)
                     )
                 );
                 Console.WriteLine(
-                    load.Syncs($"batches of 1, warm certificates ({round})", 1, Window, int.MaxValue, _ => AnyOf(warm))
-                );
-                Console.WriteLine(
-                    spreadLoad.Syncs(
+                    spreadLoad.MeasureSyncs(
                         $"batches of 1, {CampaignCount} campaigns ({round})",
                         1,
-                        Window,
+                        s_window,
                         int.MaxValue,
                         AnyOfItsCampaign
                     )
                 );
                 Console.WriteLine(
-                    load.Syncs($"batches of 100, warm certificates ({round})", 100, Window, int.MaxValue, _ =>
+                    load.MeasureSyncs($"batches of 100, warm certificates ({round})", 100, s_window, int.MaxValue, _ =>
                         AnyOf(warm)
                     )
                 );
                 Console.WriteLine(
-                    spreadLoad.Syncs(
+                    spreadLoad.MeasureSyncs(
                         $"batches of 100, {CampaignCount} campaigns ({round})",
                         100,
-                        Window,
+                        s_window,
                         int.MaxValue,
                         AnyOfItsCampaign
                     )
@@ -103,10 +111,14 @@ internal static class TallyOverHttp
         using var load = new TallyLoad(door);
         WarmUpWith(load, warm);
         var next = -1;
-        _ = load.Syncs("warm-up", 100, WarmUp, UntouchedWarmUp, _ => Next());
+        _ = load.MeasureSyncs("warm-up", 100, s_warmUp, UntouchedWarmUp, _ => Next());
         Console.WriteLine(
-            load.Syncs("batches of 100, untouched certificates", 100, Window, untouched.Length - UntouchedWarmUp, _ =>
-                Next()
+            load.MeasureSyncs(
+                "batches of 100, untouched certificates",
+                100,
+                s_window,
+                untouched.Length - UntouchedWarmUp,
+                _ => Next()
             )
         );
 
@@ -115,8 +127,8 @@ internal static class TallyOverHttp
 
     private static void WarmUpWith(TallyLoad load, Guid[] warm)
     {
-        _ = load.Syncs("warm-up", 1, WarmUp, int.MaxValue, _ => AnyOf(warm));
-        _ = load.Syncs("warm-up", 100, WarmUp, int.MaxValue, _ => AnyOf(warm));
+        _ = load.MeasureSyncs("warm-up", 1, s_warmUp, int.MaxValue, _ => AnyOf(warm));
+        _ = load.MeasureSyncs("warm-up", 100, s_warmUp, int.MaxValue, _ => AnyOf(warm));
     }
 
     private static Guid AnyOf(Guid[] certificates) => certificates[Random.Shared.Next(certificates.Length)];

@@ -13,7 +13,7 @@ public interface IBbbServerGrain : IGrainWithStringKey
 
     /// <summary>Returns a meeting's presence at the last successful poll, or null if no poll has succeeded.</summary>
     [Alias("look"), Idempotent, AlwaysInterleave]
-    Task<MeetingPresence?> LookAsync(Guid meeting);
+    Task<MeetingPresence?> GetPresenceAsync(Guid meeting);
 
     /// <summary>Returns the conferences that were running at the last successful poll.</summary>
     [Alias("running"), Idempotent, AlwaysInterleave]
@@ -31,11 +31,11 @@ public interface IBbbServerGrain : IGrainWithStringKey
     /// <summary>Records a new conference, so that it counts as load before its participants have joined.</summary>
     /// <remarks>A duplicate call only overestimates the load for 15 minutes.</remarks>
     [Alias("placed"), Idempotent, AlwaysInterleave]
-    Task PlacedAsync();
+    Task RecordPlacementAsync();
 
     /// <summary>Polls now, unless a poll finished in the last 300 ms, and returns the resulting status.</summary>
     [Alias("doubt"), Idempotent, AlwaysInterleave]
-    Task<BbbServerStatus> DoubtAsync();
+    Task<BbbServerStatus> ProbeAsync();
 
     /// <summary>Polls with the current settings, regardless of when the last poll ran.</summary>
     [Alias("refresh"), Idempotent, AlwaysInterleave]

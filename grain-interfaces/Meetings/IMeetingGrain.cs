@@ -54,20 +54,20 @@ public interface IMeetingGrain : IWatchedGrain
     Task<LinkInfo?> FindLinkAsync(string key);
 
     /// <summary>Ends the conference for all participants.</summary>
-    /// <param name="closes">
+    /// <param name="close">
     /// Whether to also close the meeting, which permanently disables all its links. Closing takes effect even if the
     /// BigBlueButton server is unreachable.
     /// </param>
     [Alias("end"), Idempotent]
-    Task<MeetingStatus> EndAsync(bool closes);
+    Task<MeetingStatus> EndAsync(bool close);
 
     /// <summary>Applies the result of a poll. Ignored unless the meeting is on that BigBlueButton server.</summary>
     [Alias("seen"), Idempotent, AlwaysInterleave]
-    Task SeenAsync(string server, MeetingPresence presence);
+    Task UpdatePresenceAsync(string server, MeetingPresence presence);
 
     /// <summary>Handles BigBlueButton's end-of-conference callback. Returns false if the token is invalid.</summary>
     [Alias("ended"), Idempotent, AlwaysInterleave]
-    Task<bool> EndedAsync(string token);
+    Task<bool> HandleEndedCallbackAsync(string token);
 }
 
 /// <summary>A name and value in a BigBlueButton request or response.</summary>
@@ -102,10 +102,10 @@ public sealed record MeetingContent(
 )
 {
     /// <summary>Returns the meeting's URL under a base URL, with a trailing slash.</summary>
-    public string UrlAt(string address, Guid meeting) => $"{address}/bbb/{Slug}/meeting/{meeting:D}/";
+    public string GetUrl(string address, Guid meeting) => $"{address}/bbb/{Slug}/meeting/{meeting:D}/";
 
     /// <summary>Compares by value. Unlike record equality, this compares the arrays element by element.</summary>
-    public bool IsSame(MeetingContent other)
+    public bool ContentEquals(MeetingContent other)
     {
         var left = this with { CreateParameters = [], UserParameters = [], AgentParameters = [] };
         var right = other with { CreateParameters = [], UserParameters = [], AgentParameters = [] };
@@ -146,7 +146,7 @@ public sealed record MeetingInfo(
 )
 {
     /// <summary>Returns the meeting's URL under a base URL, with a trailing slash.</summary>
-    public string UrlAt(string address) => Content.UrlAt(address, Id);
+    public string GetUrl(string address) => Content.GetUrl(address, Id);
 }
 
 /// <summary>The result of an operation on a meeting.</summary>
@@ -235,7 +235,7 @@ public sealed record JoinOutcome(
 public sealed record MeetingPresence(bool Running, int Participants, int Moderators, DateTimeOffset At)
 {
     /// <summary>Returns the presence of a meeting that has no conference.</summary>
-    public static MeetingPresence Nobody(DateTimeOffset at) => new(Running: false, 0, 0, at);
+    public static MeetingPresence Empty(DateTimeOffset at) => new(Running: false, 0, 0, at);
 }
 
 /// <summary>The immutable definition of a personal link. A repeated request must have identical content.</summary>

@@ -297,12 +297,12 @@ public interface IPushStatisticsGrain : IGrainWithStringKey
     /// <summary>Adds a silo's counts to the totals.</summary>
     /// <remarks>A retry can count responses twice, which is acceptable for these statistics.</remarks>
     [Alias("add"), Idempotent]
-    Task AddAsync(ImmutableArray<PushAnswers> answers);
+    Task AddAsync(ImmutableArray<PushResponseStats> statistics);
 
     /// <summary>Returns the totals, ordered by service, hour and status.</summary>
     /// <param name="since">Only hours that start at or after this time are included.</param>
     [Alias("read"), Idempotent]
-    Task<ImmutableArray<PushAnswers>> ReadAsync(DateTimeOffset since);
+    Task<ImmutableArray<PushResponseStats>> ReadAsync(DateTimeOffset since);
 }
 
 /// <summary>The count and latency of a push service's responses with one HTTP status during one hour.</summary>
@@ -312,7 +312,7 @@ public interface IPushStatisticsGrain : IGrainWithStringKey
 /// <param name="Took">The sum of the response times.</param>
 /// <param name="Longest">The longest response time.</param>
 [GenerateSerializer, Immutable, Alias("actors.notifications.push-answers")]
-public sealed record PushAnswers(
+public sealed record PushResponseStats(
     string Service,
     DateTimeOffset Hour,
     int Status,

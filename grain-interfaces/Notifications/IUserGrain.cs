@@ -34,14 +34,14 @@ public interface IUserGrain : IWatchedGrain
     /// given a different endpoint in the meantime.
     /// </summary>
     [Alias("device-gone"), Idempotent]
-    Task DeviceGoneAsync(string device, string endpoint);
+    Task RemoveStaleDeviceAsync(string device, string endpoint);
 
     /// <summary>
-    /// Removes a device whose subscription the push service has ended, like <see cref="DeviceGoneAsync"/>. Also records
+    /// Removes a device whose subscription the push service has ended, like <see cref="RemoveStaleDeviceAsync"/>. Also records
     /// the device as expired, so that its browser can resubscribe without prompting the user.
     /// </summary>
     [Alias("device-expired"), Idempotent]
-    Task DeviceExpiredAsync(string device, string endpoint);
+    Task ExpireDeviceAsync(string device, string endpoint);
 
     /// <summary>Returns the ids of the most recently expired devices.</summary>
     [Alias("get-expired-devices"), Idempotent]
@@ -54,7 +54,7 @@ public interface IUserGrain : IWatchedGrain
     /// <summary>Records that a delivery to a device was rejected. The device stays subscribed.</summary>
     /// <remarks>A retry can count a rejection twice, which is harmless because the count is only displayed.</remarks>
     [Alias("device-struck"), Idempotent]
-    Task DeviceStruckAsync(string device, int status);
+    Task RecordRejectionAsync(string device, int status);
 
     /// <summary>Sends a test notification to one device. Limited to five per user and minute.</summary>
     [Alias("test-device"), AtMostOnce]
@@ -87,7 +87,7 @@ public interface IUserGrain : IWatchedGrain
 
     /// <summary>Records that a device has displayed a notification. Only the first time is stored.</summary>
     [Alias("shown"), Idempotent]
-    Task<NotificationStatus> ShownAsync(string notification, string device);
+    Task<NotificationStatus> MarkShownAsync(string notification, string device);
 }
 
 /// <summary>A browser's subscription to its push service, as returned by the W3C Push API.</summary>

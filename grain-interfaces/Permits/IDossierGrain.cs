@@ -26,7 +26,7 @@ public interface IDossierGrain : IGrainWithStringKey
     /// <summary>Re-evaluates the alert rules at the current time and retries a pending certificate update.</summary>
     /// <returns>True if the evaluation changed the stored dossier.</returns>
     [Alias("wake"), Idempotent]
-    Task<bool> WakeAsync();
+    Task<bool> EvaluateAsync();
 
     /// <summary>Updates the handled flag, the comment or the snooze time of an alert.</summary>
     /// <returns>The updated alert, or null if the dossier has no alert with this code.</returns>
@@ -38,7 +38,7 @@ public interface IDossierGrain : IGrainWithStringKey
     /// </summary>
     /// <returns>False if the dossier had no alerts.</returns>
     [Alias("forget-alerts"), Idempotent]
-    Task<bool> ForgetAlertsAsync();
+    Task<bool> DeleteAlertsAsync();
 
     /// <summary>Queues the email for an alert if the alert is open and its email is still pending.</summary>
     /// <returns>The resulting email status.</returns>

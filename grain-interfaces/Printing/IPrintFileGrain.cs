@@ -28,7 +28,7 @@ public interface IPrintFileGrain : IGrainWithStringKey
     /// <summary>Records the job that will print the file. Call this before queuing the job.</summary>
     /// <returns>False if the PIN has no uploaded file or a different one.</returns>
     [Alias("bind-job"), Idempotent]
-    Task<bool> BindJobAsync(Guid file, PrintJobPlace job);
+    Task<bool> BindJobAsync(Guid file, PrintJobLocation job);
 
     /// <summary>Adds the file and the progress of its latest print to the help desk's list.</summary>
     /// <returns>False if the PIN has no uploaded file.</returns>
@@ -79,7 +79,7 @@ public sealed record PrintFileInfo(
     int Pages,
     int Sheets,
     DateTimeOffset ExpiresAt,
-    PrintJobPlace? Job,
+    PrintJobLocation? Job,
     string? TakenBy,
     DateTimeOffset? TakenAt
 )
@@ -96,7 +96,7 @@ public sealed record TakeOutcome(bool IsInQuota, PrintFileInfo? File, int? Limit
 
 /// <summary>Identifies a job and the terminal that holds it.</summary>
 [GenerateSerializer, Immutable, Alias("actors.printing.job-place")]
-public sealed record PrintJobPlace(Guid Job, string Terminal);
+public sealed record PrintJobLocation(Guid Job, string Terminal);
 
 /// <summary>The result of changing a file.</summary>
 /// <param name="File">The file after the operation, or null if the PIN is not in use.</param>
@@ -139,7 +139,7 @@ public sealed record PrintOptions(string Pages, int Copies, bool TwoSided)
     /// Replaces "all pages" with an explicit range before the options are sent to a terminal. PDF readers can disagree
     /// on the page count, and a terminal must not print more pages than were counted.
     /// </summary>
-    public PrintOptions Numbered(int count)
+    public PrintOptions WithExplicitPages(int count)
     {
         if (Pages.Length > 0)
         {

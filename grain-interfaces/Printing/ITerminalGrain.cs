@@ -61,18 +61,18 @@ public interface ITerminalGrain : IGrainWithStringKey
 
     /// <summary>Queues a command. Idempotent by ID.</summary>
     [Alias("command"), Idempotent]
-    Task<QueueStatus> CommandAsync(Guid id, TerminalCommand command);
+    Task<QueueStatus> QueueCommandAsync(Guid id, TerminalCommand command);
 
     /// <summary>
     /// Records that items were sent in the print-api format, which cannot be acknowledged. Commands are then complete.
     /// Files count as taken when they are downloaded, even if the terminal later announces acknowledgements.
     /// </summary>
     [Alias("sent"), Idempotent]
-    Task SentAsync(Guid connection, ImmutableArray<Guid> items);
+    Task MarkSentAsync(Guid connection, ImmutableArray<Guid> items);
 
     /// <summary>Records a download. For a job that cannot be acknowledged, this counts the file as printed.</summary>
     [Alias("fetched"), Idempotent]
-    Task FetchedAsync(string storedName);
+    Task MarkFetchedAsync(string storedName);
 
     /// <summary>Records that the terminal received an item. If this returns false, it must not print it.</summary>
     [Alias("acknowledge"), Idempotent]

@@ -154,7 +154,7 @@ public sealed record CampaignCounters(
     public bool IsFull => Inside >= Capacity;
 
     /// <summary>Compares the displayed values, ignoring <see cref="Cursor"/> and <see cref="CountedAt"/>.</summary>
-    public bool ShowsSame(CampaignCounters? other) =>
+    public bool HasSameValues(CampaignCounters? other) =>
         other is not null
         && Entries == other.Entries
         && Exits == other.Exits

@@ -30,7 +30,7 @@ public interface ICertificateGrain : IGrainWithStringKey
     /// the original decision.
     /// </summary>
     [Alias("scan"), Idempotent]
-    Task<ScanAnswer> ScanAsync(Scan scan);
+    Task<ScanResponse> ScanAsync(Scan scan);
 }
 
 /// <summary>A key-value entry in a certificate's data or metadata.</summary>
@@ -134,7 +134,7 @@ public sealed record Scan(
 /// <param name="Returning">Whether the scan readmits an attendee who had checked out.</param>
 /// <param name="WrongDirection">Whether the scan was rejected because of the reader's direction.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.scan-answer")]
-public sealed record ScanAnswer(
+public sealed record ScanResponse(
     ScanDecision Decision,
     long? Place,
     bool Returning = false,

@@ -9,7 +9,7 @@ public interface IPeerDirectoryGrain : IGrainWithStringKey
 {
     /// <summary>Registers a phone, queues its outgoing calls, and dequeues the calls addressed to it.</summary>
     [Alias("report"), Idempotent]
-    Task<PeerNews> ReportAsync(PeerReport report);
+    Task<PeerReportResult> ReportAsync(PeerReport report);
 }
 
 /// <summary>The periodic report of a phone that is online.</summary>
@@ -32,7 +32,7 @@ public sealed record PeerCall(Guid Phone, string Code, string? Answers = null, G
 /// <param name="Calls">The signalling messages that arrived since the phone's last report.</param>
 /// <param name="Revoked">The sorted public IDs of readers that may no longer record scans.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.peer-news")]
-public sealed record PeerNews(
+public sealed record PeerReportResult(
     ImmutableArray<Guid> Phones,
     ImmutableArray<PeerCall> Calls,
     ImmutableArray<Guid> Revoked

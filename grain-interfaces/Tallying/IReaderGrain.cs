@@ -43,7 +43,7 @@ public interface IReaderGrain : IWatchedGrain
     /// <param name="after">The log position after which to start.</param>
     /// <param name="limit">The maximum number of events.</param>
     [Alias("recall"), Idempotent, AlwaysInterleave]
-    Task<EventPage> RecallAsync(long after, int limit);
+    Task<EventPage> ReadCachedEventsAsync(long after, int limit);
 }
 
 /// <summary>The settings of a reader. This record is also the reader grain's stored state.</summary>

@@ -18,10 +18,11 @@ internal static class MailAddresses
     /// Converts the domain to ASCII, and rejects characters that would allow SMTP command or header injection.
     /// </summary>
     /// <exception cref="ArgumentException">The address is invalid.</exception>
-    public static MailParty Normalize(MailParty party) => TryNormalize(party) ?? throw Refuse(party.Address);
+    public static MailParty Normalize(MailParty party) =>
+        TryNormalize(party) ?? throw CreateInvalidAddressException(party.Address);
 
     /// <summary>Parses an address with an optional name, such as <c>Ada &lt;ada@example.org&gt;</c>.</summary>
-    public static MailParty Parse(string text) => TryParse(text) ?? throw Refuse(text);
+    public static MailParty Parse(string text) => TryParse(text) ?? throw CreateInvalidAddressException(text);
 
     /// <summary>Returns whether <see cref="Parse"/> accepts the text.</summary>
     public static bool IsValid(string text) => TryParse(text) is not null;
@@ -97,6 +98,6 @@ internal static class MailAddresses
         return (char.IsLetterOrDigit(c) || isMark) && !isCombiningAccent && !isCompatibilityForm;
     }
 
-    private static ArgumentException Refuse(string text) =>
+    private static ArgumentException CreateInvalidAddressException(string text) =>
         new($"'{text.ReplaceLineEndings(" ")}' is not a valid email address.", nameof(text));
 }

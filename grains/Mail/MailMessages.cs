@@ -6,31 +6,31 @@ namespace Actors.Mail;
 /// <summary>Builds MIME messages. The output is deterministic: the same email produces the same bytes.</summary>
 internal static class MailMessages
 {
-    public static MimeMessage Make(OutgoingMail mail, MailParty from, DateTimeOffset date)
+    public static MimeMessage Create(OutgoingMail mail, MailParty from, DateTimeOffset date)
     {
-        var mark = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(mail.Id)).AsSpan(0, 16));
+        var idHash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(mail.Id)).AsSpan(0, 16));
         var message = new MimeMessage
         {
             Date = date.ToUniversalTime(),
-            Subject = OneLine(mail.Subject),
-            Body = Body(mail, mark),
+            Subject = ToSingleLine(mail.Subject),
+            Body = CreateBody(mail, idHash),
         };
-        message.From.Add(Mailbox(from));
-        message.To.AddRange(mail.To.Select(Mailbox));
-        message.Cc.AddRange(mail.Cc.Select(Mailbox));
+        message.From.Add(ToMailbox(from));
+        message.To.AddRange(mail.To.Select(ToMailbox));
+        message.Cc.AddRange(mail.Cc.Select(ToMailbox));
         if (mail.ReplyTo is not null)
         {
-            message.ReplyTo.Add(Mailbox(mail.ReplyTo));
+            message.ReplyTo.Add(ToMailbox(mail.ReplyTo));
         }
 
         // A stable Message-ID lets recipients deduplicate an email that was resent after a lost SMTP response.
-        message.MessageId = $"{mark}@{from.Address[(from.Address.LastIndexOf('@') + 1)..]}";
+        message.MessageId = $"{idHash}@{from.Address[(from.Address.LastIndexOf('@') + 1)..]}";
         message.Headers.Add("Auto-Submitted", "auto-generated");
         message.Prepare(EncodingConstraint.SevenBit);
         return message;
     }
 
-    private static MimeEntity Body(OutgoingMail mail, string mark)
+    private static MimeEntity CreateBody(OutgoingMail mail, string idHash)
     {
         var alternatives = new List<MimeEntity> { new TextPart(TextFormat.Plain) { Text = mail.Text } };
         if (mail.Html is not null)
@@ -38,7 +38,7 @@ internal static class MailMessages
             alternatives.Add(new TextPart(TextFormat.Html) { Text = mail.Html });
         }
 
-        var attachments = mail.Attachments.Select(Attachment).ToList();
+        var attachments = mail.Attachments.Select(CreateAttachment).ToList();
         if (mail.Calendar is { } calendar)
         {
             // Calendars ignore the part unless the content type also has the method (RFC 6047, section 2.4).
@@ -46,18 +46,20 @@ internal static class MailMessages
             invitation.ContentType.Parameters.Add("method", calendar.Method);
             alternatives.Add(invitation);
             attachments.Add(
-                Attachment(new MailAttachment("invite.ics", "application/ics", Encoding.UTF8.GetBytes(calendar.Text)))
+                CreateAttachment(
+                    new MailAttachment("invite.ics", "application/ics", Encoding.UTF8.GetBytes(calendar.Text))
+                )
             );
         }
 
-        var text = alternatives is [var only] ? only : Multipart("alternative", $"=_a{mark}", alternatives);
-        return attachments.Count == 0 ? text : Multipart("mixed", $"=_m{mark}", attachments.Prepend(text));
+        var text = alternatives is [var only] ? only : CreateMultipart("alternative", $"=_a{idHash}", alternatives);
+        return attachments.Count == 0 ? text : CreateMultipart("mixed", $"=_m{idHash}", attachments.Prepend(text));
     }
 
-    private static Multipart Multipart(string kind, string boundary, IEnumerable<MimeEntity> parts) =>
+    private static Multipart CreateMultipart(string kind, string boundary, IEnumerable<MimeEntity> parts) =>
         new(kind, [.. parts]) { Boundary = boundary };
 
-    private static MimeEntity Attachment(MailAttachment attachment)
+    private static MimeEntity CreateAttachment(MailAttachment attachment)
     {
         var contentType =
             ContentType.TryParse(attachment.ContentType, out var parsed) && !attachment.ContentType.Any(char.IsControl)
@@ -68,13 +70,13 @@ internal static class MailMessages
             Content = new MimeContent(new MemoryStream(attachment.Content.ToArray())),
             ContentTransferEncoding = ContentEncoding.Base64,
             ContentDisposition = new ContentDisposition(ContentDisposition.Attachment),
-            FileName = OneLine(attachment.FileName).Replace('/', '_').Replace('\\', '_'),
+            FileName = ToSingleLine(attachment.FileName).Replace('/', '_').Replace('\\', '_'),
         };
     }
 
-    private static MailboxAddress Mailbox(MailParty party) =>
-        new(party.Name is null ? null : OneLine(party.Name), party.Address);
+    private static MailboxAddress ToMailbox(MailParty party) =>
+        new(party.Name is null ? null : ToSingleLine(party.Name), party.Address);
 
     /// <summary>Replaces line breaks and other control characters with spaces, to prevent header injection.</summary>
-    public static string OneLine(string text) => new([.. text.Trim().Select(c => char.IsControl(c) ? ' ' : c)]);
+    public static string ToSingleLine(string text) => new([.. text.Trim().Select(c => char.IsControl(c) ? ' ' : c)]);
 }

@@ -14,15 +14,15 @@ internal sealed class MailOptions : ISettings
     public static string Section => "Mail";
 
     /// <summary>Whether mail is sent. If false, it stays in the queue. Default: true.</summary>
-    [AlsoNamed("MAIL_ENABLED")]
+    [AlternativeNames("MAIL_ENABLED")]
     public bool Enabled { get; set; } = true;
 
     /// <summary>The host name or IP address of the mail server. Default: none.</summary>
-    [AlsoNamed("MAIL_HOST"), NotSecret]
+    [AlternativeNames("MAIL_HOST"), NotSecret]
     public string? Host { get; set; }
 
     /// <summary>The port of the mail server. Default: 587 for starttls, 465 for tls, 25 for none.</summary>
-    [AlsoNamed("MAIL_PORT")]
+    [AlternativeNames("MAIL_PORT")]
     [Range(1, 65535, ErrorMessage = "{0} must be a port, {1} to {2}")]
     public int? Port { get; set; }
 
@@ -30,15 +30,15 @@ internal sealed class MailOptions : ISettings
     public MailSecurity? Security { get; set; }
 
     /// <summary>Whether to encrypt, with implicit TLS on port 465 and STARTTLS on others. Default: true.</summary>
-    [AlsoNamed("MAIL_USE_TLS")]
+    [AlternativeNames("MAIL_USE_TLS")]
     public bool? UseTls { get; set; }
 
     /// <summary>The user name, if the mail server requires authentication. Default: none.</summary>
-    [AlsoNamed("Mail:Username", "MAIL_USERNAME")]
+    [AlternativeNames("Mail:Username", "MAIL_USERNAME")]
     public string? User { get; set; }
 
     /// <summary>The password for Mail:User. Default: none.</summary>
-    [AlsoNamed("MAIL_PASSWORD")]
+    [AlternativeNames("MAIL_PASSWORD")]
     public string? Password { get; set; }
 
     /// <summary>
@@ -51,7 +51,7 @@ internal sealed class MailOptions : ISettings
     /// The default sender, such as <c>counter@example.org</c> or <c>The counter &lt;counter@example.org&gt;</c>.
     /// Required if Mail:Host is set. Default: none.
     /// </summary>
-    [AlsoNamed("MAIL_FROM"), NotSecret]
+    [AlternativeNames("MAIL_FROM"), NotSecret]
     public string? From { get; set; }
 
     /// <summary>A folder with mail templates that override the built-in ones. Default: none.</summary>
@@ -83,7 +83,7 @@ internal sealed class MailOptions : ISettings
         };
 
     /// <inheritdoc/>
-    public IEnumerable<string> Problems()
+    public IEnumerable<string> Validate()
     {
         if (Host is not null && Uri.CheckHostName(Host) is UriHostNameType.Unknown)
         {
@@ -137,7 +137,7 @@ internal sealed class MailOptions : ISettings
             yield break;
         }
 
-        foreach (var error in MailTemplates.Problems(Templates))
+        foreach (var error in MailTemplates.Validate(Templates))
         {
             yield return error;
         }

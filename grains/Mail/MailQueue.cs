@@ -16,15 +16,15 @@ internal sealed class MailQueue(MailStore store, MailSignal signal, TimeProvider
         }
 
         var now = time.GetUtcNow();
-        var normal = mail with
+        var normalized = mail with
         {
             To = [.. mail.To.Select(MailAddresses.Normalize)],
             Cc = [.. mail.Cc.Select(MailAddresses.Normalize)],
             From = mail.From is null ? null : MailAddresses.Normalize(mail.From),
             ReplyTo = mail.ReplyTo is null ? null : MailAddresses.Normalize(mail.ReplyTo),
         };
-        var recipients = normal
-            .To.Concat(normal.Cc)
+        var recipients = normalized
+            .To.Concat(normalized.Cc)
             .Select(party => party.Address)
             .Distinct(StringComparer.OrdinalIgnoreCase)
             .ToArray();
@@ -35,7 +35,7 @@ internal sealed class MailQueue(MailStore store, MailSignal signal, TimeProvider
 
         foreach (var recipient in recipients)
         {
-            var payload = JsonSerializer.SerializeToUtf8Bytes(new MailJob(normal, recipient, now));
+            var payload = JsonSerializer.SerializeToUtf8Bytes(new MailJob(normalized, recipient, now));
             await store.EnqueueAsync($"{mail.Id}>{recipient.ToLowerInvariant()}", payload, now, cancellationToken);
         }
 
@@ -100,7 +100,7 @@ internal class MailStore(Tables tables)
         var claimed = await tables.WriteAsync(
             $"""
             UPDATE mail SET tries = tries + 1, next_attempt_at = @until
-            WHERE id IN {tables.Each("@ids")} AND {Due} RETURNING {Columns}
+            WHERE id IN {tables.JsonValues("@ids")} AND {Due} RETURNING {Columns}
             """,
             new
             {
@@ -150,7 +150,7 @@ internal class MailStore(Tables tables)
         tables.FindAsync($"SELECT {Columns} FROM mail WHERE id = @id", new { id }, Read, cancellationToken);
 
     /// <summary>Returns when the next email is due, or null if the queue is empty.</summary>
-    public ValueTask<DateTimeOffset?> NextDueAsync(CancellationToken cancellationToken) =>
+    public ValueTask<DateTimeOffset?> GetNextDueAsync(CancellationToken cancellationToken) =>
         tables.FindAsync(
             "SELECT min(next_attempt_at) FROM mail WHERE state = 1",
             parameters: null,

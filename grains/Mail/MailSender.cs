@@ -11,15 +11,15 @@ internal sealed partial class MailSender(
     ILogger<MailSender> logger
 ) : BackgroundService
 {
-    private const int Batch = 10;
+    private const int BatchSize = 10;
     private const int MaxReasonLength = 1_000;
 
     // The lease is longer than a batch can take, so that no email is claimed twice.
-    private static readonly TimeSpan Claim = TimeSpan.FromMinutes(30);
-    private static readonly TimeSpan LongestWait = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan KeepDone = TimeSpan.FromDays(30);
-    private static readonly TimeSpan StoragePause = TimeSpan.FromSeconds(5);
-    private DateTimeOffset _tidyAt = DateTimeOffset.MinValue;
+    private static readonly TimeSpan s_leaseDuration = TimeSpan.FromMinutes(30);
+    private static readonly TimeSpan s_maxPollInterval = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_retention = TimeSpan.FromDays(30);
+    private static readonly TimeSpan s_storageRetryDelay = TimeSpan.FromSeconds(5);
+    private DateTimeOffset _nextCleanup = DateTimeOffset.MinValue;
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -27,7 +27,7 @@ internal sealed partial class MailSender(
         MailInstruments.Failed.Add(0);
         if (!options.Sends)
         {
-            NoServer(
+            LogSendingDisabled(
                 logger,
                 options.Enabled ? "No mail server is set (Mail:Host)" : "Mail is switched off (Mail:Enabled)"
             );
@@ -46,8 +46,8 @@ internal sealed partial class MailSender(
             catch (Exception exception)
                 when (exception is not OutOfMemoryException && !stoppingToken.IsCancellationRequested)
             {
-                StorageFailed(logger, exception);
-                await Task.Delay(StoragePause, time, stoppingToken);
+                LogStorageFailed(logger, exception);
+                await Task.Delay(s_storageRetryDelay, time, stoppingToken);
             }
         }
     }
@@ -56,23 +56,23 @@ internal sealed partial class MailSender(
     internal async Task<int> SendDueAsync(CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
-        var due = await store.ClaimDueAsync(now, now + Claim, Batch, cancellationToken);
+        var due = await store.ClaimDueAsync(now, now + s_leaseDuration, BatchSize, cancellationToken);
         using var session = new SmtpSession(options);
-        string? broken = null;
+        string? connectionError = null;
         foreach (var mail in due)
         {
             SmtpResult result;
             try
             {
                 // After a connection failure, defer the rest of the batch.
-                result = broken is null
-                    ? await OfferAsync(session, mail, cancellationToken)
-                    : new SmtpResult(SmtpVerdict.Later, broken);
+                result = connectionError is null
+                    ? await SendAsync(session, mail, cancellationToken)
+                    : new SmtpResult(SmtpVerdict.Later, connectionError);
             }
             catch (Exception exception) when (session.ConnectFailed && !cancellationToken.IsCancellationRequested)
             {
-                broken = exception.Message;
-                result = new SmtpResult(SmtpVerdict.Later, broken);
+                connectionError = exception.Message;
+                result = new SmtpResult(SmtpVerdict.Later, connectionError);
             }
             catch (Exception exception) when (Failures.IsBadItem(exception))
             {
@@ -88,7 +88,7 @@ internal sealed partial class MailSender(
             await RecordAsync(mail, result, cancellationToken);
         }
 
-        if (broken is null)
+        if (connectionError is null)
         {
             await session.QuitAsync(cancellationToken);
         }
@@ -96,12 +96,12 @@ internal sealed partial class MailSender(
         return due.Length;
     }
 
-    private Task<SmtpResult> OfferAsync(SmtpSession session, QueuedMail mail, CancellationToken cancellationToken)
+    private Task<SmtpResult> SendAsync(SmtpSession session, QueuedMail mail, CancellationToken cancellationToken)
     {
         var job = JsonSerializer.Deserialize<MailJob>(mail.Payload)!;
         var from = job.Mail.From ?? MailAddresses.Parse(options.From!);
         return session.SendAsync(
-            MailMessages.Make(job.Mail, from, job.QueuedAt),
+            MailMessages.Create(job.Mail, from, job.QueuedAt),
             from.Address,
             job.Recipient,
             cancellationToken
@@ -110,7 +110,8 @@ internal sealed partial class MailSender(
 
     private async Task RecordAsync(QueuedMail mail, SmtpResult result, CancellationToken cancellationToken)
     {
-        var retryAt = result.Verdict is SmtpVerdict.Later ? MailRetry.Next(mail.Tries, time.GetUtcNow()) : null;
+        var retryAt =
+            result.Verdict is SmtpVerdict.Later ? MailRetry.GetNextAttempt(mail.Tries, time.GetUtcNow()) : null;
         if (result.Verdict is SmtpVerdict.Taken)
         {
             MailInstruments.Sent.Add(1);
@@ -123,8 +124,8 @@ internal sealed partial class MailSender(
 
         // The row id ends with the recipient's address, which must not be logged.
         var id = mail.Id.Split('>')[0];
-        var reason = Code(result.Reason);
-        Unsent(
+        var reason = RedactReason(result.Reason);
+        LogSendFailed(
             logger,
             retryAt is null ? LogLevel.Error : LogLevel.Warning,
             id,
@@ -133,28 +134,30 @@ internal sealed partial class MailSender(
             reason,
             retryAt
         );
-        var storedReason = ColumnText.Cut(result.Reason ?? "", MaxReasonLength);
+        var storedReason = ColumnText.Truncate(result.Reason ?? "", MaxReasonLength);
         await store.MarkFailedAsync(mail.Id, storedReason, retryAt, cancellationToken);
     }
 
     private async Task WaitAsync(CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
-        if (now >= _tidyAt)
+        if (now >= _nextCleanup)
         {
-            _tidyAt = now + TimeSpan.FromHours(1);
-            await Tables.DeleteInStepsAsync(limit => store.DeleteDoneAsync(now - KeepDone, limit, cancellationToken));
+            _nextCleanup = now + TimeSpan.FromHours(1);
+            await Tables.DeleteInBatchesAsync(limit =>
+                store.DeleteDoneAsync(now - s_retention, limit, cancellationToken)
+            );
         }
 
-        var wait = await store.NextDueAsync(cancellationToken) - now ?? LongestWait;
+        var wait = await store.GetNextDueAsync(cancellationToken) - now ?? s_maxPollInterval;
         if (wait > TimeSpan.Zero)
         {
-            await signal.WaitAsync(wait < LongestWait ? wait : LongestWait, time, cancellationToken);
+            await signal.WaitAsync(wait < s_maxPollInterval ? wait : s_maxPollInterval, time, cancellationToken);
         }
     }
 
     /// <summary>Reduces an SMTP response to its status code, because its text can contain email addresses.</summary>
-    private static string Code(string? reason)
+    private static string RedactReason(string? reason)
     {
         if (reason is null)
         {
@@ -165,20 +168,20 @@ internal sealed partial class MailSender(
     }
 
     [LoggerMessage(EventId = 1, Level = LogLevel.Information, Message = "{Reason}. Mail stays in the queue.")]
-    private static partial void NoServer(ILogger logger, string reason);
+    private static partial void LogSendingDisabled(ILogger logger, string reason);
 
     [LoggerMessage(
         EventId = 2,
         Level = LogLevel.Warning,
         Message = "Could not read or update the mail queue. Retrying."
     )]
-    private static partial void StorageFailed(ILogger logger, Exception exception);
+    private static partial void LogStorageFailed(ILogger logger, Exception exception);
 
     [LoggerMessage(
         EventId = 3,
         Message = "Mail {MailId} was not sent on attempt {Try}: {Verdict} ({Reason}). Next retry: {RetryAt}"
     )]
-    private static partial void Unsent(
+    private static partial void LogSendFailed(
         ILogger logger,
         LogLevel level,
         string mailId,
@@ -195,14 +198,14 @@ internal static class MailRetry
     /// <summary>Covers about three days. All but the first few retries are an hour apart.</summary>
     public const int MaxTries = 77;
 
-    private static readonly TimeSpan First = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan Longest = TimeSpan.FromHours(1);
+    private static readonly TimeSpan s_initialDelay = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_maxDelay = TimeSpan.FromHours(1);
 
     /// <summary>
     /// Returns the time of the next retry, or null after the last attempt. Uses exponential backoff, capped at one
     /// hour, with 20 % jitter.
     /// </summary>
-    public static DateTimeOffset? Next(int tries, DateTimeOffset now)
+    public static DateTimeOffset? GetNextAttempt(int tries, DateTimeOffset now)
     {
         if (tries >= MaxTries)
         {
@@ -210,7 +213,7 @@ internal static class MailRetry
         }
 
         var exponent = Math.Clamp(tries - 1, 0, 16);
-        var delaySeconds = Math.Min(First.TotalSeconds * Math.Pow(2, exponent), Longest.TotalSeconds);
+        var delaySeconds = Math.Min(s_initialDelay.TotalSeconds * Math.Pow(2, exponent), s_maxDelay.TotalSeconds);
         var jitter = 0.8 + (0.4 * Random.Shared.NextDouble());
         return now + TimeSpan.FromSeconds(delaySeconds * jitter);
     }
@@ -219,17 +222,17 @@ internal static class MailRetry
 /// <summary>Mail metrics. An email is counted once per recipient.</summary>
 internal static class MailInstruments
 {
-    private static readonly Meter Meter = new("Actors.Mail");
+    private static readonly Meter s_meter = new("Actors.Mail");
 
-    public static readonly Counter<long> Sent = Meter.CreateCounterAtZero(
+    public static readonly Counter<long> Sent = s_meter.CreateCounterAtZero(
         "actors.mail.sent",
         "Emails that the mail server accepted"
     );
-    public static readonly Counter<long> Deferred = Meter.CreateCounterAtZero(
+    public static readonly Counter<long> Deferred = s_meter.CreateCounterAtZero(
         "actors.mail.deferred",
         "Failed attempts that will be retried"
     );
-    public static readonly Counter<long> Failed = Meter.CreateCounterAtZero(
+    public static readonly Counter<long> Failed = s_meter.CreateCounterAtZero(
         "actors.mail.failed",
         "Emails that failed permanently"
     );

@@ -10,7 +10,7 @@ namespace Actors.Mail;
 internal sealed class MailTemplates(MailOptions options)
 {
     private const string Frame = "frame";
-    private static readonly string s_shipped = Path.Combine(AppContext.BaseDirectory, "templates", "mail");
+    private static readonly string s_builtInFolder = Path.Combine(AppContext.BaseDirectory, "templates", "mail");
     private readonly Lazy<Dictionary<string, Template>> _templates = new(() => Read(options.Templates));
 
     public static IReadOnlyList<TemplateKind> Kinds { get; } = PermitMails.Kinds;
@@ -18,7 +18,7 @@ internal sealed class MailTemplates(MailOptions options)
     public static TemplateKind? Find(string name) => Kinds.FirstOrDefault(kind => kind.Name == name);
 
     /// <summary>Validates a folder of template overrides and returns the error messages.</summary>
-    public static IEnumerable<string> Problems(string folder)
+    public static IEnumerable<string> Validate(string folder)
     {
         var names = Kinds
             .Select(kind => kind.Name)
@@ -31,23 +31,23 @@ internal sealed class MailTemplates(MailOptions options)
             yield return $"{file} is not a known mail template. The valid names are {string.Join(", ", names)}.";
         }
 
-        string? fault = null;
+        string? error = null;
         try
         {
-            var own = new MailTemplates(new MailOptions { Templates = folder });
+            var templates = new MailTemplates(new MailOptions { Templates = folder });
             foreach (var kind in Kinds)
             {
-                own.Render(kind.Name, kind.Example());
+                templates.Render(kind.Name, kind.Example());
             }
         }
         catch (TemplateException exception)
         {
-            fault = exception.Message;
+            error = exception.Message;
         }
 
-        if (fault is not null)
+        if (error is not null)
         {
-            yield return fault;
+            yield return error;
         }
     }
 
@@ -57,7 +57,7 @@ internal sealed class MailTemplates(MailOptions options)
     {
         var template = _templates.Value[name];
         var frame = _templates.Value[Frame];
-        var subject = MailMessages.OneLine(template.Subject!.Render(values, isHtml: false));
+        var subject = MailMessages.ToSingleLine(template.Subject!.Render(values, isHtml: false));
         var all = new Dictionary<string, object>(values) { ["subject"] = subject };
         return new RenderedMail(
             subject,
@@ -87,7 +87,7 @@ internal sealed class MailTemplates(MailOptions options)
     private static string ResolvePath(string? folder, string file)
     {
         var overridePath = folder is null ? null : Path.Combine(folder, file);
-        return File.Exists(overridePath) ? overridePath : Path.Combine(s_shipped, file);
+        return File.Exists(overridePath) ? overridePath : Path.Combine(s_builtInFolder, file);
     }
 
     private sealed record Template(TemplateFile? Subject, TemplateFile Text, TemplateFile Html);
@@ -128,9 +128,9 @@ internal sealed partial class TemplateFile
         _firstLine = firstLine;
         if (!s_parser.TryParse(source, out _template!, out var error))
         {
-            var position = Place().Match(error);
+            var position = PositionRegex().Match(error);
             var line = position.Success ? int.Parse(position.Groups["line"].Value, CultureInfo.InvariantCulture) : 1;
-            throw Fault(line, error.ReplaceLineEndings(" "));
+            throw CreateException(line, error.ReplaceLineEndings(" "));
         }
     }
 
@@ -180,7 +180,7 @@ internal sealed partial class TemplateFile
         }
         catch (Exception exception) when (exception is FluidException or InvalidOperationException)
         {
-            throw Fault(LineOf(exception.Message), exception.Message.ReplaceLineEndings(" "));
+            throw CreateException(FindErrorLine(exception.Message), exception.Message.ReplaceLineEndings(" "));
         }
     }
 
@@ -202,22 +202,23 @@ internal sealed partial class TemplateFile
     /// Estimates the line of a render error, which has no position, by searching the source for the name that the error
     /// message quotes.
     /// </summary>
-    private int LineOf(string message)
+    private int FindErrorLine(string message)
     {
-        var places = Word()
+        var offsets = QuotedNameRegex()
             .Matches(message)
             .Select(word => _source.IndexOf(word.Groups["word"].Value, StringComparison.Ordinal))
-            .Where(place => place >= 0);
-        return 1 + _source.AsSpan(0, places.FirstOrDefault()).Count('\n');
+            .Where(offset => offset >= 0);
+        return 1 + _source.AsSpan(0, offsets.FirstOrDefault()).Count('\n');
     }
 
-    private TemplateException Fault(int line, string reason) => new($"{_path}, line {line + _firstLine - 1}: {reason}");
+    private TemplateException CreateException(int line, string reason) =>
+        new($"{_path}, line {line + _firstLine - 1}: {reason}");
 
     [GeneratedRegex(@"\((?<line>\d+):\d+\)", RegexOptions.NonBacktracking)]
-    private static partial Regex Place();
+    private static partial Regex PositionRegex();
 
     [GeneratedRegex("'(?<word>[^']+)'", RegexOptions.NonBacktracking)]
-    private static partial Regex Word();
+    private static partial Regex QuotedNameRegex();
 }
 
 /// <summary>Thrown when a template is invalid. The message includes the file and line.</summary>

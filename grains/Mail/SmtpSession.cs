@@ -25,7 +25,7 @@ internal sealed class SmtpSession : IDisposable
         {
             _client.ServerCertificateValidationCallback = (_, certificate, _, problems) =>
                 problems is SslPolicyErrors.None or SslPolicyErrors.RemoteCertificateChainErrors
-                && IsOf(authority, certificate);
+                && IsSignedBy(authority, certificate);
         }
     }
 
@@ -132,7 +132,7 @@ internal sealed class SmtpSession : IDisposable
         }
     }
 
-    private static bool IsOf(string authority, X509Certificate? certificate)
+    private static bool IsSignedBy(string authority, X509Certificate? certificate)
     {
         using var chain = new X509Chain
         {

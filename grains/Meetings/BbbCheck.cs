@@ -4,7 +4,7 @@ namespace Actors.Meetings;
 internal sealed class BbbCheck(BbbHttp http, BbbServers servers, IOptions<MeetingOptions> options, TimeProvider time)
 {
     /// <summary>The largest accepted clock difference. TLS certificates and meeting times rely on the clock.</summary>
-    private static readonly TimeSpan MaxClockSkew = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan s_maxClockSkew = TimeSpan.FromMinutes(2);
 
     /// <summary>Tests all servers concurrently and returns the results ordered by name.</summary>
     /// <remarks><c>Bbb:Timeout</c> applies to each request.</remarks>
@@ -36,7 +36,7 @@ internal sealed class BbbCheck(BbbHttp http, BbbServers servers, IOptions<Meetin
                 ClockSkewSeconds = skew is { } known ? Math.Round(known.TotalSeconds) : null,
             };
             check = await CheckSecretAsync(check, server, cancellationToken);
-            if (check.Good && skew?.Duration() > MaxClockSkew)
+            if (check.Good && skew?.Duration() > s_maxClockSkew)
             {
                 return check.Failed(
                     $"The BigBlueButton server's clock differs from this host's by {check.ClockSkewSeconds} s.",
@@ -71,7 +71,7 @@ internal sealed class BbbCheck(BbbHttp http, BbbServers servers, IOptions<Meetin
             return WithCounts(check, response) with { Secret = "current" };
         }
 
-        if (response.MessageKey == BbbAnswer.Redirected)
+        if (response.MessageKey == BbbResponse.Redirected)
         {
             return check.Failed(
                 response.Message,
@@ -80,7 +80,7 @@ internal sealed class BbbCheck(BbbHttp http, BbbServers servers, IOptions<Meetin
             );
         }
 
-        if (response.MessageKey != BbbAnswer.ChecksumError)
+        if (response.MessageKey != BbbResponse.ChecksumError)
         {
             return check.Failed(
                 $"The BigBlueButton server rejected the request: {response.MessageKey}.",
@@ -126,7 +126,7 @@ internal sealed class BbbCheck(BbbHttp http, BbbServers servers, IOptions<Meetin
     private string DescribeSetting(ServerCheck check, string key, string fallback) =>
         options.Value.Servers.ContainsKey(check.Name) ? $"Bbb:Servers:{check.Name}:{key}" : fallback;
 
-    private async Task<BbbAnswer> GetMeetingsAsync(
+    private async Task<BbbResponse> GetMeetingsAsync(
         BbbServerOptions server,
         BbbAlgorithm algorithm,
         string secret,
@@ -134,20 +134,20 @@ internal sealed class BbbCheck(BbbHttp http, BbbServers servers, IOptions<Meetin
     )
     {
         const string call = "getMeetings";
-        var checksum = BbbQuery.Checksum(algorithm, call, "", secret);
-        var url = new Uri(BbbQuery.Address(server.Url!, call, "", checksum));
+        var checksum = BbbQuery.ComputeChecksum(algorithm, call, "", secret);
+        var url = new Uri(BbbQuery.BuildUrl(server.Url!, call, "", checksum));
         var (response, _) = await http.GetAsync(url, cancellationToken);
         return response;
     }
 
-    private static ServerCheck WithCounts(ServerCheck check, BbbAnswer response) =>
+    private static ServerCheck WithCounts(ServerCheck check, BbbResponse response) =>
         check with
         {
             Meetings = response.Meetings.Length,
             Participants = response.Meetings.Sum(meeting => meeting.Participants),
         };
 
-    private static string? GetValue(BbbAnswer response, string name) =>
+    private static string? GetValue(BbbResponse response, string name) =>
         response.Values.FirstOrDefault(value => value.Name == name)?.Value;
 
     private static string GetName(BbbAlgorithm algorithm) => algorithm.ToString().ToLowerInvariant();

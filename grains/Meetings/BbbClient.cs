@@ -10,7 +10,7 @@ internal interface IBbbApi
 {
     /// <summary>Creates a conference, or returns the existing one. A rejection is returned, not thrown.</summary>
     /// <exception cref="IOException">The server is unreachable, or its response is invalid.</exception>
-    Task<BbbCreated> CreateAsync(
+    Task<BbbCreateResult> CreateAsync(
         string server,
         ImmutableArray<MeetingParameter> parameters,
         CancellationToken cancellationToken
@@ -25,11 +25,11 @@ internal interface IBbbApi
     Task EndAsync(string server, string meeting, string moderatorPassword, CancellationToken cancellationToken);
 
     /// <summary>Returns the signed URL to which a participant's browser is redirected.</summary>
-    Uri JoinUrl(string server, ImmutableArray<MeetingParameter> parameters);
+    Uri GetJoinUrl(string server, ImmutableArray<MeetingParameter> parameters);
 }
 
 /// <summary>The result of a <c>create</c> call: either an error or the returned values.</summary>
-internal sealed record BbbCreated(BbbProblem? Problem, ImmutableArray<MeetingParameter> Values);
+internal sealed record BbbCreateResult(BbbProblem? Problem, ImmutableArray<MeetingParameter> Values);
 
 /// <summary>A conference in a <c>getMeetings</c> response.</summary>
 internal sealed record BbbMeeting(string Id, bool Running, int Participants, int Moderators)
@@ -43,7 +43,7 @@ internal sealed class BbbClient(BbbHttp http, BbbServers servers) : IBbbApi
     /// <summary>The secret that each server last accepted. During a secret rotation, it is tried first.</summary>
     private readonly ConcurrentDictionary<string, string> _acceptedSecrets = new(StringComparer.Ordinal);
 
-    public async Task<BbbCreated> CreateAsync(
+    public async Task<BbbCreateResult> CreateAsync(
         string server,
         ImmutableArray<MeetingParameter> parameters,
         CancellationToken cancellationToken
@@ -87,14 +87,16 @@ internal sealed class BbbClient(BbbHttp http, BbbServers servers) : IBbbApi
         }
     }
 
-    public Uri JoinUrl(string server, ImmutableArray<MeetingParameter> parameters) =>
-        BuildUrl(GetServer(server), "join", BbbQuery.Write(parameters), GetSecrets(server)[0]);
+    public Uri GetJoinUrl(string server, ImmutableArray<MeetingParameter> parameters) =>
+        BuildUrl(GetServer(server), "join", BbbQuery.Encode(parameters), GetSecrets(server)[0]);
 
     private static Uri BuildUrl(BbbServerOptions server, string call, string query, string secret) =>
-        new(BbbQuery.Address(server.Url!, call, query, BbbQuery.Checksum(server.Algorithm, call, query, secret)));
+        new(
+            BbbQuery.BuildUrl(server.Url!, call, query, BbbQuery.ComputeChecksum(server.Algorithm, call, query, secret))
+        );
 
     private BbbServerOptions GetServer(string name) =>
-        servers.Last.All.TryGetValue(name, out var server)
+        servers.Cached.All.TryGetValue(name, out var server)
             ? server
             : throw new IOException($"The BigBlueButton server {name} is not configured.");
 
@@ -112,7 +114,7 @@ internal sealed class BbbClient(BbbHttp http, BbbServers servers) : IBbbApi
     }
 
     /// <summary>Calls the API, and retries with the other secret after a checksum error.</summary>
-    private async Task<BbbAnswer> CallAsync(
+    private async Task<BbbResponse> CallAsync(
         string name,
         string call,
         ImmutableArray<MeetingParameter> parameters,
@@ -120,12 +122,12 @@ internal sealed class BbbClient(BbbHttp http, BbbServers servers) : IBbbApi
     )
     {
         var server = GetServer(name);
-        var query = BbbQuery.Write(parameters);
-        BbbAnswer? response = null;
+        var query = BbbQuery.Encode(parameters);
+        BbbResponse? response = null;
         foreach (var secret in GetSecrets(name))
         {
             (response, _) = await http.GetAsync(BuildUrl(server, call, query, secret), cancellationToken);
-            if (response.IsSuccess || response.MessageKey != BbbAnswer.ChecksumError)
+            if (response.IsSuccess || response.MessageKey != BbbResponse.ChecksumError)
             {
                 _acceptedSecrets[name] = secret;
                 break;
@@ -140,7 +142,7 @@ internal sealed class BbbClient(BbbHttp http, BbbServers servers) : IBbbApi
 internal static class BbbQuery
 {
     /// <summary>Encodes parameters as the query string that is both signed and sent.</summary>
-    public static string Write(ImmutableArray<MeetingParameter> parameters) =>
+    public static string Encode(ImmutableArray<MeetingParameter> parameters) =>
         string.Join(
             '&',
             parameters.Select(parameter =>
@@ -150,7 +152,7 @@ internal static class BbbQuery
 
     /// <summary>Computes the checksum of a call as lowercase hexadecimal.</summary>
     /// <param name="query">The query exactly as it is sent, without the checksum.</param>
-    public static string Checksum(BbbAlgorithm algorithm, string call, string query, string secret)
+    public static string ComputeChecksum(BbbAlgorithm algorithm, string call, string query, string secret)
     {
         var text = Encoding.UTF8.GetBytes(call + query + secret);
 #pragma warning disable CA5350 // Old BigBlueButton servers support only SHA-1 checksums.
@@ -166,7 +168,7 @@ internal static class BbbQuery
 #pragma warning restore CA5350
     }
 
-    public static string Address(Uri server, string call, string query, string checksum)
+    public static string BuildUrl(Uri server, string call, string query, string checksum)
     {
         var signed = query.Length == 0 ? $"checksum={checksum}" : $"{query}&checksum={checksum}";
         return $"{server.GetLeftPart(UriPartial.Path).TrimEnd('/')}/api/{call}?{signed}";
@@ -196,7 +198,7 @@ internal sealed class BbbHttp(IOptions<MeetingOptions> options, TimeProvider tim
 
     /// <summary>Sends a GET request and returns the parsed response and its <c>Date</c> header.</summary>
     /// <exception cref="IOException">The request failed or timed out, or the response is invalid.</exception>
-    internal async Task<(BbbAnswer Answer, DateTimeOffset? Date)> GetAsync(
+    internal async Task<(BbbResponse Answer, DateTimeOffset? Date)> GetAsync(
         Uri address,
         CancellationToken cancellationToken
     )
@@ -210,12 +212,12 @@ internal sealed class BbbHttp(IOptions<MeetingOptions> options, TimeProvider tim
             {
                 >= 300 and < 400 when Uri.TryCreate(address, response.Headers.Location, out var target) =>
                     HandleRedirect(response.StatusCode, address, target),
-                413 or 414 or 431 => BbbAnswer.Failed(
+                413 or 414 or 431 => BbbResponse.Failed(
                     "requestTooLong",
                     "The request is too long for the BigBlueButton server. Shorten long parameters such as welcome."
                 ),
                 >= 500 and var status => throw new IOException($"The BigBlueButton server returned HTTP {status}."),
-                _ => BbbAnswer.Read(await response.Content.ReadAsStreamAsync(linked.Token)),
+                _ => BbbResponse.Read(await response.Content.ReadAsStreamAsync(linked.Token)),
             };
             return (result, response.Headers.Date);
         }
@@ -239,14 +241,14 @@ internal sealed class BbbHttp(IOptions<MeetingOptions> options, TimeProvider tim
     /// Reports a permanent redirect or a change of scheme as a configuration error. Throws for any other redirect, such
     /// as one to a maintenance page, because it may be transient.
     /// </summary>
-    private static BbbAnswer HandleRedirect(HttpStatusCode status, Uri address, Uri target)
+    private static BbbResponse HandleRedirect(HttpStatusCode status, Uri address, Uri target)
     {
         var location = $"{target.Scheme}://{target.Authority}{target.AbsolutePath}";
         var message = $"The BigBlueButton server redirects to {location}, and redirects are not followed.";
         var isPermanent = status is HttpStatusCode.MovedPermanently or HttpStatusCode.PermanentRedirect;
         if (isPermanent || target.Scheme != address.Scheme)
         {
-            return BbbAnswer.Failed(BbbAnswer.Redirected, message);
+            return BbbResponse.Failed(BbbResponse.Redirected, message);
         }
 
         throw new IOException(message);
@@ -257,7 +259,7 @@ internal sealed class BbbHttp(IOptions<MeetingOptions> options, TimeProvider tim
 /// <param name="MessageKey">The machine-readable error code, or an empty string.</param>
 /// <param name="Message">The human-readable message, or an empty string.</param>
 /// <param name="Values">The text of each top-level element except <c>returncode</c> and <c>meetings</c>.</param>
-internal sealed record BbbAnswer(
+internal sealed record BbbResponse(
     bool IsSuccess,
     string MessageKey,
     string Message,
@@ -281,11 +283,11 @@ internal sealed record BbbAnswer(
         MaxCharactersInDocument = 32 << 20,
     };
 
-    public static BbbAnswer Failed(string key, string message) => new(IsSuccess: false, key, message, [], []);
+    public static BbbResponse Failed(string key, string message) => new(IsSuccess: false, key, message, [], []);
 
     /// <summary>Parses a response from a seekable stream.</summary>
     /// <exception cref="IOException">The body is not a valid BigBlueButton response.</exception>
-    public static BbbAnswer Read(Stream body)
+    public static BbbResponse Read(Stream body)
     {
         XElement root;
         try

@@ -13,13 +13,13 @@ internal sealed partial class BbbServerGrain(
     private const int NotifyBatchSize = 16;
 
     /// <summary>How long fast polling continues after a meeting was queried or a conference was created.</summary>
-    private static readonly TimeSpan ActivePollingDuration = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan s_activePollingDuration = TimeSpan.FromMinutes(2);
 
     /// <summary>How long a new conference counts as extra load while its participants arrive.</summary>
-    private static readonly TimeSpan PlacementWindow = TimeSpan.FromMinutes(15);
+    private static readonly TimeSpan s_placementWindow = TimeSpan.FromMinutes(15);
 
-    private static readonly TimeSpan MinProbeInterval = TimeSpan.FromMilliseconds(300);
-    private static readonly TimeSpan NotifyTimeout = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_minProbeInterval = TimeSpan.FromMilliseconds(300);
+    private static readonly TimeSpan s_notifyTimeout = TimeSpan.FromSeconds(2);
 
     private readonly MeetingOptions _options = options.Value;
     private readonly List<DateTimeOffset> _placements = [];
@@ -39,27 +39,27 @@ internal sealed partial class BbbServerGrain(
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
-        _activeUntil = time.GetUtcNow() + ActivePollingDuration;
+        _activeUntil = time.GetUtcNow() + s_activePollingDuration;
         this.RegisterGrainTimer(TickAsync, TimeSpan.Zero, _options.PollInterval);
         return Task.CompletedTask;
     }
 
     public Task<BbbServerStatus> GetStatusAsync()
     {
-        _placements.RemoveAll(at => time.GetUtcNow() - at > PlacementWindow);
+        _placements.RemoveAll(at => time.GetUtcNow() - at > s_placementWindow);
         return Task.FromResult(_status with { Placed = _placements.Count });
     }
 
-    public Task<MeetingPresence?> LookAsync(Guid meeting)
+    public Task<MeetingPresence?> GetPresenceAsync(Guid meeting)
     {
-        _activeUntil = time.GetUtcNow() + ActivePollingDuration;
+        _activeUntil = time.GetUtcNow() + s_activePollingDuration;
         if (_presenceByMeeting.TryGetValue(meeting, out var presence))
         {
             return Task.FromResult<MeetingPresence?>(presence);
         }
 
         return Task.FromResult<MeetingPresence?>(
-            _status.AskedAt is { } polledAt ? MeetingPresence.Nobody(polledAt) : null
+            _status.AskedAt is { } polledAt ? MeetingPresence.Empty(polledAt) : null
         );
     }
 
@@ -72,7 +72,7 @@ internal sealed partial class BbbServerGrain(
 
     public Task<ImmutableArray<MeetingAttendee>> GetAttendeesAsync(Guid meeting)
     {
-        _activeUntil = time.GetUtcNow() + ActivePollingDuration;
+        _activeUntil = time.GetUtcNow() + s_activePollingDuration;
         var id = $"{meeting:D}";
         return Task.FromResult(
             _meetings
@@ -93,17 +93,17 @@ internal sealed partial class BbbServerGrain(
         return _status.Answers && !_presenceByMeeting.ContainsKey(meeting);
     }
 
-    public Task PlacedAsync()
+    public Task RecordPlacementAsync()
     {
-        _activeUntil = time.GetUtcNow() + ActivePollingDuration;
+        _activeUntil = time.GetUtcNow() + s_activePollingDuration;
         _placements.Add(time.GetUtcNow());
         return Task.CompletedTask;
     }
 
-    public async Task<BbbServerStatus> DoubtAsync()
+    public async Task<BbbServerStatus> ProbeAsync()
     {
-        _activeUntil = time.GetUtcNow() + ActivePollingDuration;
-        if (!_polling.IsCompleted || time.GetUtcNow() - _polledAt >= MinProbeInterval)
+        _activeUntil = time.GetUtcNow() + s_activePollingDuration;
+        if (!_polling.IsCompleted || time.GetUtcNow() - _polledAt >= s_minProbeInterval)
         {
             await PollAsync();
         }
@@ -113,7 +113,7 @@ internal sealed partial class BbbServerGrain(
 
     public async Task RefreshAsync()
     {
-        _activeUntil = time.GetUtcNow() + ActivePollingDuration;
+        _activeUntil = time.GetUtcNow() + s_activePollingDuration;
         if (!_polling.IsCompleted)
         {
             // The poll in progress may be using the old URL or secret, so wait for it first.
@@ -151,7 +151,7 @@ internal sealed partial class BbbServerGrain(
         try
         {
             // A server that has been removed is treated as having no conferences.
-            meetings = (await servers.ReadOrLastAsync()).All.ContainsKey(Name)
+            meetings = (await servers.ReadOrCachedAsync()).All.ContainsKey(Name)
                 ? await bbb.GetMeetingsAsync(Name, CancellationToken.None)
                 : [];
             instruments.Polls.Count("Done");
@@ -219,7 +219,7 @@ internal sealed partial class BbbServerGrain(
         );
         var ended = _notified
             .Keys.Where(meeting => !_presenceByMeeting.ContainsKey(meeting))
-            .Select(meeting => KeyValuePair.Create(meeting, MeetingPresence.Nobody(polledAt)));
+            .Select(meeting => KeyValuePair.Create(meeting, MeetingPresence.Empty(polledAt)));
         var changes = changed.Concat(ended).ToList();
         foreach (var batch in changes.Chunk(NotifyBatchSize))
         {
@@ -231,7 +231,10 @@ internal sealed partial class BbbServerGrain(
     {
         try
         {
-            await GrainFactory.GetMeetingGrain(meeting).SeenAsync(Name, presence).WaitAsync(NotifyTimeout, time);
+            await GrainFactory
+                .GetMeetingGrain(meeting)
+                .UpdatePresenceAsync(Name, presence)
+                .WaitAsync(s_notifyTimeout, time);
         }
         catch (Exception exception) when (exception is TimeoutException or OrleansException or IOException)
         {
@@ -266,7 +269,7 @@ internal sealed class ServerWatch(
 {
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        var serverSet = await servers.ReadOrLastAsync();
+        var serverSet = await servers.ReadOrCachedAsync();
         await Task.WhenAll(serverSet.All.Keys.Select(name => grains.GetBbbServerGrain(name).GetStatusAsync()));
     }
 }

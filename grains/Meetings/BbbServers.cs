@@ -3,12 +3,12 @@ namespace Actors.Meetings;
 /// <summary>Provides the BigBlueButton servers from the settings and those added at run time.</summary>
 internal sealed class BbbServers(BbbServerStore store, IOptions<MeetingOptions> options, TimeProvider time)
 {
-    private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_readTimeout = TimeSpan.FromSeconds(1);
 
     private volatile BbbServerSet? _cached;
 
     /// <summary>Gets the set that this process last read, or only the configured servers before any read.</summary>
-    public BbbServerSet Last => _cached ?? new(options.Value, []);
+    public BbbServerSet Cached => _cached ?? new(options.Value, []);
 
     /// <summary>Reads the added servers from the database and updates the cache.</summary>
     public async Task<BbbServerSet> ReadAsync(CancellationToken cancellationToken)
@@ -19,16 +19,16 @@ internal sealed class BbbServers(BbbServerStore store, IOptions<MeetingOptions> 
     }
 
     /// <summary>Reads the servers, falling back to the cache so that joins work during a database outage.</summary>
-    public async Task<BbbServerSet> ReadOrLastAsync()
+    public async Task<BbbServerSet> ReadOrCachedAsync()
     {
         try
         {
             return await ReadAsync(CancellationToken.None)
-                .WaitAsync(_cached is null ? Timeout.InfiniteTimeSpan : ReadTimeout, time);
+                .WaitAsync(_cached is null ? Timeout.InfiniteTimeSpan : s_readTimeout, time);
         }
         catch (Exception exception) when (exception is IOException or TimeoutException && _cached is not null)
         {
-            return Last;
+            return Cached;
         }
     }
 }
@@ -52,14 +52,14 @@ internal sealed class BbbServerSet
     public IReadOnlyDictionary<string, AddedBbbServer> Added { get; }
 
     /// <summary>Returns the names of the servers behind a slug, or an empty list if the slug is unknown.</summary>
-    public IReadOnlyList<string> ServersOf(string slug) =>
+    public IReadOnlyList<string> GetServerNames(string slug) =>
         [
-            .. _settings.ServersOf(slug),
+            .. _settings.GetServerNames(slug),
             .. Added.Values.Where(server => server.Name == slug || server.Pool == slug).Select(server => server.Name),
         ];
 
     /// <summary>Returns the pools that contain a server, or the server's own name if it is in no pool.</summary>
-    public IReadOnlyList<string> SlugsOf(string name)
+    public IReadOnlyList<string> GetSlugs(string name)
     {
         if (Added.TryGetValue(name, out var server))
         {

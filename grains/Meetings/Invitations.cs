@@ -25,7 +25,7 @@ internal sealed class Invitations(MailQueue mails, MailOptions mail, IOptions<Pu
             new OutgoingMail(id, [recipient], texts.Subject(invitation), texts.Text(invitation))
             {
                 Html = texts.Html(invitation),
-                Calendar = Appointment.Of(invitation, texts, organizer),
+                Calendar = Appointment.Create(invitation, texts, organizer),
             },
             cancellationToken
         );
@@ -57,12 +57,12 @@ internal static class Appointment
 {
     private const int DefaultDurationMinutes = 30;
 
-    private static readonly TimeSpan AlarmLeadTime = TimeSpan.FromMinutes(15);
+    private static readonly TimeSpan s_alarmLeadTime = TimeSpan.FromMinutes(15);
 
     /// <summary>Creates the attachment, or returns null if the start time is unknown.</summary>
-    public static MailCalendar? Of(Invitation invitation, InvitationTexts texts, MailParty? organizer)
+    public static MailCalendar? Create(Invitation invitation, InvitationTexts texts, MailParty? organizer)
     {
-        if (TimeOf(invitation, texts.Zone) is not { } time)
+        if (GetTimeRange(invitation, texts.Zone) is not { } time)
         {
             return null;
         }
@@ -75,7 +75,7 @@ internal static class Appointment
             Start = ToUtc(time.Start),
             End = ToUtc(time.End),
             Summary = invitation.Content.Name,
-            Location = MeetingPlan.Of(invitation.Content.Metadata, texts.Zone).Place ?? texts.Video,
+            Location = MeetingPlan.Parse(invitation.Content.Metadata, texts.Zone).Place ?? texts.Video,
             Status = invitation.IsCancelled ? EventStatus.Cancelled : EventStatus.Confirmed,
             Transparency = TransparencyType.Opaque,
         };
@@ -93,7 +93,7 @@ internal static class Appointment
                 {
                     Action = AlarmAction.Display,
                     Description = invitation.Content.Name,
-                    Trigger = new Trigger(Duration.FromTimeSpanExact(-AlarmLeadTime)),
+                    Trigger = new Trigger(Duration.FromTimeSpanExact(-s_alarmLeadTime)),
                 }
             );
         }
@@ -109,9 +109,9 @@ internal static class Appointment
     }
 
     /// <summary>Returns the planned start and end, falling back to the join window. Null without a start.</summary>
-    public static (DateTimeOffset Start, DateTimeOffset End)? TimeOf(Invitation invitation, TimeZoneInfo zone)
+    public static (DateTimeOffset Start, DateTimeOffset End)? GetTimeRange(Invitation invitation, TimeZoneInfo zone)
     {
-        var plan = MeetingPlan.Of(invitation.Content.Metadata, zone);
+        var plan = MeetingPlan.Parse(invitation.Content.Metadata, zone);
         if ((plan.Start ?? invitation.Person.NotBefore ?? invitation.Content.NotBefore) is not { } start)
         {
             return null;
@@ -205,7 +205,7 @@ internal sealed class InvitationTexts
 
     private IEnumerable<string> GetParagraphs(Invitation invitation)
     {
-        var plan = MeetingPlan.Of(invitation.Content.Metadata, Zone);
+        var plan = MeetingPlan.Parse(invitation.Content.Metadata, Zone);
         yield return _isFrench ? $"Bonjour {invitation.Person.Name}," : $"Hello {invitation.Person.Name},";
         if (invitation.IsCancelled)
         {
@@ -220,9 +220,9 @@ internal sealed class InvitationTexts
         yield return _isFrench
             ? $"vous êtes invité(e) au rendez-vous « {invitation.Content.Name} »."
             : $"you are invited to the meeting “{invitation.Content.Name}”.";
-        if (Appointment.TimeOf(invitation, Zone) is { } time)
+        if (Appointment.GetTimeRange(invitation, Zone) is { } time)
         {
-            yield return When(time.Start);
+            yield return FormatTime(time.Start);
         }
 
         if (plan.Place is not null)
@@ -250,7 +250,7 @@ internal sealed class InvitationTexts
             : "This link is yours alone: do not pass it on.";
     }
 
-    public string When(DateTimeOffset time)
+    public string FormatTime(DateTimeOffset time)
     {
         var local = TimeZoneInfo.ConvertTime(time, Zone);
         var clock = local.ToString("HH:mm", CultureInfo.InvariantCulture);

@@ -7,12 +7,12 @@ internal sealed partial class MeetingGrain
     private const int ParticipantsPerNewConference = 15;
 
     /// <summary>How long a confirmed conference is cached. Short, because its server can fail at any time.</summary>
-    private static readonly TimeSpan ConferenceCacheDuration = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_conferenceCacheDuration = TimeSpan.FromSeconds(1);
 
     /// <summary>How long calls fail fast after all retries failed, so that queued calls do not each wait.</summary>
-    private static readonly TimeSpan FailFastDuration = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_failFastDuration = TimeSpan.FromSeconds(1);
 
-    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(400);
+    private static readonly TimeSpan s_retryDelay = TimeSpan.FromMilliseconds(400);
 
     private Conference? _conference;
     private string? _createTime;
@@ -24,19 +24,19 @@ internal sealed partial class MeetingGrain
         if (
             _conference is { } known
             && known.Server == meeting.Server
-            && time.GetUtcNow() - known.ConfirmedAt < ConferenceCacheDuration
+            && time.GetUtcNow() - known.ConfirmedAt < s_conferenceCacheDuration
         )
         {
             return new(MeetingStatus.Done, known);
         }
 
-        if (_unavailableAt is { } unavailableAt && time.GetElapsedTime(unavailableAt) < FailFastDuration)
+        if (_unavailableAt is { } unavailableAt && time.GetElapsedTime(unavailableAt) < s_failFastDuration)
         {
             return new(MeetingStatus.Unavailable);
         }
 
         var started = time.GetTimestamp();
-        var pool = await servers.ReadOrLastAsync();
+        var pool = await servers.ReadOrCachedAsync();
         var server = await NeedsNewServerAsync(pool, meeting) ? "" : meeting.Server;
         _conference = null;
         while (await ChooseServerAsync(pool, meeting.Content.Slug, server) is { } next)
@@ -53,16 +53,16 @@ internal sealed partial class MeetingGrain
                 return outcome;
             }
 
-            if (time.GetElapsedTime(started) + RetryDelay >= _options.Patience)
+            if (time.GetElapsedTime(started) + s_retryDelay >= _options.Patience)
             {
                 _unavailableAt = time.GetTimestamp();
                 return new(MeetingStatus.Unavailable);
             }
 
-            await Task.Delay(RetryDelay, time);
+            await Task.Delay(s_retryDelay, time);
         }
 
-        if (pool.ServersOf(meeting.Content.Slug).Count == 0)
+        if (pool.GetServerNames(meeting.Content.Slug).Count == 0)
         {
             return new(MeetingStatus.NoServer);
         }
@@ -85,7 +85,7 @@ internal sealed partial class MeetingGrain
         }
 
         var isRunning = _conference is not null && _presence is { Running: true };
-        var hasChoice = pool.ServersOf(meeting.Content.Slug).Any(name => name != meeting.Server);
+        var hasChoice = pool.GetServerNames(meeting.Content.Slug).Any(name => name != meeting.Server);
         return (server.Weight == 0 || (hasChoice && !isRunning))
             && await GrainFactory.GetBbbServerGrain(meeting.Server).HasEndedAsync(Id);
     }
@@ -96,7 +96,7 @@ internal sealed partial class MeetingGrain
         var attendee = await secrets.DeriveAsync(AttendeePurpose, Id, CancellationToken.None);
         var moderator = await secrets.DeriveAsync(ModeratorPurpose, Id, CancellationToken.None);
         var endedToken = await secrets.DeriveAsync(EndedPurpose, Id, CancellationToken.None);
-        var endedUrl = $"{meeting.Content.UrlAt(meeting.Address, Id)}ended/{endedToken}/";
+        var endedUrl = $"{meeting.Content.GetUrl(meeting.Address, Id)}ended/{endedToken}/";
         try
         {
             var response = await bbb.CreateAsync(
@@ -113,7 +113,7 @@ internal sealed partial class MeetingGrain
             if (conference.CreateTime != _createTime)
             {
                 _createTime = conference.CreateTime;
-                await GrainFactory.GetBbbServerGrain(server).PlacedAsync();
+                await GrainFactory.GetBbbServerGrain(server).RecordPlacementAsync();
             }
 
             _conference = conference;
@@ -122,7 +122,7 @@ internal sealed partial class MeetingGrain
         catch (IOException exception)
         {
             LogUnreachable(server, Id, exception.Message);
-            await GrainFactory.GetBbbServerGrain(server).DoubtAsync();
+            await GrainFactory.GetBbbServerGrain(server).ProbeAsync();
             return null;
         }
     }
@@ -133,7 +133,7 @@ internal sealed partial class MeetingGrain
     /// </summary>
     private async Task<string?> ChooseServerAsync(BbbServerSet pool, string slug, string current)
     {
-        var names = pool.ServersOf(slug);
+        var names = pool.GetServerNames(slug);
         if (pool.All.ContainsKey(current) && (names.Count < 2 || !await ShouldFailOverAsync(current)))
         {
             return current;
@@ -175,11 +175,11 @@ internal sealed partial class MeetingGrain
 }
 
 /// <summary>A conference that BigBlueButton recently confirmed to exist.</summary>
-/// <param name="Answer">The values returned by <c>create</c>.</param>
-internal sealed record Conference(string Server, ImmutableArray<MeetingParameter> Answer, DateTimeOffset ConfirmedAt)
+/// <param name="Values">The values returned by <c>create</c>.</param>
+internal sealed record Conference(string Server, ImmutableArray<MeetingParameter> Values, DateTimeOffset ConfirmedAt)
 {
     /// <summary>Gets BigBlueButton's creation timestamp, which distinguishes conferences with the same ID.</summary>
-    public string? CreateTime => Answer.FirstOrDefault(value => value.Name == "createTime")?.Value;
+    public string? CreateTime => Values.FirstOrDefault(value => value.Name == "createTime")?.Value;
 }
 
 /// <summary>The result of finding or creating a conference.</summary>

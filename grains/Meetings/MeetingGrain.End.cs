@@ -3,20 +3,20 @@ namespace Actors.Meetings;
 // Ends the conference and permanently closes the meeting.
 internal sealed partial class MeetingGrain
 {
-    public async Task<MeetingStatus> EndAsync(bool closes)
+    public async Task<MeetingStatus> EndAsync(bool close)
     {
         if (_meeting is not { } meeting)
         {
             return MeetingStatus.Unknown;
         }
 
-        if (closes)
+        if (close)
         {
             await CloseAsync(meeting);
         }
 
         _conference = null;
-        if (!(await servers.ReadOrLastAsync()).All.ContainsKey(meeting.Server))
+        if (!(await servers.ReadOrCachedAsync()).All.ContainsKey(meeting.Server))
         {
             return MeetingStatus.Done;
         }
@@ -42,18 +42,18 @@ internal sealed partial class MeetingGrain
         if (meeting.Closed is null)
         {
             // If this request fails partway, the reminder completes the remaining steps.
-            await this.RegisterOrUpdateReminder(NotifyReminder, RetryInterval, RetryInterval);
+            await this.RegisterOrUpdateReminder(NotifyReminder, s_retryInterval, s_retryInterval);
 
             // Revoke the links whose start is in the future, so that invitees receive a calendar cancellation.
             var now = time.GetUtcNow();
             var links = _links.Select(link =>
-                link.Revoked is null && GetStart(meeting, link) > now ? link.RevokedAt(now) : link
+                link.Revoked is null && GetStart(meeting, link) > now ? link.Revoke(now) : link
             );
             await StoreAsync(state.State with { Meeting = meeting with { Closed = now }, Links = [.. links] });
         }
 
         await UpdateListAsync();
-        await _watchers.NotifyAsync(new PresencePush(_presence ?? MeetingPresence.Nobody(time.GetUtcNow())));
+        await _watchers.NotifyAsync(new PresencePush(_presence ?? MeetingPresence.Empty(time.GetUtcNow())));
         await SendPendingInvitationsAsync(meeting);
         await CancelReminderAsync(NotifyReminder);
     }

@@ -5,10 +5,10 @@ namespace Actors.Meetings;
 internal sealed partial class MeetingGrain
 {
     /// <summary>How long the same browser can reuse a single-use link, in case the first response was lost.</summary>
-    private static readonly TimeSpan RejoinGracePeriod = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan s_rejoinGracePeriod = TimeSpan.FromMinutes(2);
 
     /// <summary>A second invitation request within this interval is treated as a retry or a double click.</summary>
-    private static readonly TimeSpan MinInvitationInterval = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_minInvitationInterval = TimeSpan.FromMinutes(1);
 
     private ImmutableArray<StoredLink> _links = [];
 
@@ -90,7 +90,7 @@ internal sealed partial class MeetingGrain
             return await SendPendingInvitationAsync(meeting, alreadyRevoked);
         }
 
-        var revoked = link.RevokedAt(time.GetUtcNow());
+        var revoked = link.Revoke(time.GetUtcNow());
         await StoreLinkAsync(revoked);
         return await SendPendingInvitationAsync(meeting, revoked);
     }
@@ -117,7 +117,7 @@ internal sealed partial class MeetingGrain
             return new(LinkStatus.NotInvitable);
         }
 
-        if (time.GetUtcNow() - link.Invited < MinInvitationInterval)
+        if (time.GetUtcNow() - link.Invited < s_minInvitationInterval)
         {
             return await SendPendingInvitationAsync(meeting, link);
         }
@@ -151,7 +151,7 @@ internal sealed partial class MeetingGrain
             link.FirstUsed is { } first
             && link.UsedBy is { } browser
             && browser == command.Visitor
-            && now - first <= RejoinGracePeriod;
+            && now - first <= s_rejoinGracePeriod;
         if (link.Content.IsSingle && link.FirstUsed is not null && !isRejoin)
         {
             return new(MeetingStatus.Used);
@@ -198,7 +198,7 @@ internal sealed partial class MeetingGrain
     {
         if (link.HasToNotify)
         {
-            var url = $"{meeting.Content.UrlAt(link.Address!, Id)}join/link/{await DeriveLinkKeyAsync(link)}/";
+            var url = $"{meeting.Content.GetUrl(link.Address!, Id)}join/link/{await DeriveLinkKeyAsync(link)}/";
             await invitations.SendAsync(
                 new Invitation(
                     Id,

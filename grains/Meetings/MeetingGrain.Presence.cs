@@ -4,11 +4,11 @@ namespace Actors.Meetings;
 internal sealed partial class MeetingGrain
 {
     /// <summary>The age after which the cached presence is reloaded from the BigBlueButton server's grain.</summary>
-    private static readonly TimeSpan PresenceMaxAge = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_presenceMaxAge = TimeSpan.FromMinutes(1);
 
-    private static readonly TimeSpan RefreshTimeout = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan WriteInterval = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan TouchInterval = TimeSpan.FromDays(1);
+    private static readonly TimeSpan s_refreshTimeout = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_writeInterval = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_touchInterval = TimeSpan.FromDays(1);
 
     private MeetingPresence? _presence;
     private DateTimeOffset? _lastSeen;
@@ -24,16 +24,16 @@ internal sealed partial class MeetingGrain
         }
 
         await RefreshPresenceAsync();
-        return _presence ?? MeetingPresence.Nobody(time.GetUtcNow());
+        return _presence ?? MeetingPresence.Empty(time.GetUtcNow());
     }
 
-    public async Task SeenAsync(string server, MeetingPresence presence)
+    public async Task UpdatePresenceAsync(string server, MeetingPresence presence)
     {
         if (_meeting is { } meeting && meeting.Server == server)
         {
             ApplyPresence(presence);
             await _watchers.NotifyAsync(new PresencePush(presence));
-            await events.NoteAsync(Id, server, meeting.Content, presence);
+            await events.RecordStatusAsync(Id, server, meeting.Content, presence);
         }
     }
 
@@ -42,13 +42,13 @@ internal sealed partial class MeetingGrain
         if (await GetPresenceAsync() is { } presence)
         {
             _watchers.Add(observer);
-            if (known != _watchers.Activation)
+            if (known != _watchers.ActivationId)
             {
                 await observer.OnPushAsync(new PresencePush(presence));
             }
         }
 
-        return _watchers.Activation;
+        return _watchers.ActivationId;
     }
 
     public Task UnwatchAsync(IPushObserver observer)
@@ -60,7 +60,7 @@ internal sealed partial class MeetingGrain
     /// <summary>Reloads a missing or stale presence from the BigBlueButton server's grain, which caches it.</summary>
     private async Task RefreshPresenceAsync()
     {
-        var isFresh = _presence is { } cached && time.GetUtcNow() - cached.At < PresenceMaxAge;
+        var isFresh = _presence is { } cached && time.GetUtcNow() - cached.At < s_presenceMaxAge;
         if (isFresh || _meeting is not { Server.Length: > 0 } meeting)
         {
             return;
@@ -70,8 +70,8 @@ internal sealed partial class MeetingGrain
         {
             var seen = await GrainFactory
                 .GetBbbServerGrain(meeting.Server)
-                .LookAsync(Id)
-                .WaitAsync(RefreshTimeout, time);
+                .GetPresenceAsync(Id)
+                .WaitAsync(s_refreshTimeout, time);
             if (seen is not null && (_presence is null || seen.At > _presence.At))
             {
                 ApplyPresence(seen);
@@ -105,7 +105,7 @@ internal sealed partial class MeetingGrain
         var isWriteDue =
             _meeting!.LastTimeRunning is not { } written
             || presence.Running != wasRunning
-            || seen - written > WriteInterval;
+            || seen - written > s_writeInterval;
         if (isWriteDue)
         {
             _writeTimer = this.RegisterGrainTimer(WriteLastSeenAsync, TimeSpan.Zero, Timeout.InfiniteTimeSpan);

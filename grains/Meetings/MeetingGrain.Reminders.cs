@@ -9,10 +9,10 @@ internal sealed partial class MeetingGrain
     private const string ExpiryReminder = "expiry";
     private const string NotifyReminder = "remind";
     private const int DefaultDurationMinutes = 60;
-    private static readonly TimeSpan ExpiryCheckInterval = TimeSpan.FromDays(1);
+    private static readonly TimeSpan s_expiryCheckInterval = TimeSpan.FromDays(1);
 
     /// <summary>The retry interval for failed reminder work. One minute is Orleans' minimum reminder period.</summary>
-    private static readonly TimeSpan RetryInterval = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_retryInterval = TimeSpan.FromMinutes(1);
 
     public async Task ReceiveReminder(string reminderName, TickStatus status)
     {
@@ -30,7 +30,7 @@ internal sealed partial class MeetingGrain
         }
 
         await list.RemoveAsync(Id, CancellationToken.None);
-        await this.OrDeactivateAsync(state.ClearStateAsync);
+        await this.WriteOrDeactivateAsync(state.ClearStateAsync);
         _meeting = null;
         _links = [];
         await CancelReminderAsync(ExpiryReminder);
@@ -62,7 +62,7 @@ internal sealed partial class MeetingGrain
         var now = time.GetUtcNow();
         if (links.Select(link => GetReminderTime(meeting, link, now)).Min() is { } due)
         {
-            await this.RegisterOrUpdateReminder(NotifyReminder, due > now ? due - now : TimeSpan.Zero, RetryInterval);
+            await this.RegisterOrUpdateReminder(NotifyReminder, due > now ? due - now : TimeSpan.Zero, s_retryInterval);
         }
         else
         {
@@ -87,7 +87,7 @@ internal sealed partial class MeetingGrain
         var now = time.GetUtcNow();
         foreach (var link in _links.Where(link => GetReminderTime(meeting, link, now) <= now))
         {
-            var item = $"the reminder of link {link.Number} of meeting {new Masked(Id)}";
+            var item = $"the reminder of link {link.Number} of meeting {new MaskedUuid(Id)}";
             await skipped.RunOrSkipAsync(nameof(MeetingGrain), item, () => SendReminderAsync(meeting, link, now));
             await StoreLinkAsync(link with { IsReminded = true });
         }
@@ -115,7 +115,7 @@ internal sealed partial class MeetingGrain
     {
         foreach (var link in _links.Where(link => link.HasToNotify))
         {
-            var item = $"the invitation of link {link.Number} of meeting {new Masked(Id)}";
+            var item = $"the invitation of link {link.Number} of meeting {new MaskedUuid(Id)}";
             await skipped.RunOrSkipAsync(nameof(MeetingGrain), item, () => SendPendingInvitationAsync(meeting, link));
         }
     }
@@ -136,7 +136,7 @@ internal sealed partial class MeetingGrain
     /// <summary>Returns the later of the meeting's start and the link's opening time, or null without either.</summary>
     private DateTimeOffset? GetStart(StoredMeeting meeting, StoredLink? link = null)
     {
-        var plan = MeetingPlan.Of(meeting.Content.Metadata, organisation.Value.Zone);
+        var plan = MeetingPlan.Parse(meeting.Content.Metadata, organisation.Value.Zone);
         return new[] { plan.Start ?? meeting.Content.NotBefore, link?.Content.NotBefore }.Max();
     }
 
@@ -147,7 +147,7 @@ internal sealed partial class MeetingGrain
     )
     {
         var start = GetStart(meeting, link)!.Value;
-        var plan = MeetingPlan.Of(meeting.Content.Metadata, organisation.Value.Zone);
+        var plan = MeetingPlan.Parse(meeting.Content.Metadata, organisation.Value.Zone);
         var end = start + TimeSpan.FromMinutes(plan.Minutes ?? DefaultDurationMinutes);
         var (summary, body) = InvitationTexts.Reminder(
             meeting.Content.Name,

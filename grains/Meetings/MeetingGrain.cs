@@ -48,7 +48,7 @@ internal sealed partial class MeetingGrain(
         if (_meeting is { } existing)
         {
             await UpdateListAsync();
-            return existing.Content.IsSame(command.Content)
+            return existing.Content.ContentEquals(command.Content)
                 ? new(MeetingStatus.Done, await DescribeAsync(existing))
                 : new(MeetingStatus.NotUnique);
         }
@@ -70,11 +70,11 @@ internal sealed partial class MeetingGrain(
         }
 
         // Register the reminder before writing the state, so that a crash cannot leave a meeting that never expires.
-        await this.RegisterOrUpdateReminder(ExpiryReminder, ExpiryCheckInterval, ExpiryCheckInterval);
+        await this.RegisterOrUpdateReminder(ExpiryReminder, s_expiryCheckInterval, s_expiryCheckInterval);
         await StoreAsync(
             state.State with
             {
-                Meeting = next with { Server = conference.Server, CreateAnswer = conference.Answer },
+                Meeting = next with { Server = conference.Server, CreateAnswer = conference.Values },
             }
         );
         await UpdateListAsync();
@@ -104,7 +104,7 @@ internal sealed partial class MeetingGrain(
         return CheckWindow(meeting, command.Role, link: null) ?? await AdmitAsync(meeting, command);
     }
 
-    public async Task<bool> EndedAsync(string token)
+    public async Task<bool> HandleEndedCallbackAsync(string token)
     {
         if (_meeting is not { } meeting || !await IsValidKeyAsync(EndedPurpose, token))
         {
@@ -113,7 +113,7 @@ internal sealed partial class MeetingGrain(
 
         // The callback is not signed, so it only triggers a poll. The poll decides whether the conference has ended.
         _conference = null;
-        await GrainFactory.GetBbbServerGrain(meeting.Server).DoubtAsync();
+        await GrainFactory.GetBbbServerGrain(meeting.Server).ProbeAsync();
         return true;
     }
 
@@ -155,7 +155,7 @@ internal sealed partial class MeetingGrain(
         }
 
         var now = time.GetUtcNow();
-        var isTouched = conference.Server != meeting.Server || now - meeting.Updated > TouchInterval;
+        var isTouched = conference.Server != meeting.Server || now - meeting.Updated > s_touchInterval;
         var next = isTouched ? _meeting! with { Server = conference.Server, Updated = now } : _meeting!;
         if (next != _meeting || used is not null)
         {
@@ -174,7 +174,7 @@ internal sealed partial class MeetingGrain(
             Id,
             CancellationToken.None
         );
-        var url = bbb.JoinUrl(
+        var url = bbb.GetJoinUrl(
             conference.Server,
             ConferenceCalls.Join(Id, command, meeting.Content, password, conference.CreateTime, userId)
         );
@@ -279,7 +279,7 @@ internal sealed record StoredLink(
     public bool HasToNotify => Invited is not null && Mailed <= Sequence;
 
     /// <summary>Returns a revoked copy. If an invitation was requested, a cancellation becomes pending.</summary>
-    public StoredLink RevokedAt(DateTimeOffset now) =>
+    public StoredLink Revoke(DateTimeOffset now) =>
         this with
         {
             Revoked = now,

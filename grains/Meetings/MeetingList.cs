@@ -26,17 +26,17 @@ internal sealed class MeetingList(Tables tables, OrleansDatabase states, Setting
             row.Id,
             row.Meeting.Content.Slug,
             row.Meeting.Content.Name,
-            SearchKey = $"{NameKey.Of(row.Meeting.Content.Name)} {NameKey.Of(row.Meeting.Content.IdempotentId)}",
-            Created = ColumnTypes.Number(row.Meeting.Created),
-            Starts = ColumnTypes.Number(
-                MeetingPlan.Of(row.Meeting.Content.Metadata, zone).Start ?? row.Meeting.Content.NotBefore
+            SearchKey = $"{NameKey.From(row.Meeting.Content.Name)} {NameKey.From(row.Meeting.Content.IdempotentId)}",
+            Created = ColumnTypes.ToTicks(row.Meeting.Created),
+            Starts = ColumnTypes.ToTicks(
+                MeetingPlan.Parse(row.Meeting.Content.Metadata, zone).Start ?? row.Meeting.Content.NotBefore
             ),
-            Closed = ColumnTypes.Number(row.Meeting.Closed),
+            Closed = ColumnTypes.ToTicks(row.Meeting.Closed),
         });
         await tables.WriteAsync(
             $"""
-            INSERT INTO meeting ({Tables.NamesOf(InsertColumns)})
-            SELECT * FROM {tables.Rows("@rows", InsertColumns)} WHERE true
+            INSERT INTO meeting ({Tables.GetColumnNames(InsertColumns)})
+            SELECT * FROM {tables.JsonRows("@rows", InsertColumns)} WHERE true
             ON CONFLICT (id) DO UPDATE SET closed = excluded.closed
             WHERE meeting.closed IS NULL AND excluded.closed IS NOT NULL
             """,
@@ -69,7 +69,7 @@ internal sealed class MeetingList(Tables tables, OrleansDatabase states, Setting
         var list = new ListSql(Columns, "meeting", from is null ? "created DESC, number DESC" : "starts, number")
         {
             Where =
-                (only is null ? "true" : $"id IN {tables.Each("@only")}")
+                (only is null ? "true" : $"id IN {tables.JsonValues("@only")}")
                 + (from is null ? "" : " AND starts >= @from AND closed IS NULL"),
             SearchKey = "search_key",
             Sorts =

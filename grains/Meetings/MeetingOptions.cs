@@ -58,7 +58,7 @@ internal sealed partial class MeetingOptions : ISettings
     public bool? Demo { get; set; }
 
     /// <summary>Returns the names of the servers behind a slug, or an empty list if the slug is unknown.</summary>
-    public IReadOnlyList<string> ServersOf(string slug)
+    public IReadOnlyList<string> GetServerNames(string slug)
     {
         if (Pools.TryGetValue(slug, out var pool))
         {
@@ -70,7 +70,7 @@ internal sealed partial class MeetingOptions : ISettings
 
     public static bool IsSlug(string name) => Slug().IsMatch(name);
 
-    public IEnumerable<string> Problems()
+    public IEnumerable<string> Validate()
     {
         foreach (var name in Servers.Keys.Concat(Pools.Keys).Where(name => !IsSlug(name)))
         {

@@ -16,7 +16,7 @@ internal sealed record MeetingPlan(
     private const int MaxStrings = 50;
 
     /// <summary>Parses a meeting's metadata JSON. Malformed values are treated as missing.</summary>
-    public static MeetingPlan Of(string metadata, TimeZoneInfo zone)
+    public static MeetingPlan Parse(string metadata, TimeZoneInfo zone)
     {
         using var document = JsonDocument.Parse(metadata);
         var root = document.RootElement;

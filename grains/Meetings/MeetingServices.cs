@@ -42,7 +42,7 @@ internal sealed class MeetingSecrets(SettingStore settings)
 
     /// <summary>Derives an unguessable meeting GUID from a slug and the caller's idempotency key.</summary>
     /// <exception cref="IOException">The master key cannot be read.</exception>
-    public async ValueTask<Guid> GuidOfAsync(string slug, string idempotentId, CancellationToken cancellationToken)
+    public async ValueTask<Guid> DeriveGuidAsync(string slug, string idempotentId, CancellationToken cancellationToken)
     {
         var bytes = (await HashAsync($"guid\n{slug}\n{idempotentId}", cancellationToken)).AsSpan(0, SecretBytes);
 

@@ -4,10 +4,10 @@ namespace Actors.Notifications;
 internal static class DeliveryRules
 {
     /// <summary>The number of queue partitions per push service.</summary>
-    public const int Parts = 8;
+    public const int PartitionCount = 8;
 
     /// <summary>Returns the queue partition of a user. The mapping is persisted and must not change.</summary>
-    public static int PartOf(string user)
+    public static int GetPartition(string user)
     {
         // Use FNV-1a, because string.GetHashCode differs between processes.
         var hash = 2_166_136_261u;
@@ -16,7 +16,7 @@ internal static class DeliveryRules
             hash = unchecked((hash ^ octet) * 16_777_619u);
         }
 
-        return (int)((hash ^ hash >> 16) % Parts);
+        return (int)((hash ^ hash >> 16) % PartitionCount);
     }
 
     /// <summary>
@@ -24,7 +24,7 @@ internal static class DeliveryRules
     /// three of them, and Firefox after about sixteen.
     /// </summary>
     /// <param name="label">The browser and operating system, such as <c>Firefox, Linux</c>.</param>
-    public static bool MayBeSilent(string endpoint, string label) =>
+    public static bool AllowsSilentPush(string endpoint, string label) =>
         label.Split(',')[0] is not ("Firefox" or "Safari")
         && new Uri(endpoint).Host.Split('.') is not [.., "apple" or "mozilla", "com"];
 
@@ -34,7 +34,7 @@ internal static class DeliveryRules
     /// </summary>
     /// <param name="attempts">The number of attempts so far, at least 1.</param>
     /// <param name="random">A random number between 0 and 1.</param>
-    public static TimeSpan Backoff(int attempts, PushOptions options, double random)
+    public static TimeSpan GetRetryDelay(int attempts, PushOptions options, double random)
     {
         var delay = options.RetryDelay * Math.Pow(2, Math.Clamp(attempts - 1, 0, 30));
         var cappedDelay = delay < options.MaxRetryDelay ? delay : options.MaxRetryDelay;
@@ -42,9 +42,9 @@ internal static class DeliveryRules
     }
 
     /// <summary>Determines the state of a delivery after an attempt, and when to retry it.</summary>
-    public static DeliveryResult After(
+    public static DeliveryResult GetResult(
         DueDelivery due,
-        PushAnswer response,
+        PushResponse response,
         PushOptions options,
         DateTimeOffset now,
         double random
@@ -61,7 +61,7 @@ internal static class DeliveryRules
 
         DeliveryResult RetryOrExpire()
         {
-            var backoff = Backoff(due.Attempts + 1, options, random);
+            var backoff = GetRetryDelay(due.Attempts + 1, options, random);
             var retryAfter = response.RetryAfter ?? TimeSpan.Zero;
             var retryAt = now + (backoff > retryAfter ? backoff : retryAfter);
             return retryAt < delivery.Expires
@@ -83,7 +83,7 @@ internal static class DeliveryRules
     }
 
     /// <summary>Returns the value of the TTL header: the remaining lifetime of the delivery, in seconds.</summary>
-    public static int TtlSeconds(NotificationContent content, NewDelivery delivery, DateTimeOffset now)
+    public static int GetTtlSeconds(NotificationContent content, NewDelivery delivery, DateTimeOffset now)
     {
         if (delivery.Kind is DeliveryKind.Remove)
         {

@@ -46,7 +46,7 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
                         now,
                         limit = limit - due.Length,
                     },
-                    Due,
+                    ReadDueDelivery,
                     cancellationToken
                 )
             );
@@ -55,7 +55,7 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
         return due;
     }
 
-    public ValueTask<DateTimeOffset?> NextDueAsync(PushQueueKey queue, CancellationToken cancellationToken) =>
+    public ValueTask<DateTimeOffset?> GetNextDueAsync(PushQueueKey queue, CancellationToken cancellationToken) =>
         tables.FindAsync(
             $"""
             SELECT min(due) FROM (
@@ -69,7 +69,7 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
 
     /// <summary>Returns the queues that have due deliveries.</summary>
     /// <remarks>The query is an index skip scan, so its cost does not depend on the length of the queues.</remarks>
-    public ValueTask<ImmutableArray<PushQueueKey>> QueuesAsync(
+    public ValueTask<ImmutableArray<PushQueueKey>> ListDueQueuesAsync(
         DateTimeOffset now,
         int limit,
         CancellationToken cancellationToken
@@ -113,11 +113,11 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
             + "attempt integer, status integer, at bigint, next bigint";
         await tables.WriteAsync(
             $"""
-            {WebhookQueue.Insert(tables, events)}
+            {WebhookQueue.BuildInsertSql(tables, events)}
             UPDATE push_delivery SET state = item.new_state, attempts = attempts + item.attempt, due = item.next,
               last_status = CASE WHEN item.attempt = 1 THEN item.status ELSE last_status END,
               last_attempt = CASE WHEN item.attempt = 1 THEN item.at ELSE last_attempt END
-            FROM {tables.Rows("@results", ResultColumns)}
+            FROM {tables.JsonRows("@results", ResultColumns)}
             WHERE notification = item.id AND device = item.to_device AND kind = item.what AND {Waiting}
             """,
             new
@@ -132,8 +132,8 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
                         new_state = result.State,
                         attempt = result.IsAttempt ? 1 : 0,
                         status = result.Status,
-                        at = ColumnTypes.Number(result.At),
-                        next = ColumnTypes.Number(result.Due),
+                        at = ColumnTypes.ToTicks(result.At),
+                        next = ColumnTypes.ToTicks(result.Due),
                     })
                 ),
             },
@@ -181,7 +181,7 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    public ValueTask<ImmutableArray<DeviceSuccess>> LastSuccessAsync(
+    public ValueTask<ImmutableArray<DeviceSuccess>> ListLastSuccessesAsync(
         string user,
         CancellationToken cancellationToken
     ) =>
@@ -246,7 +246,7 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
         await tables.WriteAsync(DeleteSubscriber, new { user, device }, cancellationToken);
 
     /// <summary>Returns the user who most recently claimed an endpoint, or null.</summary>
-    public ValueTask<string?> OwnerAsync(string endpoint, CancellationToken cancellationToken) =>
+    public ValueTask<string?> FindOwnerAsync(string endpoint, CancellationToken cancellationToken) =>
         tables.FindAsync(
             "SELECT user_id FROM push_subscriber WHERE endpoint = @endpoint ORDER BY place DESC LIMIT 1",
             new { endpoint },
@@ -255,7 +255,7 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
         );
 
     /// <summary>Returns the devices that claimed an endpoint before its current owner and still hold it.</summary>
-    public ValueTask<ImmutableArray<(string User, string Device)>> FormerOwnersAsync(
+    public ValueTask<ImmutableArray<(string User, string Device)>> ListFormerOwnersAsync(
         string endpoint,
         CancellationToken cancellationToken
     ) =>
@@ -270,7 +270,7 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
         );
 
     /// <summary>Returns up to 1,000 devices whose endpoint several users share, as earlier versions allowed.</summary>
-    public ValueTask<ImmutableArray<(string User, string Device, string Endpoint)>> SharedAsync(
+    public ValueTask<ImmutableArray<(string User, string Device, string Endpoint)>> ListSharedDevicesAsync(
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync(
@@ -294,12 +294,12 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
             .. await tables.ListAsync(
                 $"SELECT notification FROM push_delivery WHERE {Unsent} AND kind = 0",
                 new { user, device },
-                row => WebhookEvent.OfDelivery(row.GetString(0), user, device, DeliveryState.Gone, time.GetUtcNow()),
+                row => WebhookEvent.FromDelivery(row.GetString(0), user, device, DeliveryState.Gone, time.GetUtcNow()),
                 cancellationToken
             ),
         ];
         await tables.WriteAsync(
-            $"{WebhookQueue.Insert(tables, events)} UPDATE push_delivery SET state = 5 WHERE {Unsent}",
+            $"{WebhookQueue.BuildInsertSql(tables, events)} UPDATE push_delivery SET state = 5 WHERE {Unsent}",
             new
             {
                 user,
@@ -312,7 +312,7 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
 
     /// <summary>Records when a device first displayed a notification.</summary>
     /// <returns>False if the delivery does not exist.</returns>
-    public async ValueTask<bool> ShownAsync(
+    public async ValueTask<bool> MarkShownAsync(
         string notification,
         string device,
         DateTimeOffset at,
@@ -335,7 +335,7 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
     /// <summary>
     /// Returns the backlog of each push service. A delivery deferred by quiet hours counts only from their end.
     /// </summary>
-    public ValueTask<ImmutableArray<QueueLength>> LengthsAsync(
+    public ValueTask<ImmutableArray<QueueLength>> ListQueueLengthsAsync(
         DateTimeOffset now,
         int limit,
         CancellationToken cancellationToken
@@ -364,7 +364,7 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    private static DueDelivery Due(DbDataReader row) =>
+    private static DueDelivery ReadDueDelivery(DbDataReader row) =>
         new(
             new NewDelivery(
                 row.GetString(0),
@@ -396,7 +396,7 @@ internal static class DeliveryRows
         + "origin text, part smallint, endpoint text, "
         + "p256dh bytea, auth bytea, queued bigint, due bigint, expires bigint";
 
-    /// <summary>Returns the INSERT statement. Pass the result of <see cref="Json"/> as <c>@deliveries</c>.</summary>
+    /// <summary>Returns the INSERT statement. Pass the result of <see cref="ToJson"/> as <c>@deliveries</c>.</summary>
     /// <param name="condition">A SQL condition. If it is false, no rows are inserted.</param>
     public static string Insert(Tables tables, string condition) =>
         $"""
@@ -404,10 +404,10 @@ internal static class DeliveryRows
                 endpoint, p256dh, auth, queued, due, expires)
               SELECT notification, device, kind, user_id, message, priority, origin, part,
                 endpoint, p256dh, auth, queued, due, expires
-              FROM {tables.Rows("@deliveries", Columns)} WHERE {condition} ON CONFLICT DO NOTHING
+              FROM {tables.JsonRows("@deliveries", Columns)} WHERE {condition} ON CONFLICT DO NOTHING
             """;
 
-    public static string Json(ImmutableArray<NewDelivery> deliveries) =>
+    public static string ToJson(ImmutableArray<NewDelivery> deliveries) =>
         JsonSerializer.Serialize(
             deliveries.Select(delivery => new
             {
@@ -420,11 +420,11 @@ internal static class DeliveryRows
                 origin = delivery.Target.Queue.Origin,
                 part = delivery.Target.Queue.Part,
                 endpoint = delivery.Target.Endpoint,
-                p256dh = ColumnTypes.Hex(delivery.Target.P256dh.Span),
-                auth = ColumnTypes.Hex(delivery.Target.Auth.Span),
-                queued = ColumnTypes.Number(delivery.Queued),
-                due = ColumnTypes.Number(delivery.Due),
-                expires = ColumnTypes.Number(delivery.Expires),
+                p256dh = ColumnTypes.ToByteaHex(delivery.Target.P256dh.Span),
+                auth = ColumnTypes.ToByteaHex(delivery.Target.Auth.Span),
+                queued = ColumnTypes.ToTicks(delivery.Queued),
+                due = ColumnTypes.ToTicks(delivery.Due),
+                expires = ColumnTypes.ToTicks(delivery.Expires),
             })
         );
 }

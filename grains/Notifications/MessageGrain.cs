@@ -23,11 +23,11 @@ internal sealed partial class MessageGrain(
 
     private readonly PushOptions _options = options.Value;
     private IGrainTimer? _timer;
-    private bool _isTelling;
+    private bool _isFanningOut;
 
     private string Id => this.GetId();
 
-    bool IMayBeEmpty.IsEmpty => !_isTelling;
+    bool IMayBeEmpty.IsEmpty => !_isFanningOut;
 
     public async Task<SendStatus> SendAsync(SendMessage command)
     {
@@ -44,7 +44,7 @@ internal sealed partial class MessageGrain(
             command.User,
             total,
             new(Notified: 0, Last: null, IsDone: false),
-            PushHistory.SearchKeyOf(command.Content)
+            PushHistory.GetSearchKey(command.Content)
         );
         var stored = await messages.AddAsync(message, command.Users, CancellationToken.None);
         if (!stored.Fingerprint.AsSpan().SequenceEqual(command.Fingerprint.AsSpan()))
@@ -52,7 +52,7 @@ internal sealed partial class MessageGrain(
             return SendStatus.NotUnique;
         }
 
-        Begin(stored);
+        StartFanOut(stored);
         return SendStatus.Accepted;
     }
 
@@ -82,21 +82,21 @@ internal sealed partial class MessageGrain(
 
     public async Task WakeAsync()
     {
-        if (!_isTelling && await messages.ReadAsync(Id, CancellationToken.None) is { } message)
+        if (!_isFanningOut && await messages.ReadAsync(Id, CancellationToken.None) is { } message)
         {
-            Begin(message);
+            StartFanOut(message);
         }
     }
 
     /// <summary>Starts the fan-out on a timer, so that the call returns immediately.</summary>
-    private void Begin(StoredMessage message)
+    private void StartFanOut(StoredMessage message)
     {
-        if (_isTelling || message.Progress.IsDone || message.Due > time.GetUtcNow())
+        if (_isFanningOut || message.Progress.IsDone || message.Due > time.GetUtcNow())
         {
             return;
         }
 
-        _isTelling = true;
+        _isFanningOut = true;
         _timer?.Dispose();
         _timer = this.RegisterGrainTimer(
             token => NotifyAsync(message, token),
@@ -131,7 +131,7 @@ internal sealed partial class MessageGrain(
         }
         finally
         {
-            _isTelling = false;
+            _isFanningOut = false;
         }
     }
 
@@ -166,7 +166,7 @@ internal sealed partial class MessageGrain(
                 _options.FanOut,
                 async user =>
                 {
-                    var id = isBulk ? NotificationIds.OfMany(Id, user) : Id;
+                    var id = isBulk ? NotificationIds.ForRecipient(Id, user) : Id;
                     await skipped.RunOrSkipAsync(nameof(MessageGrain), $"notification {id}", async () =>
                     {
                         var command = new NotifyUser(id, Id, content, created, isBulk);
@@ -205,7 +205,7 @@ internal sealed partial class MessageGrain(
             return await groups.ListAsync(group, progress.Last, message.Created, BatchSize, CancellationToken.None);
         }
 
-        return await messages.UsersAsync(Id, progress.Notified, BatchSize, CancellationToken.None);
+        return await messages.ListRecipientsAsync(Id, progress.Notified, BatchSize, CancellationToken.None);
     }
 
     [LoggerMessage(
@@ -259,8 +259,8 @@ internal static class ContentCodec
 internal static class NotificationIds
 {
     /// <summary>Returns the notification id for one recipient of a message to a list or a group.</summary>
-    public static string OfMany(string message, string user) =>
+    public static string ForRecipient(string message, string user) =>
         $"{message}.{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(user)).AsSpan(0, 8))}";
 
-    public static string MessageOf(string notification) => notification.Split('.')[0];
+    public static string GetMessageId(string notification) => notification.Split('.')[0];
 }

@@ -24,7 +24,7 @@ internal sealed class MessageStore(Tables tables)
         var chunks = users
             .Chunk(ChunkSize)
             .Select((chunk, number) => new { chunk = number, users = JsonSerializer.Serialize(chunk) });
-        var chunkRows = tables.Rows("@chunks", "chunk integer, users text");
+        var chunkRows = tables.JsonRows("@chunks", "chunk integer, users text");
         var stored = await tables.WriteAsync(
             $"""
             INSERT INTO push_message ({Columns}, reference, search_key)
@@ -51,7 +51,7 @@ internal sealed class MessageStore(Tables tables)
                 message.Progress.Last,
                 message.Progress.IsDone,
                 message.SearchKey,
-                reference = PushHistory.ReferenceOf(message.Id),
+                reference = PushHistory.GetReference(message.Id),
                 chunks = JsonSerializer.Serialize(chunks),
             },
             Read,
@@ -66,7 +66,7 @@ internal sealed class MessageStore(Tables tables)
     /// <summary>Returns a batch of a message's recipients.</summary>
     /// <param name="from">The zero-based index of the first recipient.</param>
     /// <param name="limit">The batch size, 1 to 1,000.</param>
-    public async ValueTask<ImmutableArray<string>> UsersAsync(
+    public async ValueTask<ImmutableArray<string>> ListRecipientsAsync(
         string id,
         int from,
         int limit,
@@ -106,7 +106,7 @@ internal sealed class MessageStore(Tables tables)
         );
 
     /// <summary>Returns the ids of due messages whose fan-out is unfinished, earliest first.</summary>
-    public ValueTask<ImmutableArray<string>> UnfinishedAsync(
+    public ValueTask<ImmutableArray<string>> ListUnfinishedAsync(
         DateTimeOffset now,
         int limit,
         CancellationToken cancellationToken
@@ -130,8 +130,8 @@ internal sealed class MessageStore(Tables tables)
         );
         await tables.WriteAsync(
             $"""
-            DELETE FROM push_message_users WHERE message IN {tables.Each("@ids")};
-            DELETE FROM push_message WHERE id IN {tables.Each("@ids")}
+            DELETE FROM push_message_users WHERE message IN {tables.JsonValues("@ids")};
+            DELETE FROM push_message WHERE id IN {tables.JsonValues("@ids")}
             """,
             new { ids = JsonSerializer.Serialize(ids) },
             cancellationToken
@@ -156,12 +156,12 @@ internal sealed class MessageStore(Tables tables)
 /// <summary>Stores the users' notification lists. The content is stored only once, with the message.</summary>
 internal sealed class NotificationStore(Tables tables)
 {
-    private const string Columns = """
+    private const string SelectByUser = """
         SELECT n.user_id, n.id, n.message, n.created, n.valid_to, m.content, n.mark, n.marked_at
         FROM notification n JOIN push_message m ON m.id = n.message WHERE n.user_id = @user
         """;
-    private const string This = "SELECT mark FROM notification WHERE user_id = @user AND id = @id";
-    private const string Valid = "(valid_to IS NULL OR valid_to > @now)";
+    private const string SelectMark = "SELECT mark FROM notification WHERE user_id = @user AND id = @id";
+    private const string NotExpired = "(valid_to IS NULL OR valid_to > @now)";
 
     /// <summary>Adds a notification to a user's list and queues its deliveries, in one transaction.</summary>
     /// <returns>False if the notification already exists, in which case nothing changes.</returns>
@@ -171,7 +171,7 @@ internal sealed class NotificationStore(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        var insertDeliveries = DeliveryRows.Insert(tables, $"NOT EXISTS ({This})");
+        var insertDeliveries = DeliveryRows.Insert(tables, $"NOT EXISTS ({SelectMark})");
         var inserted = await tables.WriteAsync(
             $"""
             {insertDeliveries};
@@ -186,7 +186,7 @@ internal sealed class NotificationStore(Tables tables)
                 notification.Created,
                 notification.ValidTo,
                 devices = notification.Devices is null ? null : ColumnTypes.Json(notification.Devices),
-                deliveries = DeliveryRows.Json(deliveries),
+                deliveries = DeliveryRows.ToJson(deliveries),
             },
             static _ => true,
             cancellationToken
@@ -201,7 +201,7 @@ internal sealed class NotificationStore(Tables tables)
     /// <param name="limit">The page size, 1 to 1,000.</param>
     public ValueTask<ImmutableArray<ListedNotification>> ListAsync(
         string user,
-        bool isNew,
+        bool unreadOnly,
         NotificationCursor? before,
         DateTimeOffset now,
         int limit,
@@ -209,7 +209,9 @@ internal sealed class NotificationStore(Tables tables)
     ) =>
         tables.ListAsync(
             $"""
-            {Columns} AND n.mark {(isNew ? "= 0" : "< 2")} AND (n.created, n.id) < (@created, @id) AND {Valid}
+            {SelectByUser} AND n.mark {(
+                unreadOnly ? "= 0" : "< 2"
+            )} AND (n.created, n.id) < (@created, @id) AND {NotExpired}
             ORDER BY n.created DESC, n.id DESC LIMIT @limit
             """,
             new
@@ -225,10 +227,10 @@ internal sealed class NotificationStore(Tables tables)
         );
 
     public ValueTask<ListedNotification?> ReadAsync(string user, string id, CancellationToken cancellationToken) =>
-        tables.FindAsync($"{Columns} AND n.id = @id", new { user, id }, Read, cancellationToken);
+        tables.FindAsync($"{SelectByUser} AND n.id = @id", new { user, id }, Read, cancellationToken);
 
     /// <summary>Counts a user's unread, unexpired notifications, up to <paramref name="limit"/>.</summary>
-    public ValueTask<int> CountNewAsync(
+    public ValueTask<int> CountUnreadAsync(
         string user,
         DateTimeOffset now,
         int limit,
@@ -237,7 +239,7 @@ internal sealed class NotificationStore(Tables tables)
         tables.FindAsync(
             $"""
             SELECT count(*) FROM (
-              SELECT 1 FROM notification WHERE user_id = @user AND mark = 0 AND {Valid} LIMIT @limit) AS new
+              SELECT 1 FROM notification WHERE user_id = @user AND mark = 0 AND {NotExpired} LIMIT @limit) AS new
             """,
             new
             {
@@ -263,11 +265,11 @@ internal sealed class NotificationStore(Tables tables)
     {
         var before = await tables.WriteAsync(
             $"""
-            {DeliveryRows.Insert(tables, $"EXISTS ({This} AND mark < @mark)")};
+            {DeliveryRows.Insert(tables, $"EXISTS ({SelectMark} AND mark < @mark)")};
             UPDATE push_delivery SET state = 4
               WHERE notification = @id AND kind = 0 AND user_id = @user AND state < 2
-                AND EXISTS ({This} AND mark < @mark);
-            {This};
+                AND EXISTS ({SelectMark} AND mark < @mark);
+            {SelectMark};
             UPDATE notification SET mark = @mark, marked_at = coalesce(marked_at, @at)
               WHERE user_id = @user AND id = @id AND mark < @mark
             """,
@@ -277,7 +279,7 @@ internal sealed class NotificationStore(Tables tables)
                 id,
                 mark,
                 at,
-                deliveries = DeliveryRows.Json(removals),
+                deliveries = DeliveryRows.ToJson(removals),
             },
             row => (NotificationMark)row.GetInt32(0),
             cancellationToken
@@ -316,10 +318,10 @@ internal sealed class NotificationStore(Tables tables)
 /// <summary>Stores group memberships.</summary>
 internal sealed class GroupStore(Tables tables)
 {
-    private string Add =>
+    private string InsertMembersSql =>
         $"""
             INSERT INTO push_group_member (group_id, user_id, added)
-            SELECT @group, value, @at FROM {tables.Each("@users")} AS item WHERE true ON CONFLICT DO NOTHING
+            SELECT @group, value, @at FROM {tables.JsonValues("@users")} AS item WHERE true ON CONFLICT DO NOTHING
             """;
 
     /// <summary>Replaces all members in one transaction. Existing members keep the time they were added.</summary>
@@ -330,7 +332,7 @@ internal sealed class GroupStore(Tables tables)
         CancellationToken cancellationToken
     ) =>
         await tables.WriteAsync(
-            $"DELETE FROM push_group_member WHERE group_id = @group AND user_id NOT IN {tables.Each("@users")}; {Add}",
+            $"DELETE FROM push_group_member WHERE group_id = @group AND user_id NOT IN {tables.JsonValues("@users")}; {InsertMembersSql}",
             new
             {
                 group,
@@ -347,7 +349,7 @@ internal sealed class GroupStore(Tables tables)
         CancellationToken cancellationToken
     ) =>
         await tables.WriteAsync(
-            Add,
+            InsertMembersSql,
             new
             {
                 group,
@@ -363,7 +365,7 @@ internal sealed class GroupStore(Tables tables)
         CancellationToken cancellationToken
     ) =>
         tables.WriteAsync(
-            $"DELETE FROM push_group_member WHERE group_id = @group AND user_id IN {tables.Each("@users")}",
+            $"DELETE FROM push_group_member WHERE group_id = @group AND user_id IN {tables.JsonValues("@users")}",
             new { group, users = JsonSerializer.Serialize(users) },
             cancellationToken
         );

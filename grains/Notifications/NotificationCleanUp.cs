@@ -15,7 +15,7 @@ internal sealed class NotificationCleanUp(
     ILogger<NotificationCleanUp> logger
 ) : PeriodicService(options.Value.SweepInterval, time, logger)
 {
-    private const int MaxFound = 100;
+    private const int SweepBatchSize = 100;
 
     private readonly PushOptions _options = options.Value;
     private DateTimeOffset _nextDeletion;
@@ -23,7 +23,7 @@ internal sealed class NotificationCleanUp(
     protected override Task RunOnceAsync(CancellationToken cancellationToken)
     {
         var now = Time.GetUtcNow();
-        return FanOut.StepsAsync(
+        return FanOut.RunStepsAsync(
             [
                 () => WakeMessagesAsync(now, cancellationToken),
                 () => WakeQueuesAsync(now, cancellationToken),
@@ -35,18 +35,18 @@ internal sealed class NotificationCleanUp(
     }
 
     private async Task WakeMessagesAsync(DateTimeOffset now, CancellationToken cancellationToken) =>
-        await FanOut.EachAsync(
-            await messages.UnfinishedAsync(now, MaxFound, cancellationToken),
+        await FanOut.ForEachAsync(
+            await messages.ListUnfinishedAsync(now, SweepBatchSize, cancellationToken),
             message => grains.GetMessageGrain(message).WakeAsync().WaitAsync(cancellationToken),
             cancellationToken
         );
 
     private async Task WakeQueuesAsync(DateTimeOffset now, CancellationToken cancellationToken)
     {
-        var queues = await deliveries.QueuesAsync(now, MaxFound, cancellationToken);
+        var queues = await deliveries.ListDueQueuesAsync(now, SweepBatchSize, cancellationToken);
         await Task.WhenAll(queues.Select(queue => grains.GetPushQueueGrain(queue).WakeAsync()))
             .WaitAsync(cancellationToken);
-        instruments.Queued(await deliveries.LengthsAsync(now, MaxFound, cancellationToken));
+        instruments.SetQueueLengths(await deliveries.ListQueueLengthsAsync(now, SweepBatchSize, cancellationToken));
     }
 
     /// <summary>Runs the hourly deletion. If it fails, it stays due, so the next sweep retries it.</summary>
@@ -54,7 +54,7 @@ internal sealed class NotificationCleanUp(
     {
         if (now >= _nextDeletion)
         {
-            await FanOut.StepsAsync(
+            await FanOut.RunStepsAsync(
                 [() => RemoveSharedDevicesAsync(cancellationToken), () => DeleteOldAsync(now, cancellationToken)],
                 cancellationToken
             );
@@ -66,12 +66,12 @@ internal sealed class NotificationCleanUp(
     /// Removes devices whose endpoint is registered to several users. The real owner is unknown and must resubscribe.
     /// </summary>
     private async Task RemoveSharedDevicesAsync(CancellationToken cancellationToken) =>
-        await FanOut.EachAsync(
-            await deliveries.SharedAsync(cancellationToken),
+        await FanOut.ForEachAsync(
+            await deliveries.ListSharedDevicesAsync(cancellationToken),
             shared =>
             {
                 var (user, device, endpoint) = shared;
-                return grains.GetUserGrain(user).DeviceGoneAsync(device, endpoint).WaitAsync(cancellationToken);
+                return grains.GetUserGrain(user).RemoveStaleDeviceAsync(device, endpoint).WaitAsync(cancellationToken);
             },
             cancellationToken
         );
@@ -79,20 +79,20 @@ internal sealed class NotificationCleanUp(
     private async Task DeleteOldAsync(DateTimeOffset now, CancellationToken cancellationToken)
     {
         // Delete deliveries first, then notifications, and last the messages that hold their content.
-        await Tables.DeleteInStepsAsync(limit =>
+        await Tables.DeleteInBatchesAsync(limit =>
             deliveries.DeleteAsync(now - _options.KeepDeliveries, limit, cancellationToken)
         );
-        await Tables.DeleteInStepsAsync(limit =>
+        await Tables.DeleteInBatchesAsync(limit =>
             notifications.DeleteAsync(now - _options.KeepNotifications, limit, cancellationToken)
         );
-        await Tables.DeleteInStepsAsync(limit =>
+        await Tables.DeleteInBatchesAsync(limit =>
             messages.DeleteAsync(now - _options.KeepNotifications, limit, cancellationToken)
         );
     }
 
     private async Task PublishStatisticsAsync(CancellationToken cancellationToken)
     {
-        var statistics = instruments.Answers.Take();
+        var statistics = instruments.Statistics.Drain();
         if (statistics.IsEmpty)
         {
             return;
@@ -105,7 +105,7 @@ internal sealed class NotificationCleanUp(
         catch
         {
             // Retry in the next sweep. If only the response was lost, these entries are counted twice.
-            instruments.Answers.Add(statistics);
+            instruments.Statistics.Add(statistics);
             throw;
         }
     }

@@ -11,12 +11,12 @@ namespace Actors.Notifications;
 /// </summary>
 internal sealed class PushConnector(IPushNetwork network, bool allowPrivate)
 {
-    public async ValueTask<Stream> ConnectAsync(DnsEndPoint end, CancellationToken cancellationToken)
+    public async ValueTask<Stream> ConnectAsync(DnsEndPoint endPoint, CancellationToken cancellationToken)
     {
-        var found = IPAddress.TryParse(end.Host, out var literal)
+        var found = IPAddress.TryParse(endPoint.Host, out var literal)
             ? [literal]
-            : await network.ResolveAsync(end.Host, cancellationToken);
-        var allowed = allowPrivate ? found : [.. found.Where(PublicAddresses.Include)];
+            : await network.ResolveAsync(endPoint.Host, cancellationToken);
+        var allowed = allowPrivate ? found : [.. found.Where(PublicAddresses.IsPublic)];
         if (allowed.Length == 0)
         {
             throw new SocketException((int)SocketError.HostNotFound);
@@ -27,7 +27,7 @@ internal sealed class PushConnector(IPushNetwork network, bool allowPrivate)
         {
             try
             {
-                return await network.ConnectAsync(new IPEndPoint(address, end.Port), cancellationToken);
+                return await network.ConnectAsync(new IPEndPoint(address, endPoint.Port), cancellationToken);
             }
             catch (SocketException exception)
             {
@@ -51,7 +51,7 @@ internal interface IPushNetwork
     Task<IPAddress[]> ResolveAsync(string host, CancellationToken cancellationToken);
 
     /// <exception cref="SocketException">The connection failed.</exception>
-    ValueTask<Stream> ConnectAsync(IPEndPoint end, CancellationToken cancellationToken);
+    ValueTask<Stream> ConnectAsync(IPEndPoint endPoint, CancellationToken cancellationToken);
 }
 
 /// <inheritdoc cref="IPushNetwork"/>
@@ -60,12 +60,12 @@ internal sealed class PushNetwork : IPushNetwork
     public Task<IPAddress[]> ResolveAsync(string host, CancellationToken cancellationToken) =>
         Dns.GetHostAddressesAsync(host, cancellationToken);
 
-    public async ValueTask<Stream> ConnectAsync(IPEndPoint end, CancellationToken cancellationToken)
+    public async ValueTask<Stream> ConnectAsync(IPEndPoint endPoint, CancellationToken cancellationToken)
     {
-        var socket = new Socket(end.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        var socket = new Socket(endPoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try
         {
-            await socket.ConnectAsync(end, cancellationToken);
+            await socket.ConnectAsync(endPoint, cancellationToken);
             return new NetworkStream(socket, ownsSocket: true);
         }
         catch
@@ -110,19 +110,19 @@ internal static class PublicAddresses
     ];
 
     private static readonly IPNetwork s_global = IPNetwork.Parse("2000::/3");
-    private static readonly IPNetwork s_translated = IPNetwork.Parse("64:ff9b::/96");
+    private static readonly IPNetwork s_nat64 = IPNetwork.Parse("64:ff9b::/96");
 
-    public static bool Include(IPAddress address)
+    public static bool IsPublic(IPAddress address)
     {
         if (address.IsIPv4MappedToIPv6)
         {
-            return Include(address.MapToIPv4());
+            return IsPublic(address.MapToIPv4());
         }
 
-        if (s_translated.Contains(address))
+        if (s_nat64.Contains(address))
         {
             // The last four bytes of a NAT64 address are the real IPv4 destination.
-            return Include(new IPAddress(address.GetAddressBytes().AsSpan(12, 4)));
+            return IsPublic(new IPAddress(address.GetAddressBytes().AsSpan(12, 4)));
         }
 
         return (address.AddressFamily is AddressFamily.InterNetwork || s_global.Contains(address))
@@ -161,7 +161,7 @@ internal sealed class PushEndpointRules(IOptions<PushOptions> settings)
             return "The endpoint is longer than 2,048 characters.";
         }
 
-        if (!Uri.TryCreate(endpoint, UriKind.Absolute, out var uri) || !IsWeb(uri))
+        if (!Uri.TryCreate(endpoint, UriKind.Absolute, out var uri) || !HasAllowedScheme(uri))
         {
             return "The endpoint must be an https: URL.";
         }
@@ -181,14 +181,14 @@ internal sealed class PushEndpointRules(IOptions<PushOptions> settings)
             return "The endpoint is not on the public internet.";
         }
 
-        return IsKnown(uri.IdnHost) ? null : "The endpoint's host is not listed in Push:AllowedHosts.";
+        return IsAllowedHost(uri.IdnHost) ? null : "The endpoint's host is not listed in Push:AllowedHosts.";
     }
 
-    private bool IsWeb(Uri uri) =>
+    private bool HasAllowedScheme(Uri uri) =>
         uri.Scheme == Uri.UriSchemeHttps || _settings.AllowPrivateEndpoints && uri.Scheme == Uri.UriSchemeHttp;
 
     private static bool IsPrivateAddress(Uri uri) =>
-        IPAddress.TryParse(uri.IdnHost, out var address) && !PublicAddresses.Include(address);
+        IPAddress.TryParse(uri.IdnHost, out var address) && !PublicAddresses.IsPublic(address);
 
     private static bool IsLocal(Uri uri)
     {
@@ -199,7 +199,7 @@ internal sealed class PushEndpointRules(IOptions<PushOptions> settings)
             || host.EndsWith("." + Localhost, StringComparison.OrdinalIgnoreCase);
     }
 
-    private bool IsKnown(string host) =>
+    private bool IsAllowedHost(string host) =>
         _settings.AllowedHosts.Count == 0
         || _settings.AllowedHosts.Any(allowed =>
             host.Equals(allowed, StringComparison.OrdinalIgnoreCase)

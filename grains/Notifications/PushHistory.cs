@@ -13,11 +13,11 @@ internal sealed class PushHistory(Tables tables)
         "m.id, m.content, m.created, m.due, m.user_id, m.group_id, m.total, m.told, m.done";
     private const string MemberColumns = "group_id, user_id, added";
 
-    public static string ReferenceOf(string message) =>
+    public static string GetReference(string message) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(message)).AsSpan(0, 12));
 
-    public static string SearchKeyOf(NotificationContent content) =>
-        $"{NameKey.Of(content.Summary)} {NameKey.Of(content.Origin)}";
+    public static string GetSearchKey(NotificationContent content) =>
+        $"{NameKey.From(content.Summary)} {NameKey.From(content.Origin)}";
 
     public async Task<ListPage<ListedMessage>> ListMessagesAsync(ListQuery query, CancellationToken cancellationToken)
     {
@@ -56,7 +56,7 @@ internal sealed class PushHistory(Tables tables)
     )
     {
         const string Sent = "SELECT 1 FROM push_delivery d WHERE d.notification = n.id AND d.kind = 0 AND d.state = 2";
-        var list = Receipts("n.user_id") with
+        var list = CreateReceiptQuery("n.user_id") with
         {
             Where =
                 "n.message = (SELECT id FROM push_message WHERE reference = @reference)"
@@ -72,7 +72,7 @@ internal sealed class PushHistory(Tables tables)
         CancellationToken cancellationToken
     ) =>
         ListReceiptsAsync(
-            Receipts("n.created DESC, n.id DESC") with
+            CreateReceiptQuery("n.created DESC, n.id DESC") with
             {
                 Where = "n.user_id = @user",
                 SearchKey = "m.search_key",
@@ -104,7 +104,7 @@ internal sealed class PushHistory(Tables tables)
     /// <summary>Lists the users who have at least one device.</summary>
     public Task<ListPage<ListedUser>> ListUsersAsync(ListQuery query, CancellationToken cancellationToken) =>
         tables.PageAsync(
-            Counted("push_subscriber", "user_id"),
+            CreateCountQuery("push_subscriber", "user_id"),
             query,
             parameters: null,
             row => new ListedUser(row.GetString(0), row.GetInt64(1)),
@@ -113,7 +113,7 @@ internal sealed class PushHistory(Tables tables)
 
     public Task<ListPage<ListedGroup>> ListGroupsAsync(ListQuery query, CancellationToken cancellationToken) =>
         tables.PageAsync(
-            Counted("push_group_member", "group_id"),
+            CreateCountQuery("push_group_member", "group_id"),
             query,
             parameters: null,
             row => new ListedGroup(row.GetString(0), row.GetInt64(1)),
@@ -135,7 +135,7 @@ internal sealed class PushHistory(Tables tables)
         return tables.PageAsync(list, query, new { group }, ReadMember, cancellationToken);
     }
 
-    public ValueTask<ImmutableArray<GroupMembership>> ListGroupsOfAsync(
+    public ValueTask<ImmutableArray<GroupMembership>> ListUserGroupsAsync(
         string user,
         CancellationToken cancellationToken
     ) =>
@@ -146,7 +146,7 @@ internal sealed class PushHistory(Tables tables)
             cancellationToken
         );
 
-    private static ListSql Counted(string table, string column) =>
+    private static ListSql CreateCountQuery(string table, string column) =>
         new(
             "id, amount",
             $"(SELECT {column} AS id, count(*) AS amount FROM {table} GROUP BY {column}) AS counted",
@@ -156,7 +156,7 @@ internal sealed class PushHistory(Tables tables)
             SearchText = "id",
         };
 
-    private static ListSql Receipts(string order) =>
+    private static ListSql CreateReceiptQuery(string order) =>
         new(
             $"{MessageColumns}, n.id, n.user_id, n.marked_at, n.devices",
             "notification n JOIN push_message m ON m.id = n.message",
@@ -188,7 +188,7 @@ internal sealed class PushHistory(Tables tables)
         var deliveries = await tables.ListAsync(
             $"""
             SELECT {DeliveryStore.InfoColumns}, origin, due, expires FROM push_delivery
-            WHERE notification IN {tables.Each("@ids")} AND kind = 0
+            WHERE notification IN {tables.JsonValues("@ids")} AND kind = 0
             """,
             new { ids = ColumnTypes.Json(page.Items.Select(row => row.Id)) },
             row => new TracedDelivery(DeliveryStore.ReadInfo(row), row.GetString(8), row.Time(9), row.Time(10)),
@@ -199,7 +199,7 @@ internal sealed class PushHistory(Tables tables)
             row.User,
             row.Message,
             row.Read,
-            Fates.Of(row.Devices, byNotification[row.Id], row.Read)
+            DeliveryOutcomes.Explain(row.Devices, byNotification[row.Id], row.Read)
         ));
     }
 
@@ -214,8 +214,8 @@ internal sealed class PushHistory(Tables tables)
                 row => new
                 {
                     message = row.GetString(0),
-                    hash = ReferenceOf(row.GetString(0)),
-                    words = SearchKeyOf(ContentCodec.Decode(row.Bytes(1))),
+                    hash = GetReference(row.GetString(0)),
+                    words = GetSearchKey(ContentCodec.Decode(row.Bytes(1))),
                 },
                 cancellationToken
             );
@@ -227,7 +227,10 @@ internal sealed class PushHistory(Tables tables)
             await tables.WriteAsync(
                 $"""
                 UPDATE push_message SET reference = item.hash, search_key = item.words
-                FROM {tables.Rows("@rows", "message text, hash text, words text")} WHERE push_message.id = item.message
+                FROM {tables.JsonRows(
+                    "@rows",
+                    "message text, hash text, words text"
+                )} WHERE push_message.id = item.message
                 """,
                 new { rows = ColumnTypes.Json(rows) },
                 cancellationToken
@@ -243,7 +246,7 @@ internal sealed class PushHistory(Tables tables)
         // Hide the body of personal printer notifications, because it contains a PIN that gives access to the file.
         var body = Printing.PersonalPrinter.IsUser(row.TextOrNull(4)) ? "" : content.Body;
         return new(
-            ReferenceOf(row.GetString(0)),
+            GetReference(row.GetString(0)),
             content.Origin,
             content.Summary,
             body,

@@ -28,7 +28,7 @@ internal sealed class PushInstruments : IDisposable
     public PushInstruments(IMeterFactory meters, TimeProvider time)
     {
         _time = time;
-        Answers = new AnswerTally(time);
+        Statistics = new PushStatisticsBuffer(time);
         _meter = meters.Create(MeterName);
         _sent = _meter.CreateCounter<long>(
             "actors.push.sent",
@@ -49,37 +49,37 @@ internal sealed class PushInstruments : IDisposable
         );
         _meter.CreateObservableGauge(
             "actors.push.queue.length",
-            () => Queues(queue => queue.Waiting),
+            () => MeasureQueues(queue => queue.Waiting),
             "{message}",
             "Pending deliveries, by service."
         );
         _meter.CreateObservableGauge(
             "actors.push.queue.age",
-            () => Queues(queue => (_time.GetUtcNow() - queue.Oldest).TotalSeconds),
+            () => MeasureQueues(queue => (_time.GetUtcNow() - queue.Oldest).TotalSeconds),
             "s",
             "Age of the oldest pending delivery, by service."
         );
     }
 
-    internal AnswerTally Answers { get; }
+    internal PushStatisticsBuffer Statistics { get; }
 
-    internal void Answered(string origin, int status, TimeSpan took)
+    internal void RecordResponse(string origin, int status, TimeSpan duration)
     {
-        var name = NameOf(origin);
+        var name = GetServiceTag(origin);
         var service = new KeyValuePair<string, object?>("service", name);
-        Answers.Add(name, status, took);
+        Statistics.Add(name, status, duration);
         _sent.Add(1, service, new KeyValuePair<string, object?>("status", status));
-        _duration.Record(took.TotalSeconds, service);
+        _duration.Record(duration.TotalSeconds, service);
     }
 
-    internal void Delivered(string origin, TimeSpan wait) =>
-        _wait.Record(wait.TotalSeconds, new KeyValuePair<string, object?>("service", NameOf(origin)));
+    internal void RecordDelivery(string origin, TimeSpan wait) =>
+        _wait.Record(wait.TotalSeconds, new KeyValuePair<string, object?>("service", GetServiceTag(origin)));
 
-    internal void Queued(ImmutableArray<QueueLength> queues) => _queues = queues;
+    internal void SetQueueLengths(ImmutableArray<QueueLength> queues) => _queues = queues;
 
     public void Dispose() => _meter.Dispose();
 
-    private IEnumerable<Measurement<T>> Queues<T>(Func<QueueLength, T> value)
+    private IEnumerable<Measurement<T>> MeasureQueues<T>(Func<QueueLength, T> value)
         where T : struct =>
         [
             .. _queues
@@ -90,7 +90,7 @@ internal sealed class PushInstruments : IDisposable
                 )),
         ];
 
-    private string NameOf(string origin)
+    private string GetServiceTag(string origin)
     {
         if (_origins.Count < MaxOrigins)
         {

@@ -77,7 +77,7 @@ internal sealed class PushOptions : ISettings
     [Range(typeof(TimeSpan), "00:01:00", "7.00:00:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan UserTokenLifetime { get; set; } = TimeSpan.FromHours(1);
 
-    public IEnumerable<string> Problems()
+    public IEnumerable<string> Validate()
     {
         if (Subject is not null && !IsSubject(Subject))
         {

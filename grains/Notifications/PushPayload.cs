@@ -11,7 +11,7 @@ internal static class PushPayload
     public const int MaxBytes = 2_700;
 
     /// <summary>Payloads are padded to a multiple of this size, because encryption does not hide the length.</summary>
-    private const int Step = 256;
+    private const int PaddingBlockSize = 256;
 
     private const string Ellipsis = "…";
 
@@ -22,10 +22,10 @@ internal static class PushPayload
     };
 
     /// <summary>Creates the payload that displays a notification, truncating the content if it is too large.</summary>
-    public static byte[] Show(string id, NotificationContent content) => Pad(Fit(id, content));
+    public static byte[] CreateShow(string id, NotificationContent content) => Pad(SerializeToFit(id, content));
 
     /// <summary>Creates the payload that removes a displayed notification.</summary>
-    public static byte[] Remove(string id) =>
+    public static byte[] CreateRemove(string id) =>
         Pad(
             Write(
                 new
@@ -40,14 +40,14 @@ internal static class PushPayload
     /// <summary>Pads the payload with trailing spaces, which JSON allows.</summary>
     private static byte[] Pad(byte[] json)
     {
-        var roundedUp = (json.Length + Step - 1) / Step * Step;
+        var roundedUp = (json.Length + PaddingBlockSize - 1) / PaddingBlockSize * PaddingBlockSize;
         var padded = new byte[Math.Max(json.Length, Math.Min(roundedUp, MaxBytes))];
         padded.AsSpan(json.Length).Fill((byte)' ');
         json.CopyTo(padded, 0);
         return padded;
     }
 
-    private static byte[] Fit(string id, NotificationContent content)
+    private static byte[] SerializeToFit(string id, NotificationContent content)
     {
         var bytes = Write(id, content);
         if (bytes.Length > MaxBytes)
@@ -60,7 +60,7 @@ internal static class PushPayload
         var body = content.Body;
         while (bytes.Length > MaxBytes && body.Length > 0)
         {
-            body = Cut(body, bytes.Length - MaxBytes);
+            body = Truncate(body, bytes.Length - MaxBytes);
             bytes = Write(id, content with { Body = body.Length > 0 ? body + Ellipsis : "" });
         }
 
@@ -101,7 +101,7 @@ internal static class PushPayload
     /// Removes one character for every six excess bytes, because a character takes at most six bytes in JSON. Never
     /// splits a surrogate pair.
     /// </summary>
-    private static string Cut(string text, int excessBytes)
+    private static string Truncate(string text, int excessBytes)
     {
         var length = Math.Max(0, text.Length - Math.Max(1, excessBytes / 6) - Ellipsis.Length);
         if (length > 0 && char.IsHighSurrogate(text[length - 1]))
@@ -123,7 +123,7 @@ internal static class Topics
     /// Derives the topic from the sender's topic or else from the notification id. A removal never uses the sender's
     /// topic, because it could replace a different notification.
     /// </summary>
-    public static string Of(NewDelivery delivery, NotificationContent content) =>
+    public static string Create(NewDelivery delivery, NotificationContent content) =>
         (delivery.Kind, content.Topic) switch
         {
             (DeliveryKind.Show, { } topic) => Hash("topic:" + topic),

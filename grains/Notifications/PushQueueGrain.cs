@@ -17,18 +17,18 @@ internal sealed partial class PushQueueGrain(
     private const int ReadAhead = 256;
 
     /// <summary>Extra in-flight slots for direct messages, so that they do not wait behind bulk messages.</summary>
-    private const int Reserve = 8;
+    private const int ReservedDirectSlots = 8;
 
-    private static readonly TimeSpan LongestSleep = TimeSpan.FromHours(1);
+    private static readonly TimeSpan s_maxTimerDelay = TimeSpan.FromHours(1);
 
     private readonly PushOptions _options = options.Value;
     private readonly ServiceHealth _health = new();
     private readonly List<DueDelivery> _ready = [];
-    private readonly HashSet<(string Notification, string Device, DeliveryKind Kind)> _known = [];
+    private readonly HashSet<(string Notification, string Device, DeliveryKind Kind)> _tracked = [];
     private TaskCompletionSource _signal = NewSignal();
     private IGrainTimer? _timer;
     private Task _pump = Task.CompletedTask;
-    private int _underWay;
+    private int _inFlight;
     private bool _isWoken;
     private bool _isEmpty;
     private bool _isStopping;
@@ -60,7 +60,7 @@ internal sealed partial class PushQueueGrain(
     {
         _isWoken = true;
         _signal.TrySetResult();
-        Sleep(TimeSpan.Zero);
+        SchedulePump(TimeSpan.Zero);
         return Task.CompletedTask;
     }
 
@@ -78,7 +78,7 @@ internal sealed partial class PushQueueGrain(
 
     private static TaskCompletionSource NewSignal() => new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    private static (string Notification, string Device, DeliveryKind Kind) IdOf(DueDelivery due) =>
+    private static (string Notification, string Device, DeliveryKind Kind) GetDeliveryKey(DueDelivery due) =>
         (due.Delivery.Notification, due.Delivery.Device, due.Delivery.Kind);
 
     private async Task PumpAsync()
@@ -96,14 +96,14 @@ internal sealed partial class PushQueueGrain(
         try
         {
             _isWoken = true;
-            while (await TurnAsync()) { }
+            while (await PumpOnceAsync()) { }
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
             // The database is unavailable. Retry later: deliveries without a stored result may be sent again.
             LogInterrupted(exception, Key.Origin, Key.Part);
-            Forget();
-            Sleep(_options.SweepInterval);
+            ClearBuffer();
+            SchedulePump(_options.SweepInterval);
         }
     }
 
@@ -112,13 +112,13 @@ internal sealed partial class PushQueueGrain(
     /// for a response or a wake-up.
     /// </summary>
     /// <returns>False if the queue is idle, paused or stopping.</returns>
-    private async Task<bool> TurnAsync()
+    private async Task<bool> PumpOnceAsync()
     {
         await RecordAsync();
         var pause = _health.PausedUntil - time.GetUtcNow();
         if (_isStopping || pause > TimeSpan.Zero)
         {
-            Forget();
+            ClearBuffer();
         }
         else
         {
@@ -126,19 +126,19 @@ internal sealed partial class PushQueueGrain(
             SendReady();
         }
 
-        if (_underWay == 0 && _results.Count == 0)
+        if (_inFlight == 0 && _results.Count == 0)
         {
             if (_isStopping || pause > TimeSpan.Zero)
             {
-                Sleep(pause);
+                SchedulePump(pause);
                 return false;
             }
 
             if (_ready.Count == 0 && !_isWoken)
             {
-                if (await deliveries.NextDueAsync(Key, CancellationToken.None) is { } next)
+                if (await deliveries.GetNextDueAsync(Key, CancellationToken.None) is { } next)
                 {
-                    Sleep(next - time.GetUtcNow());
+                    SchedulePump(next - time.GetUtcNow());
                 }
 
                 return _isWoken;
@@ -146,7 +146,7 @@ internal sealed partial class PushQueueGrain(
         }
 
         var canReadMore = _isWoken && !_isStopping && _health.PausedUntil <= time.GetUtcNow();
-        if (_results.Count == 0 && !canReadMore && _underWay > 0)
+        if (_results.Count == 0 && !canReadMore && _inFlight > 0)
         {
             await _signal.Task;
         }
@@ -162,42 +162,42 @@ internal sealed partial class PushQueueGrain(
         {
             _isWoken = false;
             _isEmpty = false;
-            await ReadAsync(DeliveryPriority.Direct, isFirst: true);
+            await ReadAsync(DeliveryPriority.Direct, atFront: true);
         }
 
         if (_ready.Count == 0 && !_isEmpty)
         {
-            _isEmpty = await ReadAsync(DeliveryPriority.Bulk, isFirst: false) < ReadAhead;
+            _isEmpty = await ReadAsync(DeliveryPriority.Bulk, atFront: false) < ReadAhead;
         }
     }
 
     /// <summary>Buffers due deliveries up to a priority, skipping those that are already tracked.</summary>
     /// <returns>The number of deliveries added.</returns>
-    private async Task<int> ReadAsync(DeliveryPriority priority, bool isFirst)
+    private async Task<int> ReadAsync(DeliveryPriority priority, bool atFront)
     {
         var due = await deliveries.ReadDueAsync(
             Key,
             priority,
             time.GetUtcNow(),
-            ReadAhead + _known.Count,
+            ReadAhead + _tracked.Count,
             CancellationToken.None
         );
-        var added = due.Where(delivery => _known.Add(IdOf(delivery))).ToList();
-        _ready.InsertRange(isFirst ? 0 : _ready.Count, added);
+        var added = due.Where(delivery => _tracked.Add(GetDeliveryKey(delivery))).ToList();
+        _ready.InsertRange(atFront ? 0 : _ready.Count, added);
         return added.Count;
     }
 
     private void SendReady()
     {
-        while (_ready is [var due, ..] && _underWay < Capacity(due.Delivery.Priority))
+        while (_ready is [var due, ..] && _inFlight < GetMaxInFlight(due.Delivery.Priority))
         {
             _ready.RemoveAt(0);
-            _underWay++;
+            _inFlight++;
             _ = SendAsync(due);
         }
     }
 
-    private int Capacity(DeliveryPriority priority)
+    private int GetMaxInFlight(DeliveryPriority priority)
     {
         if (_health.IsDown)
         {
@@ -205,22 +205,25 @@ internal sealed partial class PushQueueGrain(
             return 1;
         }
 
-        return priority is DeliveryPriority.Direct ? _options.Window + Reserve : _options.Window;
+        return priority is DeliveryPriority.Direct ? _options.Window + ReservedDirectSlots : _options.Window;
     }
 
-    private void Forget()
+    private void ClearBuffer()
     {
-        _known.ExceptWith(_ready.Select(IdOf));
+        _tracked.ExceptWith(_ready.Select(GetDeliveryKey));
         _ready.Clear();
         _isEmpty = false;
         _isWoken = true;
     }
 
-    private void Sleep(TimeSpan wait)
+    private void SchedulePump(TimeSpan wait)
     {
         if (!_isStopping)
         {
-            _timer?.Change(TimeSpan.FromTicks(Math.Clamp(wait.Ticks, 0, LongestSleep.Ticks)), Timeout.InfiniteTimeSpan);
+            _timer?.Change(
+                TimeSpan.FromTicks(Math.Clamp(wait.Ticks, 0, s_maxTimerDelay.Ticks)),
+                Timeout.InfiniteTimeSpan
+            );
         }
     }
 
@@ -237,20 +240,20 @@ internal sealed partial class PushQueueGrain(
 /// </summary>
 internal sealed class ServiceHealth
 {
-    private const int Patience = 5;
-    private static readonly TimeSpan FirstPause = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(15);
+    private const int FailureThreshold = 5;
+    private static readonly TimeSpan s_firstPause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_maxPause = TimeSpan.FromSeconds(15);
 
     private int _failures;
-    private DateTimeOffset _askedUntil;
+    private DateTimeOffset _throttledUntil;
     private DateTimeOffset _downUntil;
 
-    public DateTimeOffset PausedUntil => _askedUntil > _downUntil ? _askedUntil : _downUntil;
+    public DateTimeOffset PausedUntil => _throttledUntil > _downUntil ? _throttledUntil : _downUntil;
 
-    public bool IsDown => _failures >= Patience;
+    public bool IsDown => _failures >= FailureThreshold;
 
     /// <summary>Pauses sending as requested by the push service. Never shortens an existing pause.</summary>
-    public void Pause(DateTimeOffset until) => _askedUntil = until > _askedUntil ? until : _askedUntil;
+    public void Pause(DateTimeOffset until) => _throttledUntil = until > _throttledUntil ? until : _throttledUntil;
 
     /// <summary>Marks the service as available. A pause requested with Retry-After remains in effect.</summary>
     public void Recover()
@@ -260,7 +263,7 @@ internal sealed class ServiceHealth
     }
 
     /// <summary>Records a response, and returns true if it changed the service's state to down.</summary>
-    public bool Record(PushAnswer response, DateTimeOffset now)
+    public bool Record(PushResponse response, DateTimeOffset now)
     {
         if (response.Kind is not PushAnswerKind.Retry)
         {
@@ -270,7 +273,7 @@ internal sealed class ServiceHealth
 
         if (response.RetryAfter is not null || response.Status == 429)
         {
-            Pause(now + (response.RetryAfter ?? FirstPause));
+            Pause(now + (response.RetryAfter ?? s_firstPause));
             return false;
         }
 
@@ -283,11 +286,11 @@ internal sealed class ServiceHealth
         _failures++;
         if (IsDown)
         {
-            var pause = FirstPause * Math.Pow(2, Math.Min(_failures - Patience, 10));
-            _downUntil = now + (pause < LongestPause ? pause : LongestPause);
+            var pause = s_firstPause * Math.Pow(2, Math.Min(_failures - FailureThreshold, 10));
+            _downUntil = now + (pause < s_maxPause ? pause : s_maxPause);
         }
 
-        return _failures == Patience;
+        return _failures == FailureThreshold;
     }
 }
 

@@ -16,7 +16,7 @@ internal interface IPushSender
     /// Sends a message with a timeout of 10 seconds. Push service and network errors are returned, not thrown.
     /// </summary>
     /// <param name="cancellationToken">Cancels the request. The service may already have accepted the message.</param>
-    Task<PushAnswer> SendAsync(PushMessage message, CancellationToken cancellationToken);
+    Task<PushResponse> SendAsync(PushMessage message, CancellationToken cancellationToken);
 }
 
 /// <summary>A Web Push request before encryption.</summary>
@@ -43,7 +43,7 @@ internal sealed record PushMessage(
 /// <param name="Status">The HTTP status. Every success is reported as 201, and 0 means no response.</param>
 /// <param name="RetryAfter">The delay that the service requested with a Retry-After header, or null.</param>
 /// <param name="Detail">An error description that contains no endpoints or keys, or null.</param>
-internal readonly record struct PushAnswer(
+internal readonly record struct PushResponse(
     PushAnswerKind Kind,
     int Status,
     TimeSpan? RetryAfter = null,
@@ -78,10 +78,10 @@ internal sealed class PushSender : IPushSender, IDisposable
     /// <summary>A body is limited to 4,096 bytes (RFC 8291, section 4), of which encryption uses 103.</summary>
     private const int MaxPayload = 3_993;
 
-    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan LongestWait = TimeSpan.FromHours(24);
+    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_maxRetryAfter = TimeSpan.FromHours(24);
 
-    private static readonly PushAnswer s_accepted = new(PushAnswerKind.Accepted, (int)HttpStatusCode.Created);
+    private static readonly PushResponse s_accepted = new(PushAnswerKind.Accepted, (int)HttpStatusCode.Created);
 
     private readonly VapidKeys _keys;
     private readonly PushEndpointRules _rules;
@@ -115,7 +115,7 @@ internal sealed class PushSender : IPushSender, IDisposable
             UseProxy = false,
             UseCookies = false,
             AutomaticDecompression = DecompressionMethods.None,
-            ConnectTimeout = s_patience,
+            ConnectTimeout = s_timeout,
             EnableMultipleHttp2Connections = true,
             MaxConnectionsPerServer = 64,
             MaxResponseHeadersLength = 16,
@@ -132,41 +132,41 @@ internal sealed class PushSender : IPushSender, IDisposable
     /// <summary>
     /// Returns the ASCII origin of an endpoint, without user information or a default port (RFC 6454, section 6.2).
     /// </summary>
-    public static string OriginOf(Uri endpoint)
+    public static string GetOrigin(Uri endpoint)
     {
         var host = endpoint.HostNameType is UriHostNameType.IPv6 ? endpoint.Host : endpoint.IdnHost;
         return endpoint.IsDefaultPort ? $"{endpoint.Scheme}://{host}" : $"{endpoint.Scheme}://{host}:{endpoint.Port}";
     }
 
-    public async Task<PushAnswer> SendAsync(PushMessage message, CancellationToken cancellationToken)
+    public async Task<PushResponse> SendAsync(PushMessage message, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();
         if (!_rules.IsAllowed(message.Endpoint.OriginalString, out var endpoint, out _))
         {
-            return None(PushAnswerKind.Forbidden, "the settings do not allow the endpoint");
+            return CreateFailure(PushAnswerKind.Forbidden, "the settings do not allow the endpoint");
         }
 
         if (message.Payload.Length > MaxPayload)
         {
-            return None(PushAnswerKind.Wrong, "the message is too long");
+            return CreateFailure(PushAnswerKind.Wrong, "the message is too long");
         }
 
         if (message.Auth.Length != 16 || !EcPoints.IsPoint(message.P256dh))
         {
-            return None(PushAnswerKind.Wrong, "the device's keys are invalid");
+            return CreateFailure(PushAnswerKind.Wrong, "the device's keys are invalid");
         }
 
-        _authentication ??= await AuthenticationAsync(cancellationToken);
+        _authentication ??= await CreateAuthenticationAsync(cancellationToken);
         var subscription = new Lib.Net.Http.WebPush.PushSubscription { Endpoint = endpoint.AbsoluteUri };
         subscription.SetKey(PushEncryptionKeyName.P256DH, Base64Url.EncodeToString(message.P256dh));
         subscription.SetKey(PushEncryptionKeyName.Auth, Base64Url.EncodeToString(message.Auth));
-        using var timeout = new CancellationTokenSource(s_patience, _time);
+        using var timeout = new CancellationTokenSource(s_timeout, _time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
         try
         {
             await _client.RequestPushMessageDeliveryAsync(
                 subscription,
-                ToLibrary(message),
+                ToLibraryMessage(message),
                 _authentication,
                 VapidAuthenticationScheme.Vapid,
                 linked.Token
@@ -175,18 +175,18 @@ internal sealed class PushSender : IPushSender, IDisposable
         }
         catch (PushServiceClientException exception)
         {
-            return Judge((int)exception.StatusCode, exception.Headers?.RetryAfter, OriginOf(endpoint));
+            return ClassifyResponse((int)exception.StatusCode, exception.Headers?.RetryAfter, GetOrigin(endpoint));
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return None(
+            return CreateFailure(
                 PushAnswerKind.Retry,
                 timeout.IsCancellationRequested ? "no response within 10 seconds" : "the connection timed out"
             );
         }
         catch (Exception exception) when (exception is HttpRequestException or IOException or AuthenticationException)
         {
-            return None(
+            return CreateFailure(
                 PushAnswerKind.Retry,
                 (exception as HttpRequestException)?.HttpRequestError.ToString() ?? exception.GetType().Name
             );
@@ -199,9 +199,10 @@ internal sealed class PushSender : IPushSender, IDisposable
         _authentication?.Dispose();
     }
 
-    private static PushAnswer None(PushAnswerKind kind, string detail) => new(kind, Status: 0, Detail: detail);
+    private static PushResponse CreateFailure(PushAnswerKind kind, string detail) =>
+        new(kind, Status: 0, Detail: detail);
 
-    private static Lib.Net.Http.WebPush.PushMessage ToLibrary(PushMessage message) =>
+    private static Lib.Net.Http.WebPush.PushMessage ToLibraryMessage(PushMessage message) =>
         new(new ReadOnlyMemoryContent(message.Payload))
         {
             TimeToLive = message.TtlSeconds,
@@ -209,21 +210,21 @@ internal sealed class PushSender : IPushSender, IDisposable
             Urgency = Enum.Parse<PushMessageUrgency>(Urgencies.Parse(message.Urgency ?? "normal").ToString()),
         };
 
-    private async ValueTask<VapidAuthentication> AuthenticationAsync(CancellationToken cancellationToken)
+    private async ValueTask<VapidAuthentication> CreateAuthenticationAsync(CancellationToken cancellationToken)
     {
         var pair = await _keys.GetAsync(cancellationToken);
         return new VapidAuthentication(pair.PublicKey, pair.PrivateKey)
         {
-            Subject = new Uri(_settings.Subject ?? VapidSubject.None).AbsoluteUri,
+            Subject = new Uri(_settings.Subject ?? VapidSubject.Placeholder).AbsoluteUri,
             TokenCache = _tokens,
         };
     }
 
-    private PushAnswer Judge(int status, RetryConditionHeaderValue? retryAfter, string origin)
+    private PushResponse ClassifyResponse(int status, RetryConditionHeaderValue? retryAfter, string origin)
     {
         if (status is 401 or 403)
         {
-            _tokens.Forget(origin);
+            _tokens.Evict(origin);
         }
 
         return status switch
@@ -231,7 +232,7 @@ internal sealed class PushSender : IPushSender, IDisposable
             >= 200 and < 300 => s_accepted,
             404 or 410 => new(PushAnswerKind.Gone, status),
             401 or 403 => new(PushAnswerKind.Refused, status),
-            408 or 425 or 429 or >= 500 => new(PushAnswerKind.Retry, status, WaitOf(retryAfter)),
+            408 or 425 or 429 or >= 500 => new(PushAnswerKind.Retry, status, GetRetryAfter(retryAfter)),
             _ => new(
                 PushAnswerKind.Wrong,
                 status,
@@ -240,7 +241,7 @@ internal sealed class PushSender : IPushSender, IDisposable
         };
     }
 
-    private TimeSpan? WaitOf(RetryConditionHeaderValue? header)
+    private TimeSpan? GetRetryAfter(RetryConditionHeaderValue? header)
     {
         var delay = header?.Delta ?? (header?.Date - _time.GetUtcNow());
         if (delay is null)
@@ -248,7 +249,7 @@ internal sealed class PushSender : IPushSender, IDisposable
             return null;
         }
 
-        return TimeSpan.FromTicks(Math.Clamp(delay.Value.Ticks, 0, LongestWait.Ticks));
+        return TimeSpan.FromTicks(Math.Clamp(delay.Value.Ticks, 0, s_maxRetryAfter.Ticks));
     }
 
     /// <summary>
@@ -265,7 +266,7 @@ internal sealed class PushSender : IPushSender, IDisposable
             var endpoint = request.RequestUri!;
             request.Headers.Authorization = new AuthenticationHeaderValue(
                 "vapid",
-                sender._authentication!.GetVapidSchemeAuthenticationHeaderValueParameter(OriginOf(endpoint))
+                sender._authentication!.GetVapidSchemeAuthenticationHeaderValueParameter(GetOrigin(endpoint))
             );
             // HTTP/2 is negotiated only over TLS, so cleartext HTTP/2 must be requested exactly.
             request.Version = HttpVersion.Version20;
@@ -285,14 +286,16 @@ internal sealed class PushSender : IPushSender, IDisposable
 internal sealed class VapidTokenCache(TimeProvider time) : IVapidTokenCache
 {
     private const int MaxOrigins = 1_000;
-    private static readonly TimeSpan Renewal = TimeSpan.FromHours(1);
+    private static readonly TimeSpan s_renewalMargin = TimeSpan.FromHours(1);
 
     private readonly ConcurrentDictionary<string, (string Token, DateTimeOffset Expires)> _tokens = new(
         StringComparer.Ordinal
     );
 
     public string? Get(string audience) =>
-        _tokens.TryGetValue(audience, out var entry) && entry.Expires - time.GetUtcNow() > Renewal ? entry.Token : null;
+        _tokens.TryGetValue(audience, out var entry) && entry.Expires - time.GetUtcNow() > s_renewalMargin
+            ? entry.Token
+            : null;
 
     public void Put(string audience, DateTimeOffset expiration, string token)
     {
@@ -305,5 +308,5 @@ internal sealed class VapidTokenCache(TimeProvider time) : IVapidTokenCache
     }
 
     /// <summary>Evicts a token that the push service rejected, so that the next request signs a new one.</summary>
-    public void Forget(string audience) => _tokens.TryRemove(audience, out _);
+    public void Evict(string audience) => _tokens.TryRemove(audience, out _);
 }

@@ -7,18 +7,21 @@ internal sealed class PushStatisticsGrain(
 ) : Grain, IPushStatisticsGrain
 {
     /// <summary>24 full hours plus the current hour.</summary>
-    private static readonly TimeSpan Kept = TimeSpan.FromHours(25);
+    private static readonly TimeSpan s_retention = TimeSpan.FromHours(25);
 
-    private ImmutableArray<PushAnswers> Answers => state.State.Answers.IsDefault ? [] : state.State.Answers;
+    private ImmutableArray<PushResponseStats> Totals => state.State.Answers.IsDefault ? [] : state.State.Answers;
 
-    public Task AddAsync(ImmutableArray<PushAnswers> answers) =>
+    public Task AddAsync(ImmutableArray<PushResponseStats> statistics) =>
         this.StoreAsync(
             state,
-            new PushStatisticsState { Answers = AnswerSums.Of(Answers.Concat(answers), time.GetUtcNow() - Kept) }
+            new PushStatisticsState
+            {
+                Answers = PushResponseTotals.Aggregate(Totals.Concat(statistics), time.GetUtcNow() - s_retention),
+            }
         );
 
-    public Task<ImmutableArray<PushAnswers>> ReadAsync(DateTimeOffset since) =>
-        Task.FromResult(AnswerSums.Of(Answers, since));
+    public Task<ImmutableArray<PushResponseStats>> ReadAsync(DateTimeOffset since) =>
+        Task.FromResult(PushResponseTotals.Aggregate(Totals, since));
 }
 
 /// <summary>The persisted statistics: one day of totals per push service, hour and status.</summary>
@@ -27,14 +30,17 @@ internal sealed class PushStatisticsState
 {
     /// <summary>The totals, ordered by service, hour and status.</summary>
     [Id(0)]
-    public ImmutableArray<PushAnswers> Answers { get; set; }
+    public ImmutableArray<PushResponseStats> Answers { get; set; }
 }
 
 /// <summary>Merges push response statistics.</summary>
-internal static class AnswerSums
+internal static class PushResponseTotals
 {
     /// <summary>Returns one total per service, hour and status, omitting hours that started before a time.</summary>
-    public static ImmutableArray<PushAnswers> Of(IEnumerable<PushAnswers> entries, DateTimeOffset since) =>
+    public static ImmutableArray<PushResponseStats> Aggregate(
+        IEnumerable<PushResponseStats> entries,
+        DateTimeOffset since
+    ) =>
         [
             .. from entry in entries
             where entry.Hour >= since
@@ -43,7 +49,7 @@ internal static class AnswerSums
             select bucket.Aggregate(Add),
         ];
 
-    public static PushAnswers Add(PushAnswers one, PushAnswers other) =>
+    public static PushResponseStats Add(PushResponseStats one, PushResponseStats other) =>
         one with
         {
             Count = one.Count + other.Count,
@@ -56,37 +62,37 @@ internal static class AnswerSums
 /// Buffers this process's response statistics until they are published to <see cref="IPushStatisticsGrain"/>. The last
 /// few seconds are lost when the process exits.
 /// </summary>
-internal sealed class AnswerTally(TimeProvider time)
+internal sealed class PushStatisticsBuffer(TimeProvider time)
 {
     private readonly Lock _lock = new();
-    private readonly Dictionary<(string Service, DateTimeOffset Hour, int Status), PushAnswers> _sums = [];
+    private readonly Dictionary<(string Service, DateTimeOffset Hour, int Status), PushResponseStats> _sums = [];
 
     public void Add(string service, int status, TimeSpan duration)
     {
         var now = time.GetUtcNow();
         var hour = new DateTimeOffset(now.Ticks - now.Ticks % TimeSpan.TicksPerHour, TimeSpan.Zero);
-        Add([new PushAnswers(service, hour, status, Count: 1, duration, duration)]);
+        Add([new PushResponseStats(service, hour, status, Count: 1, duration, duration)]);
     }
 
     /// <summary>Merges entries into the buffer. Also used to put back entries that could not be published.</summary>
-    public void Add(ImmutableArray<PushAnswers> entries)
+    public void Add(ImmutableArray<PushResponseStats> entries)
     {
         lock (_lock)
         {
             foreach (var entry in entries)
             {
                 var key = (entry.Service, entry.Hour, entry.Status);
-                _sums[key] = _sums.TryGetValue(key, out var sum) ? AnswerSums.Add(sum, entry) : entry;
+                _sums[key] = _sums.TryGetValue(key, out var sum) ? PushResponseTotals.Add(sum, entry) : entry;
             }
         }
     }
 
     /// <summary>Returns all entries and clears the buffer.</summary>
-    public ImmutableArray<PushAnswers> Take()
+    public ImmutableArray<PushResponseStats> Drain()
     {
         lock (_lock)
         {
-            ImmutableArray<PushAnswers> taken = [.. _sums.Values];
+            ImmutableArray<PushResponseStats> taken = [.. _sums.Values];
             _sums.Clear();
             return taken;
         }

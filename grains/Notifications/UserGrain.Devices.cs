@@ -22,7 +22,7 @@ internal sealed partial class UserGrain
         await deliveries.RedirectAsync(
             User,
             subscribed.Id,
-            DeliveryPlan.TargetOf(User, subscribed),
+            DeliveryPlan.GetTarget(User, subscribed),
             CancellationToken.None
         );
         await deliveries.ClaimEndpointAsync(User, subscribed.Id, command.Subscription.Endpoint, CancellationToken.None);
@@ -42,7 +42,7 @@ internal sealed partial class UserGrain
             return [];
         }
 
-        var successes = await deliveries.LastSuccessAsync(User, CancellationToken.None);
+        var successes = await deliveries.ListLastSuccessesAsync(User, CancellationToken.None);
         return
         [
             .. state.State.Devices.Select(device =>
@@ -90,7 +90,7 @@ internal sealed partial class UserGrain
         return gone.Count;
     }
 
-    public async Task DeviceGoneAsync(string device, string endpoint)
+    public async Task RemoveStaleDeviceAsync(string device, string endpoint)
     {
         if (Find(device) is not { } known)
         {
@@ -103,7 +103,7 @@ internal sealed partial class UserGrain
         }
     }
 
-    public async Task DeviceExpiredAsync(string device, string endpoint)
+    public async Task ExpireDeviceAsync(string device, string endpoint)
     {
         if (Find(device)?.Subscription.Endpoint == endpoint)
         {
@@ -111,7 +111,7 @@ internal sealed partial class UserGrain
             await this.StoreAsync(state, state.State with { Expired = [.. expired] });
         }
 
-        await DeviceGoneAsync(device, endpoint);
+        await RemoveStaleDeviceAsync(device, endpoint);
     }
 
     public Task<ImmutableArray<string>> GetExpiredDevicesAsync() =>
@@ -128,7 +128,7 @@ internal sealed partial class UserGrain
             )
         );
 
-    public async Task DeviceStruckAsync(string device, int status)
+    public async Task RecordRejectionAsync(string device, int status)
     {
         if (Find(device) is { } known)
         {
@@ -176,10 +176,10 @@ internal sealed partial class UserGrain
             User,
             Total: 1,
             done,
-            PushHistory.SearchKeyOf(content)
+            PushHistory.GetSearchKey(content)
         );
         await messages.AddAsync(message, [], CancellationToken.None);
-        var delivery = DeliveryPlan.Test(User, known, id, now);
+        var delivery = DeliveryPlan.CreateTestDelivery(User, known, id, now);
         var notification = new StoredNotification(
             User,
             id,
@@ -192,7 +192,7 @@ internal sealed partial class UserGrain
         await NotifyConnectionsAsync(
             new NotificationPush(new NotificationInfo(id, content, now, NotificationMark.None, MarkedAt: null))
         );
-        GrainFactory.WakeQueues(QueuesOf([delivery]));
+        GrainFactory.WakeQueues(GetQueueKeys([delivery]));
         return new(NotificationStatus.Done, id);
     }
 
@@ -283,28 +283,28 @@ internal static class Devices
     /// <param name="lastSuccess">When the push service last accepted a message for the device, or null.</param>
     public static DeviceInfo Describe(StoredDevice device, DateTimeOffset? lastSuccess)
     {
-        var isWell = device.LastStrike is null || lastSuccess >= device.LastStrike;
+        var isHealthy = device.LastStrike is null || lastSuccess >= device.LastStrike;
         return new(
             device.Id,
             device.Name,
             device.Label,
-            OriginOf(device.Subscription),
-            EndpointHash(device.Subscription.Endpoint),
+            GetOrigin(device.Subscription),
+            HashEndpoint(device.Subscription.Endpoint),
             device.Created,
             lastSuccess,
-            isWell ? 0 : device.Strikes,
-            isWell ? null : device.LastStatus,
+            isHealthy ? 0 : device.Strikes,
+            isHealthy ? null : device.LastStatus,
             !device.IsOff,
             device.MutedOrigins,
             device.Preferences?.Quiet
         );
     }
 
-    public static string OriginOf(PushSubscription subscription) =>
+    public static string GetOrigin(PushSubscription subscription) =>
         new Uri(subscription.Endpoint).GetLeftPart(UriPartial.Authority);
 
     /// <summary>Returns a hash that lets a page identify its own device without seeing the other endpoints.</summary>
-    public static string EndpointHash(string endpoint) =>
+    public static string HashEndpoint(string endpoint) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(endpoint)).AsSpan(0, 8));
 
     private static string NewId() => Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(12));

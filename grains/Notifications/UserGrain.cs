@@ -26,7 +26,7 @@ internal sealed partial class UserGrain(
 
     public async Task<ImmutableArray<string>> NotifyAsync(NotifyUser command)
     {
-        var plan = DeliveryPlan.Show(User, state.State, command, _options.GiveUpAfter, time.GetUtcNow());
+        var plan = DeliveryPlan.CreateDeliveries(User, state.State, command, _options.GiveUpAfter, time.GetUtcNow());
         var notification = new StoredNotification(
             User,
             command.Id,
@@ -51,7 +51,7 @@ internal sealed partial class UserGrain(
         }
 
         // Return the queues for a duplicate too, because the first call may have failed before they were woken.
-        return QueuesOf(plan);
+        return GetQueueKeys(plan);
     }
 
     public async Task<NotificationPage> ListAsync(ListNotifications command)
@@ -67,7 +67,7 @@ internal sealed partial class UserGrain(
         );
         ImmutableArray<NotificationInfo> page = [.. listed.Take(command.Limit).Select(Describe)];
         var next = listed.Length > command.Limit ? new NotificationCursor(page[^1].Created, page[^1].Id) : null;
-        return new(page, await CountNewAsync(), next);
+        return new(page, await CountUnreadAsync(), next);
     }
 
     public async Task<NotificationStatus> MarkAsync(string notification, NotificationMark mark, string? device)
@@ -75,7 +75,15 @@ internal sealed partial class UserGrain(
         var now = time.GetUtcNow();
         var sent = await deliveries.ListAsync(notification, _options.MaxDevices * 2, CancellationToken.None);
         var mine = sent.Where(delivery => delivery.User == User).ToList();
-        var removals = DeliveryPlan.Remove(User, state.State, notification, mine, device, _options.GiveUpAfter, now);
+        var removals = DeliveryPlan.CreateRemovals(
+            User,
+            state.State,
+            notification,
+            mine,
+            device,
+            _options.GiveUpAfter,
+            now
+        );
         var previousMark = await notifications.MarkAsync(
             User,
             notification,
@@ -91,27 +99,27 @@ internal sealed partial class UserGrain(
 
         if (mark > previousMark)
         {
-            GrainFactory.WakeQueues(QueuesOf(removals));
+            GrainFactory.WakeQueues(GetQueueKeys(removals));
             await NotifyConnectionsAsync(new RemovedPush(notification));
         }
 
         return NotificationStatus.Done;
     }
 
-    public async Task<NotificationStatus> ShownAsync(string notification, string device) =>
-        await deliveries.ShownAsync(notification, device, time.GetUtcNow(), CancellationToken.None)
+    public async Task<NotificationStatus> MarkShownAsync(string notification, string device) =>
+        await deliveries.MarkShownAsync(notification, device, time.GetUtcNow(), CancellationToken.None)
             ? NotificationStatus.Done
             : NotificationStatus.Unknown;
 
     public async Task<Guid> WatchAsync(IPushObserver observer, Guid known)
     {
         _watchers.Add(observer);
-        if (known != _watchers.Activation)
+        if (known != _watchers.ActivationId)
         {
-            await observer.OnPushAsync(new UnreadPush(await CountNewAsync()));
+            await observer.OnPushAsync(new UnreadPush(await CountUnreadAsync()));
         }
 
-        return _watchers.Activation;
+        return _watchers.ActivationId;
     }
 
     public Task UnwatchAsync(IPushObserver observer)
@@ -129,11 +137,11 @@ internal sealed partial class UserGrain(
             listed.MarkedAt
         );
 
-    private static ImmutableArray<string> QueuesOf(ImmutableArray<NewDelivery> plan) =>
+    private static ImmutableArray<string> GetQueueKeys(ImmutableArray<NewDelivery> plan) =>
         [.. plan.Select(delivery => delivery.Target.Queue.ToString()).Distinct(StringComparer.Ordinal)];
 
-    private ValueTask<int> CountNewAsync() =>
-        notifications.CountNewAsync(User, time.GetUtcNow(), MaxUnreadCount, CancellationToken.None);
+    private ValueTask<int> CountUnreadAsync() =>
+        notifications.CountUnreadAsync(User, time.GetUtcNow(), MaxUnreadCount, CancellationToken.None);
 
     /// <summary>Sends a push and the unread count to open pages. Skips the count query if no page is open.</summary>
     private async Task NotifyConnectionsAsync(Push push)
@@ -141,7 +149,7 @@ internal sealed partial class UserGrain(
         if (_watchers.Any)
         {
             await _watchers.NotifyAsync(push);
-            await _watchers.NotifyAsync(new UnreadPush(await CountNewAsync()));
+            await _watchers.NotifyAsync(new UnreadPush(await CountUnreadAsync()));
         }
     }
 }
@@ -192,7 +200,7 @@ internal static class DeliveryPlan
     private const int MinRetrySeconds = 60;
 
     /// <summary>Creates a delivery for each device that is switched on and has not muted the origin.</summary>
-    public static ImmutableArray<NewDelivery> Show(
+    public static ImmutableArray<NewDelivery> CreateDeliveries(
         string user,
         UserState state,
         NotifyUser command,
@@ -218,7 +226,7 @@ internal static class DeliveryPlan
                 DeliveryKind.Show,
                 command.Message,
                 command.IsBulk ? DeliveryPriority.Bulk : DeliveryPriority.Direct,
-                TargetOf(user, device),
+                GetTarget(user, device),
                 now,
                 due,
                 expires
@@ -241,7 +249,12 @@ internal static class DeliveryPlan
         ));
 
     /// <summary>Creates a test delivery to one device, ignoring muted origins and quiet hours.</summary>
-    public static NewDelivery Test(string user, StoredDevice device, string notification, DateTimeOffset now) =>
+    public static NewDelivery CreateTestDelivery(
+        string user,
+        StoredDevice device,
+        string notification,
+        DateTimeOffset now
+    ) =>
         new(
             notification,
             user,
@@ -249,14 +262,14 @@ internal static class DeliveryPlan
             DeliveryKind.Show,
             notification,
             DeliveryPriority.Direct,
-            TargetOf(user, device),
+            GetTarget(user, device),
             now,
             now,
             now + TimeSpan.FromHours(1)
         );
 
     /// <summary>Creates the silent pushes that remove a notification from the other devices that received it.</summary>
-    public static ImmutableArray<NewDelivery> Remove(
+    public static ImmutableArray<NewDelivery> CreateRemovals(
         string user,
         UserState state,
         string notification,
@@ -269,26 +282,27 @@ internal static class DeliveryPlan
             .. from delivery in sent
             where delivery.State is DeliveryState.Sent && delivery.Device != actingDevice
             let device = state.Devices.FirstOrDefault(device => device.Id == delivery.Device)
-            where device is { IsOff: false } && DeliveryRules.MayBeSilent(device.Subscription.Endpoint, device.Label)
+            where
+                device is { IsOff: false } && DeliveryRules.AllowsSilentPush(device.Subscription.Endpoint, device.Label)
             select new NewDelivery(
                 notification,
                 user,
                 device.Id,
                 DeliveryKind.Remove,
-                NotificationIds.MessageOf(notification),
+                NotificationIds.GetMessageId(notification),
                 DeliveryPriority.Direct,
-                TargetOf(user, device),
+                GetTarget(user, device),
                 now,
                 now,
                 now + giveUpAfter
             ),
         ];
 
-    public static PushTarget TargetOf(string user, StoredDevice device)
+    public static PushTarget GetTarget(string user, StoredDevice device)
     {
         var subscription = device.Subscription;
         return new(
-            new PushQueueKey(Devices.OriginOf(subscription), DeliveryRules.PartOf(user)),
+            new PushQueueKey(Devices.GetOrigin(subscription), DeliveryRules.GetPartition(user)),
             subscription.Endpoint,
             subscription.P256dh.AsMemory(),
             subscription.Auth.AsMemory()
@@ -297,8 +311,8 @@ internal static class DeliveryPlan
 
     private static DateTimeOffset GetQuietHoursEnd(UserState state, StoredDevice device, DateTimeOffset now)
     {
-        var userEnd = Quiet.EndAt(state.Preferences?.Quiet, now);
-        var deviceEnd = Quiet.EndAt(device.Preferences?.Quiet, now);
+        var userEnd = QuietHoursRules.GetEnd(state.Preferences?.Quiet, now);
+        var deviceEnd = QuietHoursRules.GetEnd(device.Preferences?.Quiet, now);
         return deviceEnd > userEnd ? deviceEnd : userEnd;
     }
 
@@ -307,10 +321,10 @@ internal static class DeliveryPlan
 }
 
 /// <summary>Evaluates quiet hours in their time zone.</summary>
-internal static class Quiet
+internal static class QuietHoursRules
 {
     /// <summary>Returns the end of the quiet hours that contain a time, or that time if it is outside them.</summary>
-    public static DateTimeOffset EndAt(QuietHours? quiet, DateTimeOffset time)
+    public static DateTimeOffset GetEnd(QuietHours? quiet, DateTimeOffset time)
     {
         if (quiet is null || quiet.From == quiet.To || !TimeZones.TryFind(quiet.TimeZone, out var zone))
         {

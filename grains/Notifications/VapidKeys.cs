@@ -28,8 +28,8 @@ internal sealed class VapidKeys(IOptions<PushOptions> settings, SettingStore sto
             return pair;
         }
 
-        var secret = await store.GetOrCreateAsync(KeyName, VapidKeyPair.NewSecret, cancellationToken);
-        return VapidKeyPair.FromPrivate(secret)
+        var secret = await store.GetOrCreateAsync(KeyName, VapidKeyPair.GeneratePrivateKey, cancellationToken);
+        return VapidKeyPair.FromPrivateKey(secret)
             ?? throw new InvalidDataException($"The setting {KeyName} in the database is not a valid P-256 key.");
     }
 }
@@ -43,9 +43,9 @@ internal sealed class VapidKeyPair(string publicKey, string privateKey)
     /// <summary>The P-256 private key: 32 bytes, encoded as base64url.</summary>
     public string PrivateKey => privateKey;
 
-    public static VapidKeyPair Create() => FromPrivate(NewSecret())!;
+    public static VapidKeyPair Create() => FromPrivateKey(GeneratePrivateKey())!;
 
-    public static byte[] NewSecret()
+    public static byte[] GeneratePrivateKey()
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         return key.ExportParameters(includePrivateParameters: true).D!;
@@ -59,14 +59,14 @@ internal sealed class VapidKeyPair(string publicKey, string privateKey)
         [NotNullWhen(false)] out string? error
     )
     {
-        pair = Decode(privateKey) is { Length: 32 } secret ? FromPrivate(secret) : null;
+        pair = Decode(privateKey) is { Length: 32 } secret ? FromPrivateKey(secret) : null;
         if (pair is null)
         {
             error = "Push:PrivateKey must be a key of P-256: 32 bytes as base64url. Generate a pair with api -- vapid.";
             return false;
         }
 
-        if (Decode(publicKey) is not { Length: EcPoints.Bytes } point || point[0] != EcPoints.Uncompressed)
+        if (Decode(publicKey) is not { Length: EcPoints.EncodedLength } point || point[0] != EcPoints.Uncompressed)
         {
             error =
                 "Push:PublicKey must be 65 bytes as base64url (an uncompressed P-256 point). "
@@ -85,7 +85,7 @@ internal sealed class VapidKeyPair(string publicKey, string privateKey)
     }
 
     /// <summary>Derives the key pair from a private key, or returns null if the key is invalid.</summary>
-    public static VapidKeyPair? FromPrivate(byte[] secret)
+    public static VapidKeyPair? FromPrivateKey(byte[] secret)
     {
         try
         {
@@ -109,7 +109,7 @@ internal sealed class VapidKeyPair(string publicKey, string privateKey)
 /// <summary>Encodes and validates P-256 points in Web Push's uncompressed format (SEC 1, section 2.3.3).</summary>
 internal static class EcPoints
 {
-    public const int Bytes = 1 + 2 * CoordinateBytes;
+    public const int EncodedLength = 1 + 2 * CoordinateBytes;
     public const byte Uncompressed = 4;
     private const int CoordinateBytes = 32;
 
@@ -124,7 +124,7 @@ internal static class EcPoints
 
     public static bool IsPoint(ReadOnlySpan<byte> bytes)
     {
-        if (bytes.Length != Bytes || bytes[0] != Uncompressed)
+        if (bytes.Length != EncodedLength || bytes[0] != Uncompressed)
         {
             return false;
         }
@@ -147,10 +147,10 @@ internal static class EcPoints
 internal static class VapidSubject
 {
     /// <summary>The placeholder used when no subject is configured. Apple rejects it. Others do not check.</summary>
-    public const string None = "mailto:nobody@actors.invalid";
+    public const string Placeholder = "mailto:nobody@actors.invalid";
 
     // Reserved domains that never resolve on the public internet (RFC 2606, RFC 6761, RFC 6762, RFC 9476).
-    private static readonly string[] s_inside =
+    private static readonly string[] s_reservedDomains =
     [
         "localhost",
         "invalid",
@@ -178,7 +178,7 @@ internal static class VapidSubject
         var host = uri.IdnHost.TrimEnd('.');
         return uri.HostNameType is UriHostNameType.Dns
             && host.Contains('.', StringComparison.Ordinal)
-            && !s_inside.Any(name => host.EndsWith($".{name}", StringComparison.OrdinalIgnoreCase));
+            && !s_reservedDomains.Any(name => host.EndsWith($".{name}", StringComparison.OrdinalIgnoreCase));
     }
 }
 

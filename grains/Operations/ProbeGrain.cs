@@ -23,7 +23,7 @@ internal sealed class ProbeGrain(MailOptions mail, BbbCheck bbb, TimeProvider ti
         "Vérifiez Mail:Host, Mail:Port, Mail:Security et le pare-feu."
     );
 
-    private static string Process => ProcessInfo.OwnName;
+    private static string Process => ProcessInfo.CurrentName;
 
     public Task PingAsync() => Task.CompletedTask;
 
@@ -145,7 +145,7 @@ internal sealed class ProbeGrain(MailOptions mail, BbbCheck bbb, TimeProvider ti
         using var timeout = new CancellationTokenSource(s_timeout, time);
         using var session = new SmtpSession(mail);
         var result = await session.SendAsync(
-            MailMessages.Make(test, from, time.GetUtcNow()),
+            MailMessages.Create(test, from, time.GetUtcNow()),
             from.Address,
             to.Address,
             timeout.Token

@@ -38,7 +38,7 @@ internal sealed class ProcessStore(Tables tables)
     public ValueTask<SettingInfo[]?> ReadSettingsAsync(string name, CancellationToken cancellationToken) =>
         tables.FindAsync(
             "SELECT settings FROM cluster_process WHERE name = @name",
-            new { name = ColumnText.Cut(name) },
+            new { name = ColumnText.Truncate(name) },
             row => row.Json<SettingInfo[]>(0),
             cancellationToken
         );
@@ -55,7 +55,7 @@ internal sealed class ProcessStore(Tables tables)
     public async Task<bool> DeleteAsync(string name, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             "DELETE FROM cluster_process WHERE name = @name",
-            new { name = ColumnText.Cut(name) },
+            new { name = ColumnText.Truncate(name) },
             cancellationToken
         ) > 0;
 }
@@ -83,22 +83,22 @@ internal sealed record ProcessInfo(
 )
 {
     /// <summary>The interval between heartbeats.</summary>
-    public static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan HeartbeatInterval = TimeSpan.FromSeconds(10);
 
     /// <summary>The name of the current process.</summary>
-    public static string OwnName { get; } = $"{Environment.MachineName}-{Environment.ProcessId}";
+    public static string CurrentName { get; } = $"{Environment.MachineName}-{Environment.ProcessId}";
 
     /// <summary>The problems of the process's queues and periodic jobs, or null if there are none.</summary>
     public IReadOnlyList<JobProblem>? JobProblems { get; init; }
 
     /// <summary>Returns whether the process has missed four heartbeats.</summary>
-    public bool IsSilentAt(DateTimeOffset now) => now - SeenAt > 4 * Interval;
+    public bool IsSilentAt(DateTimeOffset now) => now - SeenAt > 4 * HeartbeatInterval;
 
     /// <summary>Returns whether this process is a restart of another one that has sent no heartbeat since.</summary>
     public bool Replaces(ProcessInfo other) =>
         (Role, Machine, DataPath) == (other.Role, other.Machine, other.DataPath)
         && other.SeenAt < StartedAt
-        && SeenAt - other.SeenAt > 2 * Interval;
+        && SeenAt - other.SeenAt > 2 * HeartbeatInterval;
 }
 
 /// <summary>The role of a process. The numbers are stored: never renumber them.</summary>

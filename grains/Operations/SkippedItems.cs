@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Actors.Operations;
 
 /// <summary>Logs the items that the queues of this process had to skip, and counts them for the status page.</summary>
-internal sealed partial class SkippedItems(TimeProvider time, ILogger<SkippedItems>? log = null)
+internal sealed partial class SkippedItems(TimeProvider time, ILogger<SkippedItems>? logger = null)
 {
     private static readonly TimeSpan s_reportFor = TimeSpan.FromDays(1);
 
@@ -31,7 +31,7 @@ internal sealed partial class SkippedItems(TimeProvider time, ILogger<SkippedIte
 
     public void Add(string job, string item, Exception exception)
     {
-        LogSkipped(log ?? NullLogger<SkippedItems>.Instance, exception, job, item);
+        LogSkipped(logger ?? NullLogger<SkippedItems>.Instance, exception, job, item);
         var now = time.GetUtcNow();
         var first = new JobProblem(job, JobProblemKind.SkippedItems, now, Count: 1, exception.GetType().Name);
         _jobs.AddOrUpdate(job, new Entry(first, now), (_, existing) =>

@@ -29,7 +29,7 @@ internal sealed class StatusStore(Tables tables, SettingStore settings, TimeProv
             $"""
             SELECT count(*), CAST(0 AS bigint),
               CASE WHEN (SELECT max(revised_at) FROM tally_letter) < @overdue THEN count(*) ELSE 0 END, NULL
-            FROM {CodeMailStore.Joined} WHERE {CodeMailStore.Ordered}
+            FROM {CodeMailStore.MailWithCertificateSql} WHERE {CodeMailStore.RequestedCondition}
             """,
             cancellationToken
         );

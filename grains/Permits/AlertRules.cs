@@ -10,61 +10,69 @@ internal sealed class AlertRules(WorkCalendar calendar, IOptions<PermitOptions> 
     private readonly PermitOptions _options = options.Value;
 
     /// <summary>Returns the alerts that apply now, and the time at which a deadline will raise another one.</summary>
-    public Findings Judge(Dossier record, DateTimeOffset now) =>
-        record.State switch
+    public AlertEvaluation Evaluate(Dossier dossier, DateTimeOffset now) =>
+        dossier.State switch
         {
             DossierState.Closed => new(
-                [.. Dates(record), .. Unanswered(record, AlertCode.MessageAfterAcceptance).Codes],
-                NextLook: null
+                [.. CheckDates(dossier), .. CheckUnansweredMessage(dossier, AlertCode.MessageAfterAcceptance).Codes],
+                NextDeadline: null
             ),
-            DossierState.Refused => Unanswered(record, AlertCode.MessageAfterRefusal),
-            DossierState.WithoutContinuation => Unanswered(record, AlertCode.MessageAfterFiling),
-            DossierState.Received => Delay(
-                record,
-                record.ReceivedAt,
+            DossierState.Refused => CheckUnansweredMessage(dossier, AlertCode.MessageAfterRefusal),
+            DossierState.WithoutContinuation => CheckUnansweredMessage(dossier, AlertCode.MessageAfterFiling),
+            DossierState.Received => CheckDeadline(
+                dossier,
+                dossier.ReceivedAt,
                 _options.MaxReceivedDays,
                 AlertCode.ReceivedTooLong,
                 now
             ),
-            DossierState.Initiated => Delay(
-                record,
-                record.InitiatedAt,
+            DossierState.Initiated => CheckDeadline(
+                dossier,
+                dossier.InitiatedAt,
                 _options.MaxInitiatedDays,
                 AlertCode.InitiatedTooLong,
                 now
             ),
-            _ => new([], NextLook: null),
+            _ => new([], NextDeadline: null),
         };
 
-    private static IEnumerable<AlertCode> Dates(Dossier record) =>
+    private static IEnumerable<AlertCode> CheckDates(Dossier dossier) =>
         new (AlertCode Code, bool Applies)[]
         {
-            (AlertCode.StartMissing, record.Starts is null),
-            (AlertCode.EndMissing, record.Ends is null),
-            (AlertCode.EndBeforeStart, record.Ends < record.Starts),
+            (AlertCode.StartMissing, dossier.Starts is null),
+            (AlertCode.EndMissing, dossier.Ends is null),
+            (AlertCode.EndBeforeStart, dossier.Ends < dossier.Starts),
             // AddMonths treats 29 February to 28 February of the next year as twelve months.
-            (AlertCode.TooLong, record.Ends > record.Starts?.AddMonths(MaxPermitMonths)),
+            (AlertCode.TooLong, dossier.Ends > dossier.Starts?.AddMonths(MaxPermitMonths)),
         }
-            .Where(rule => rule.Applies && !record.IsIntroduction)
+            .Where(rule => rule.Applies && !dossier.IsIntroduction)
             .Select(rule => rule.Code);
 
-    private static Findings Unanswered(Dossier record, AlertCode code)
+    private static AlertEvaluation CheckUnansweredMessage(Dossier dossier, AlertCode code)
     {
-        var isUnanswered = record.Messages is [.., { IsOurs: false } last] && last.Last > record.ProcessedAt;
-        return new(isUnanswered ? [code] : [], NextLook: null);
+        var isUnanswered = dossier.Messages is [.., { IsOurs: false } last] && last.Last > dossier.ProcessedAt;
+        return new(isUnanswered ? [code] : [], NextDeadline: null);
     }
 
-    private Findings Delay(Dossier record, DateTimeOffset? since, int days, AlertCode code, DateTimeOffset now)
+    private AlertEvaluation CheckDeadline(
+        Dossier dossier,
+        DateTimeOffset? since,
+        int days,
+        AlertCode code,
+        DateTimeOffset now
+    )
     {
-        var deadline = since is { } start ? calendar.After(start, days, PausesAfter(start, record.Messages)) : null;
-        return deadline <= now ? new([code], NextLook: null) : new([], deadline);
+        var deadline = since is { } start
+            ? calendar.GetDeadline(start, days, GetPauses(start, dossier.Messages))
+            : null;
+        return deadline <= now ? new([code], NextDeadline: null) : new([], deadline);
     }
 
     /// <summary>
     /// Returns the periods spent waiting for the applicant to reply to an instructor. They do not count towards the
     /// deadline.
     /// </summary>
-    private static IEnumerable<Pause> PausesAfter(DateTimeOffset start, ImmutableArray<DossierMessages> messages)
+    private static IEnumerable<Pause> GetPauses(DateTimeOffset start, ImmutableArray<DossierMessages> messages)
     {
         for (var i = 0; i < messages.Length; i++)
         {
@@ -79,39 +87,39 @@ internal sealed class AlertRules(WorkCalendar calendar, IOptions<PermitOptions> 
 
 /// <summary>The result of evaluating the alert rules.</summary>
 /// <param name="Codes">The alerts that apply now.</param>
-/// <param name="NextLook">When a deadline will raise another alert, or null if none is pending.</param>
-internal sealed record Findings(ImmutableArray<AlertCode> Codes, DateTimeOffset? NextLook);
+/// <param name="NextDeadline">When a deadline will raise another alert, or null if none is pending.</param>
+internal sealed record AlertEvaluation(ImmutableArray<AlertCode> Codes, DateTimeOffset? NextDeadline);
 
 /// <summary>Opens, updates and closes the alerts of a dossier to match the result of the rules.</summary>
-internal static class AlertBook
+internal static class AlertLifecycle
 {
-    private const int MaxInstructors = 1_000;
+    private const int MaxInstructorsLength = 1_000;
 
     /// <summary>How long after the decision an alert email may still be sent.</summary>
-    private static readonly TimeSpan MailedWithin = TimeSpan.FromDays(2);
+    private static readonly TimeSpan s_mailWindow = TimeSpan.FromDays(2);
 
     /// <summary>The alerts that are emailed to the applicant. All of them concern invalid permit dates.</summary>
-    public static ImmutableArray<AlertCode> Mailed { get; } =
+    public static ImmutableArray<AlertCode> MailedCodes { get; } =
     [AlertCode.StartMissing, AlertCode.EndMissing, AlertCode.EndBeforeStart, AlertCode.TooLong];
 
     /// <summary>Returns the alerts, ordered by code, after opening those that apply and closing the others.</summary>
     public static ImmutableArray<PermitAlert> Update(
         ImmutableArray<PermitAlert> alerts,
-        Dossier record,
-        ImmutableArray<AlertCode> found,
+        Dossier dossier,
+        ImmutableArray<AlertCode> activeCodes,
         DateTimeOffset now
     ) =>
         [
-            .. found
+            .. activeCodes
                 .Where(code => !alerts.Any(alert => alert.Code == code))
-                .Select(code => Open(record, code, now, comment: null))
+                .Select(code => Open(dossier, code, now, comment: null))
                 .Concat(
                     alerts.Select(alert =>
-                        (alert.ClosedAt is null, found.Contains(alert.Code)) switch
+                        (alert.ClosedAt is null, activeCodes.Contains(alert.Code)) switch
                         {
-                            (true, true) => Describe(alert, record),
-                            (true, false) => Close(Describe(alert, record), record, now),
-                            (false, true) => Open(record, alert.Code, now, alert.Comment),
+                            (true, true) => CopyDossierFields(alert, dossier),
+                            (true, false) => Close(CopyDossierFields(alert, dossier), dossier, now),
+                            (false, true) => Open(dossier, alert.Code, now, alert.Comment),
                             _ => alert,
                         }
                     )
@@ -120,60 +128,60 @@ internal static class AlertBook
         ];
 
     /// <summary>Returns whether the decision is recent enough for an alert email to be sent.</summary>
-    public static bool IsInTime(DateTimeOffset? processedAt, DateTimeOffset now) =>
-        processedAt is not { } decided || now - decided <= MailedWithin;
+    public static bool IsWithinMailWindow(DateTimeOffset? processedAt, DateTimeOffset now) =>
+        processedAt is not { } decided || now - decided <= s_mailWindow;
 
-    private static PermitAlert Open(Dossier record, AlertCode code, DateTimeOffset now, string? comment)
+    private static PermitAlert Open(Dossier dossier, AlertCode code, DateTimeOffset now, string? comment)
     {
         var mail = AlertMail.None;
-        if (Mailed.Contains(code))
+        if (MailedCodes.Contains(code))
         {
-            mail = IsInTime(record.ProcessedAt, now) ? AlertMail.ToSend : AlertMail.Blocked;
+            mail = IsWithinMailWindow(dossier.ProcessedAt, now) ? AlertMail.ToSend : AlertMail.Blocked;
         }
 
         var alert = new PermitAlert
         {
-            Key = record.Key,
+            Key = dossier.Key,
             Code = code,
-            Group = record.Group,
+            Group = dossier.Group,
             OpenedAt = now,
             Comment = comment,
             Mail = mail,
         };
-        return Describe(alert with { MailAt = mail is AlertMail.Blocked ? now : null }, record);
+        return CopyDossierFields(alert with { MailAt = mail is AlertMail.Blocked ? now : null }, dossier);
     }
 
-    private static PermitAlert Close(PermitAlert alert, Dossier record, DateTimeOffset now)
+    private static PermitAlert Close(PermitAlert alert, Dossier dossier, DateTimeOffset now)
     {
         var isUnsent = alert.Mail is AlertMail.ToSend;
         return alert with
         {
             ClosedAt = now,
-            ClosedBecause = Reason(alert.Code, record),
+            ClosedBecause = GetCloseReason(alert.Code, dossier),
             Mail = isUnsent ? AlertMail.Blocked : alert.Mail,
             MailAt = isUnsent ? now : alert.MailAt,
         };
     }
 
-    private static PermitAlert Describe(PermitAlert alert, Dossier record)
+    private static PermitAlert CopyDossierFields(PermitAlert alert, Dossier dossier)
     {
-        var instructors = string.Join(", ", record.InstructorsHistory);
+        var instructors = string.Join(", ", dossier.InstructorsHistory);
         return alert with
         {
-            Group = record.Group,
-            State = record.State,
-            ProcessedAt = record.ProcessedAt,
+            Group = dossier.Group,
+            State = dossier.State,
+            ProcessedAt = dossier.ProcessedAt,
             Instructors =
-                instructors.Length <= MaxInstructors
+                instructors.Length <= MaxInstructorsLength
                     ? instructors
-                    : instructors[..instructors.LastIndexOf(',', MaxInstructors)],
+                    : instructors[..instructors.LastIndexOf(',', MaxInstructorsLength)],
         };
     }
 
-    private static string Reason(AlertCode code, Dossier record) =>
-        (code, record.State) switch
+    private static string GetCloseReason(AlertCode code, Dossier dossier) =>
+        (code, dossier.State) switch
         {
-            (_, DossierState.Closed) when Mailed.Contains(code) => "les dates de l'APT ont été corrigées",
+            (_, DossierState.Closed) when MailedCodes.Contains(code) => "les dates de l'APT ont été corrigées",
             (AlertCode.MessageAfterAcceptance, DossierState.Closed) => "une réponse a été envoyée",
             (AlertCode.MessageAfterRefusal, DossierState.Refused) => "une réponse a été envoyée",
             (AlertCode.MessageAfterFiling, DossierState.WithoutContinuation) => "une réponse a été envoyée",

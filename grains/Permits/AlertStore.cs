@@ -46,10 +46,10 @@ internal sealed class AlertStore(Tables tables)
     }
 
     /// <summary>Returns all matching alerts page by page, oldest first.</summary>
-    public IAsyncEnumerable<ImmutableArray<PermitAlert>> PagesAsync(
+    public IAsyncEnumerable<ImmutableArray<PermitAlert>> ReadPagesAsync(
         AlertFilter filter,
         CancellationToken cancellationToken
-    ) => Pages.ReadAsync<PermitAlert>(last => ListAsync(filter, last, PageSize, cancellationToken));
+    ) => KeysetPaging.ReadAsync<PermitAlert>(last => ListAsync(filter, last, PageSize, cancellationToken));
 
     /// <summary>Searches alerts by dossier key. The default order is oldest first.</summary>
     public Task<ListPage<PermitAlert>> SearchAsync(
@@ -78,7 +78,7 @@ internal sealed class AlertStore(Tables tables)
             query,
             new
             {
-                group = ColumnText.Cut(search.Group ?? ""),
+                group = ColumnText.Truncate(search.Group ?? ""),
                 search.Code,
                 now,
             },
@@ -103,12 +103,12 @@ internal sealed class AlertStore(Tables tables)
                 alert.Key,
                 alert.Code,
                 Done = alert.HandledAt is not null,
-                Wakes = ColumnTypes.Number(alert.SnoozedUntil),
+                Wakes = ColumnTypes.ToTicks(alert.SnoozedUntil),
             });
             await tables.WriteAsync(
                 $"""
                 UPDATE permit_alert SET handled = item.done, snoozed_until = item.wakes
-                FROM {tables.Rows("@rows", "key text, code smallint, done boolean, wakes bigint")}
+                FROM {tables.JsonRows("@rows", "key text, code smallint, done boolean, wakes bigint")}
                 WHERE permit_alert.key = item.key AND permit_alert.code = item.code AND handled IS NULL
                 """,
                 new { rows = ColumnTypes.Json(rows) },
@@ -118,7 +118,7 @@ internal sealed class AlertStore(Tables tables)
     }
 
     /// <summary>Returns the number of open alerts per department id.</summary>
-    public async ValueTask<IReadOnlyDictionary<string, long>> CountAsync(CancellationToken cancellationToken)
+    public async ValueTask<IReadOnlyDictionary<string, long>> CountOpenAsync(CancellationToken cancellationToken)
     {
         const string Sql = "SELECT group_id, count(*) FROM permit_alert WHERE NOT closed GROUP BY group_id";
         var counts = await tables.ListAsync(

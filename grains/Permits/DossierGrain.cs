@@ -14,11 +14,11 @@ internal sealed partial class DossierGrain(
     IPermitMails mails,
     PermitInstruments instruments,
     TimeProvider time,
-    ILogger<DossierGrain> log
+    ILogger<DossierGrain> logger
 ) : Grain, IDossierGrain, IMayBeEmpty
 {
-    private const int Retries = 3;
-    private static readonly TimeSpan CertificateRetry = TimeSpan.FromMinutes(1);
+    private const int MaxRetries = 3;
+    private static readonly TimeSpan s_certificateRetryDelay = TimeSpan.FromMinutes(1);
 
     private StoredDossier? _dossier;
 
@@ -41,7 +41,7 @@ internal sealed partial class DossierGrain(
             }
 
             var staleCertificate = old?.Certificate is { } certificate ? certificate with { IsStale = true } : null;
-            return Judge(
+            return ApplyRules(
                 new StoredDossier(
                     record,
                     Version: 0,
@@ -49,14 +49,14 @@ internal sealed partial class DossierGrain(
                     NextLook: null,
                     staleCertificate,
                     old?.Alerts ?? [],
-                    PermitRules.Of(record)
+                    PermitRules.CreatePermit(record)
                 )
             );
         });
         instruments.Dossiers.Count(status.ToString());
         if (status is SaveDossierStatus.Saved)
         {
-            await KeepCertificateAsync();
+            await SyncCertificateAsync();
         }
 
         if (isBulk)
@@ -89,17 +89,17 @@ internal sealed partial class DossierGrain(
 
     public Task<DossierInfo?> GetAsync() =>
         Task.FromResult(
-            _dossier is { } found
-                ? new DossierInfo(found.Record, found.Alerts, found.SavedAt, found.NextLook, found.Certificate)
+            _dossier is { } stored
+                ? new DossierInfo(stored.Record, stored.Alerts, stored.SavedAt, stored.NextLook, stored.Certificate)
                 : null
         );
 
-    public async Task<bool> WakeAsync()
+    public async Task<bool> EvaluateAsync()
     {
         var before = _dossier;
-        await ChangeAsync(Judge);
+        await ChangeAsync(ApplyRules);
         var isChanged = !ReferenceEquals(before, _dossier);
-        await KeepCertificateAsync();
+        await SyncCertificateAsync();
 
         // A sweep activates many grains, and few of them are needed afterwards.
         DeactivateOnIdle();
@@ -110,10 +110,10 @@ internal sealed partial class DossierGrain(
     {
         var now = time.GetUtcNow();
         await ChangeAsync(change.Code, alert => ApplyChange(alert, change, now));
-        return Find(change.Code);
+        return FindAlert(change.Code);
     }
 
-    public async Task<bool> ForgetAlertsAsync()
+    public async Task<bool> DeleteAlertsAsync()
     {
         var hadAny = _dossier is { Alerts.IsEmpty: false };
         await ChangeAsync(old => old.Alerts.IsEmpty ? old : old with { Alerts = [] });
@@ -122,34 +122,34 @@ internal sealed partial class DossierGrain(
 
     public async Task<AlertMail> MailAlertAsync(AlertCode code)
     {
-        if (_dossier is { } found && Find(code) is { Mail: AlertMail.ToSend, ClosedAt: null } alert)
+        if (_dossier is { } stored && FindAlert(code) is { Mail: AlertMail.ToSend, ClosedAt: null } alert)
         {
             // The mail id is deterministic, so the queue deduplicates a retry after a crash.
             var isSent =
-                AlertBook.IsInTime(alert.ProcessedAt, time.GetUtcNow())
-                && await mails.SendAlertAsync(found.Record, alert, CancellationToken.None);
+                AlertLifecycle.IsWithinMailWindow(alert.ProcessedAt, time.GetUtcNow())
+                && await mails.SendAlertAsync(stored.Record, alert, CancellationToken.None);
             var mail = isSent ? AlertMail.Sent : AlertMail.Blocked;
             await ChangeAsync(code, current =>
                 current.OpenedAt == alert.OpenedAt ? current with { Mail = mail, MailAt = time.GetUtcNow() } : current
             );
         }
 
-        return Find(code)?.Mail ?? AlertMail.None;
+        return FindAlert(code)?.Mail ?? AlertMail.None;
     }
 
     public async Task<IssueOutcome> IssueAsync(string campaign)
     {
-        if (_dossier is not { } found)
+        if (_dossier is not { } stored)
         {
             return new(IssueStatus.UnknownDossier, Certificate: null);
         }
 
-        if (ValidPermit(found) is not { } permit)
+        if (GetValidPermit(stored) is not { } permit)
         {
             return new(IssueStatus.NotValid, Certificate: null);
         }
 
-        var certificate = found.Certificate;
+        var certificate = stored.Certificate;
         if (certificate?.Campaign != campaign)
         {
             if (certificate is not null)
@@ -162,7 +162,7 @@ internal sealed partial class DossierGrain(
             await ChangeAsync(old => old with { Certificate = certificate });
         }
 
-        var status = await SignAsync(certificate, permit);
+        var status = await SaveCertificateAsync(certificate, permit);
         if (status is SaveCertificateStatus.Saved)
         {
             return new(IssueStatus.Issued, certificate);
@@ -218,40 +218,40 @@ internal sealed partial class DossierGrain(
     /// <summary>
     /// Updates a stale certificate, or revokes it if the permit is no longer valid. A failure schedules a retry.
     /// </summary>
-    private async Task KeepCertificateAsync()
+    private async Task SyncCertificateAsync()
     {
-        if (_dossier is not { Certificate: { IsStale: true } certificate } found)
+        if (_dossier is not { Certificate: { IsStale: true } certificate } stored)
         {
             return;
         }
 
         try
         {
-            DossierCertificate? kept = null;
-            if (ValidPermit(found) is not { } permit)
+            DossierCertificate? updated = null;
+            if (GetValidPermit(stored) is not { } permit)
             {
                 await RevokeAsync(certificate);
             }
-            else if (await SignAsync(certificate, permit) is SaveCertificateStatus.Saved)
+            else if (await SaveCertificateAsync(certificate, permit) is SaveCertificateStatus.Saved)
             {
-                kept = certificate with { IsStale = false };
+                updated = certificate with { IsStale = false };
             }
 
-            await ChangeAsync(old => Judge(old with { Certificate = kept, NextLook = null }));
+            await ChangeAsync(old => ApplyRules(old with { Certificate = updated, NextLook = null }));
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
             LogCertificateStale(exception, Key);
-            await ChangeAsync(old => old with { NextLook = time.GetUtcNow() + CertificateRetry });
+            await ChangeAsync(old => old with { NextLook = time.GetUtcNow() + s_certificateRetryDelay });
         }
     }
 
-    private Permit? ValidPermit(StoredDossier found) =>
-        found.Permit is { } permit && (permit.IsIntroduction || permit.Ends >= calendar.DayOf(time.GetUtcNow()))
+    private Permit? GetValidPermit(StoredDossier stored) =>
+        stored.Permit is { } permit && (permit.IsIntroduction || permit.Ends >= calendar.GetDate(time.GetUtcNow()))
             ? permit
             : null;
 
-    private async Task<SaveCertificateStatus> SignAsync(DossierCertificate certificate, Permit permit)
+    private async Task<SaveCertificateStatus> SaveCertificateAsync(DossierCertificate certificate, Permit permit)
     {
         ImmutableArray<TextPair> data =
         [
@@ -264,8 +264,8 @@ internal sealed partial class DossierGrain(
             certificate.Campaign,
             data,
             [new("dossier", permit.Key)],
-            permit.Starts is { } starts ? calendar.StartOf(starts) : null,
-            permit.Ends is { } ends ? calendar.StartOf(ends.AddDays(1)) : null
+            permit.Starts is { } starts ? calendar.GetStartOfDay(starts) : null,
+            permit.Ends is { } ends ? calendar.GetStartOfDay(ends.AddDays(1)) : null
         );
         return (await GrainFactory.GetCertificateGrain(certificate.Id).SaveAsync(command)).Status;
     }
@@ -274,24 +274,24 @@ internal sealed partial class DossierGrain(
         GrainFactory.GetCertificateGrain(certificate.Id).RevokeAsync(certificate.Campaign);
 
     /// <summary>Applies the alert rules at the current time. Returns the same instance if nothing changed.</summary>
-    private StoredDossier Judge(StoredDossier found)
+    private StoredDossier ApplyRules(StoredDossier stored)
     {
         var now = time.GetUtcNow();
-        var findings = rules.Judge(found.Record, now);
-        var alerts = AlertBook.Update(found.Alerts, found.Record, findings.Codes, now);
+        var findings = rules.Evaluate(stored.Record, now);
+        var alerts = AlertLifecycle.Update(stored.Alerts, stored.Record, findings.Codes, now);
 
         // Keep the dossier due while its certificate is stale, so that the scheduler retries the update.
-        var nextLook = found.Certificate is { IsStale: true } ? found.NextLook ?? now : findings.NextLook;
-        return nextLook == found.NextLook && alerts.SequenceEqual(found.Alerts)
-            ? found
-            : found with
+        var nextLook = stored.Certificate is { IsStale: true } ? stored.NextLook ?? now : findings.NextDeadline;
+        return nextLook == stored.NextLook && alerts.SequenceEqual(stored.Alerts)
+            ? stored
+            : stored with
             {
                 Alerts = alerts,
                 NextLook = nextLook,
             };
     }
 
-    private PermitAlert? Find(AlertCode code) => _dossier?.Alerts.FirstOrDefault(alert => alert.Code == code);
+    private PermitAlert? FindAlert(AlertCode code) => _dossier?.Alerts.FirstOrDefault(alert => alert.Code == code);
 
     private Task ChangeAsync(AlertCode code, Func<PermitAlert, PermitAlert> change) =>
         ChangeAsync(old =>
@@ -325,7 +325,7 @@ internal sealed partial class DossierGrain(
                 return;
             }
 
-            if (attempt > Retries)
+            if (attempt > MaxRetries)
             {
                 DeactivateOnIdle();
                 throw new InconsistentStateException($"Write conflict on dossier {Key} after {attempt} attempts.");
@@ -334,10 +334,10 @@ internal sealed partial class DossierGrain(
             var version = _dossier?.Version ?? 0;
             next = next is null ? null : next with { Version = version + 1 };
             var isWritten = false;
-            await this.OrDeactivateAsync(async () =>
+            await this.WriteOrDeactivateAsync(async () =>
                 isWritten = next is null
                     ? await dossiers.DeleteAsync(Key, version, CancellationToken.None)
-                    : await dossiers.WriteAsync(next, CancellationToken.None, WebhookEvent.OfAlerts(_dossier, next))
+                    : await dossiers.WriteAsync(next, CancellationToken.None, WebhookEvent.FromAlerts(_dossier, next))
             );
             if (isWritten)
             {

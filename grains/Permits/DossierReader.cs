@@ -6,15 +6,15 @@ namespace Actors.Permits;
 /// </summary>
 internal sealed class DossierReader(IOptions<PermitOptions> options, IOptions<PublicOptions> organisation)
 {
-    private const int MaxKey = 64;
-    private const int MaxPeople = 50;
+    private const int MaxKeyLength = 64;
+    private const int MaxAddresses = 50;
     private const int MaxMessages = 64;
-    private const int MaxPart = 32;
+    private const int MaxShortTextLength = 32;
 
     /// <summary>
     /// The form fields that a validity check returns besides names and dates, as in the legacy back office.
     /// </summary>
-    private static readonly string[] s_shown =
+    private static readonly string[] s_publicFields =
     [
         "Lieu de naissance",
         "Nationalité",
@@ -25,20 +25,20 @@ internal sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Pu
 
     private static readonly Dictionary<string, DossierState> s_states = new()
     {
-        [NameKey.Of("initiated")] = DossierState.Initiated,
-        [NameKey.Of("received")] = DossierState.Received,
-        [NameKey.Of("closed")] = DossierState.Closed,
-        [NameKey.Of("refused")] = DossierState.Refused,
-        [NameKey.Of("without_continuation")] = DossierState.WithoutContinuation,
+        [NameKey.From("initiated")] = DossierState.Initiated,
+        [NameKey.From("received")] = DossierState.Received,
+        [NameKey.From("closed")] = DossierState.Closed,
+        [NameKey.From("refused")] = DossierState.Refused,
+        [NameKey.From("without_continuation")] = DossierState.WithoutContinuation,
     };
 
     private readonly TimeZoneInfo _zone = organisation.Value.Zone;
 
     public static bool IsKey(string text) =>
-        text.Length is > 2 and <= MaxKey
+        text.Length is > 2 and <= MaxKeyLength
         && text.IndexOf('-', StringComparison.Ordinal) is > 0 and var dash
         && dash < text.Length - 1
-        && text.All(IsOfId);
+        && text.All(IsIdCharacter);
 
     /// <summary>Returns the parsed dossier, or the reason why the record was rejected.</summary>
     public (Dossier? Record, string? Problem) Read(JsonElement record)
@@ -50,7 +50,7 @@ internal sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Pu
 
         var faults = new DossierFaults();
         var source = new SourceValue(record, "", faults);
-        if (source["ds_key"].Text(MaxKey) is not { } key || !IsKey(key))
+        if (source["ds_key"].Text(MaxKeyLength) is not { } key || !IsKey(key))
         {
             return (null, "ds_key is missing or invalid. Use a key such as 123-456789.");
         }
@@ -58,17 +58,17 @@ internal sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Pu
         var metadata = source["metadata"];
         var data = source["ds_data"];
         var group = metadata["group"];
-        var isIntroduction = NameKey.AreSame(group["type"].Text(MaxPart) ?? "", "introduction");
+        var isIntroduction = NameKey.AreSame(group["type"].Text(MaxShortTextLength) ?? "", "introduction");
         var form = new DossierForm(data["champs"], faults);
         var decision = new DossierForm(data["champs_private"], faults);
         var dossier = new Dossier
         {
             Key = key,
-            SourceId = source["id"].Text(MaxKey),
-            Number = data["id"].Number() ?? NumberIn(key),
-            State = StateOf(metadata["state"].Text(MaxPart), faults),
+            SourceId = source["id"].Text(MaxKeyLength),
+            Number = data["id"].Number() ?? ParseNumberFromKey(key),
+            State = ParseState(metadata["state"].Text(MaxShortTextLength), faults),
             Group = new DossierGroup(
-                group["id"].Text(MaxPart) is { } id && id.All(IsOfId) ? id : "",
+                group["id"].Text(MaxShortTextLength) is { } id && id.All(IsIdCharacter) ? id : "",
                 group["label"].Text() ?? ""
             ),
             IsIntroduction = isIntroduction,
@@ -77,25 +77,25 @@ internal sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Pu
             ReceivedAt = metadata["received_at"].Time(_zone),
             ProcessedAt = metadata["processed_at"].Time(_zone),
             UpdatedAt = metadata["updated_at"].Time(_zone),
-            Siret = data["etablissement"]["siret"].Text(MaxPart),
-            FirstName = form.Text("Prénom"),
-            LastName = form.Text("Nom"),
-            BirthDate = form.Day("Date de naissance", _zone),
-            Nationality = form.Text("Nationalité"),
-            Starts = isIntroduction ? null : decision.Day("Date de début APT", _zone),
-            Ends = isIntroduction ? null : decision.Day("Date de fin APT", _zone),
+            Siret = data["etablissement"]["siret"].Text(MaxShortTextLength),
+            FirstName = form.GetText("Prénom"),
+            LastName = form.GetText("Nom"),
+            BirthDate = form.GetDate("Date de naissance", _zone),
+            Nationality = form.GetText("Nationalité"),
+            Starts = isIntroduction ? null : decision.GetDate("Date de début APT", _zone),
+            Ends = isIntroduction ? null : decision.GetDate("Date de fin APT", _zone),
             Fields =
             [
-                .. s_shown
-                    .Where(label => form.Text(label) is not null)
-                    .Select(label => new DossierField(label, form.Text(label)!)),
+                .. s_publicFields
+                    .Where(label => form.GetText(label) is not null)
+                    .Select(label => new DossierField(label, form.GetText(label)!)),
             ],
-            Messages = Messages(data["commentaires"]),
+            Messages = ReadMessages(data["commentaires"]),
             Email = data["email"].Text(),
-            Instructors = People(data["instructeurs"]),
-            InstructorsHistory = People(metadata["instructors_history"]),
+            Instructors = ReadAddresses(data["instructeurs"]),
+            InstructorsHistory = ReadAddresses(metadata["instructors_history"]),
         };
-        foreach (var fault in Lacks(dossier))
+        foreach (var fault in FindMissingValues(dossier))
         {
             faults.Add(fault);
         }
@@ -103,9 +103,10 @@ internal sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Pu
         return (dossier with { Faults = faults.ToImmutable() }, null);
     }
 
-    private static bool IsOfId(char character) => char.IsAsciiLetterOrDigit(character) || character is '-' or '_';
+    private static bool IsIdCharacter(char character) =>
+        char.IsAsciiLetterOrDigit(character) || character is '-' or '_';
 
-    private static long? NumberIn(string key) =>
+    private static long? ParseNumberFromKey(string key) =>
         long.TryParse(
             key.AsSpan(key.LastIndexOf('-') + 1),
             NumberStyles.None,
@@ -115,19 +116,19 @@ internal sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Pu
             ? number
             : null;
 
-    private static ImmutableArray<string> People(SourceValue list) =>
+    private static ImmutableArray<string> ReadAddresses(SourceValue list) =>
         [
             .. list.Items()
                 .Select(item => item.Text())
                 .OfType<string>()
                 .Where(text => text.Length > 0)
                 .Distinct()
-                .Take(MaxPeople),
+                .Take(MaxAddresses),
         ];
 
-    private static DossierState StateOf(string? text, DossierFaults faults)
+    private static DossierState ParseState(string? text, DossierFaults faults)
     {
-        if (!s_states.TryGetValue(NameKey.Of(text ?? ""), out var state))
+        if (!s_states.TryGetValue(NameKey.From(text ?? ""), out var state))
         {
             faults.Add(text is null ? "metadata.state manque" : $"metadata.state est « {text} », un état inconnu");
         }
@@ -138,19 +139,19 @@ internal sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Pu
     /// <summary>
     /// Returns a fault for each missing value that an alert rule, a report or a validity check needs.
     /// </summary>
-    private static IEnumerable<string> Lacks(Dossier read) =>
+    private static IEnumerable<string> FindMissingValues(Dossier dossier) =>
         new (bool IsMissing, string Fault)[]
         {
             (
-                read is { State: DossierState.Initiated, InitiatedAt: null },
+                dossier is { State: DossierState.Initiated, InitiatedAt: null },
                 "metadata.initiated_at manque : le délai de construction n'est pas surveillé"
             ),
             (
-                read is { State: DossierState.Received, ReceivedAt: null },
+                dossier is { State: DossierState.Received, ReceivedAt: null },
                 "metadata.received_at manque : le délai d'instruction n'est pas surveillé"
             ),
             (
-                read
+                dossier
                     is {
                         State: DossierState.Closed or DossierState.Refused or DossierState.WithoutContinuation,
                         ProcessedAt: null
@@ -158,16 +159,16 @@ internal sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Pu
                 "metadata.processed_at manque : le dossier n'est dans aucun rapport mensuel"
             ),
             (
-                read is { State: DossierState.Closed, BirthDate: null },
+                dossier is { State: DossierState.Closed, BirthDate: null },
                 "« Date de naissance » manque : l'autorisation ne peut pas être vérifiée"
             ),
-            (read.Group.Id.Length == 0, "metadata.group.id manque : le dossier n'est à aucun groupe"),
+            (dossier.Group.Id.Length == 0, "metadata.group.id manque : le dossier n'est à aucun groupe"),
         }
             .Where(check => check.IsMissing)
             .Select(check => check.Fault);
 
     /// <summary>Parses the comments and merges consecutive messages from the same side.</summary>
-    private ImmutableArray<DossierMessages> Messages(SourceValue comments)
+    private ImmutableArray<DossierMessages> ReadMessages(SourceValue comments)
     {
         var messages = new List<(DateTimeOffset At, bool IsFromStaff)>();
         foreach (var comment in comments.Items())
@@ -205,14 +206,14 @@ internal sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Pu
 /// <summary>Collects up to 20 distinct data errors of a dossier, worded in French for staff.</summary>
 internal sealed class DossierFaults
 {
-    private const int Most = 20;
+    private const int MaxCount = 20;
     private const int MaxLength = 200;
     private readonly List<string> _faults = [];
 
     public void Add(string fault)
     {
         var text = fault.Length <= MaxLength ? fault : fault[..MaxLength] + "…";
-        if (_faults.Count < Most && !_faults.Contains(text))
+        if (_faults.Count < MaxCount && !_faults.Contains(text))
         {
             _faults.Add(text);
         }
@@ -228,10 +229,10 @@ internal sealed class DossierFaults
 /// <param name="Name">The name of the value in fault messages.</param>
 internal readonly record struct SourceValue(JsonElement Json, string Name, DossierFaults Faults)
 {
-    private const int MaxText = 250;
+    private const int MaxTextLength = 250;
 
     /// <summary>1 January 2200 in Unix milliseconds. Later timestamps are invalid.</summary>
-    private const long LastMillisecond = 7_258_118_400_000;
+    private const long MaxUnixMilliseconds = 7_258_118_400_000;
 
     /// <summary>Gets a property of this JSON object.</summary>
     public SourceValue this[string name]
@@ -263,7 +264,7 @@ internal readonly record struct SourceValue(JsonElement Json, string Name, Dossi
     }
 
     /// <summary>Returns the value as text, truncated to a maximum length. Numbers and Booleans are converted.</summary>
-    public string? Text(int max = MaxText)
+    public string? Text(int max = MaxTextLength)
     {
         try
         {
@@ -296,7 +297,7 @@ internal readonly record struct SourceValue(JsonElement Json, string Name, Dossi
         var text = Text();
         if (
             long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var milliseconds)
-            && milliseconds is > 0 and < LastMillisecond
+            && milliseconds is > 0 and < MaxUnixMilliseconds
         )
         {
             return DateTimeOffset.FromUnixTimeMilliseconds(milliseconds);
@@ -341,7 +342,7 @@ internal readonly record struct SourceValue(JsonElement Json, string Name, Dossi
 /// </summary>
 internal sealed class DossierForm
 {
-    private static readonly string[] s_days = ["yyyy-MM-dd", "d/M/yyyy"];
+    private static readonly string[] s_dateFormats = ["yyyy-MM-dd", "d/M/yyyy"];
 
     private readonly Dictionary<string, string?> _values = [];
     private readonly DossierFaults _faults;
@@ -354,7 +355,7 @@ internal sealed class DossierForm
             if (
                 field["type_de_champ"]["libelle"].Text() is { } label
                 && field["value"].Text()?.Trim() is { Length: > 0 } value
-                && !_values.TryAdd(NameKey.Of(label), value)
+                && !_values.TryAdd(NameKey.From(label), value)
             )
             {
                 faults.Add($"« {label} » est là deux fois : la première compte");
@@ -363,23 +364,26 @@ internal sealed class DossierForm
     }
 
     /// <summary>Returns the field's value, or null if it is missing or empty.</summary>
-    public string? Text(string label) => _values.GetValueOrDefault(NameKey.Of(label));
+    public string? GetText(string label) => _values.GetValueOrDefault(NameKey.From(label));
 
-    public DateOnly? Day(string label, TimeZoneInfo zone)
+    public DateOnly? GetDate(string label, TimeZoneInfo zone)
     {
         // Some date fields contain a full timestamp.
-        var text = Text(label);
+        var text = GetText(label);
         if (
             Times.TryParse(text, zone, out var time)
             && time?.Year < 2200
-            && zone.LocalOf(time.Value) is { TimeOfDay.Ticks: 0 } midnight
+            && zone.ToLocalTime(time.Value) is { TimeOfDay.Ticks: 0 } midnight
         )
         {
             // JavaScript serializes local midnight in UTC, which falls on the previous day.
             return DateOnly.FromDateTime(midnight);
         }
 
-        if (DateOnly.TryParseExact(text?.Split('T', ' ')[0], s_days, out var day) && day.Year is >= 1900 and < 2200)
+        if (
+            DateOnly.TryParseExact(text?.Split('T', ' ')[0], s_dateFormats, out var day)
+            && day.Year is >= 1900 and < 2200
+        )
         {
             return day;
         }
@@ -398,7 +402,7 @@ internal static class DossierLinks
 {
     /// <summary>Returns the URL of a dossier. The key is escaped because it comes from an untrusted source.</summary>
     /// <param name="key">The dossier's key, <c>{procedure}-{dossier}</c>.</param>
-    public static string Of(string key)
+    public static string GetUrl(string key)
     {
         var dash = key.LastIndexOf('-');
         var procedure = Uri.EscapeDataString(key[..Math.Max(dash, 0)]);

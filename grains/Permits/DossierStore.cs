@@ -11,7 +11,7 @@ namespace Actors.Permits;
 /// </summary>
 internal sealed class DossierStore(Tables tables)
 {
-    private const int KeysPage = 5_000;
+    private const int KeyPageSize = 5_000;
     private const string Columns =
         "version, etag, saved_at, next_look, source_id, group_id, group_label, state, initiated_at, received_at, "
         + "processed_at, starts, ends, nationality, faults, record";
@@ -35,7 +35,7 @@ internal sealed class DossierStore(Tables tables)
     private const string AlertTypes =
         "code smallint, group_id text, opened_at bigint, closed boolean, mail smallint, handled boolean, "
         + "snoozed_until bigint, record bytea";
-    private static readonly string s_alertColumns = Tables.NamesOf(AlertTypes);
+    private static readonly string s_alertColumns = Tables.GetColumnNames(AlertTypes);
 
     public async ValueTask<StoredDossier?> ReadAsync(string key, CancellationToken cancellationToken)
     {
@@ -90,22 +90,22 @@ internal sealed class DossierStore(Tables tables)
         {
             code = alert.Code,
             group_id = alert.Group.Id,
-            opened_at = ColumnTypes.Number(alert.OpenedAt),
+            opened_at = ColumnTypes.ToTicks(alert.OpenedAt),
             closed = alert.ClosedAt is not null,
             mail = alert.Mail,
             handled = alert.HandledAt is not null,
-            snoozed_until = ColumnTypes.Number(alert.SnoozedUntil),
-            record = ColumnTypes.Hex(DossierCodec.Encode(alert)),
+            snoozed_until = ColumnTypes.ToTicks(alert.SnoozedUntil),
+            record = ColumnTypes.ToByteaHex(DossierCodec.Encode(alert)),
         });
         var rows = await tables.WriteAsync(
             $"""
             {(changed.Version == 1 ? InsertSql : UpdateSql)};
             DELETE FROM permit_alert WHERE key = @key AND {WasWritten};
             INSERT INTO permit_alert (key, {s_alertColumns})
-              SELECT @key, {s_alertColumns} FROM {tables.Rows("@alerts", AlertTypes)} WHERE {WasWritten};
+              SELECT @key, {s_alertColumns} FROM {tables.JsonRows("@alerts", AlertTypes)} WHERE {WasWritten};
             DELETE FROM permit WHERE key = @key AND {WasWritten};
             {(permit is null ? "" : InsertPermitSql)}
-            {WebhookQueue.Insert(tables, events, WasWritten)}
+            {WebhookQueue.BuildInsertSql(tables, events, WasWritten)}
             SELECT 1 WHERE {WasWritten}
             """,
             new
@@ -115,16 +115,16 @@ internal sealed class DossierStore(Tables tables)
                 changed.Version,
                 changed.SavedAt,
                 changed.NextLook,
-                sourceId = Cut(record.SourceId),
+                sourceId = Truncate(record.SourceId),
                 group = record.Group.Id,
-                label = Cut(record.Group.Label),
+                label = Truncate(record.Group.Label),
                 record.State,
                 record.InitiatedAt,
                 record.ReceivedAt,
                 record.ProcessedAt,
                 starts = record.Starts?.DayNumber,
                 ends = record.Ends?.DayNumber,
-                nationality = Cut(record.Nationality),
+                nationality = Truncate(record.Nationality),
                 faults = record.Faults.IsEmpty ? null : DossierCodec.Encode(record.Faults),
                 record = DossierCodec.Encode(new Document(record, changed.Certificate)),
                 alerts = JsonSerializer.Serialize(alerts),
@@ -160,7 +160,7 @@ internal sealed class DossierStore(Tables tables)
     }
 
     /// <summary>Returns the keys of the dossiers that are due for evaluation, earliest first.</summary>
-    public ValueTask<ImmutableArray<string>> DueAsync(
+    public ValueTask<ImmutableArray<string>> ListDueKeysAsync(
         DateTimeOffset now,
         int limit,
         CancellationToken cancellationToken
@@ -168,38 +168,42 @@ internal sealed class DossierStore(Tables tables)
         tables.ListAsync(
             "SELECT key FROM permit_case WHERE next_look <= @now ORDER BY next_look, key LIMIT @limit",
             new { now, limit },
-            Key,
+            ReadKey,
             cancellationToken
         );
 
     /// <summary>
     /// Returns the key of the dossier with this Kinto record id, or null. If several match, the lowest key wins.
     /// </summary>
-    public ValueTask<string?> FindAsync(string sourceId, CancellationToken cancellationToken) =>
+    public ValueTask<string?> FindKeyBySourceIdAsync(string sourceId, CancellationToken cancellationToken) =>
         tables.FindAsync(
             "SELECT key FROM permit_case WHERE source_id = @sourceId ORDER BY key LIMIT 1",
-            new { sourceId = Cut(sourceId) },
-            Key,
+            new { sourceId = Truncate(sourceId) },
+            ReadKey,
             cancellationToken
         );
 
-    public ValueTask<ImmutableArray<string>> KeysAsync(string? after, int limit, CancellationToken cancellationToken) =>
+    public ValueTask<ImmutableArray<string>> ListKeysAsync(
+        string? after,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
         tables.ListAsync(
             "SELECT key FROM permit_case WHERE key > @after ORDER BY key LIMIT @limit",
             new { after = after ?? "", limit },
-            Key,
+            ReadKey,
             cancellationToken
         );
 
     /// <summary>Returns all dossier keys in ascending order, page by page.</summary>
-    public IAsyncEnumerable<ImmutableArray<string>> KeyPagesAsync(CancellationToken cancellationToken) =>
-        Pages.ReadAsync<string>(last => KeysAsync(last, KeysPage, cancellationToken));
+    public IAsyncEnumerable<ImmutableArray<string>> ReadKeyPagesAsync(CancellationToken cancellationToken) =>
+        KeysetPaging.ReadAsync<string>(last => ListKeysAsync(last, KeyPageSize, cancellationToken));
 
     /// <summary>
     /// Returns the dossiers decided in a period that excludes its end, ordered by decision time and key.
     /// </summary>
     /// <param name="group">A department id, or null for all departments.</param>
-    public ValueTask<ImmutableArray<ProcessedDossier>> ProcessedAsync(
+    public ValueTask<ImmutableArray<ProcessedDossier>> ListProcessedAsync(
         string? group,
         DateTimeOffset from,
         DateTimeOffset until,
@@ -231,7 +235,7 @@ internal sealed class DossierStore(Tables tables)
             cancellationToken
         );
 
-    public ValueTask<DateTimeOffset?> FirstProcessedAsync(CancellationToken cancellationToken) =>
+    public ValueTask<DateTimeOffset?> GetFirstProcessedAtAsync(CancellationToken cancellationToken) =>
         tables.FindAsync(
             "SELECT min(processed_at) FROM permit_case WHERE processed_at IS NOT NULL",
             parameters: null,
@@ -240,7 +244,7 @@ internal sealed class DossierStore(Tables tables)
         );
 
     /// <summary>Returns a page of the dossiers that have missing or invalid data, ordered by key.</summary>
-    public ValueTask<ImmutableArray<FaultyDossier>> FaultyAsync(
+    public ValueTask<ImmutableArray<FaultyDossier>> ListFaultyAsync(
         string? after,
         int limit,
         CancellationToken cancellationToken
@@ -250,7 +254,7 @@ internal sealed class DossierStore(Tables tables)
             SELECT {FaultyColumns} FROM permit_case WHERE faults IS NOT NULL AND key > @after ORDER BY key LIMIT @limit
             """,
             new { after = after ?? "", limit },
-            Faulty,
+            ReadFaulty,
             cancellationToken
         );
 
@@ -270,7 +274,7 @@ internal sealed class DossierStore(Tables tables)
             },
             query,
             parameters: null,
-            Faulty,
+            ReadFaulty,
             cancellationToken
         );
 
@@ -292,9 +296,9 @@ internal sealed class DossierStore(Tables tables)
             cancellationToken
         );
 
-    private static string Key(DbDataReader row) => row.GetString(0);
+    private static string ReadKey(DbDataReader row) => row.GetString(0);
 
-    private static FaultyDossier Faulty(DbDataReader row) =>
+    private static FaultyDossier ReadFaulty(DbDataReader row) =>
         new(
             row.GetString(0),
             new DossierGroup(row.GetString(1), row.GetString(2)),
@@ -302,7 +306,7 @@ internal sealed class DossierStore(Tables tables)
             DossierCodec.Decode<ImmutableArray<string>>(row.Bytes(4))
         );
 
-    private static string? Cut(string? text) => text is null ? null : ColumnText.Cut(text);
+    private static string? Truncate(string? text) => text is null ? null : ColumnText.Truncate(text);
 
     /// <summary>The JSON stored in <c>permit_case.record</c>.</summary>
     private sealed record Document(Dossier Case, DossierCertificate? Certificate);
@@ -346,7 +350,7 @@ internal sealed record FaultyDossier(
 )
 {
     /// <summary>The dossier's URL on demarches-simplifiees.fr.</summary>
-    public string Url => DossierLinks.Of(Key);
+    public string Url => DossierLinks.GetUrl(Key);
 }
 
 /// <summary>The number of dossiers that a department has in one state.</summary>
@@ -354,7 +358,7 @@ internal sealed record FaultyDossier(
 internal sealed record DossierCount(DossierGroup Group, DossierState State, long Count);
 
 /// <summary>Helpers for keyset pagination.</summary>
-internal static class Pages
+internal static class KeysetPaging
 {
     /// <summary>Reads pages until one is empty.</summary>
     /// <param name="next">Reads the page that follows an item, or the first page if the item is null.</param>

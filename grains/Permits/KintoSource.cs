@@ -30,25 +30,25 @@ internal sealed partial class KintoSource(
     IOptions<PermitOptions> options,
     SkippedItems skipped,
     TimeProvider time,
-    ILogger<KintoSource> log
+    ILogger<KintoSource> logger
 ) : IDossierSource, IDisposable
 {
     private const int PageSize = 500;
     private const int MaxRecordBytes = 64 << 20;
     private const int KeysPerRequest = 50;
-    private const int Tries = 5;
+    private const int MaxAttempts = 5;
 
     /// <summary>
     /// How far each run overlaps the previous one, because a change can become visible after a later one.
     /// </summary>
-    private static readonly TimeSpan Overlap = TimeSpan.FromMinutes(10);
-    private static readonly TimeSpan FirstPause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_overlap = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan s_baseRetryDelay = TimeSpan.FromSeconds(1);
 
     /// <summary>
     /// The longest delay within a run. A longer <c>Retry-After</c> fails the run, and the schedule retries it.
     /// </summary>
-    private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan AnswerTime = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_maxDelay = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_requestTimeout = TimeSpan.FromMinutes(1);
 
     private readonly HttpClient _http = new(
         new SocketsHttpHandler
@@ -64,7 +64,7 @@ internal sealed partial class KintoSource(
     };
 
     /// <summary>The collection's ETag at the last complete synchronization, used for a conditional request.</summary>
-    private string? _version;
+    private string? _etag;
 
     public void Dispose() => _http.Dispose();
 
@@ -75,12 +75,12 @@ internal sealed partial class KintoSource(
             return 0;
         }
 
-        var from = since is { } last ? $"&_since={(last - Overlap).ToUnixTimeMilliseconds()}" : "";
+        var from = since is { } last ? $"&_since={(last - s_overlap).ToUnixTimeMilliseconds()}" : "";
         var list = $"{source.AbsoluteUri.TrimEnd('/')}/dossiers/records?_sort=last_modified&_limit={PageSize}";
-        var run = new Run([], []);
-        var (changed, version) = await TakePagesAsync(
+        var run = new SyncRun([], []);
+        var (changed, etag) = await ImportPagesAsync(
             new Uri(list + from),
-            since is null ? null : _version,
+            since is null ? null : _etag,
             run,
             cancellationToken
         );
@@ -89,13 +89,15 @@ internal sealed partial class KintoSource(
         // again.
         foreach (var ids in run.Deleted.Chunk(KeysPerRequest).ToList())
         {
-            var keys = await Task.WhenAll(ids.Select(async id => await dossiers.FindAsync(id, cancellationToken)));
+            var keys = await Task.WhenAll(
+                ids.Select(async id => await dossiers.FindKeyBySourceIdAsync(id, cancellationToken))
+            );
             var filter = string.Join(',', keys.OfType<string>());
             if (filter.Length > 0)
             {
-                var duplicates = await TakePagesAsync(
+                var duplicates = await ImportPagesAsync(
                     new Uri($"{list}&in_ds_key={filter}"),
-                    known: null,
+                    previousEtag: null,
                     run,
                     cancellationToken
                 );
@@ -104,54 +106,54 @@ internal sealed partial class KintoSource(
         }
 
         changed += await DeleteAsync(run, cancellationToken);
-        _version = version;
+        _etag = etag;
         return changed;
     }
 
-    private async Task<(long Changed, string? Version)> TakePagesAsync(
+    private async Task<(long Changed, string? Version)> ImportPagesAsync(
         Uri address,
-        string? known,
-        Run run,
+        string? previousEtag,
+        SyncRun run,
         CancellationToken cancellationToken
     )
     {
         var changed = 0L;
-        string? version = null;
+        string? etag = null;
         while (true)
         {
-            using var page = await GetAsync(address, version is null ? known : null, cancellationToken);
+            using var page = await GetAsync(address, etag is null ? previousEtag : null, cancellationToken);
             if (page.StatusCode is HttpStatusCode.NotModified)
             {
-                return (0, known);
+                return (0, previousEtag);
             }
 
-            version ??= page.Headers.ETag?.ToString();
-            changed += await TakeAsync(page, run, cancellationToken);
-            if (PauseOf(page, "Backoff") is { } pause)
+            etag ??= page.Headers.ETag?.ToString();
+            changed += await ImportPageAsync(page, run, cancellationToken);
+            if (ParseDelayHeader(page, "Backoff") is { } delay)
             {
-                await Task.Delay(pause < LongestPause ? pause : LongestPause, time, cancellationToken);
+                await Task.Delay(delay < s_maxDelay ? delay : s_maxDelay, time, cancellationToken);
             }
 
-            if (Next(address, page) is not { } next)
+            if (GetNextPageUrl(address, page) is not { } next)
             {
-                return (changed, version);
+                return (changed, etag);
             }
 
             address = next;
         }
     }
 
-    private async Task<long> TakeAsync(HttpResponseMessage page, Run run, CancellationToken cancellationToken)
+    private async Task<long> ImportPageAsync(HttpResponseMessage page, SyncRun run, CancellationToken cancellationToken)
     {
         var records = new List<Dossier>(PageSize);
         try
         {
-            var charset = Charset.Named(page.Content.Headers.ContentType?.CharSet) ?? new(declared: null);
+            var charset = Charset.FromName(page.Content.Headers.ContentType?.CharSet) ?? new(declared: null);
             await using var body = await charset.OpenAsync(
                 await page.Content.ReadAsStreamAsync(cancellationToken),
                 cancellationToken
             );
-            await foreach (var element in ListElements.ReadAsync(body, MaxRecordBytes, cancellationToken))
+            await foreach (var element in JsonArrayStreamReader.ReadAsync(body, MaxRecordBytes, cancellationToken))
             {
                 // Parse a record even if it cannot be decoded. Staff then see the invalid text as a fault of the
                 // dossier.
@@ -181,7 +183,7 @@ internal sealed partial class KintoSource(
         );
     }
 
-    private async Task<bool> SaveAsync(Dossier record, Run run)
+    private async Task<bool> SaveAsync(Dossier record, SyncRun run)
     {
         var status = SaveDossierStatus.Unchanged;
         await skipped.RunOrSkipAsync(nameof(KintoSource), $"dossier {record.Key}", async () =>
@@ -199,7 +201,7 @@ internal sealed partial class KintoSource(
     /// Applies the tombstones. This runs after all pages are saved, so that a dossier that was recreated under a new id
     /// no longer matches its old id and keeps its alerts.
     /// </summary>
-    private Task<long> DeleteAsync(Run run, CancellationToken cancellationToken) =>
+    private Task<long> DeleteAsync(SyncRun run, CancellationToken cancellationToken) =>
         FanOut.CountAsync(
             run.Deleted,
             options.Value.FanOut,
@@ -214,9 +216,9 @@ internal sealed partial class KintoSource(
             cancellationToken
         );
 
-    private async Task<bool> DeleteAsync(string id, Run run, CancellationToken cancellationToken)
+    private async Task<bool> DeleteAsync(string id, SyncRun run, CancellationToken cancellationToken)
     {
-        if (await dossiers.FindAsync(id, cancellationToken) is not { } key)
+        if (await dossiers.FindKeyBySourceIdAsync(id, cancellationToken) is not { } key)
         {
             return false;
         }
@@ -237,7 +239,7 @@ internal sealed partial class KintoSource(
     /// Parses a record. Returns null for a tombstone, which is collected for the end of the run, and for an invalid
     /// record, which is logged and skipped.
     /// </summary>
-    private Dossier? Read(ReadOnlyMemory<byte> element, Run run)
+    private Dossier? Read(ReadOnlyMemory<byte> element, SyncRun run)
     {
         try
         {
@@ -260,11 +262,11 @@ internal sealed partial class KintoSource(
                 return record;
             }
 
-            LogRefused(problem!);
+            LogRecordSkipped(problem!);
         }
         catch (JsonException exception)
         {
-            LogRefused(element.IsEmpty ? "The record is larger than 64 MiB." : exception.Message);
+            LogRecordSkipped(element.IsEmpty ? "The record is larger than 64 MiB." : exception.Message);
             skipped.Add(nameof(KintoSource), "an unreadable record", exception);
         }
         catch (Exception exception) when (Failures.IsBadItem(exception))
@@ -278,15 +280,15 @@ internal sealed partial class KintoSource(
     /// <summary>
     /// Requests a page and returns a 200 or 304 response. Retries transient failures with exponential backoff.
     /// </summary>
-    private async Task<HttpResponseMessage> GetAsync(Uri address, string? version, CancellationToken cancellationToken)
+    private async Task<HttpResponseMessage> GetAsync(Uri address, string? etag, CancellationToken cancellationToken)
     {
         for (var attempt = 1; ; attempt++)
         {
             var reason = "ne répond pas";
-            var pause = FirstPause * (1 << attempt);
+            var delay = s_baseRetryDelay * (1 << attempt);
             try
             {
-                var response = await SendAsync(address, version, cancellationToken);
+                var response = await SendAsync(address, etag, cancellationToken);
                 if (
                     response
                     is { StatusCode: HttpStatusCode.NotModified }
@@ -313,7 +315,7 @@ internal sealed partial class KintoSource(
                     }
 
                     reason = $"répond {(int)response.StatusCode}";
-                    pause = PauseOf(response, "Retry-After") ?? pause;
+                    delay = ParseDelayHeader(response, "Retry-After") ?? delay;
                 }
             }
             catch (HttpRequestException exception)
@@ -325,16 +327,16 @@ internal sealed partial class KintoSource(
                 // The request timed out. Retry it below.
             }
 
-            if (attempt == Tries || pause > LongestPause)
+            if (attempt == MaxAttempts || delay > s_maxDelay)
             {
                 throw new IOException($"Kinto {reason} ; la tâche réessaiera.");
             }
 
-            await Task.Delay(pause, time, cancellationToken);
+            await Task.Delay(delay, time, cancellationToken);
         }
     }
 
-    private async Task<HttpResponseMessage> SendAsync(Uri address, string? version, CancellationToken cancellationToken)
+    private async Task<HttpResponseMessage> SendAsync(Uri address, string? etag, CancellationToken cancellationToken)
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, address);
         if (options.Value.SourceLogin is { } login)
@@ -343,12 +345,12 @@ internal sealed partial class KintoSource(
             request.Headers.Authorization = new AuthenticationHeaderValue("Basic", secret);
         }
 
-        if (version is not null)
+        if (etag is not null)
         {
-            request.Headers.TryAddWithoutValidation("If-None-Match", version);
+            request.Headers.TryAddWithoutValidation("If-None-Match", etag);
         }
 
-        using var timeout = new CancellationTokenSource(AnswerTime, time);
+        using var timeout = new CancellationTokenSource(s_requestTimeout, time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
         return await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, linked.Token);
     }
@@ -357,7 +359,7 @@ internal sealed partial class KintoSource(
     /// Returns the URL of the next page, or null on the last page. The host in the <c>Next-Page</c> header is ignored,
     /// so that the credentials are never sent to another host.
     /// </summary>
-    private static Uri? Next(Uri address, HttpResponseMessage response)
+    private static Uri? GetNextPageUrl(Uri address, HttpResponseMessage response)
     {
         if (
             !response.Headers.TryGetValues("Next-Page", out var pages)
@@ -371,17 +373,17 @@ internal sealed partial class KintoSource(
         return new UriBuilder(address) { Path = next.AbsolutePath, Query = next.Query }.Uri;
     }
 
-    private static TimeSpan? PauseOf(HttpResponseMessage response, string header) =>
+    private static TimeSpan? ParseDelayHeader(HttpResponseMessage response, string header) =>
         response.Headers.TryGetValues(header, out var values)
         && int.TryParse(values.First(), NumberStyles.None, CultureInfo.InvariantCulture, out var seconds)
             ? TimeSpan.FromSeconds(seconds)
             : null;
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Skipped a Kinto record that is not a valid dossier: {Reason}")]
-    private partial void LogRefused(string reason);
+    private partial void LogRecordSkipped(string reason);
 
     /// <summary>The state that a synchronization collects in order to apply deletions at the end.</summary>
     /// <param name="Deleted">The ids of the deleted Kinto records.</param>
     /// <param name="Outdated">Older duplicates, by dossier key, that can replace a deleted record.</param>
-    private sealed record Run(HashSet<string> Deleted, ConcurrentDictionary<string, Dossier> Outdated);
+    private sealed record SyncRun(HashSet<string> Deleted, ConcurrentDictionary<string, Dossier> Outdated);
 }

@@ -10,7 +10,7 @@ internal sealed class PermitJobs(
     AlertStore alerts,
     PermitStore permits,
     RunStore runs,
-    Dashboards dashboards,
+    DashboardBuilder dashboards,
     IPermitMails mails,
     IGrainFactory grains,
     WorkCalendar calendar,
@@ -46,8 +46,8 @@ internal sealed class PermitJobs(
     /// <summary>The cron value that disables scheduled runs.</summary>
     public const string Never = "-";
 
-    private const int MostMonths = 12;
-    private static readonly TimeSpan KeepRuns = TimeSpan.FromDays(365);
+    private const int MaxCatchUpMonths = 12;
+    private static readonly TimeSpan s_runRetention = TimeSpan.FromDays(365);
 
     private readonly PermitOptions _options = options.Value;
 
@@ -55,7 +55,7 @@ internal sealed class PermitJobs(
     [Checks, Cleaning, Alerts, AlertMails, Reports, AllReports, Dashboard];
 
     /// <summary>Returns a job's six-field cron expression, or <see cref="Never"/> if it is not scheduled.</summary>
-    public string CronOf(string job) =>
+    public string GetCron(string job) =>
         job switch
         {
             Checks when _options is { ChecksEnabled: true, Source: not null } => _options.ChecksCron,
@@ -81,38 +81,40 @@ internal sealed class PermitJobs(
         {
             Checks => source.SyncAsync(since, cancellationToken),
             Cleaning => CleanAsync(now, cancellationToken),
-            Alerts => LookAsync(since, cancellationToken),
+            Alerts => EvaluateAlertsAsync(since, cancellationToken),
             AlertMails => MailAlertsAsync(cancellationToken),
-            Reports => ReportAsync(since, calendar.MonthOf(now), cancellationToken),
-            AllReports => ReportAllAsync(calendar.MonthOf(now), cancellationToken),
-            Dashboard => MailDashboardAsync(calendar.DayOf(now), cancellationToken),
+            Reports => ReportAsync(since, calendar.GetMonth(now), cancellationToken),
+            AllReports => ReportAllAsync(calendar.GetMonth(now), cancellationToken),
+            Dashboard => MailDashboardAsync(calendar.GetDate(now), cancellationToken),
             _ => throw new ArgumentOutOfRangeException(nameof(job), job, "There is no such job."),
         };
 
     private async Task<long> CleanAsync(DateTimeOffset now, CancellationToken cancellationToken)
     {
-        var today = calendar.DayOf(now);
-        var count = await Tables.DeleteInStepsAsync(limit => permits.DeleteAsync(today, limit, cancellationToken));
-        await Tables.DeleteInStepsAsync(limit =>
+        var today = calendar.GetDate(now);
+        var count = await Tables.DeleteInBatchesAsync(limit =>
+            permits.DeleteExpiredAsync(today, limit, cancellationToken)
+        );
+        await Tables.DeleteInBatchesAsync(limit =>
             permits.DeleteLookupsAsync(now - _options.KeepLookups, limit, cancellationToken)
         );
-        await Tables.DeleteInStepsAsync(limit => runs.DeleteAsync(now - KeepRuns, limit, cancellationToken));
+        await Tables.DeleteInBatchesAsync(limit => runs.DeleteAsync(now - s_runRetention, limit, cancellationToken));
         return count;
     }
 
-    private async Task<long> LookAsync(DateTimeOffset? since, CancellationToken cancellationToken)
+    private async Task<long> EvaluateAlertsAsync(DateTimeOffset? since, CancellationToken cancellationToken)
     {
         await source.SyncAsync(since, cancellationToken);
-        return await EachAsync(
-            dossiers.KeyPagesAsync(cancellationToken),
-            key => grains.GetDossierGrain(key).WakeAsync(),
+        return await ForEachAsync(
+            dossiers.ReadKeyPagesAsync(cancellationToken),
+            key => grains.GetDossierGrain(key).EvaluateAsync(),
             cancellationToken
         );
     }
 
     private Task<long> MailAlertsAsync(CancellationToken cancellationToken) =>
-        EachAsync(
-            alerts.PagesAsync(new AlertFilter(IsOpen: true, Mail: AlertMail.ToSend), cancellationToken),
+        ForEachAsync(
+            alerts.ReadPagesAsync(new AlertFilter(IsOpen: true, Mail: AlertMail.ToSend), cancellationToken),
             async alert => await grains.GetDossierGrain(alert.Key).MailAlertAsync(alert.Code) is AlertMail.Sent,
             cancellationToken
         );
@@ -124,8 +126,8 @@ internal sealed class PermitJobs(
         // Catch up from the month of the last run, which had not ended at that time. Always include the previous month,
         // because its dossiers may have been corrected.
         var previous = current.AddMonths(-1);
-        var oldest = current.AddMonths(-MostMonths);
-        var from = since is { } lastRun ? calendar.MonthOf(lastRun) : previous;
+        var oldest = current.AddMonths(-MaxCatchUpMonths);
+        var from = since is { } lastRun ? calendar.GetMonth(lastRun) : previous;
         if (from < oldest)
         {
             from = oldest;
@@ -135,17 +137,17 @@ internal sealed class PermitJobs(
             from = previous;
         }
 
-        return await MakeReportsAsync(from, current, isMailed: true, cancellationToken);
+        return await ComputeReportsAsync(from, current, isMailed: true, cancellationToken);
     }
 
     private async Task<long> ReportAllAsync(DateOnly current, CancellationToken cancellationToken) =>
-        await dossiers.FirstProcessedAsync(cancellationToken) is { } first
-            ? await MakeReportsAsync(calendar.MonthOf(first), current, isMailed: false, cancellationToken)
+        await dossiers.GetFirstProcessedAtAsync(cancellationToken) is { } first
+            ? await ComputeReportsAsync(calendar.GetMonth(first), current, isMailed: false, cancellationToken)
             : 0;
 
     /// <summary>Computes the reports of all departments for each month in a range that excludes its end.</summary>
     /// <returns>The number of reports emailed or, if emailing is off, computed.</returns>
-    private async Task<long> MakeReportsAsync(
+    private async Task<long> ComputeReportsAsync(
         DateOnly from,
         DateOnly until,
         bool isMailed,
@@ -174,16 +176,16 @@ internal sealed class PermitJobs(
             );
         }
 
-        return reports.End();
+        return reports.Complete();
     }
 
     private async Task<long> MailDashboardAsync(DateOnly today, CancellationToken cancellationToken)
     {
-        var dashboard = await dashboards.OfWeekBeforeAsync(today, cancellationToken);
+        var dashboard = await dashboards.BuildForWeekBeforeAsync(today, cancellationToken);
         return await mails.SendDashboardAsync(dashboard, cancellationToken) ? dashboard.Groups.Length : 0;
     }
 
-    private async Task<long> EachAsync<T>(
+    private async Task<long> ForEachAsync<T>(
         IAsyncEnumerable<ImmutableArray<T>> pages,
         Func<T, Task<bool>> call,
         CancellationToken cancellationToken
@@ -195,6 +197,6 @@ internal sealed class PermitJobs(
             await calls.RunAsync(page, call, cancellationToken);
         }
 
-        return calls.End();
+        return calls.Complete();
     }
 }

@@ -8,7 +8,7 @@ internal interface IPermitMails
 {
     /// <summary>Notifies the applicant of a problem with the permit, with the instructors in copy.</summary>
     /// <returns>False if the alert is not one that is emailed, or there is no valid recipient.</returns>
-    ValueTask<bool> SendAlertAsync(Dossier record, PermitAlert alert, CancellationToken cancellationToken);
+    ValueTask<bool> SendAlertAsync(Dossier dossier, PermitAlert alert, CancellationToken cancellationToken);
 
     /// <summary>Sends a monthly report as an Excel attachment.</summary>
     /// <returns>False when no recipient is set.</returns>
@@ -30,31 +30,31 @@ internal sealed class PermitMails(MailQueue mails, MailTemplates templates, IOpt
     /// <summary>The mail templates, each with example values for previews.</summary>
     public static IReadOnlyList<TemplateKind> Kinds { get; } =
     [
-        .. AlertBook.Mailed.Select(code => new TemplateKind(TemplateOf(code), () =>
-            PermitValues.Of(PermitExample.Case(code))
+        .. AlertLifecycle.MailedCodes.Select(code => new TemplateKind(GetTemplateName(code), () =>
+            PermitMailValues.From(PermitMailExamples.CreateDossier(code))
         )),
-        new(ReportTemplate, static () => PermitValues.Of(PermitExample.Report)),
-        new(DashboardTemplate, static () => PermitValues.Of(PermitExample.Dashboard)),
+        new(ReportTemplate, static () => PermitMailValues.From(PermitMailExamples.Report)),
+        new(DashboardTemplate, static () => PermitMailValues.From(PermitMailExamples.Dashboard)),
     ];
 
-    public async ValueTask<bool> SendAlertAsync(Dossier record, PermitAlert alert, CancellationToken cancellationToken)
+    public async ValueTask<bool> SendAlertAsync(Dossier dossier, PermitAlert alert, CancellationToken cancellationToken)
     {
-        if (!AlertBook.Mailed.Contains(alert.Code))
+        if (!AlertLifecycle.MailedCodes.Contains(alert.Code))
         {
             return false;
         }
 
-        var applicant = Reachable([record.Email]);
-        var instructors = Reachable(record.Instructors);
+        var applicant = ParseRecipients([dossier.Email]);
+        var instructors = ParseRecipients(dossier.Instructors);
 
         // If the applicant has no valid address, the instructors become the main recipients.
         var (to, copies) = applicant.IsEmpty ? (instructors, applicant) : (applicant, instructors);
-        var id = $"permit-alert-{record.Key}-{(int)alert.Code}-{alert.OpenedAt.ToUnixTimeMilliseconds()}";
+        var id = $"permit-alert-{dossier.Key}-{(int)alert.Code}-{alert.OpenedAt.ToUnixTimeMilliseconds()}";
         return await SendAsync(
             id,
             to,
-            TemplateOf(alert.Code),
-            PermitValues.Of(record),
+            GetTemplateName(alert.Code),
+            PermitMailValues.From(dossier),
             mail => mail with { Cc = copies },
             cancellationToken
         );
@@ -62,7 +62,7 @@ internal sealed class PermitMails(MailQueue mails, MailTemplates templates, IOpt
 
     public async ValueTask<bool> SendReportAsync(StoredReport report, CancellationToken cancellationToken)
     {
-        var recipients = Reachable(MailAddresses.Split(options.Value.ReportRecipient));
+        var recipients = ParseRecipients(MailAddresses.Split(options.Value.ReportRecipient));
         if (recipients.IsEmpty)
         {
             return false;
@@ -71,12 +71,12 @@ internal sealed class PermitMails(MailQueue mails, MailTemplates templates, IOpt
         using var workbook = new MemoryStream();
         await ReportSheet.WriteAsync(report, workbook, cancellationToken);
         var attachment = new MailAttachment(
-            ReportSheet.FileName(report.Report),
+            ReportSheet.GetFileName(report.Report),
             Workbook.ContentType,
             workbook.ToArray()
         );
         var id = $"permit-report-{report.Report.Group.Id}-{report.Report.Month:yyyy-MM}-{report.Revision}";
-        var values = PermitValues.Of(report.Report);
+        var values = PermitMailValues.From(report.Report);
         return await SendAsync(
             id,
             recipients,
@@ -90,24 +90,24 @@ internal sealed class PermitMails(MailQueue mails, MailTemplates templates, IOpt
     public ValueTask<bool> SendDashboardAsync(Dashboard dashboard, CancellationToken cancellationToken)
     {
         var id = $"permit-dashboard-{dashboard.From:yyyy-MM-dd}-{dashboard.To:yyyy-MM-dd}";
-        var recipients = Reachable(MailAddresses.Split(options.Value.DashboardTo));
+        var recipients = ParseRecipients(MailAddresses.Split(options.Value.DashboardTo));
         return SendAsync(
             id,
             recipients,
             DashboardTemplate,
-            PermitValues.Of(dashboard),
+            PermitMailValues.From(dashboard),
             static mail => mail,
             cancellationToken
         );
     }
 
-    private static string TemplateOf(AlertCode code) => $"alert-{(int)code}";
+    private static string GetTemplateName(AlertCode code) => $"alert-{(int)code}";
 
     /// <summary>
     /// Parses and deduplicates addresses. They are unvalidated user input, so invalid ones are dropped rather than
     /// failing the email for all recipients.
     /// </summary>
-    private static ImmutableArray<MailParty> Reachable(IEnumerable<string?> addresses) =>
+    private static ImmutableArray<MailParty> ParseRecipients(IEnumerable<string?> addresses) =>
         [
             .. addresses
                 .OfType<string>()
@@ -142,25 +142,25 @@ internal sealed class PermitMails(MailQueue mails, MailTemplates templates, IOpt
 }
 
 /// <summary>Builds the variables that the permit mail templates can use.</summary>
-internal static class PermitValues
+internal static class PermitMailValues
 {
     /// <summary>
     /// The number of days after its start date from which a permit that is too long should be renewed.
     /// </summary>
     private const int RenewalDays = 330;
 
-    public static Dictionary<string, object> Of(Dossier record) =>
+    public static Dictionary<string, object> From(Dossier dossier) =>
         new()
         {
-            ["dossier"] = record.Key[(record.Key.LastIndexOf('-') + 1)..],
-            ["department"] = record.Group.Id,
-            ["department_name"] = record.Group.Label,
-            ["starts"] = Day(record.Starts),
-            ["ends"] = Day(record.Ends),
-            ["renewable_from"] = Day(record.Starts?.AddDays(RenewalDays)),
+            ["dossier"] = dossier.Key[(dossier.Key.LastIndexOf('-') + 1)..],
+            ["department"] = dossier.Group.Id,
+            ["department_name"] = dossier.Group.Label,
+            ["starts"] = FormatDate(dossier.Starts),
+            ["ends"] = FormatDate(dossier.Ends),
+            ["renewable_from"] = FormatDate(dossier.Starts?.AddDays(RenewalDays)),
         };
 
-    public static Dictionary<string, object> Of(MonthlyReport report) =>
+    public static Dictionary<string, object> From(MonthlyReport report) =>
         new()
         {
             ["department"] = report.Group.Id,
@@ -171,15 +171,15 @@ internal static class PermitValues
             ["filed"] = report.Filed.Keys.Length,
         };
 
-    public static Dictionary<string, object> Of(Dashboard dashboard) =>
+    public static Dictionary<string, object> From(Dashboard dashboard) =>
         new()
         {
-            ["from"] = Day(dashboard.From),
-            ["to"] = Day(dashboard.To),
-            ["groups"] = dashboard.Groups.Select(Of).ToArray(),
+            ["from"] = FormatDate(dashboard.From),
+            ["to"] = FormatDate(dashboard.To),
+            ["groups"] = dashboard.Groups.Select(From).ToArray(),
         };
 
-    private static Dictionary<string, object> Of(GroupDashboard group) =>
+    private static Dictionary<string, object> From(GroupDashboard group) =>
         new()
         {
             ["id"] = group.Group.Id,
@@ -187,19 +187,20 @@ internal static class PermitValues
             ["initiated"] = group.Initiated,
             ["received"] = group.Received,
             ["decided"] = group.Decided,
-            ["median_days"] = Days(group.MedianDays),
-            ["ninetieth_days"] = Days(group.NinetiethDays),
+            ["median_days"] = FormatDays(group.MedianDays),
+            ["ninetieth_days"] = FormatDays(group.NinetiethDays),
             ["open_alerts"] = group.OpenAlerts,
         };
 
-    private static string Day(DateOnly? day) => day?.ToString("dd'/'MM'/'yyyy", CultureInfo.InvariantCulture) ?? "";
+    private static string FormatDate(DateOnly? day) =>
+        day?.ToString("dd'/'MM'/'yyyy", CultureInfo.InvariantCulture) ?? "";
 
-    private static string Days(double? days) =>
+    private static string FormatDays(double? days) =>
         days?.ToString("0.#", CultureInfo.InvariantCulture).Replace('.', ',') ?? "–";
 }
 
 /// <summary>Example data for mail previews.</summary>
-internal static class PermitExample
+internal static class PermitMailExamples
 {
     private static readonly DossierGroup s_paris = new("75", "75 - Paris");
     private static readonly DateOnly s_first = new(2026, 3, 1);
@@ -217,7 +218,7 @@ internal static class PermitExample
         );
 
     /// <summary>Creates a dossier that triggers the given alert.</summary>
-    public static Dossier Case(AlertCode code) =>
+    public static Dossier CreateDossier(AlertCode code) =>
         new()
         {
             Key = "1234-567890",

@@ -68,7 +68,7 @@ internal sealed class PermitOptions : ISettings
 
     /// <summary>The comma-separated recipients of the monthly reports. Default: none.</summary>
     [ConfigurationKeyName("MONTHLY_REPORT_EMAIL_RECIPIENT")]
-    [AlsoNamed("Permits:MONTHLY_REPORT_EMAIL_RECEPIENT", "MONTHLY_REPORT_EMAIL_RECEPIENT"), NotSecret]
+    [AlternativeNames("Permits:MONTHLY_REPORT_EMAIL_RECEPIENT", "MONTHLY_REPORT_EMAIL_RECEPIENT"), NotSecret]
     public string? ReportRecipient { get; set; }
 
     /// <summary>
@@ -119,7 +119,7 @@ internal sealed class PermitOptions : ISettings
 
     public string? DashboardTo => DashboardRecipient ?? ReportRecipient;
 
-    public IEnumerable<string> Problems()
+    public IEnumerable<string> Validate()
     {
         var cronProperties = typeof(PermitOptions)
             .GetProperties()

@@ -10,42 +10,42 @@ internal sealed class PermitScheduler(
     AlertStore alerts,
     IOptions<PermitOptions> options,
     TimeProvider time,
-    ILogger<PermitScheduler> log
-) : PeriodicService(options.Value.SweepInterval, time, log)
+    ILogger<PermitScheduler> logger
+) : PeriodicService(options.Value.SweepInterval, time, logger)
 {
-    private const int Batch = 2_000;
+    private const int BatchSize = 2_000;
 
     protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
-        FanOut.StepsAsync(
+        FanOut.RunStepsAsync(
             [
                 () => WakeSchedulesAsync(cancellationToken),
-                () => WakeDossiersAsync(cancellationToken),
+                () => EvaluateDueDossiersAsync(cancellationToken),
                 () => alerts.BackfillAsync(cancellationToken),
             ],
             cancellationToken
         );
 
     private Task WakeSchedulesAsync(CancellationToken cancellationToken) =>
-        FanOut.EachAsync(
+        FanOut.ForEachAsync(
             PermitJobs.All,
             job => grains.GetScheduleGrain(job).WakeAsync().WaitAsync(cancellationToken),
             cancellationToken
         );
 
-    private async Task WakeDossiersAsync(CancellationToken cancellationToken)
+    private async Task EvaluateDueDossiersAsync(CancellationToken cancellationToken)
     {
         // Failed dossiers stay due and are retried in the next round. Continue only after a full batch has changed.
         long done;
         do
         {
-            var due = await dossiers.DueAsync(Time.GetUtcNow(), Batch, cancellationToken);
+            var due = await dossiers.ListDueKeysAsync(Time.GetUtcNow(), BatchSize, cancellationToken);
             done = await FanOut.CountAsync(
                 due,
                 options.Value.FanOut,
-                key => grains.GetDossierGrain(key).WakeAsync().WaitAsync(cancellationToken),
+                key => grains.GetDossierGrain(key).EvaluateAsync().WaitAsync(cancellationToken),
                 cancellationToken
             );
-        } while (done == Batch);
+        } while (done == BatchSize);
     }
 }
 
@@ -66,7 +66,7 @@ internal static class PermitServiceCollectionExtensions
     public static IServiceCollection AddPermitRules(this IServiceCollection services) =>
         services
             .AddSingleton<WorkCalendar>()
-            .AddSingleton<Dashboards>()
+            .AddSingleton<DashboardBuilder>()
             .AddSingleton<DossierReader>()
             .AddSingleton<PermitInstruments>();
 }

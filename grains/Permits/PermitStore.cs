@@ -19,7 +19,7 @@ internal sealed class PermitStore(Tables tables)
     /// Deletes up to <paramref name="limit"/> permits that ended before a day, and returns the number deleted.
     /// Introduction permits have no end date and are kept.
     /// </summary>
-    public ValueTask<int> DeleteAsync(DateOnly before, int limit, CancellationToken cancellationToken) =>
+    public ValueTask<int> DeleteExpiredAsync(DateOnly before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(
             "DELETE FROM permit WHERE key IN (SELECT key FROM permit WHERE ends < @before ORDER BY ends LIMIT @limit)",
             new { before = before.DayNumber, limit },
@@ -35,7 +35,7 @@ internal sealed class PermitStore(Tables tables)
 
     /// <summary>Returns a page of the lookup log, newest first.</summary>
     /// <param name="before">The exclusive position to continue from, or null for the first page.</param>
-    public ValueTask<ImmutableArray<PlacedLookup>> LookupsAsync(
+    public ValueTask<ImmutableArray<PermitLookupRow>> ListLookupsAsync(
         long? number,
         long? before,
         int limit,
@@ -52,7 +52,7 @@ internal sealed class PermitStore(Tables tables)
                 before = before ?? long.MaxValue,
                 limit,
             },
-            row => new PlacedLookup(
+            row => new PermitLookupRow(
                 row.GetInt64(0),
                 new PermitLookup(row.Time(1), row.GetInt64(2), row.GetBoolean(3), row.GetString(4))
             ),
@@ -96,7 +96,7 @@ internal sealed record Permit(
 internal sealed record PermitLookup(DateTimeOffset At, long Number, bool IsValid, string Client);
 
 /// <summary>A lookup and its position in the log, which serves as the paging cursor.</summary>
-internal sealed record PlacedLookup(long Place, PermitLookup Lookup);
+internal sealed record PermitLookupRow(long Position, PermitLookup Lookup);
 
 /// <summary>Derives the public permit from a dossier and checks its validity.</summary>
 internal static class PermitRules
@@ -105,7 +105,7 @@ internal static class PermitRules
     /// Returns the dossier's permit, or null if the dossier is not accepted or lacks a number, a birth date or valid
     /// dates.
     /// </summary>
-    public static Permit? Of(Dossier dossier)
+    public static Permit? CreatePermit(Dossier dossier)
     {
         if (dossier is not { State: DossierState.Closed, Number: { } number, BirthDate: { } birthDate })
         {
@@ -135,7 +135,7 @@ internal static class PermitRules
     }
 
     /// <summary>Returns whether the permit is valid on a day. An introduction permit is always valid.</summary>
-    public static bool HoldsOn(this Permit permit, DateOnly day) =>
+    public static bool IsValidOn(this Permit permit, DateOnly day) =>
         permit.IsIntroduction || (permit.Starts <= day && day <= permit.Ends);
 
     /// <summary>Masks all but the second character and spaces: <c>Jean Paul</c> becomes <c>*e** ****</c>.</summary>

@@ -18,15 +18,15 @@ internal sealed class ReportGrain(
     /// The minimum duration, including the first and last day, of a permit that is reported as longer than three
     /// months. The value comes from the legacy back office.
     /// </summary>
-    private const int LongDays = 91;
+    private const int MinLongPermitDays = 91;
 
     private ReportKey Key => ReportKey.Parse(this.GetId());
 
     public async Task<ReportInfo> ComputeAsync(string groupLabel)
     {
-        var from = calendar.StartOf(Key.Month);
-        var until = calendar.StartOf(Key.Month.AddMonths(1));
-        var processed = await dossiers.ProcessedAsync(Key.Group, from, until, CancellationToken.None);
+        var from = calendar.GetStartOfDay(Key.Month);
+        var until = calendar.GetStartOfDay(Key.Month.AddMonths(1));
+        var processed = await dossiers.ListProcessedAsync(Key.Group, from, until, CancellationToken.None);
         var decided = processed.ToLookup(dossier => (dossier.State, IsLong(dossier)));
         var report = new MonthlyReport(
             new DossierGroup(Key.Group, groupLabel),
@@ -42,7 +42,7 @@ internal sealed class ReportGrain(
             && DossierCodec.Encode(stored.Report).AsSpan().SequenceEqual(DossierCodec.Encode(report))
         )
         {
-            return InfoOf(stored);
+            return ToInfo(stored);
         }
 
         var next = new StoredReport(report, (stored?.Revision ?? 0) + 1, time.GetUtcNow(), MailedAt: null);
@@ -53,7 +53,7 @@ internal sealed class ReportGrain(
             );
         }
 
-        return InfoOf(next);
+        return ToInfo(next);
     }
 
     public async Task<ReportInfo?> MailAsync()
@@ -76,22 +76,22 @@ internal sealed class ReportGrain(
             );
         }
 
-        return InfoOf(stored);
+        return ToInfo(stored);
     }
 
-    private static bool IsLong(ProcessedDossier found) =>
-        found is { State: DossierState.Closed, Starts: { } starts, Ends: { } ends }
-        && ends.DayNumber - starts.DayNumber + 1 >= LongDays;
+    private static bool IsLong(ProcessedDossier dossier) =>
+        dossier is { State: DossierState.Closed, Starts: { } starts, Ends: { } ends }
+        && ends.DayNumber - starts.DayNumber + 1 >= MinLongPermitDays;
 
     private static ReportCount Count(IEnumerable<ProcessedDossier> dossiers) =>
         new(
-            [.. dossiers.Select(found => found.Key)],
+            [.. dossiers.Select(dossier => dossier.Key)],
             [
                 // Group the spellings of a nationality under the most frequent one.
                 .. dossiers
-                    .Select(found => found.Nationality ?? "")
+                    .Select(dossier => dossier.Nationality ?? "")
                     .Order(StringComparer.Ordinal)
-                    .GroupBy(NameKey.Of)
+                    .GroupBy(NameKey.From)
                     .Select(spellings => new NationalityCount(
                         spellings.CountBy(name => name).MaxBy(pair => pair.Value).Key,
                         spellings.Count()
@@ -100,7 +100,7 @@ internal sealed class ReportGrain(
             ]
         );
 
-    private static ReportInfo InfoOf(StoredReport report) => new(report.Revision, report.ComputedAt, report.MailedAt);
+    private static ReportInfo ToInfo(StoredReport report) => new(report.Revision, report.ComputedAt, report.MailedAt);
 }
 
 /// <summary>The decisions of one department in one month.</summary>

@@ -12,19 +12,19 @@ internal sealed partial class ScheduleGrain(
     RunStore runs,
     WorkCalendar calendar,
     TimeProvider time,
-    ILogger<ScheduleGrain> log
+    ILogger<ScheduleGrain> logger
 ) : Grain, IScheduleGrain
 {
     private const int MaxErrorLength = 1_000;
     private const int MaxBackoffDoublings = 6;
-    private static readonly TimeSpan FirstRetry = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_firstRetryDelay = TimeSpan.FromMinutes(1);
 
     /// <summary>The run in progress. It outlives <see cref="ScheduleState.Run"/> until the outcome is stored.</summary>
     private Guid? _currentRun;
 
     private string Name => this.GetId();
 
-    private string Cron => jobs.CronOf(Name);
+    private string Cron => jobs.GetCron(Name);
 
     public async Task WakeAsync()
     {
@@ -157,7 +157,7 @@ internal sealed partial class ScheduleGrain(
             return ended with { LastSuccess = run.Started, Failures = 0 };
         }
 
-        var retry = time.GetUtcNow() + (FirstRetry * (1 << Math.Min(ended.Failures, MaxBackoffDoublings)));
+        var retry = time.GetUtcNow() + (s_firstRetryDelay * (1 << Math.Min(ended.Failures, MaxBackoffDoublings)));
         return ended with { Failures = ended.Failures + 1, Next = ended.Next < retry ? ended.Next : retry };
     }
 

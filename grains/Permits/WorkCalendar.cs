@@ -9,23 +9,23 @@ internal sealed class WorkCalendar
     private const int AscensionOffset = 39;
     private const int WhitMondayOffset = 50;
 
-    private readonly HashSet<DateOnly> _more;
-    private readonly bool _isWorkingDays;
+    private readonly HashSet<DateOnly> _extraHolidays;
+    private readonly bool _countsWorkingDaysOnly;
 
     public WorkCalendar(IOptions<PermitOptions> options, IOptions<PublicOptions> organisation)
     {
         Zone = organisation.Value.Zone;
-        _isWorkingDays = options.Value.WorkingDays;
-        _more = [.. options.Value.Holidays.Select(day => DateOnly.ParseExact(day, "yyyy-MM-dd"))];
+        _countsWorkingDaysOnly = options.Value.WorkingDays;
+        _extraHolidays = [.. options.Value.Holidays.Select(day => DateOnly.ParseExact(day, "yyyy-MM-dd"))];
     }
 
     public TimeZoneInfo Zone { get; }
 
-    public DateOnly DayOf(DateTimeOffset time) => DateOnly.FromDateTime(Zone.LocalOf(time));
+    public DateOnly GetDate(DateTimeOffset time) => DateOnly.FromDateTime(Zone.ToLocalTime(time));
 
-    public DateOnly MonthOf(DateTimeOffset time) => DayOf(time).AddDays(1 - DayOf(time).Day);
+    public DateOnly GetMonth(DateTimeOffset time) => GetDate(time).AddDays(1 - GetDate(time).Day);
 
-    public DateTimeOffset StartOf(DateOnly day) => Zone.InstantOf(day.ToDateTime(TimeOnly.MinValue));
+    public DateTimeOffset GetStartOfDay(DateOnly day) => Zone.ToInstant(day.ToDateTime(TimeOnly.MinValue));
 
     /// <summary>
     /// Calculates the deadline that is a number of days after a start time. Days are measured in local time, so a day
@@ -33,24 +33,24 @@ internal sealed class WorkCalendar
     /// </summary>
     /// <param name="pauses">The periods that do not count, in chronological order.</param>
     /// <returns>The deadline, or null if an open-ended pause begins before it.</returns>
-    public DateTimeOffset? After(DateTimeOffset start, int days, IEnumerable<Pause> pauses)
+    public DateTimeOffset? GetDeadline(DateTimeOffset start, int days, IEnumerable<Pause> pauses)
     {
-        var current = Zone.LocalOf(start);
+        var current = Zone.ToLocalTime(start);
         var remaining = TimeSpan.FromDays(days);
 
         // The sentinel pause makes the loop also count the time after the last real pause.
         foreach (var pause in pauses.Append(new Pause(DateTimeOffset.MaxValue, Until: null)))
         {
-            var pauseStart = Zone.LocalOf(pause.From);
+            var pauseStart = Zone.ToLocalTime(pause.From);
             while (current < pauseStart)
             {
                 var midnight = current.Date.AddDays(1);
-                var end = _isWorkingDays && midnight < pauseStart ? midnight : pauseStart;
-                if (!_isWorkingDays || IsWorkingDay(DateOnly.FromDateTime(current)))
+                var end = _countsWorkingDaysOnly && midnight < pauseStart ? midnight : pauseStart;
+                if (!_countsWorkingDaysOnly || IsWorkingDay(DateOnly.FromDateTime(current)))
                 {
                     if (remaining <= end - current)
                     {
-                        return Zone.InstantOf(current + remaining);
+                        return Zone.ToInstant(current + remaining);
                     }
 
                     remaining -= end - current;
@@ -64,7 +64,7 @@ internal sealed class WorkCalendar
                 break;
             }
 
-            var pauseEnd = Zone.LocalOf(until);
+            var pauseEnd = Zone.ToLocalTime(until);
             if (pauseEnd > current)
             {
                 current = pauseEnd;
@@ -75,15 +75,20 @@ internal sealed class WorkCalendar
     }
 
     private bool IsWorkingDay(DateOnly day) =>
-        day.DayOfWeek is not (DayOfWeek.Saturday or DayOfWeek.Sunday) && !_more.Contains(day) && !IsHoliday(day);
+        day.DayOfWeek is not (DayOfWeek.Saturday or DayOfWeek.Sunday)
+        && !_extraHolidays.Contains(day)
+        && !IsHoliday(day);
 
     /// <summary>Returns whether a day is a French public holiday (Code du travail, article L3133-1).</summary>
     private static bool IsHoliday(DateOnly day) =>
         (day.Month, day.Day) is (1, 1) or (5, 1) or (5, 8) or (7, 14) or (8, 15) or (11, 1) or (11, 11) or (12, 25)
-        || day.DayNumber - Easter(day.Year).DayNumber is EasterMondayOffset or AscensionOffset or WhitMondayOffset;
+        || day.DayNumber - GetEasterSunday(day.Year).DayNumber
+            is EasterMondayOffset
+                or AscensionOffset
+                or WhitMondayOffset;
 
     /// <summary>Returns Easter Sunday in the Gregorian calendar (Meeus, Astronomical Algorithms, chapter 8).</summary>
-    private static DateOnly Easter(int year)
+    private static DateOnly GetEasterSunday(int year)
     {
         var (a, b, c) = (year % 19, year / 100, year % 100);
         var h = ((19 * a) + b - (b / 4) - ((b - ((b + 8) / 25) + 1) / 3) + 15) % 30;

@@ -8,25 +8,25 @@ namespace Actors.Printing;
 /// which is idempotent.
 /// </remarks>
 internal sealed partial class FileCleanUp(
-    StoredFiles stored,
+    PrintFileScanner stored,
     IFileStore files,
     PrinterStore printers,
     IGrainFactory grains,
     IOptions<PrintingOptions> options,
     TimeProvider time,
     ILogger<FileCleanUp> logger
-) : PeriodicService(TimeSpan.FromHours(1), time, logger, first: TimeSpan.FromMinutes(1))
+) : PeriodicService(TimeSpan.FromHours(1), time, logger, initialDelay: TimeSpan.FromMinutes(1))
 {
     private const int MaxConcurrency = 16;
 
     protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
-        FanOut.StepsAsync(
+        FanOut.RunStepsAsync(
             [() => DeleteFilesAsync(cancellationToken), () => DeletePrinterJobsAsync(cancellationToken)],
             cancellationToken
         );
 
     private async Task DeletePrinterJobsAsync(CancellationToken cancellationToken) =>
-        await printers.ForgetAsync(Time.GetUtcNow().AddHours(-options.Value.StorageTime), cancellationToken);
+        await printers.PurgeAsync(Time.GetUtcNow().AddHours(-options.Value.StorageTime), cancellationToken);
 
     private async Task DeleteFilesAsync(CancellationToken cancellationToken)
     {
@@ -35,7 +35,7 @@ internal sealed partial class FileCleanUp(
         var counts = await Task.WhenAll(ExpireAsync(), DeleteAsync());
         if (counts.Sum() > 0)
         {
-            LogDeleted(Log, counts[0], counts[1]);
+            LogDeleted(Logger, counts[0], counts[1]);
         }
 
         async Task<long> DeleteAsync() => await files.DeleteOldAsync(Time.GetUtcNow() - age, cancellationToken);

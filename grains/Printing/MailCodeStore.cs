@@ -34,7 +34,7 @@ internal sealed class MailCodeStore(Tables tables, TimeProvider time)
         var recipient = RemovePlusTag(address);
         var added = await tables.WriteAsync(
             $"""
-            {tables.OneAtATime(LockId)}
+            {tables.AdvisoryLockSql(LockId)}
             INSERT INTO print_mail_code (printer, member, address, recipient, caller, code, attempts, created_at)
             SELECT @Id, @Member, @address, @recipient, @caller, @code, 0, @now
             WHERE {CountSql("recipient = @recipient")} < {MaxPerRecipient}

@@ -43,7 +43,7 @@ internal sealed record PageRanges(string Text, long Count, int Last)
 
     /// <summary>Clips a selection to a document's page count. Returns null if no page remains.</summary>
     /// <param name="text">A valid selection in the format of <see cref="Text"/>.</param>
-    public static string? Within(string text, int pages)
+    public static string? Clip(string text, int pages)
     {
         if (text.Length == 0)
         {
@@ -66,7 +66,7 @@ internal sealed record PageRanges(string Text, long Count, int Last)
     }
 
     /// <summary>Returns the number of sheets needed to print a document, including all copies.</summary>
-    public static long Sheets(int pages, PrintOptions options)
+    public static long CountSheets(int pages, PrintOptions options)
     {
         var selected = Parse(options.Pages) is { Count: > 0 } ranges ? ranges.Count : pages;
         return (options.TwoSided ? (selected + 1) / 2 : selected) * options.Copies;
@@ -74,7 +74,7 @@ internal sealed record PageRanges(string Text, long Count, int Last)
 
     /// <summary>Validates print options against a file's page count and the sheet limit.</summary>
     /// <param name="pages">The file's page count, or 0 before the upload, when any options are accepted.</param>
-    public static PrintFileStatus Judge(int pages, PrintOptions options, int maxSheets)
+    public static PrintFileStatus Validate(int pages, PrintOptions options, int maxSheets)
     {
         if (pages == 0)
         {
@@ -86,7 +86,7 @@ internal sealed record PageRanges(string Text, long Count, int Last)
             return PrintFileStatus.NoSuchPage;
         }
 
-        return Sheets(pages, options) > maxSheets ? PrintFileStatus.TooManySheets : PrintFileStatus.Done;
+        return CountSheets(pages, options) > maxSheets ? PrintFileStatus.TooManySheets : PrintFileStatus.Done;
     }
 
     /// <summary>Parses a positive page number, capped at <see cref="int.MaxValue"/>. Returns null if invalid.</summary>

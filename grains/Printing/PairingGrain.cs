@@ -8,7 +8,7 @@ internal sealed class PairingGrain([PersistentState("pairing")] IPersistentState
         IMayBeEmpty
 {
     private const string ExpiryReminder = "expiry";
-    private static readonly TimeSpan ExpiryRetryInterval = TimeSpan.FromHours(1);
+    private static readonly TimeSpan s_expiryRetryInterval = TimeSpan.FromHours(1);
 
     private PairedKiosk? Unexpired => state.RecordExists && state.State.Until > time.GetUtcNow() ? state.State : null;
 
@@ -22,7 +22,7 @@ internal sealed class PairingGrain([PersistentState("pairing")] IPersistentState
         }
 
         // Register the reminder before writing the state, so that an abandoned pairing is always deleted.
-        await this.RegisterOrUpdateReminder(ExpiryReminder, until - time.GetUtcNow(), ExpiryRetryInterval);
+        await this.RegisterOrUpdateReminder(ExpiryReminder, until - time.GetUtcNow(), s_expiryRetryInterval);
         await this.StoreAsync(state, new PairedKiosk { Kiosk = kiosk, Until = until });
         return true;
     }
@@ -60,7 +60,7 @@ internal sealed class PairingGrain([PersistentState("pairing")] IPersistentState
         if (existing.Name is not null)
         {
             // Clear the state before the caller creates the API token, so that only one concurrent caller gets one.
-            await this.OrDeactivateAsync(state.ClearStateAsync);
+            await this.WriteOrDeactivateAsync(state.ClearStateAsync);
         }
 
         return new(IsKnown: true, existing.Name, existing.ConfirmedBy, existing.TokenExpiresAt);
@@ -76,7 +76,7 @@ internal sealed class PairingGrain([PersistentState("pairing")] IPersistentState
 
         if (state.RecordExists)
         {
-            await this.OrDeactivateAsync(state.ClearStateAsync);
+            await this.WriteOrDeactivateAsync(state.ClearStateAsync);
         }
 
         if (await this.GetReminder(ExpiryReminder) is { } reminder)

@@ -11,10 +11,10 @@ internal sealed class PrintFacts(Tables tables)
     /// <summary>Appends a print, idempotently by ID, and queues its webhook event in the same write.</summary>
     public async ValueTask AddAsync(PrintFact fact, CancellationToken cancellationToken)
     {
-        WebhookEvent[] events = [WebhookEvent.OfPrint(fact)];
+        WebhookEvent[] events = [WebhookEvent.FromPrint(fact)];
         await tables.WriteAsync(
             $"""
-            {WebhookQueue.Insert(tables, events)}
+            {WebhookQueue.BuildInsertSql(tables, events)}
             INSERT INTO print_fact (id, file, member, terminal, at, sheets)
             VALUES (@Id, @File, @Member, @Terminal, @At, @Sheets)
             ON CONFLICT (id) DO NOTHING
@@ -81,7 +81,7 @@ internal sealed class PrintFacts(Tables tables)
         string GetLocalDay(PrintSum sum)
         {
             var start = DateTimeOffset.UnixEpoch.AddTicks(long.Parse(sum.Key!) * quarter);
-            return $"{zone.LocalOf(start):yyyy-MM-dd}";
+            return $"{zone.ToLocalTime(start):yyyy-MM-dd}";
         }
     }
 }
@@ -94,13 +94,13 @@ internal sealed class MemberDirectory(Tables tables)
     private const int ReplaceLockId = 2;
 
     private string AnyNumberSql =>
-        $"union_number IN {tables.Each("@numbers")} OR student_number IN {tables.Each("@numbers")}";
+        $"union_number IN {tables.JsonValues("@numbers")} OR student_number IN {tables.JsonValues("@numbers")}";
 
     /// <summary>
     /// Returns the surname and the last two characters of a number, to distinguish members with the same surname. The
     /// full number is hidden because a surname and a number are a member's only credentials.
     /// </summary>
-    public static string LabelOf(PrintOwner member)
+    public static string GetLabel(PrintOwner member)
     {
         var number = member.UnionNumber ?? member.StudentNumber;
         var suffix = number is { Length: > 4 } ? number[^2..] : "";
@@ -146,9 +146,9 @@ internal sealed class MemberDirectory(Tables tables)
         [
             .. members.SelectMany(member => (string?[])[member.UnionNumber, member.StudentNumber]).OfType<string>(),
         ];
-        var known = await SimilarAsync(numbers, cancellationToken);
-        var byUnion = known.ToLookup(old => KeyOf(old.UnionNumber));
-        var byStudent = known.ToLookup(old => KeyOf(old.StudentNumber));
+        var known = await FindByNumberAsync(numbers, cancellationToken);
+        var byUnion = known.ToLookup(old => NormalizeNumber(old.UnionNumber));
+        var byStudent = known.ToLookup(old => NormalizeNumber(old.StudentNumber));
         var replaced = new HashSet<long>();
         var rows = members
             .Select(member =>
@@ -173,19 +173,19 @@ internal sealed class MemberDirectory(Tables tables)
                 ) =>
                     number is null
                         ? []
-                        : by[KeyOf(number)]
+                        : by[NormalizeNumber(number)]
                             .Where(old => getNumber(old) == number || NameKey.AreSame(old.Surname, member.Surname))
                             .Select(old => old.Id);
             })
             .ToList();
-        var items = tables.Rows(
+        var items = tables.JsonRows(
             "@rows",
             "id bigint, surname text, union_number text, student_number text, search_key text"
         );
-        var replacedRows = tables.Rows("@replaced", "id bigint");
+        var replacedRows = tables.JsonRows("@replaced", "id bigint");
         await tables.WriteAsync(
             $"""
-            {tables.OneAtATime(ReplaceLockId)} DELETE FROM print_member WHERE id IN (SELECT id FROM {replacedRows})
+            {tables.AdvisoryLockSql(ReplaceLockId)} DELETE FROM print_member WHERE id IN (SELECT id FROM {replacedRows})
               OR union_number IN (SELECT union_number FROM {items})
               OR student_number IN (SELECT student_number FROM {items});
             INSERT INTO print_member (id, surname, union_number, student_number, search_key)
@@ -212,7 +212,7 @@ internal sealed class MemberDirectory(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        var candidates = await SimilarAsync(number, cancellationToken);
+        var candidates = await FindByNumberAsync(number, cancellationToken);
         return candidates
             .Where(member => NameKey.AreSame(member.Surname, surname) && (students || member.UnionNumber is not null))
             .MinBy(Rank);
@@ -249,7 +249,7 @@ internal sealed class MemberDirectory(Tables tables)
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync(
-            $"{SelectSql} WHERE id IN (SELECT id FROM {tables.Rows("@rows", "id bigint")})",
+            $"{SelectSql} WHERE id IN (SELECT id FROM {tables.JsonRows("@rows", "id bigint")})",
             new { rows = JsonSerializer.Serialize(ids.Select(id => new { id })) },
             Read,
             cancellationToken
@@ -267,7 +267,7 @@ internal sealed class MemberDirectory(Tables tables)
             {
                 Search = string.Join(
                     ' ',
-                    (query.Search ?? "").Split(' ').Select(word => KeyOf(word) is [_, ..] key ? key : word)
+                    (query.Search ?? "").Split(' ').Select(word => NormalizeNumber(word) is [_, ..] key ? key : word)
                 ),
             },
             parameters: null,
@@ -300,7 +300,10 @@ internal sealed class MemberDirectory(Tables tables)
             // Comparing the length keeps SQLite from scanning the index entries of all empty keys.
             await tables.WriteAsync(
                 $"""
-                UPDATE print_member SET search_key = item.filled FROM {tables.Rows("@rows", "id bigint, filled text")}
+                UPDATE print_member SET search_key = item.filled FROM {tables.JsonRows(
+                    "@rows",
+                    "id bigint, filled text"
+                )}
                 WHERE print_member.id = item.id AND length(search_key) = 0
                 """,
                 new { rows = ColumnTypes.Json(rows) },
@@ -327,7 +330,7 @@ internal sealed class MemberDirectory(Tables tables)
     /// <summary>Returns the IDs of members with exactly this number, or else of a unique normalized match.</summary>
     public async ValueTask<List<long>> FindIdsAsync(string number, CancellationToken cancellationToken)
     {
-        var similar = await SimilarAsync(number, cancellationToken);
+        var similar = await FindByNumberAsync(number, cancellationToken);
         if (similar is [var only])
         {
             return [only.Id];
@@ -337,39 +340,49 @@ internal sealed class MemberDirectory(Tables tables)
         return [.. exact.Select(member => member.Id)];
     }
 
-    private ValueTask<ImmutableArray<PrintOwner>> SimilarAsync(string number, CancellationToken cancellationToken) =>
+    private ValueTask<ImmutableArray<PrintOwner>> FindByNumberAsync(
+        string number,
+        CancellationToken cancellationToken
+    ) =>
         tables.ListAsync(
             $"""
             {SelectSql} WHERE {NormalizeSql("union_number")} = @key OR {NormalizeSql("student_number")} = @key
               OR union_number = @number OR student_number = @number
             """,
-            new { number, key = KeyOf(number) },
+            new { number, key = NormalizeNumber(number) },
             Read,
             cancellationToken
         );
 
     /// <summary>Returns the members who have one of these numbers, ignoring spaces, dashes and leading zeros.</summary>
-    public ValueTask<ImmutableArray<PrintOwner>> SimilarAsync(string[] numbers, CancellationToken cancellationToken) =>
+    public ValueTask<ImmutableArray<PrintOwner>> FindByNumberAsync(
+        string[] numbers,
+        CancellationToken cancellationToken
+    ) =>
         tables.ListAsync(
             $"""
-            {SelectSql} WHERE {NormalizeSql("union_number")} IN {tables.Each("@keys")}
-              OR {NormalizeSql("student_number")} IN {tables.Each("@keys")} OR {AnyNumberSql}
+            {SelectSql} WHERE {NormalizeSql("union_number")} IN {tables.JsonValues("@keys")}
+              OR {NormalizeSql("student_number")} IN {tables.JsonValues("@keys")} OR {AnyNumberSql}
             """,
-            new { numbers = JsonSerializer.Serialize(numbers), keys = JsonSerializer.Serialize(numbers.Select(KeyOf)) },
+            new
+            {
+                numbers = JsonSerializer.Serialize(numbers),
+                keys = JsonSerializer.Serialize(numbers.Select(NormalizeNumber)),
+            },
             Read,
             cancellationToken
         );
 
     private static string GetSearchKey(NewMember member)
     {
-        var surname = NameKey.Of(member.Surname);
-        var unionNumber = NameKey.Of(member.UnionNumber ?? "");
-        var studentNumber = NameKey.Of(member.StudentNumber ?? "");
-        return ColumnText.Cut($"{surname} {unionNumber} {studentNumber}");
+        var surname = NameKey.From(member.Surname);
+        var unionNumber = NameKey.From(member.UnionNumber ?? "");
+        var studentNumber = NameKey.From(member.StudentNumber ?? "");
+        return ColumnText.Truncate($"{surname} {unionNumber} {studentNumber}");
     }
 
     /// <summary>Removes white space, dashes, invisible format characters and leading zeros from a number.</summary>
-    public static string? KeyOf(string? number)
+    public static string? NormalizeNumber(string? number)
     {
         if (number is null)
         {
@@ -383,7 +396,7 @@ internal sealed class MemberDirectory(Tables tables)
         return string.Concat(significant).TrimStart('0');
     }
 
-    /// <summary>Returns the SQL counterpart of <see cref="KeyOf"/>. It must match the expression indexes.</summary>
+    /// <summary>Returns the SQL counterpart of <see cref="NormalizeNumber"/>. It must match the expression indexes.</summary>
     private static string NormalizeSql(string column) => $"ltrim(replace(replace({column}, ' ', ''), '-', ''), '0')";
 
     private static PrintOwner Read(DbDataReader row) =>
@@ -391,12 +404,12 @@ internal sealed class MemberDirectory(Tables tables)
 }
 
 /// <summary>Tracks the number and size of stored files per member and per IP address, for storage quotas.</summary>
-internal sealed class KeptFiles(Tables tables, TimeProvider time)
+internal sealed class StorageUsageStore(Tables tables, TimeProvider time)
 {
     /// <summary>Records an entry and returns the resulting totals for its member and its IP address.</summary>
     /// <remarks>An existing entry is updated, but an unfinished upload never extends its expiry.</remarks>
     /// <exception cref="IOException">The database is unavailable.</exception>
-    public async ValueTask<KeptSum> KeepAsync(KeptFile file, CancellationToken cancellationToken)
+    public async ValueTask<StorageUsage> RecordAsync(StorageUsageEntry file, CancellationToken cancellationToken)
     {
         await tables.WriteAsync(
             """
@@ -413,7 +426,7 @@ internal sealed class KeptFiles(Tables tables, TimeProvider time)
         var totals = await tables.FindAsync(
             $"SELECT {UsageSql("member")}, {UsageSql("address")} FROM print_kept own WHERE id = @Id",
             new { file.Id, now = time.GetUtcNow() },
-            row => new KeptSum(row.GetInt64(0), row.GetInt64(1), row.GetInt64(2), row.GetInt64(3)),
+            row => new StorageUsage(row.GetInt64(0), row.GetInt64(1), row.GetInt64(2), row.GetInt64(3)),
             cancellationToken
         );
         return totals!;
@@ -421,7 +434,7 @@ internal sealed class KeptFiles(Tables tables, TimeProvider time)
 
     /// <summary>Deletes one entry or the entries of one file, and purges all expired entries.</summary>
     /// <remarks>Unfinished uploads of a deleted file still occupy the disk, so their entries stay.</remarks>
-    public async ValueTask ForgetAsync(Guid id, CancellationToken cancellationToken) =>
+    public async ValueTask RemoveAsync(Guid id, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             "DELETE FROM print_kept WHERE id = @id OR (file = @id AND upload_key IS NULL) OR until < @now",
             new { id, now = time.GetUtcNow() },
@@ -430,7 +443,11 @@ internal sealed class KeptFiles(Tables tables, TimeProvider time)
 
     /// <summary>Makes the earlier uploads with the same key expire within <paramref name="grace"/>.</summary>
     /// <returns>Whether any of them still counts against the quota.</returns>
-    public async ValueTask<bool> SupersedeAsync(KeptFile upload, TimeSpan grace, CancellationToken cancellationToken)
+    public async ValueTask<bool> SupersedeAsync(
+        StorageUsageEntry upload,
+        TimeSpan grace,
+        CancellationToken cancellationToken
+    )
     {
         var now = time.GetUtcNow();
         var count = await tables.WriteAsync(
@@ -452,7 +469,7 @@ internal sealed class KeptFiles(Tables tables, TimeProvider time)
     }
 
     /// <summary>Returns whether an unfinished upload has neither been superseded nor expired.</summary>
-    public ValueTask<bool> IsCurrentAsync(KeptFile upload, CancellationToken cancellationToken) =>
+    public ValueTask<bool> IsCurrentAsync(StorageUsageEntry upload, CancellationToken cancellationToken) =>
         tables.FindAsync(
             "SELECT 1 FROM print_kept WHERE id = @Id AND until = @Until AND until > @now",
             new
@@ -474,7 +491,7 @@ internal sealed class KeptFiles(Tables tables, TimeProvider time)
 }
 
 /// <summary>Finds files by scanning the grain state table, so that reserving a PIN needs no index write.</summary>
-internal sealed class StoredFiles(OrleansDatabase database, TimeProvider time)
+internal sealed class PrintFileScanner(OrleansDatabase database, TimeProvider time)
 {
     private static readonly JsonStateSerializer s_serializer = new();
 
@@ -554,7 +571,7 @@ internal sealed record NewMember(string Surname, string? UnionNumber, string? St
 /// <param name="Bytes">The size in bytes, or 0 before the upload.</param>
 /// <param name="Until">When the entry expires.</param>
 /// <param name="UploadKey">Set while the upload is unfinished. An upload and its retries have the same key.</param>
-internal sealed record KeptFile(
+internal sealed record StorageUsageEntry(
     Guid Id,
     Guid File,
     long? Member,
@@ -565,7 +582,7 @@ internal sealed record KeptFile(
 );
 
 /// <summary>The storage used by one member and by one IP address.</summary>
-internal sealed record KeptSum(long MemberFiles, long MemberBytes, long AddressFiles, long AddressBytes);
+internal sealed record StorageUsage(long MemberFiles, long MemberBytes, long AddressFiles, long AddressBytes);
 
 /// <summary>Stores the content of uploaded files where every process can access it.</summary>
 internal interface IFileStore

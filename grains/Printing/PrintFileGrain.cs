@@ -12,7 +12,7 @@ internal sealed class PrintFileGrain(
 ) : Grain, IPrintFileGrain, IMayBeEmpty
 {
     /// <summary>Requests from the same terminal within this time count as one print.</summary>
-    private static readonly TimeSpan DeduplicationWindow = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_deduplicationWindow = TimeSpan.FromMinutes(1);
 
     private readonly PrintingOptions _options = options.Value;
 
@@ -88,7 +88,7 @@ internal sealed class PrintFileGrain(
         }
 
         var now = time.GetUtcNow();
-        if (file.Terminal != terminal || now - file.TakenAt >= DeduplicationWindow)
+        if (file.Terminal != terminal || now - file.TakenAt >= s_deduplicationWindow)
         {
             var print = new PrintFact(
                 Guid.NewGuid(),
@@ -118,13 +118,13 @@ internal sealed class PrintFileGrain(
             }
 
             await StoreAsync(file with { Terminal = terminal, TakenAt = now });
-            await list.SetProgressAsync([FileProgress.Of(print)], CancellationToken.None);
+            await list.SetProgressAsync([FileProgress.From(print)], CancellationToken.None);
         }
 
         return new(IsInQuota: true, _file!.Describe(Pin));
     }
 
-    public async Task<bool> BindJobAsync(Guid file, PrintJobPlace job)
+    public async Task<bool> BindJobAsync(Guid file, PrintJobLocation job)
     {
         if (Unexpired is not { StoredName: not null } existing || existing.Id != file)
         {
@@ -151,11 +151,11 @@ internal sealed class PrintFileGrain(
         if (job is null || job.QueuedAt < file.TakenAt)
         {
             var counted = await list.ListPrintsAsync([file.Id], CancellationToken.None);
-            prints = counted.Select(row => FileProgress.Of(row.Print));
+            prints = counted.Select(row => FileProgress.From(row.Print));
         }
         else
         {
-            prints = [FileProgress.Of(file.Id, file.Job!.Terminal, job)];
+            prints = [FileProgress.From(file.Id, file.Job!.Terminal, job)];
         }
 
         await list.PutAsync(file.Describe(Pin), file.ExpiresAt.AddHours(-_options.StorageTime), CancellationToken.None);
@@ -196,7 +196,7 @@ internal sealed class PrintFileGrain(
             return new(PrintFileStatus.AlreadyUploaded, file.Describe(Pin));
         }
 
-        var status = PageRanges.Judge(next.Pages, next.Options, _options.MaxPageCount);
+        var status = PageRanges.Validate(next.Pages, next.Options, _options.MaxPageCount);
         if (status is PrintFileStatus.Done && next != file)
         {
             await StoreAsync(next);
@@ -235,7 +235,7 @@ internal sealed class PrintFileGrain(
             await files.DeleteAsync(name, CancellationToken.None);
         }
 
-        await this.OrDeactivateAsync(state.ClearStateAsync);
+        await this.WriteOrDeactivateAsync(state.ClearStateAsync);
         _file = null;
     }
 }
@@ -265,7 +265,7 @@ internal sealed record StoredPrintFile(
     long Bytes,
     string? Terminal,
     DateTimeOffset? TakenAt,
-    PrintJobPlace? Job
+    PrintJobLocation? Job
 )
 {
     public PrintFileInfo Describe(string pin) =>
@@ -277,7 +277,7 @@ internal sealed record StoredPrintFile(
             Options,
             StoredName,
             Pages,
-            StoredName is null ? 0 : (int)PageRanges.Sheets(Pages, Options),
+            StoredName is null ? 0 : (int)PageRanges.CountSheets(Pages, Options),
             ExpiresAt,
             Job,
             Terminal,

@@ -15,9 +15,9 @@ internal sealed class PrintFileList(Tables tables, TimeProvider time)
     /// <summary>Adds a file, or updates its sheets.</summary>
     public async Task PutAsync(PrintFileInfo file, DateTimeOffset at, CancellationToken cancellationToken)
     {
-        var name = ColumnText.Cut(file.Name);
-        var owner = file.Owner is null ? null : MemberDirectory.LabelOf(file.Owner);
-        var key = $"{NameKey.Of(file.Owner?.Surname ?? "")} {NameKey.Of(name)}";
+        var name = ColumnText.Truncate(file.Name);
+        var owner = file.Owner is null ? null : MemberDirectory.GetLabel(file.Owner);
+        var key = $"{NameKey.From(file.Owner?.Surname ?? "")} {NameKey.From(name)}";
         await tables.WriteAsync(
             $"""
             INSERT INTO print_file (id, pin, name, owner, search_key, sheets, expires_at, at, stage)
@@ -50,15 +50,15 @@ internal sealed class PrintFileList(Tables tables, TimeProvider time)
                 print.File,
                 print.Terminal,
                 print.Job,
-                At = ColumnTypes.Number(print.At),
+                At = ColumnTypes.ToTicks(print.At),
                 Stage = GetStage(print.State),
                 State = (int)print.State,
-                Reason = print.Reason is null ? null : ColumnText.Cut(print.Reason),
+                Reason = print.Reason is null ? null : ColumnText.Truncate(print.Reason),
             })
             .ToList();
         if (rows.Count > 0)
         {
-            var items = tables.Rows(
+            var items = tables.JsonRows(
                 "@rows",
                 "file uuid, terminal text, job uuid, at bigint, stage text, state integer, reason text"
             );
@@ -130,7 +130,7 @@ internal sealed class PrintFileList(Tables tables, TimeProvider time)
             $"""
             SELECT fact.id, fact.file, fact.member, fact.terminal, fact.at, fact.sheets, refund.id
             FROM print_fact fact LEFT JOIN print_grant refund ON refund.member = fact.member AND refund.id = fact.id
-            WHERE fact.file IN (SELECT id FROM {tables.Rows("@rows", "id uuid")}) ORDER BY fact.place
+            WHERE fact.file IN (SELECT id FROM {tables.JsonRows("@rows", "id uuid")}) ORDER BY fact.place
             """,
             new { rows = ColumnTypes.Json(files.Select(id => new { id })) },
             row =>
@@ -204,10 +204,10 @@ internal sealed record FileProgress(
     string? Reason = null
 )
 {
-    public static FileProgress Of(Guid file, string terminal, PrintJobInfo job) =>
+    public static FileProgress From(Guid file, string terminal, PrintJobInfo job) =>
         new(file, terminal, job.Id, job.QueuedAt, job.Progress.State, job.Progress.Reason);
 
-    public static FileProgress Of(PrintFact print) =>
+    public static FileProgress From(PrintFact print) =>
         new(print.File, print.Terminal, Job: null, print.At, PrintState.Taken);
 }
 
@@ -217,17 +217,17 @@ internal sealed record FileProgress(
 /// </summary>
 internal sealed class PrintBackfill(
     MemberDirectory members,
-    StoredFiles stored,
+    PrintFileScanner stored,
     PrintFileList list,
     IGrainFactory grains,
     TimeProvider time,
     ILogger<PrintBackfill> logger
-) : PeriodicService(TimeSpan.FromHours(1), time, logger, first: TimeSpan.FromSeconds(10))
+) : PeriodicService(TimeSpan.FromHours(1), time, logger, initialDelay: TimeSpan.FromSeconds(10))
 {
     private const int MaxConcurrency = 8;
 
     protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
-        FanOut.StepsAsync(
+        FanOut.RunStepsAsync(
             [async () => await members.FillSearchKeysAsync(cancellationToken), () => AddFilesAsync(cancellationToken)],
             cancellationToken
         );

@@ -21,7 +21,7 @@ internal sealed class PrintQuotaGrain(
     private long Held => GetActiveReservations(time.GetUtcNow()).Sum(reservation => (long)reservation.Sheets);
 
     public override async Task OnActivateAsync(CancellationToken cancellationToken) =>
-        _limit = (await ReadMonthAsync()).Limit(_options);
+        _limit = (await ReadMonthAsync()).GetLimit(_options);
 
     public async Task<QuotaOutcome> ReserveAsync(ImmutableArray<SheetReservation> prints)
     {
@@ -31,7 +31,7 @@ internal sealed class PrintQuotaGrain(
         }
 
         var month = await ReadMonthAsync();
-        if (month.Left(_options, Held) is not { } left)
+        if (month.GetRemaining(_options, Held) is not { } left)
         {
             return new(IsReserved: true, long.MaxValue);
         }
@@ -69,13 +69,13 @@ internal sealed class PrintQuotaGrain(
 
     public async Task SetLimitAsync(int? sheets)
     {
-        await this.OrDeactivateAsync(() => store.SetLimitAsync(Member, sheets, CancellationToken.None));
+        await this.WriteOrDeactivateAsync(() => store.SetLimitAsync(Member, sheets, CancellationToken.None));
         _limit = sheets ?? _options.MonthlySheets;
     }
 
     public async Task<bool> GrantAsync(Guid id, int sheets)
     {
-        if (sheets < 0 && (await ReadMonthAsync()).Left(_options, Held) < -sheets)
+        if (sheets < 0 && (await ReadMonthAsync()).GetRemaining(_options, Held) < -sheets)
         {
             return await store.HasGrantAsync(id, Member, CancellationToken.None);
         }

@@ -66,7 +66,7 @@ internal sealed class PrinterStore(Tables tables, TimeProvider time)
     public const int MaxJobs = 200;
 
     /// <summary>A job still open after this time counts as aborted: its client or API process is gone.</summary>
-    public static readonly TimeSpan JobPatience = TimeSpan.FromMinutes(20);
+    public static readonly TimeSpan JobTimeout = TimeSpan.FromMinutes(20);
 
     private const int AddLockId = 20;
     private const string SelectPrintersSql = "SELECT id, member, surname, language, mail FROM print_printer";
@@ -87,7 +87,7 @@ internal sealed class PrinterStore(Tables tables, TimeProvider time)
     {
         var added = await tables.WriteAsync(
             $"""
-            {tables.OneAtATime(AddLockId)}
+            {tables.AdvisoryLockSql(AddLockId)}
             INSERT INTO print_printer (id, member, surname, language, mail_code, created_at)
             SELECT @Id, @Member, @Surname, @Language, 'unused ' || @Id, @now
             WHERE (SELECT count(*) FROM print_printer WHERE member = @Member AND surname = @Surname) < {MaxPrinters}
@@ -162,8 +162,8 @@ internal sealed class PrinterStore(Tables tables, TimeProvider time)
             {
                 printer,
                 file,
-                name = ColumnText.Cut(name),
-                user = ColumnText.Cut(user),
+                name = ColumnText.Truncate(name),
+                user = ColumnText.Truncate(user),
                 ticket = ColumnTypes.Json(ticket),
                 now = time.GetUtcNow(),
             },
@@ -228,14 +228,14 @@ internal sealed class PrinterStore(Tables tables, TimeProvider time)
 
     /// <summary>Deletes old jobs and the printers of deleted members, in batches.</summary>
     /// <remarks>Also deletes the confirmation codes that no longer count for a rate limit.</remarks>
-    public async Task ForgetAsync(DateTimeOffset before, CancellationToken cancellationToken)
+    public async Task PurgeAsync(DateTimeOffset before, CancellationToken cancellationToken)
     {
         await tables.WriteAsync(
             "DELETE FROM print_mail_code WHERE created_at < @since",
             new { since = time.GetUtcNow() - MailCodeStore.Window },
             cancellationToken
         );
-        await Tables.DeleteInStepsAsync(limit =>
+        await Tables.DeleteInBatchesAsync(limit =>
             tables.WriteAsync(
                 """
                 DELETE FROM print_printer_job
@@ -245,7 +245,7 @@ internal sealed class PrinterStore(Tables tables, TimeProvider time)
                 cancellationToken
             )
         );
-        await Tables.DeleteInStepsAsync(limit =>
+        await Tables.DeleteInBatchesAsync(limit =>
             tables.WriteAsync(
                 """
                 DELETE FROM print_printer WHERE id IN (
@@ -275,7 +275,7 @@ internal sealed class PrinterStore(Tables tables, TimeProvider time)
             row.TimeOrNull(8),
             row.TextOrNull(9)
         );
-        var deadline = job.CreatedAt + JobPatience;
+        var deadline = job.CreatedAt + JobTimeout;
         if (job.HasEnded || deadline > time.GetUtcNow())
         {
             return job;

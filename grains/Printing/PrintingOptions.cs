@@ -161,7 +161,7 @@ internal sealed class PrintingOptions : ISettings
     [NotSecret]
     public string? Converter { get; set; }
 
-    public IEnumerable<string> Problems()
+    public IEnumerable<string> Validate()
     {
         var isUnsetOrSocketPath = Converter is null or (['/', ..] and { Length: < 100 });
         var isHostAndPort = Uri.TryCreate($"tcp://{Converter}", UriKind.Absolute, out var address) && address.Port > 0;

@@ -10,19 +10,19 @@ internal sealed class QuotaStore(Tables tables, TimeProvider time)
         CancellationToken cancellationToken
     )
     {
-        var today = zone.LocalOf(time.GetUtcNow()).Date;
+        var today = zone.ToLocalTime(time.GetUtcNow()).Date;
         var first = today.AddDays(1 - today.Day);
         return tables.ListAsync(
             $"""
             SELECT item.id, (SELECT sheets FROM print_limit WHERE member = item.id),
               {SumSql("print_grant")}, {SumSql("print_fact")}
-            FROM {tables.Rows("@rows", "id bigint")}
+            FROM {tables.JsonRows("@rows", "id bigint")}
             """,
             new
             {
                 rows = ColumnTypes.Json(members.Select(id => new { id })),
-                since = zone.InstantOf(first),
-                until = zone.InstantOf(first.AddMonths(1)),
+                since = zone.ToInstant(first),
+                until = zone.ToInstant(first.AddMonths(1)),
             },
             row => new MemberMonth(
                 row.GetInt64(0),
@@ -81,8 +81,8 @@ internal sealed class QuotaStore(Tables tables, TimeProvider time)
 /// <param name="Granted">The sum of grants and refunds, minus deductions.</param>
 internal sealed record MemberMonth(long Member, int? OwnLimit, long Granted, long Printed)
 {
-    public int? Limit(PrintingOptions options) => OwnLimit ?? options.MonthlySheets;
+    public int? GetLimit(PrintingOptions options) => OwnLimit ?? options.MonthlySheets;
 
     /// <summary>Returns the remaining sheets, or null without a limit. Negative if usage exceeds the limit.</summary>
-    public long? Left(PrintingOptions options, long held) => Limit(options) + Granted - Printed - held;
+    public long? GetRemaining(PrintingOptions options, long held) => GetLimit(options) + Granted - Printed - held;
 }

@@ -12,20 +12,20 @@ internal sealed partial class TerminalGrain
     private const int MaxClaims = 30;
 
     /// <summary>How long a connection stays active without renewal, for example after its API process died.</summary>
-    private static readonly TimeSpan LeaseDuration = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan s_leaseDuration = TimeSpan.FromSeconds(90);
 
     /// <summary>The interval at which items are resent until the terminal takes them.</summary>
-    private static readonly TimeSpan RedeliveryInterval = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_redeliveryInterval = TimeSpan.FromSeconds(30);
 
     /// <summary>Defers cleanup so that, when many terminals connect together, each gets its token first.</summary>
-    private static readonly TimeSpan CleanupDelay = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_cleanupDelay = TimeSpan.FromSeconds(1);
 
     private TerminalConnection? _connection;
     private IGrainTimer? _rotationTimer;
     private IGrainTimer? _cleanupTimer;
 
     private bool IsConnected =>
-        _connection is { } connection && time.GetUtcNow() - connection.RenewedAt < LeaseDuration;
+        _connection is { } connection && time.GetUtcNow() - connection.RenewedAt < s_leaseDuration;
 
     private TimeSpan DisplayDuration => TimeSpan.FromSeconds(_options.QrTokenTtl);
 
@@ -52,7 +52,7 @@ internal sealed partial class TerminalGrain
             await _connection.Observer.OnPushAsync(new ReplacedPush());
         }
 
-        var next = await WithNextTokenAsync(_state.Lose(time.GetUtcNow()));
+        var next = await WithNextTokenAsync(_state.Disconnect(time.GetUtcNow()));
         await StoreAsync(next with { SeenAt = time.GetUtcNow() });
         SetConnection(command.Connection, observer, command.Abilities);
         await PushItemsAsync();
@@ -80,7 +80,7 @@ internal sealed partial class TerminalGrain
             }
         }
 
-        if (time.GetUtcNow() - _connection!.OfferedAt >= RedeliveryInterval)
+        if (time.GetUtcNow() - _connection!.OfferedAt >= s_redeliveryInterval)
         {
             await PushItemsAsync();
         }
@@ -114,7 +114,7 @@ internal sealed partial class TerminalGrain
             _connection = null;
             StopTimers();
             var now = time.GetUtcNow();
-            await StoreAsync(_state.Lose(now) with { SeenAt = now });
+            await StoreAsync(_state.Disconnect(now) with { SeenAt = now });
         }
     }
 
@@ -130,7 +130,7 @@ internal sealed partial class TerminalGrain
 
         await GrainFactory.GetQrTokenGrain(claim).BindAsync(Id, now + lifetime);
         var oldest = valid.Where(known => known.IsClaim).ElementAtOrDefault(MaxClaims - 1);
-        var others = _state.Tokens.Select(known => known.Text == token || known == oldest ? known.Used() : known);
+        var others = _state.Tokens.Select(known => known.Text == token || known == oldest ? known.Invalidate() : known);
         var next = _state with { Tokens = [new StoredQrToken(claim, now, now + lifetime, IsClaim: true), .. others] };
         if (IsConnected)
         {
@@ -159,7 +159,7 @@ internal sealed partial class TerminalGrain
 
     /// <summary>Starts the cleanup timer unless it is running. Resetting it could starve a busy terminal.</summary>
     private void ScheduleCleanup() =>
-        _cleanupTimer ??= this.RegisterGrainTimer(CleanUpTokensAsync, CleanupDelay, Timeout.InfiniteTimeSpan);
+        _cleanupTimer ??= this.RegisterGrainTimer(CleanUpTokensAsync, s_cleanupDelay, Timeout.InfiniteTimeSpan);
 
     private void StopTimers()
     {
@@ -205,7 +205,7 @@ internal sealed partial class TerminalGrain
         );
         if (before.Spare is { } old && old != spare)
         {
-            kept = kept.Prepend(old.Used());
+            kept = kept.Prepend(old.Invalidate());
         }
 
         if (_rotationTimer is not null)
@@ -340,7 +340,7 @@ internal sealed class QrTokenGrain(
     {
         if (state.RecordExists && state.State.Terminal == terminal)
         {
-            await this.OrDeactivateAsync(state.ClearStateAsync);
+            await this.WriteOrDeactivateAsync(state.ClearStateAsync);
         }
 
         DeactivateOnIdle();

@@ -23,14 +23,14 @@ internal sealed partial class TerminalGrain(
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
-        _state = state.RecordExists ? state.State.Whole() : TerminalState.None;
+        _state = state.RecordExists ? state.State.Normalize() : TerminalState.None;
         return Task.CompletedTask;
     }
 
     public Task<QueueStatus> PrintAsync(QueuePrint command) =>
         QueueAsync(new TerminalItem(command.Id, command.Files, Command: null), command.Token);
 
-    public Task<QueueStatus> CommandAsync(Guid id, TerminalCommand command) =>
+    public Task<QueueStatus> QueueCommandAsync(Guid id, TerminalCommand command) =>
         QueueAsync(new TerminalItem(id, Files: [], command), token: null);
 
     public Task<PrintJobInfo?> GetJobAsync(Guid job) =>
@@ -93,16 +93,16 @@ internal sealed partial class TerminalGrain(
         await StoreAsync(_state with { IsRemoved = true });
     }
 
-    public async Task SentAsync(Guid connection, ImmutableArray<Guid> items)
+    public async Task MarkSentAsync(Guid connection, ImmutableArray<Guid> items)
     {
         if (_connection?.Id == connection && _state.Items.Any(item => items.Contains(item.Item.Id)))
         {
             // Persist this so that a reboot command is not sent again after the terminal restarts.
-            await StoreAsync(_state.SendPlain(items));
+            await StoreAsync(_state.MarkSentWithoutId(items));
         }
     }
 
-    public async Task FetchedAsync(string storedName)
+    public async Task MarkFetchedAsync(string storedName)
     {
         var isAcknowledging = _connection?.Abilities.Acknowledges == true;
         if (_state.FindUnfetched(storedName) is not var (item, file) || (isAcknowledging && !item.IsPlain))
@@ -111,7 +111,7 @@ internal sealed partial class TerminalGrain(
         }
 
         await RecordPrintAsync(file);
-        await StoreAsync(_state.Fetch(item, file));
+        await StoreAsync(_state.MarkFetched(item, file));
         await GrainFactory.ReleaseSheetsAsync([file]);
     }
 
@@ -124,7 +124,7 @@ internal sealed partial class TerminalGrain(
 
         if (!found.IsTaken)
         {
-            await StoreAsync(_state.Take(found, time.GetUtcNow()));
+            await StoreAsync(_state.Acknowledge(found, time.GetUtcNow()));
         }
 
         return true;
@@ -142,7 +142,7 @@ internal sealed partial class TerminalGrain(
         var hasPrinterChanged = reported.Printer?.Problem != _state.Printer?.Problem;
         if (_state.Find(item) is not { IsTaken: true } found)
         {
-            if (hasPrinterChanged && _state.Knows(item))
+            if (hasPrinterChanged && _state.Contains(item))
             {
                 await StoreAsync(reported);
             }
@@ -166,12 +166,12 @@ internal sealed partial class TerminalGrain(
         }
         else if (progress.State != found.Progress.State || hasPrinterChanged)
         {
-            await StoreAsync(reported.Put(next));
+            await StoreAsync(reported.Replace(next));
         }
         else
         {
             // A change of the sheet counter alone is not worth a write, so keep it in memory.
-            _state = reported.Put(next);
+            _state = reported.Replace(next);
         }
     }
 
@@ -182,7 +182,7 @@ internal sealed partial class TerminalGrain(
                 IsConnected,
                 IsConnected ? time.GetUtcNow() : _state.SeenAt,
                 _state.Items.Count(item => !item.IsTaken),
-                [.. _state.Jobs()],
+                [.. _state.GetJobs()],
                 _state.Printer,
                 _state.Items.Count(item => item.Item.Command is null)
             )
@@ -191,7 +191,7 @@ internal sealed partial class TerminalGrain(
     /// <summary>Queues an item idempotently. If a QR token is given, validates and consumes it.</summary>
     private async Task<QueueStatus> QueueAsync(TerminalItem item, string? token)
     {
-        if (_state.Knows(item.Id))
+        if (_state.Contains(item.Id))
         {
             return QueueStatus.Queued;
         }
@@ -210,7 +210,7 @@ internal sealed partial class TerminalGrain(
 
         var next = _state.Add(item, now) with
         {
-            Tokens = [.. _state.Tokens.Select(shown => shown.Text == token ? shown.Used() : shown)],
+            Tokens = [.. _state.Tokens.Select(shown => shown.Text == token ? shown.Invalidate() : shown)],
         };
         if (IsConnected)
         {
@@ -261,7 +261,7 @@ internal sealed partial class TerminalGrain(
         _state = next;
 
         static IEnumerable<(Guid, PrintState)> GetJobStates(TerminalState terminal) =>
-            terminal.Jobs().Select(job => (job.Id, job.Progress.State));
+            terminal.GetJobs().Select(job => (job.Id, job.Progress.State));
     }
 
     private async Task UpdateListAsync()
@@ -278,7 +278,7 @@ internal sealed partial class TerminalGrain(
         }
 
         IEnumerable<FileProgress> GetProgress(TerminalState terminal) =>
-            terminal.Jobs().SelectMany(job => (job.FileIds ?? []).Select(file => FileProgress.Of(file, Id, job)));
+            terminal.GetJobs().SelectMany(job => (job.FileIds ?? []).Select(file => FileProgress.From(file, Id, job)));
     }
 
     [LoggerMessage(

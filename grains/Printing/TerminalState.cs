@@ -7,8 +7,8 @@ internal sealed record TerminalState
     private const int MaxEndedJobs = 20;
 
     /// <summary>How long after a job was taken a final report is still expected.</summary>
-    private static readonly TimeSpan ReportTimeout = TimeSpan.FromDays(1);
-    private static readonly PrintProgress Waiting = new(PrintState.Queued, Sheet: null, Of: null, Reason: null);
+    private static readonly TimeSpan s_reportTimeout = TimeSpan.FromDays(1);
+    private static readonly PrintProgress s_waiting = new(PrintState.Queued, Sheet: null, Of: null, Reason: null);
 
     /// <summary>The state of a terminal that has never been used.</summary>
     public static TerminalState None { get; } =
@@ -45,7 +45,7 @@ internal sealed record TerminalState
     public bool IsRemoved { get; init; }
 
     /// <summary>Replaces the <c>default</c> arrays that deserialization can produce with empty ones.</summary>
-    public TerminalState Whole() =>
+    public TerminalState Normalize() =>
         this with
         {
             Tokens = Tokens.IsDefault ? [] : Tokens,
@@ -54,7 +54,7 @@ internal sealed record TerminalState
         };
 
     /// <summary>Returns the open jobs followed by the ended ones, each newest first.</summary>
-    public IEnumerable<PrintJobInfo> Jobs() =>
+    public IEnumerable<PrintJobInfo> GetJobs() =>
         Items.Where(item => item.Item.Command is null).Reverse().Select(item => item.Describe()).Concat(Ended);
 
     /// <summary>Updates the printer's status from a job report. Failures caused by the file are ignored.</summary>
@@ -70,7 +70,7 @@ internal sealed record TerminalState
             _ => this with { Printer = new(Problem: null, now) },
         };
 
-    public bool Knows(Guid id) => Find(id) is not null || Ended.Any(job => job.Id == id);
+    public bool Contains(Guid id) => Find(id) is not null || Ended.Any(job => job.Id == id);
 
     public StoredItem? Find(Guid id) => Items.FirstOrDefault(item => item.Item.Id == id);
 
@@ -91,30 +91,30 @@ internal sealed record TerminalState
     public TerminalState Add(TerminalItem item, DateTimeOffset now) =>
         this with
         {
-            Items = Items.Add(new StoredItem(item, now, TakenAt: null, Fetched: [], Waiting)),
+            Items = Items.Add(new StoredItem(item, now, TakenAt: null, Fetched: [], s_waiting)),
         };
 
-    public TerminalState Put(StoredItem item) =>
+    public TerminalState Replace(StoredItem item) =>
         this with
         {
             Items = [.. Items.Select(existing => existing.Item.Id == item.Item.Id ? item : existing)],
         };
 
     /// <summary>Marks a file as downloaded, and ends the job if that was its last file.</summary>
-    public TerminalState Fetch(StoredItem item, QueuedFile file)
+    public TerminalState MarkFetched(StoredItem item, QueuedFile file)
     {
         var next = item with
         {
             Fetched = item.Fetched.Add(file.Print),
             Progress = item.Progress with { State = PrintState.Taken },
         };
-        return next.Rest.Files.IsEmpty ? End(next) : Put(next);
+        return next.Rest.Files.IsEmpty ? End(next) : Replace(next);
     }
 
     /// <summary>Marks a job as acknowledged. An acknowledged command is complete.</summary>
-    public TerminalState Take(StoredItem item, DateTimeOffset now) =>
+    public TerminalState Acknowledge(StoredItem item, DateTimeOffset now) =>
         item.Item.Command is null
-            ? Put(item with { TakenAt = now, Progress = item.Progress with { State = PrintState.Taken } })
+            ? Replace(item with { TakenAt = now, Progress = item.Progress with { State = PrintState.Taken } })
             : End(item);
 
     /// <summary>Removes an item from the queue. A job is moved to <see cref="Ended"/>.</summary>
@@ -126,18 +126,18 @@ internal sealed record TerminalState
         };
 
     /// <summary>Marks items as sent without an ID, so that no acknowledgement is expected. Commands end.</summary>
-    public TerminalState SendPlain(ImmutableArray<Guid> items) =>
+    public TerminalState MarkSentWithoutId(ImmutableArray<Guid> items) =>
         Items
             .Where(item => items.Contains(item.Item.Id))
             .Aggregate(this, (next, item) =>
-                item.Item.Command is null ? next.Put(item with { IsPlain = true }) : next.End(item)
+                item.Item.Command is null ? next.Replace(item with { IsPlain = true }) : next.End(item)
             );
 
     /// <summary>
     /// Applies a disconnection. Acknowledged jobs become <see cref="PrintState.Unknown"/>, and end if they were taken
     /// more than a day ago. Other items will be sent again.
     /// </summary>
-    public TerminalState Lose(DateTimeOffset now)
+    public TerminalState Disconnect(DateTimeOffset now)
     {
         var items = Items.Select(item =>
             item.IsTaken
@@ -152,7 +152,7 @@ internal sealed record TerminalState
         );
         var lost = this with { Items = [.. items] };
         return lost
-            .Items.Where(item => item.TakenAt + ReportTimeout < now)
+            .Items.Where(item => item.TakenAt + s_reportTimeout < now)
             .Aggregate(lost, static (next, item) => next.End(item));
     }
 }
@@ -168,7 +168,7 @@ internal sealed record StoredQrToken(
 )
 {
     /// <summary>Returns an expired copy, which the next cleanup releases.</summary>
-    public StoredQrToken Used() =>
+    public StoredQrToken Invalidate() =>
         this with
         {
             ShownUntil = DateTimeOffset.MinValue,

@@ -10,11 +10,11 @@ internal static class Exit
     public const int Refused = 2;
 
     /// <summary>Writes each message on its own line to standard error, and returns the exit code.</summary>
-    public static int With(int code, params IEnumerable<string> sentences)
+    public static int With(int code, params IEnumerable<string> messages)
     {
-        foreach (var sentence in sentences)
+        foreach (var message in messages)
         {
-            Console.Error.WriteLine(sentence);
+            Console.Error.WriteLine(message);
         }
 
         return code;

@@ -18,7 +18,7 @@ internal sealed class ConnectionStringsOptions : ISettings
     /// </summary>
     public string? Redis { get; set; }
 
-    public IEnumerable<string> Problems()
+    public IEnumerable<string> Validate()
     {
         if (Actors is not null && PostgresSetup.Parse(Actors)?.Host is not { Length: > 0 })
         {
@@ -83,7 +83,7 @@ internal sealed class ClusterOptions : ISettings
     /// </summary>
     public bool Kubernetes { get; set; }
 
-    public IEnumerable<string> Problems()
+    public IEnumerable<string> Validate()
     {
         if (Endpoint is not null && !IsEndpoint(Endpoint))
         {
@@ -123,7 +123,7 @@ internal sealed class DataOptions : ISettings
 
     public string FullPath => System.IO.Path.GetFullPath(Path);
 
-    public IEnumerable<string> Problems() =>
+    public IEnumerable<string> Validate() =>
         Path.Contains('\0', StringComparison.Ordinal) ? ["Data:Path is not a path."] : [];
 }
 
@@ -155,7 +155,7 @@ internal sealed class PrometheusOptions : ISettings
     [NotSecret]
     public string? Listen { get; set; }
 
-    public IEnumerable<string> Problems()
+    public IEnumerable<string> Validate()
     {
         var isValid = Listen is null || (IPEndPoint.TryParse(Listen, out var endpoint) && endpoint.Port != 0);
         if (!isValid)
@@ -187,12 +187,12 @@ internal sealed class PublicOptions : ISettings
     /// <summary>
     /// The IANA time zone for calendar dates, schedules, emails and times without an offset. Default: Europe/Paris.
     /// </summary>
-    [AlsoNamed("Permits:TimeZone", "Bbb:TimeZone"), NotSecret]
+    [AlternativeNames("Permits:TimeZone", "Bbb:TimeZone"), NotSecret]
     public string TimeZone { get; set; } = "Europe/Paris";
 
     internal TimeZoneInfo Zone => TimeZones.Find(TimeZone);
 
-    public IEnumerable<string> Problems()
+    public IEnumerable<string> Validate()
     {
         if (
             Url is not null

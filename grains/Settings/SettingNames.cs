@@ -17,7 +17,7 @@ internal static class SettingNames
         var unknown = new SortedDictionary<string, string>(StringComparer.OrdinalIgnoreCase);
         foreach (var provider in configuration.Providers)
         {
-            foreach (var path in Leaves(provider, parent: null))
+            foreach (var path in GetLeafPaths(provider, parent: null))
             {
                 var section = path.Split(':')[0];
 
@@ -29,7 +29,7 @@ internal static class SettingNames
                             || catalog.IsSection(section);
                 if (shouldCheck && !catalog.IsFramework(section) && !catalog.IsKnown(path))
                 {
-                    unknown.TryAdd(path, Source(provider, path));
+                    unknown.TryAdd(path, DescribeSource(provider, path));
                 }
             }
         }
@@ -43,7 +43,9 @@ internal static class SettingNames
     public static string Suggest(string name, IEnumerable<string> names)
     {
         var best = names
-            .Select(candidate => (candidate, distance: Distance(name.ToUpperInvariant(), candidate.ToUpperInvariant())))
+            .Select(candidate =>
+                (candidate, distance: GetLevenshteinDistance(name.ToUpperInvariant(), candidate.ToUpperInvariant()))
+            )
             .OrderBy(pair => pair.distance)
             .FirstOrDefault();
         return best.candidate is not null && best.distance <= Math.Max(2, name.Length / 4)
@@ -51,7 +53,7 @@ internal static class SettingNames
             : "";
     }
 
-    private static string Source(IConfigurationProvider provider, string path) =>
+    private static string DescribeSource(IConfigurationProvider provider, string path) =>
         provider switch
         {
             EnvironmentVariablesConfigurationProvider =>
@@ -61,7 +63,7 @@ internal static class SettingNames
             _ => path,
         };
 
-    private static IEnumerable<string> Leaves(IConfigurationProvider provider, string? parent)
+    private static IEnumerable<string> GetLeafPaths(IConfigurationProvider provider, string? parent)
     {
         foreach (var key in provider.GetChildKeys([], parent).Distinct(StringComparer.OrdinalIgnoreCase))
         {
@@ -73,14 +75,14 @@ internal static class SettingNames
                 yield return path;
             }
 
-            foreach (var leaf in Leaves(provider, path))
+            foreach (var leaf in GetLeafPaths(provider, path))
             {
                 yield return leaf;
             }
         }
     }
 
-    private static int Distance(string a, string b)
+    private static int GetLevenshteinDistance(string a, string b)
     {
         var row = Enumerable.Range(0, b.Length + 1).ToArray();
         for (var i = 1; i <= a.Length; i++)

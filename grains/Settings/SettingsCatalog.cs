@@ -12,7 +12,7 @@ internal interface ISettings
     static abstract string Section { get; }
 
     /// <summary>Validates the section and returns one message per error. Each message names the setting.</summary>
-    IEnumerable<string> Problems() => [];
+    IEnumerable<string> Validate() => [];
 }
 
 /// <summary>
@@ -22,7 +22,7 @@ internal interface ISettings
 /// The names. For a setting, these are full paths such as <c>Mail:Username</c> or <c>MAIL_USERNAME</c>.
 /// </param>
 [AttributeUsage(AttributeTargets.Property)]
-internal sealed class AlsoNamedAttribute(params string[] names) : Attribute
+internal sealed class AlternativeNamesAttribute(params string[] names) : Attribute
 {
     public IReadOnlyList<string> Names => names;
 }
@@ -75,9 +75,9 @@ internal sealed class SettingsCatalog
     public IReadOnlyList<string> Read(IConfigurationRoot configuration, IServiceCollection services)
     {
         var problems = new List<string>(SettingNames.FindUnknown(configuration, this));
-        var inForce = new SettingsInForce(configuration);
-        inForce.AddFramework();
-        services.TryAddSingleton(inForce);
+        var effective = new EffectiveSettings(configuration);
+        effective.AddFramework();
+        services.TryAddSingleton(effective);
         foreach (var entry in _entries)
         {
             var value = entry.Register(services);
@@ -86,20 +86,21 @@ internal sealed class SettingsCatalog
             foreach (var (name, property) in entry.Properties)
             {
                 var section = configuration.GetSection($"{entry.Section}:{name}");
-                var given = IsBare(name) && !section.Exists() ? configuration.GetSection(name) : section;
-                sections[name] = Choose(configuration, given, property, problems);
-                SettingValue.Assign(value, property, sections[name], problems);
+                var configured =
+                    IsAllowedWithoutSection(name) && !section.Exists() ? configuration.GetSection(name) : section;
+                sections[name] = ResolveSection(configuration, configured, property, problems);
+                SettingBinder.Assign(value, property, sections[name], problems);
             }
 
             // Record the values only after all are bound, because one default can depend on another setting.
             foreach (var (name, property) in entry.Properties)
             {
-                inForce.Add($"{entry.Section}:{name}", value, property, sections[name]);
+                effective.Add($"{entry.Section}:{name}", value, property, sections[name]);
             }
 
             if (problems.Count == previousProblemCount)
             {
-                problems.AddRange(value.Problems());
+                problems.AddRange(value.Validate());
             }
         }
 
@@ -114,8 +115,12 @@ internal sealed class SettingsCatalog
     {
         var parts = path.Split(':');
         var isAlternativeName = _entries.Exists(candidate =>
-            candidate.Properties.Keys.Where(IsBare).Contains(parts[0], StringComparer.OrdinalIgnoreCase)
-            || candidate.Properties.Values.SelectMany(OtherNames).Contains(path, StringComparer.OrdinalIgnoreCase)
+            candidate
+                .Properties.Keys.Where(IsAllowedWithoutSection)
+                .Contains(parts[0], StringComparer.OrdinalIgnoreCase)
+            || candidate
+                .Properties.Values.SelectMany(GetAlternativeNames)
+                .Contains(path, StringComparer.OrdinalIgnoreCase)
         );
         if (isAlternativeName)
         {
@@ -136,12 +141,13 @@ internal sealed class SettingsCatalog
             return true;
         }
 
-        if (SettingValue.IsList(property.PropertyType))
+        if (SettingBinder.IsList(property.PropertyType))
         {
             return parts.Length == 3 && int.TryParse(parts[2], out _);
         }
 
-        return SettingValue.ItemOf(property.PropertyType) is { } item && SettingValue.IsInTable(item, parts[2..]);
+        return SettingBinder.GetDictionaryValueType(property.PropertyType) is { } item
+            && SettingBinder.IsDictionaryPath(item, parts[2..]);
     }
 
     private Entry? Find(string section) =>
@@ -151,37 +157,37 @@ internal sealed class SettingsCatalog
     /// Returns whether a setting is also accepted without its section. This applies to upper-case names such as
     /// STATIC_PATH, which the deployment scripts of other programs set.
     /// </summary>
-    private static bool IsBare(string name) =>
+    private static bool IsAllowedWithoutSection(string name) =>
         name.All(character => character is '_' || char.IsAsciiLetterUpper(character));
 
-    private static IEnumerable<string> OtherNames(PropertyInfo property) =>
-        property.GetCustomAttribute<AlsoNamedAttribute>()?.Names ?? [];
+    private static IEnumerable<string> GetAlternativeNames(PropertyInfo property) =>
+        property.GetCustomAttribute<AlternativeNamesAttribute>()?.Names ?? [];
 
     /// <summary>
     /// Returns the section for whichever of a setting's names is configured. Conflicting values are an error.
     /// </summary>
-    private static IConfigurationSection Choose(
+    private static IConfigurationSection ResolveSection(
         IConfiguration configuration,
         IConfigurationSection section,
         PropertyInfo property,
         List<string> problems
     )
     {
-        var given = OtherNames(property)
+        var configured = GetAlternativeNames(property)
             .Select(configuration.GetSection)
             .Prepend(section)
             .Where(item => !string.IsNullOrWhiteSpace(item.Value))
             .ToArray();
-        if (given.FirstOrDefault(item => item.Value!.Trim() != given[0].Value!.Trim()) is { } other)
+        if (configured.FirstOrDefault(item => item.Value!.Trim() != configured[0].Value!.Trim()) is { } other)
         {
             // Do not include the values, which may be passwords.
             problems.Add(
-                $"{given[0].Path} and {other.Path} are two names of one setting, but their values differ. "
+                $"{configured[0].Path} and {other.Path} are two names of one setting, but their values differ. "
                     + "Remove one of them."
             );
         }
 
-        return given.FirstOrDefault() ?? section;
+        return configured.FirstOrDefault() ?? section;
     }
 
     private sealed record Entry(string Section, Dictionary<string, PropertyInfo> Properties, Registration Register);

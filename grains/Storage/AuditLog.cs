@@ -5,22 +5,22 @@ namespace Actors.Storage;
 /// <summary>Stores the audit log of successful and attempted actions. It never contains secrets.</summary>
 internal sealed class AuditLog : IDisposable
 {
-    private const string Types = "who text, address text, what text, about text, outcome text";
-    private static readonly string s_columns = Tables.NamesOf(Types);
+    private const string ColumnsWithTypes = "who text, address text, what text, about text, outcome text";
+    private static readonly string s_columns = Tables.GetColumnNames(ColumnsWithTypes);
 
     private readonly Tables _tables;
     private readonly TimeProvider _time;
-    private readonly Groups<AuditEvent, bool> _events;
+    private readonly Batcher<AuditEvent, bool> _events;
 
     public AuditLog(Tables tables, TimeProvider time)
     {
         _tables = tables;
         _time = time;
-        _events = new Groups<AuditEvent, bool>(WriteAsync);
+        _events = new Batcher<AuditEvent, bool>(WriteAsync);
     }
 
     /// <summary>Adds an event. The event is durable when the task completes.</summary>
-    public Task AddAsync(AuditEvent audited) => _events.AddAsync(audited);
+    public Task AddAsync(AuditEvent auditEvent) => _events.AddAsync(auditEvent);
 
     /// <summary>Returns events in log order, starting after a cursor.</summary>
     /// <param name="after">The position of the last event already read, or 0 to start at the beginning.</param>
@@ -37,35 +37,35 @@ internal sealed class AuditLog : IDisposable
         );
 
     /// <summary>Searches the events in a time range, newest first by default.</summary>
-    /// <param name="refused">Whether to return only events that did not succeed.</param>
+    /// <param name="failedOnly">Whether to return only events that did not succeed.</param>
     public Task<ListPage<(long Position, AuditEvent Event)>> SearchAsync(
         ListQuery query,
         DateTimeOffset? from,
         DateTimeOffset? before,
-        bool refused,
+        bool failedOnly,
         CancellationToken cancellationToken
     ) =>
         _tables.PageAsync(
             new($"id, {s_columns}", "audit_event", "id DESC")
             {
-                Where = "id >= @from AND id < @before" + (refused ? " AND outcome NOT LIKE '2%'" : ""),
+                Where = "id >= @from AND id < @before" + (failedOnly ? " AND outcome NOT LIKE '2%'" : ""),
                 SearchText = "who || ' ' || address || ' ' || what || ' ' || about || ' ' || outcome",
                 Sorts = { ["time"] = "id", ["who"] = "who" },
             },
             query,
             new
             {
-                from = LogHead.At(from ?? DateTimeOffset.UnixEpoch),
-                before = LogHead.At(before ?? DateTimeOffset.MaxValue),
+                from = LogHead.PositionAt(from ?? DateTimeOffset.UnixEpoch),
+                before = LogHead.PositionAt(before ?? DateTimeOffset.MaxValue),
             },
             Read,
             cancellationToken
         );
 
-    public async ValueTask ForgetAsync(DateTimeOffset before, CancellationToken cancellationToken) =>
+    public async ValueTask DeleteBeforeAsync(DateTimeOffset before, CancellationToken cancellationToken) =>
         await _tables.WriteAsync(
             "DELETE FROM audit_event WHERE id < @before",
-            new { before = LogHead.At(before) },
+            new { before = LogHead.PositionAt(before) },
             cancellationToken
         );
 
@@ -79,11 +79,19 @@ internal sealed class AuditLog : IDisposable
 
     private async Task<bool[]> WriteAsync(List<AuditEvent> events)
     {
-        var values = events.ConvertAll(audited =>
-            new object?[] { audited.Who, audited.Address, audited.What, audited.About, audited.Outcome }
+        var values = events.ConvertAll(auditEvent =>
+            new object?[] { auditEvent.Who, auditEvent.Address, auditEvent.What, auditEvent.About, auditEvent.Outcome }
         );
-        var now = LogHead.At(_time.GetUtcNow());
-        var batch = new PlacedRows(LogHead.Audit, now, "audit_event", "id", Types, "ON CONFLICT DO NOTHING", values);
+        var now = LogHead.PositionAt(_time.GetUtcNow());
+        var batch = new AppendBatch(
+            LogHead.Audit,
+            now,
+            "audit_event",
+            "id",
+            ColumnsWithTypes,
+            "ON CONFLICT DO NOTHING",
+            values
+        );
         var result = await _tables.InsertAsync(batch);
         return result.Stored;
     }

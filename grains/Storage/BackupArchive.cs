@@ -50,7 +50,7 @@ internal static partial class BackupArchive
     /// <summary>Archives the databases, uploads and keys in a folder. The folder must not be in use.</summary>
     public static void Write(
         string folder,
-        DateTimeOffset madeAt,
+        DateTimeOffset createdAt,
         Stream output,
         string? passphrase,
         CancellationToken cancellationToken
@@ -63,7 +63,7 @@ internal static partial class BackupArchive
             .Order(StringComparer.Ordinal)
             .ToList();
         var manifest = new BackupManifest(
-            madeAt,
+            createdAt,
             paths.ToDictionary(path => path, path => Hash(Path.Combine(folder, path)), StringComparer.Ordinal)
         );
         OwnerFile.Write(Path.Combine(folder, ManifestName), JsonSerializer.SerializeToUtf8Bytes(manifest, s_json));
@@ -75,7 +75,7 @@ internal static partial class BackupArchive
                 encrypted,
                 PgpLiteralData.Binary,
                 "actors.tar.gz",
-                madeAt.UtcDateTime,
+                createdAt.UtcDateTime,
                 new byte[BufferBytes]
             );
         using var gzip = new GZipStream(literal ?? output, CompressionLevel.Fastest, leaveOpen: true);
@@ -122,7 +122,7 @@ internal static partial class BackupArchive
             var manifest = Unpack(content, folder, cancellationToken);
             content.CopyTo(Stream.Null);
             var failedIntegrityCheck = encrypted is not null && !encrypted.Verify();
-            if (failedIntegrityCheck || !IsWhole(folder, manifest))
+            if (failedIntegrityCheck || !MatchesManifest(folder, manifest))
             {
                 throw new InvalidDataException("A checksum does not match.");
             }
@@ -156,9 +156,9 @@ internal static partial class BackupArchive
                 or ArgumentException
         || (exception is IOException && exception.Source?.StartsWith("BouncyCastle", StringComparison.Ordinal) is true);
 
-    private static bool IsWhole(string folder, BackupManifest manifest) =>
-        manifest.Files.ContainsKey(SqliteDatabase.TablesName)
-        && manifest.Files.ContainsKey(SqliteDatabase.StateName)
+    private static bool MatchesManifest(string folder, BackupManifest manifest) =>
+        manifest.Files.ContainsKey(SqliteDatabase.TablesFileName)
+        && manifest.Files.ContainsKey(SqliteDatabase.StateFileName)
         && manifest.Files.All(file =>
         {
             if (!KnownPath.IsMatch(file.Key))
@@ -191,7 +191,7 @@ internal static partial class BackupArchive
 
             // Always create a regular file, even if the entry describes a link or a device.
             var path = Path.Combine(folder, entry.Name);
-            OwnerFile.MakeFolder(Path.GetDirectoryName(path)!);
+            OwnerFile.CreateFolder(Path.GetDirectoryName(path)!);
             using (var file = OwnerFile.Open(path, FileShare.None))
             {
                 entry.DataStream?.CopyTo(file);

@@ -16,7 +16,7 @@ internal sealed class BackupOptions : ISettings
     /// <summary>The passphrase that encrypts new backups and decrypts backups on restore. Default: none.</summary>
     public string? Passphrase { get; set; }
 
-    public IEnumerable<string> Problems() =>
+    public IEnumerable<string> Validate() =>
         Passphrase is { Length: < MinLength } ? [$"Backup:Passphrase must have {MinLength} characters or more."] : [];
 }
 
@@ -41,10 +41,10 @@ internal sealed class Backups(
 {
     private const string Https = "https";
     private const string NotEmpty = "already contains data. Restore into an empty one, or add --replace.";
-    private const int StatementSeconds = 3_600;
-    private const int SnapshotAttempts = 100_000;
+    private const int StatementTimeoutSeconds = 3_600;
+    private const int MaxSnapshotAttempts = 100_000;
 
-    private readonly string _work = Path.Combine(dataPath, "backup.work");
+    private readonly string _workFolder = Path.Combine(dataPath, "backup.work");
 
     /// <summary>The upload folder, or null if uploads are stored in the database.</summary>
     private readonly string? _uploads = uploadFolder
@@ -53,30 +53,30 @@ internal sealed class Backups(
     /// <summary>Whether to accept an unencrypted backup even though a passphrase is configured.</summary>
     public bool AllowUnencrypted { get; init; }
 
-    private string WorkUploads => Path.Combine(_work, FolderFileStore.DefaultName);
+    private string WorkUploads => Path.Combine(_workFolder, FolderFileStore.DefaultName);
 
     /// <summary>Writes a consistent snapshot of all data without blocking writers.</summary>
     /// <exception cref="InvalidDataException">
     /// The database is missing, is corrupt or has a different schema version.
     /// </exception>
     public Task<BackupContents> WriteAsync(Stream output, CancellationToken cancellationToken) =>
-        WorkAsync(async () =>
+        RunInWorkFolderAsync(async () =>
         {
-            var madeAt = time.GetUtcNow();
+            var createdAt = time.GetUtcNow();
             if (connectionString is null)
             {
-                CopyEmbedded();
+                SnapshotSqlite();
             }
             else
             {
-                CopyShared(cancellationToken);
+                SnapshotPostgres(cancellationToken);
             }
 
             // Copy the files after the rows, because an upload is stored before the row that refers to it.
             CopyFiles(_uploads, WorkUploads);
-            CopyFiles(Path.Combine(dataPath, Https), Path.Combine(_work, Https));
+            CopyFiles(Path.Combine(dataPath, Https), Path.Combine(_workFolder, Https));
             BackupContents contents;
-            using (var copy = OpenWork())
+            using (var copy = OpenWorkDatabase())
             {
                 // After a restore, these rows would report dead processes as missing and revive signed-out sessions.
                 await copy.ExecuteAsync("DELETE FROM cluster_process; DELETE FROM console_session");
@@ -87,10 +87,10 @@ internal sealed class Backups(
                     );
                 }
 
-                contents = Count(copy, madeAt);
+                contents = CountContents(copy, createdAt);
             }
 
-            BackupArchive.Write(_work, madeAt, output, passphrase, cancellationToken);
+            BackupArchive.Write(_workFolder, createdAt, output, passphrase, cancellationToken);
             return contents;
         });
 
@@ -101,10 +101,10 @@ internal sealed class Backups(
     /// <exception cref="InvalidDataException">The backup is invalid, or the target is not empty.</exception>
     /// <exception cref="IOException">Another process is using the target, or the target is not writable.</exception>
     public Task<BackupContents> RestoreAsync(Stream input, bool replace, CancellationToken cancellationToken) =>
-        WorkAsync(async () =>
+        RunInWorkFolderAsync(async () =>
         {
             using var folderLock = connectionString is null ? SqliteDatabase.Lock(dataPath) : null;
-            var marker = Path.Combine(dataPath, SqliteDatabase.RestoringName);
+            var marker = Path.Combine(dataPath, SqliteDatabase.RestoreMarkerFileName);
             if (
                 folderLock is not null
                 && !replace
@@ -115,26 +115,26 @@ internal sealed class Backups(
                 throw new InvalidDataException($"The data folder {dataPath} {NotEmpty}");
             }
 
-            var manifest = BackupArchive.Read(input, passphrase, AllowUnencrypted, _work, cancellationToken);
-            using (var unpacked = SqliteDatabase.Open(_work, exclusive: false))
+            var manifest = BackupArchive.Read(input, passphrase, AllowUnencrypted, _workFolder, cancellationToken);
+            using (var unpacked = SqliteDatabase.Open(_workFolder, exclusive: false))
             {
-                using var tables = new SqliteTables(unpacked.TablesConnection, new StorageHealth());
+                using var tables = new SqliteTables(unpacked.TablesConnectionString, new StorageHealth());
                 await ConvertUploadsAsync(tables, cancellationToken);
             }
 
             BackupContents contents;
-            using (var copy = OpenWork())
+            using (var copy = OpenWorkDatabase())
             {
-                contents = Count(copy, manifest.MadeAt);
+                contents = CountContents(copy, manifest.MadeAt);
                 if (_uploads is not null)
                 {
                     // Move the uploads first, because their disk may be full. They are harmless without their rows.
-                    await MoveAsync(WorkUploads, _uploads, NamesIn(WorkUploads));
+                    await MoveAsync(WorkUploads, _uploads, ListFileNames(WorkUploads));
                 }
 
                 if (connectionString is not null)
                 {
-                    FillShared(copy, replace, cancellationToken);
+                    RestorePostgres(copy, replace, cancellationToken);
                 }
             }
 
@@ -143,31 +143,37 @@ internal sealed class Backups(
             {
                 // Two files cannot be renamed atomically, so the marker blocks startup until both are in place.
                 OwnerFile.Write(marker, "");
-                FileFlush.Folder(dataPath);
+                FileFlush.FlushFolder(dataPath);
                 await MoveAsync(dataPath, replacedFolder, SqliteDatabase.FileNames);
-                await MoveAsync(_work, dataPath, SqliteDatabase.FileNames);
+                await MoveAsync(_workFolder, dataPath, SqliteDatabase.FileNames);
             }
 
-            var keys = NamesIn(Path.Combine(_work, Https));
+            var keys = ListFileNames(Path.Combine(_workFolder, Https));
             await MoveAsync(Path.Combine(dataPath, Https), Path.Combine(replacedFolder, Https), keys);
-            await MoveAsync(Path.Combine(_work, Https), Path.Combine(dataPath, Https), keys);
+            await MoveAsync(Path.Combine(_workFolder, Https), Path.Combine(dataPath, Https), keys);
             File.Delete(marker);
-            FileFlush.Folder(dataPath);
+            FileFlush.FlushFolder(dataPath);
             return contents;
         });
 
-    private static List<string> NamesIn(string? folder) =>
+    private static List<string> ListFileNames(string? folder) =>
         Directory.Exists(folder)
-            ? [.. new DirectoryInfo(folder).EnumerateFiles().Select(file => file.Name).Where(FolderFileStore.IsSafe)]
+            ?
+            [
+                .. new DirectoryInfo(folder)
+                    .EnumerateFiles()
+                    .Select(file => file.Name)
+                    .Where(FolderFileStore.IsSafeName),
+            ]
             : [];
 
     private static void CopyFiles(string? from, string to)
     {
-        foreach (var name in NamesIn(from))
+        foreach (var name in ListFileNames(from))
         {
             try
             {
-                File.Copy(Path.Combine(from!, name), Path.Combine(OwnerFile.MakeFolder(to), name));
+                File.Copy(Path.Combine(from!, name), Path.Combine(OwnerFile.CreateFolder(to), name));
             }
             catch (FileNotFoundException)
             {
@@ -185,7 +191,7 @@ internal sealed class Backups(
         foreach (var name in names.Where(name => File.Exists(Path.Combine(from, name))))
         {
             var source = Path.Combine(from, name);
-            var target = Path.Combine(OwnerFile.MakeFolder(to), name);
+            var target = Path.Combine(OwnerFile.CreateFolder(to), name);
             var hash = BackupArchive.Hash(source);
             if (File.Exists(target) && BackupArchive.Hash(target) == hash)
             {
@@ -193,7 +199,7 @@ internal sealed class Backups(
             }
 
             File.Move(source, target, overwrite: true);
-            await FileFlush.FileAsync(target);
+            await FileFlush.FlushFileAsync(target);
             if (BackupArchive.Hash(target) != hash)
             {
                 throw new IOException($"{target} differs from the data that was written. Check the disk for faults.");
@@ -202,7 +208,7 @@ internal sealed class Backups(
 
         if (Directory.Exists(to))
         {
-            FileFlush.Folder(to);
+            FileFlush.FlushFolder(to);
         }
     }
 
@@ -237,12 +243,12 @@ internal sealed class Backups(
     /// Runs an operation with the backup lock and an empty work folder, removing anything left by an interrupted run.
     /// The work folder is inside the data folder because it contains unencrypted signing keys.
     /// </summary>
-    private async Task<BackupContents> WorkAsync(Func<Task<BackupContents>> work)
+    private async Task<BackupContents> RunInWorkFolderAsync(Func<Task<BackupContents>> work)
     {
-        using var backupLock = OwnerFile.TryLock(Path.Combine(OwnerFile.MakeFolder(dataPath), "backup.lock"))
+        using var backupLock = OwnerFile.TryLock(Path.Combine(OwnerFile.CreateFolder(dataPath), "backup.lock"))
             ?? throw new IOException($"Another backup or restore is running in {dataPath}.");
-        Directory.Delete(OwnerFile.MakeFolder(_work), recursive: true);
-        OwnerFile.MakeFolder(_work);
+        Directory.Delete(OwnerFile.CreateFolder(_workFolder), recursive: true);
+        OwnerFile.CreateFolder(_workFolder);
         try
         {
             return await work();
@@ -261,39 +267,39 @@ internal sealed class Backups(
         }
         finally
         {
-            Directory.Delete(_work, recursive: true);
+            Directory.Delete(_workFolder, recursive: true);
         }
     }
 
     /// <summary>Opens both database files in the work folder on one connection.</summary>
-    private SqliteConnection OpenWork()
+    private SqliteConnection OpenWorkDatabase()
     {
-        var connection = Open(_work, SqliteDatabase.TablesName);
+        var connection = Open(_workFolder, SqliteDatabase.TablesFileName);
         connection.Execute(
             "ATTACH DATABASE @file AS orleans",
-            new { file = Path.Combine(_work, SqliteDatabase.StateName) }
+            new { file = Path.Combine(_workFolder, SqliteDatabase.StateFileName) }
         );
         return connection;
     }
 
-    private BackupContents Count(SqliteConnection copy, DateTimeOffset madeAt)
+    private BackupContents CountContents(SqliteConnection copy, DateTimeOffset createdAt)
     {
         var rows = TableCopy
-            .NamesIn(copy)
+            .GetTableNames(copy)
             .Where(table => table is not ("print_content" or "print_chunk"))
             .Sum(table => copy.ExecuteScalar<long>($"SELECT count(*) FROM {table}"));
-        var uploads = copy.ExecuteScalar<long>("SELECT count(*) FROM print_content") + NamesIn(WorkUploads).Count;
+        var uploads = copy.ExecuteScalar<long>("SELECT count(*) FROM print_content") + ListFileNames(WorkUploads).Count;
         var waiting = copy.ExecuteScalar<long>(
             "SELECT count(*) FROM print_file WHERE expires_at > @at",
-            new { at = ColumnTypes.Number(madeAt) }
+            new { at = ColumnTypes.ToTicks(createdAt) }
         );
-        return new(madeAt, rows, uploads, Math.Max(0, waiting - uploads));
+        return new(createdAt, rows, uploads, Math.Max(0, waiting - uploads));
     }
 
-    private void CopyEmbedded()
+    private void SnapshotSqlite()
     {
-        SqliteDatabase.ThrowIfHalfRestored(dataPath);
-        if (!File.Exists(Path.Combine(dataPath, SqliteDatabase.TablesName)))
+        SqliteDatabase.ThrowIfRestoreIncomplete(dataPath);
+        if (!File.Exists(Path.Combine(dataPath, SqliteDatabase.TablesFileName)))
         {
             throw new InvalidDataException(
                 $"There is no database in {dataPath}. "
@@ -301,9 +307,9 @@ internal sealed class Backups(
             );
         }
 
-        using var tables = Open(dataPath, SqliteDatabase.TablesName);
-        using var state = Open(dataPath, SqliteDatabase.StateName);
-        using var watcher = Open(dataPath, SqliteDatabase.StateName);
+        using var tables = Open(dataPath, SqliteDatabase.TablesFileName);
+        using var state = Open(dataPath, SqliteDatabase.StateFileName);
+        using var watcher = Open(dataPath, SqliteDatabase.StateFileName);
         CheckVersion(tables);
         // A file truncated to zero bytes passes SQLite's integrity checks, so check that a known table exists.
         state.ExecuteScalar("SELECT 1 FROM grain_state LIMIT 1");
@@ -323,7 +329,7 @@ internal sealed class Backups(
 
             state.Execute("ROLLBACK");
             tables.Execute("ROLLBACK");
-            if (attempt == SnapshotAttempts)
+            if (attempt == MaxSnapshotAttempts)
             {
                 throw new IOException(
                     "No backup was made, because continuous writes prevented a consistent snapshot. Try again."
@@ -331,38 +337,42 @@ internal sealed class Backups(
             }
         }
 
-        CopyToWorkFolder(state, SqliteDatabase.StateName);
-        CopyToWorkFolder(tables, SqliteDatabase.TablesName);
+        CopyToWorkFolder(state, SqliteDatabase.StateFileName);
+        CopyToWorkFolder(tables, SqliteDatabase.TablesFileName);
     }
 
     private void CopyToWorkFolder(SqliteConnection source, string name)
     {
-        using var copy = Open(_work, name, SqliteOpenMode.ReadWriteCreate);
+        using var copy = Open(_workFolder, name, SqliteOpenMode.ReadWriteCreate);
         source.BackupDatabase(copy);
     }
 
-    private void CopyShared(CancellationToken cancellationToken)
+    private void SnapshotPostgres(CancellationToken cancellationToken)
     {
         using var guard = new GenerationGuard();
         using var source = PostgresSetup.Build(
-            new PostgresOptions { ConnectionString = connectionString!, CommandTimeoutSeconds = StatementSeconds },
+            new PostgresOptions
+            {
+                ConnectionString = connectionString!,
+                CommandTimeoutSeconds = StatementTimeoutSeconds,
+            },
             guard
         );
-        using var shared = source.OpenConnection();
-        shared.Execute("SET lock_timeout = 0; SET idle_in_transaction_session_timeout = 0; RESET enable_seqscan");
-        using var snapshot = shared.BeginTransaction(IsolationLevel.RepeatableRead);
-        if (shared.ExecuteScalar<bool>("SELECT to_regclass('schemaversions') IS NULL"))
+        using var postgres = source.OpenConnection();
+        postgres.Execute("SET lock_timeout = 0; SET idle_in_transaction_session_timeout = 0; RESET enable_seqscan");
+        using var snapshot = postgres.BeginTransaction(IsolationLevel.RepeatableRead);
+        if (postgres.ExecuteScalar<bool>("SELECT to_regclass('schemaversions') IS NULL"))
         {
             throw new InvalidDataException("The database in ConnectionStrings:Actors contains no Actors data.");
         }
 
-        CheckVersion(shared);
-        SqliteDatabase.Open(_work, exclusive: false).Dispose();
-        using var copy = OpenWork();
-        new TableCopy(copy, shared).ToEmbedded(cancellationToken);
+        CheckVersion(postgres);
+        SqliteDatabase.Open(_workFolder, exclusive: false).Dispose();
+        using var copy = OpenWorkDatabase();
+        new TableCopy(copy, postgres).CopyToSqlite(cancellationToken);
     }
 
-    private void FillShared(SqliteConnection copy, bool replace, CancellationToken cancellationToken)
+    private void RestorePostgres(SqliteConnection copy, bool replace, CancellationToken cancellationToken)
     {
         // Use a different application name, so that connections from silos and API processes can be counted below.
         var settings = PostgresSetup.Parse(connectionString!)!;
@@ -372,14 +382,14 @@ internal sealed class Backups(
             new PostgresOptions
             {
                 ConnectionString = settings.ConnectionString,
-                CommandTimeoutSeconds = StatementSeconds,
+                CommandTimeoutSeconds = StatementTimeoutSeconds,
             }
         );
-        using var shared = source.OpenConnection();
-        shared.Execute("SET lock_timeout = 0; SET idle_in_transaction_session_timeout = 0; RESET enable_seqscan");
-        using var transaction = shared.BeginTransaction();
-        shared.Execute("LOCK storage_generation");
-        var others = shared.ExecuteScalar<long>(
+        using var postgres = source.OpenConnection();
+        postgres.Execute("SET lock_timeout = 0; SET idle_in_transaction_session_timeout = 0; RESET enable_seqscan");
+        using var transaction = postgres.BeginTransaction();
+        postgres.Execute("LOCK storage_generation");
+        var others = postgres.ExecuteScalar<long>(
             "SELECT count(*) FROM pg_stat_activity "
                 + "WHERE datname = current_database() AND application_name = @applicationName",
             new { applicationName }
@@ -391,15 +401,15 @@ internal sealed class Backups(
             );
         }
 
-        var tables = new TableCopy(copy, shared);
-        if (!replace && !tables.IsSharedEmpty())
+        var tables = new TableCopy(copy, postgres);
+        if (!replace && !tables.IsPostgresEmpty())
         {
             throw new InvalidDataException($"The database {NotEmpty}");
         }
 
-        tables.ToShared(cancellationToken);
+        tables.CopyToPostgres(cancellationToken);
         // A process that was disconnected during the restore sees the new id on reconnecting and shuts down.
-        shared.Execute("UPDATE storage_generation SET id = gen_random_uuid()");
+        postgres.Execute("UPDATE storage_generation SET id = gen_random_uuid()");
         transaction.Commit();
     }
 
@@ -408,11 +418,11 @@ internal sealed class Backups(
     /// </summary>
     private async Task ConvertUploadsAsync(Tables tables, CancellationToken cancellationToken)
     {
-        var tableStore = new TableFileStore(tables, _work, time);
+        var tableStore = new TableFileStore(tables, _workFolder, time);
         var uploads = await ListUploadsToConvertAsync(tables, cancellationToken);
-        foreach (var (name, savedAt) in uploads.Where(upload => FolderFileStore.IsSafe(upload.Name)))
+        foreach (var (name, savedAt) in uploads.Where(upload => FolderFileStore.IsSafeName(upload.Name)))
         {
-            var path = Path.Combine(OwnerFile.MakeFolder(WorkUploads), name);
+            var path = Path.Combine(OwnerFile.CreateFolder(WorkUploads), name);
             await using (var file = OwnerFile.Open(path, FileShare.None))
             {
                 await using var content = _uploads is null ? null : await tableStore.OpenAsync(name, cancellationToken);
@@ -462,7 +472,7 @@ internal sealed class Backups(
     {
         if (_uploads is null)
         {
-            return [.. NamesIn(WorkUploads).Select(name => (name, GetLastWriteTime(name)))];
+            return [.. ListFileNames(WorkUploads).Select(name => (name, GetLastWriteTime(name)))];
         }
 
         return await tables.ListAsync(

@@ -8,10 +8,10 @@ namespace Actors.Storage;
 /// <summary>Creates files and folders that only the current user can access.</summary>
 internal static class OwnerFile
 {
-    private const UnixFileMode Own = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+    private const UnixFileMode OwnerReadWrite = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     /// <summary>Creates a folder if it is missing and returns its path. An existing folder keeps its mode.</summary>
-    public static string MakeFolder(string path)
+    public static string CreateFolder(string path)
     {
         if (OperatingSystem.IsWindows())
         {
@@ -19,7 +19,7 @@ internal static class OwnerFile
         }
         else
         {
-            Directory.CreateDirectory(path, Own | UnixFileMode.UserExecute);
+            Directory.CreateDirectory(path, OwnerReadWrite | UnixFileMode.UserExecute);
         }
 
         return path;
@@ -36,7 +36,7 @@ internal static class OwnerFile
         };
         if (!OperatingSystem.IsWindows())
         {
-            options.UnixCreateMode = Own;
+            options.UnixCreateMode = OwnerReadWrite;
         }
 
         return new FileStream(path, options);
@@ -73,7 +73,7 @@ internal static class OwnerFile
 /// <summary>Flushes files and directories to disk (fsync).</summary>
 internal static class FileFlush
 {
-    public static async ValueTask FileAsync(string path)
+    public static async ValueTask FlushFileAsync(string path)
     {
         await using var file = new FileStream(
             path,
@@ -89,7 +89,7 @@ internal static class FileFlush
     /// <summary>
     /// Flushes a directory so that created and renamed files survive a crash. Does nothing on Windows.
     /// </summary>
-    public static void Folder(string folder)
+    public static void FlushFolder(string folder)
     {
         if (OperatingSystem.IsWindows())
         {
@@ -122,7 +122,7 @@ internal sealed class FolderFileStore(string folder) : IFileStore
 {
     /// <summary>The subfolder of the data folder that is used unless an upload folder is configured.</summary>
     public const string DefaultName = "files";
-    private const int MaxName = 200;
+    private const int MaxNameLength = 200;
 
     /// <summary>The extra time for which spool files are kept. Older ones were left by interrupted uploads.</summary>
     private static readonly TimeSpan s_spoolAge = TimeSpan.FromDays(1);
@@ -132,11 +132,11 @@ internal sealed class FolderFileStore(string folder) : IFileStore
     );
 
     public string Spool { get; } =
-        OwnerFile.MakeFolder(Path.Combine(OwnerFile.MakeFolder(Path.GetFullPath(folder)), ".spool"));
+        OwnerFile.CreateFolder(Path.Combine(OwnerFile.CreateFolder(Path.GetFullPath(folder)), ".spool"));
 
     /// <summary>Returns whether a name is a plain file name that cannot escape the folder.</summary>
-    public static bool IsSafe(string name) =>
-        name.Length is > 0 and <= MaxName && name[0] != '.' && !name.AsSpan().ContainsAnyExcept(s_allowed);
+    public static bool IsSafeName(string name) =>
+        name.Length is > 0 and <= MaxNameLength && name[0] != '.' && !name.AsSpan().ContainsAnyExcept(s_allowed);
 
     /// <summary>Deletes the files last written before a given time and returns how many were deleted.</summary>
     public static int DeleteOld(string folder, DateTimeOffset before, CancellationToken cancellationToken)
@@ -173,14 +173,14 @@ internal sealed class FolderFileStore(string folder) : IFileStore
         cancellationToken.ThrowIfCancellationRequested();
         // Move before flushing: one file system commit then covers content and name, which makes the second flush
         // cheap. Cancellation is ignored after the move, because the caller would not know that the file was stored.
-        File.Move(path, PathOf(name), overwrite: false);
-        await FileFlush.FileAsync(PathOf(name));
-        FileFlush.Folder(folder);
+        File.Move(path, GetPath(name), overwrite: false);
+        await FileFlush.FlushFileAsync(GetPath(name));
+        FileFlush.FlushFolder(folder);
     }
 
     public ValueTask<Stream?> OpenAsync(string name, CancellationToken cancellationToken)
     {
-        if (!IsSafe(name))
+        if (!IsSafeName(name))
         {
             return ValueTask.FromResult<Stream?>(null);
         }
@@ -189,7 +189,7 @@ internal sealed class FolderFileStore(string folder) : IFileStore
         {
             return ValueTask.FromResult<Stream?>(
                 new FileStream(
-                    PathOf(name),
+                    GetPath(name),
                     FileMode.Open,
                     FileAccess.Read,
                     FileShare.Read | FileShare.Delete,
@@ -206,7 +206,7 @@ internal sealed class FolderFileStore(string folder) : IFileStore
 
     public ValueTask DeleteAsync(string name, CancellationToken cancellationToken)
     {
-        File.Delete(PathOf(name));
+        File.Delete(GetPath(name));
         return ValueTask.CompletedTask;
     }
 
@@ -218,8 +218,8 @@ internal sealed class FolderFileStore(string folder) : IFileStore
         );
     }
 
-    private string PathOf(string name) =>
-        IsSafe(name)
+    private string GetPath(string name) =>
+        IsSafeName(name)
             ? Path.Combine(folder, name)
             : throw new ArgumentException("The name is not a valid file name.", nameof(name));
 }
@@ -231,9 +231,9 @@ internal sealed class FolderFileStore(string folder) : IFileStore
 internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvider time) : IFileStore
 {
     private const int ChunkBytes = 256 << 10;
-    private const int DeleteAtOnce = 64;
+    private const int DeleteBatchSize = 64;
 
-    public string Spool { get; } = OwnerFile.MakeFolder(Path.Combine(Path.GetFullPath(dataPath), "spool"));
+    public string Spool { get; } = OwnerFile.CreateFolder(Path.Combine(Path.GetFullPath(dataPath), "spool"));
 
     public async ValueTask SaveAsync(string name, string path, CancellationToken cancellationToken)
     {
@@ -298,7 +298,7 @@ internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvide
     }
 
     public async ValueTask<Stream?> OpenAsync(string name, CancellationToken cancellationToken) =>
-        FolderFileStore.IsSafe(name)
+        FolderFileStore.IsSafeName(name)
             ? await tables.FindAsync(
                 "SELECT length, chunks FROM print_content WHERE name = @name",
                 new { name },
@@ -330,9 +330,9 @@ internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvide
         return contents;
 
         Task<int> DeleteAllAsync(string sql) =>
-            Tables.DeleteInStepsAsync(
+            Tables.DeleteInBatchesAsync(
                 limit => tables.WriteAsync(sql, new { before, limit }, cancellationToken),
-                DeleteAtOnce
+                DeleteBatchSize
             );
     }
 
@@ -348,7 +348,7 @@ internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvide
     private sealed class ChunkStream(long length, int chunks, Func<int, CancellationToken, ValueTask<byte[]>> read)
         : ReadStream
     {
-        private ReadOnlyMemory<byte> _rest;
+        private ReadOnlyMemory<byte> _remaining;
         private int _next;
 
         public override long Length => length;
@@ -358,15 +358,15 @@ internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvide
             CancellationToken cancellationToken = default
         )
         {
-            if (_rest.IsEmpty && _next < chunks)
+            if (_remaining.IsEmpty && _next < chunks)
             {
-                _rest = await read(_next, cancellationToken);
+                _remaining = await read(_next, cancellationToken);
                 _next++;
             }
 
-            var count = Math.Min(_rest.Length, buffer.Length);
-            _rest[..count].CopyTo(buffer);
-            _rest = _rest[count..];
+            var count = Math.Min(_remaining.Length, buffer.Length);
+            _remaining[..count].CopyTo(buffer);
+            _remaining = _remaining[count..];
             return count;
         }
     }

@@ -8,8 +8,8 @@ namespace Actors.Storage;
 /// remembers the database's id, generation and WAL position, and checks them on every new connection. After a
 /// mismatch it rejects all access, because further writes would be based on data that no longer exists.
 /// </summary>
-/// <param name="replaced">Called each time a replacement is detected.</param>
-internal sealed class GenerationGuard(Action<DatabaseRestoredException>? replaced = null) : IDisposable
+/// <param name="onReplaced">Called each time a replacement is detected.</param>
+internal sealed class GenerationGuard(Action<DatabaseRestoredException>? onReplaced = null) : IDisposable
 {
     // Compare the WAL flush position, because a crash can lose records that were inserted but not yet flushed.
     private const string Query = """
@@ -20,53 +20,53 @@ internal sealed class GenerationGuard(Action<DatabaseRestoredException>? replace
         """;
 
     // Checks run one at a time, because responses that arrive out of order would look like a rollback.
-    private readonly SemaphoreSlim _turn = new(1);
-    private Seen? _seen;
+    private readonly SemaphoreSlim _checkLock = new(1);
+    private Snapshot? _lastSnapshot;
     private volatile DatabaseRestoredException? _replaced;
 
     /// <summary>
     /// Increments the generation, so that any earlier backup has a lower one, and records the baseline.
     /// </summary>
-    public void Arm(NpgsqlConnection connection)
+    public void Initialize(NpgsqlConnection connection)
     {
         connection.Execute("UPDATE storage_generation SET counter = counter + 1");
-        _seen = connection.QuerySingle<Seen>(Query);
+        _lastSnapshot = connection.QuerySingle<Snapshot>(Query);
     }
 
     public async Task CheckAsync(NpgsqlConnection connection)
     {
         ThrowIfReplaced();
-        await _turn.WaitAsync();
+        await _checkLock.WaitAsync();
         try
         {
-            if (_seen is { } previous)
+            if (_lastSnapshot is { } previous)
             {
-                var current = await LookAsync(connection);
-                if (Difference(previous, current) is { } reason)
+                var current = await ReadSnapshotAsync(connection);
+                if (FindMismatch(previous, current) is { } reason)
                 {
                     throw new DatabaseRestoredException(reason);
                 }
 
-                _seen = current;
+                _lastSnapshot = current;
             }
         }
         catch (DatabaseRestoredException exception)
         {
             // Make the failure permanent: the WAL may soon grow past the recorded position and pass the check again.
-            Refuse(exception);
+            MarkReplaced(exception);
             throw;
         }
         finally
         {
-            _turn.Release();
+            _checkLock.Release();
         }
     }
 
     /// <summary>Marks the database as replaced, which blocks all further reads and writes.</summary>
-    public void Refuse(DatabaseRestoredException exception)
+    public void MarkReplaced(DatabaseRestoredException exception)
     {
         _replaced = exception;
-        replaced?.Invoke(exception);
+        onReplaced?.Invoke(exception);
     }
 
     public void ThrowIfReplaced()
@@ -77,13 +77,13 @@ internal sealed class GenerationGuard(Action<DatabaseRestoredException>? replace
         }
     }
 
-    public void Dispose() => _turn.Dispose();
+    public void Dispose() => _checkLock.Dispose();
 
-    private static async Task<Seen> LookAsync(NpgsqlConnection connection)
+    private static async Task<Snapshot> ReadSnapshotAsync(NpgsqlConnection connection)
     {
         try
         {
-            return await connection.QueryFirstOrDefaultAsync<Seen>(Query)
+            return await connection.QueryFirstOrDefaultAsync<Snapshot>(Query)
                 ?? throw new DatabaseRestoredException("its tables are empty");
         }
         catch (PostgresException exception) when (exception.SqlState == PostgresErrorCodes.UndefinedTable)
@@ -92,7 +92,7 @@ internal sealed class GenerationGuard(Action<DatabaseRestoredException>? replace
         }
     }
 
-    private static string? Difference(Seen previous, Seen current)
+    private static string? FindMismatch(Snapshot previous, Snapshot current)
     {
         if (current.Id != previous.Id)
         {
@@ -113,16 +113,16 @@ internal sealed class GenerationGuard(Action<DatabaseRestoredException>? replace
         return null;
     }
 
-    private sealed record Seen(Guid Id, long Counter, long System, string Timeline, long Flushed);
+    private sealed record Snapshot(Guid Id, long Counter, long System, string Timeline, long Flushed);
 }
 
 /// <summary>
 /// Thrown when the database was replaced by a different one or an older copy. The process must exit, because its
 /// in-memory state no longer matches what is stored.
 /// </summary>
-internal sealed class DatabaseRestoredException(string what, Exception? inner = null)
+internal sealed class DatabaseRestoredException(string reason, Exception? inner = null)
     : IOException(
-        $"The database was replaced while this process was running: {what}. "
+        $"The database was replaced while this process was running: {reason}. "
             + "Stop every silo and API process of the cluster before restoring a backup, then start them again.",
         inner
     );

@@ -9,7 +9,7 @@ internal sealed class Leases(Tables tables, TimeProvider time)
     private readonly string _holder = Guid.NewGuid().ToString();
 
     /// <summary>Acquires or renews a lease. Returns false if another process holds it.</summary>
-    public async Task<bool> TakeAsync(string name, TimeSpan duration, CancellationToken cancellationToken)
+    public async Task<bool> TryAcquireAsync(string name, TimeSpan duration, CancellationToken cancellationToken)
     {
         if (!tables.IsShared)
         {

@@ -74,13 +74,13 @@ internal static class Lists
         CancellationToken cancellationToken
     )
     {
-        Check(query, list.Sorts.Keys);
+        Validate(query, list.Sorts.Keys);
         var values = new DynamicParameters(parameters);
         var where = new StringBuilder($"({list.Where})");
-        foreach (var (index, word) in Words(query).Index())
+        foreach (var (index, word) in GetSearchWords(query).Index())
         {
-            values.Add($"key{index}", Pattern(NameKey.Of(word)));
-            values.Add($"word{index}", Pattern(word));
+            values.Add($"key{index}", ToLikePattern(NameKey.From(word)));
+            values.Add($"word{index}", ToLikePattern(word));
             where.Append($" AND (({list.SearchKey ?? "''"}) LIKE @key{index} ESCAPE '!'");
             where.Append($" OR lower({list.SearchText ?? "''"}) LIKE lower(@word{index}) ESCAPE '!')");
         }
@@ -120,14 +120,14 @@ internal static class Lists
         params (string Name, Func<T, object?> Value)[] sorts
     )
     {
-        Check(query, sorts.Select(sort => sort.Name));
-        var keys = Words(query).Select(NameKey.Of).ToList();
+        Validate(query, sorts.Select(sort => sort.Name));
+        var keys = GetSearchWords(query).Select(NameKey.From).ToList();
         rows = rows.Where(row =>
-            keys.TrueForAll(key => NameKey.Of(text?.Invoke(row) ?? "").Contains(key, StringComparison.Ordinal))
+            keys.TrueForAll(key => NameKey.From(text?.Invoke(row) ?? "").Contains(key, StringComparison.Ordinal))
         );
         if (Array.Find(sorts, sort => sort.Name == query.Sort).Value is { } value)
         {
-            object? Key(T row) => value(row) is string name ? NameKey.Of(name) : value(row);
+            object? Key(T row) => value(row) is string name ? NameKey.From(name) : value(row);
             rows = query.Descending ? rows.OrderByDescending(Key) : rows.OrderBy(Key);
         }
 
@@ -135,20 +135,20 @@ internal static class Lists
         return new([.. all.Skip(query.Offset).Take(query.Limit)], all.Count);
     }
 
-    private static IEnumerable<string> Words(ListQuery query) =>
+    private static IEnumerable<string> GetSearchWords(ListQuery query) =>
         ColumnText
-            .Cut(query.Search ?? "")
+            .Truncate(query.Search ?? "")
             .Replace(',', ' ')
             .Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)
             .Take(MaxWords);
 
-    private static string Pattern(string word)
+    private static string ToLikePattern(string word)
     {
         var escaped = word.Select(character => character is '%' or '_' or '!' ? $"!{character}" : $"{character}");
         return $"%{string.Concat(escaped)}%";
     }
 
-    private static void Check(ListQuery query, IEnumerable<string> sorts)
+    private static void Validate(ListQuery query, IEnumerable<string> sorts)
     {
         var problem = query switch
         {

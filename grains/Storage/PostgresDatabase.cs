@@ -18,8 +18,8 @@ internal sealed partial class PostgresDatabase : IDisposable
     /// The command timeout for batches. It is short because all scans of a process wait for one connection. A batch
     /// normally takes about 20 ms.
     /// </summary>
-    private const int GroupSeconds = 5;
-    private const int GroupBytes = 1 << 20;
+    private const int BatchTimeoutSeconds = 5;
+    private const int BatchBufferBytes = 1 << 20;
 
     private readonly GenerationGuard _guard;
 
@@ -29,16 +29,16 @@ internal sealed partial class PostgresDatabase : IDisposable
         _guard = new GenerationGuard(exception =>
         {
             LogReplaced(logger, exception);
-            options.Replaced?.Invoke();
+            options.OnReplaced?.Invoke();
         });
         Health = new StorageHealth(logger);
         Tables = PostgresSetup.Open(options with { MaxConnections = TableConnections }, _guard, logger);
-        Groups = PostgresSetup.Build(
+        Batches = PostgresSetup.Build(
             options with
             {
                 MaxConnections = 1,
-                WriteBufferBytes = GroupBytes,
-                CommandTimeoutSeconds = GroupSeconds,
+                WriteBufferBytes = BatchBufferBytes,
+                CommandTimeoutSeconds = BatchTimeoutSeconds,
             },
             _guard
         );
@@ -60,7 +60,7 @@ internal sealed partial class PostgresDatabase : IDisposable
     public NpgsqlDataSource Tables { get; }
 
     /// <summary>A dedicated connection for batch writes.</summary>
-    public NpgsqlDataSource Groups { get; }
+    public NpgsqlDataSource Batches { get; }
 
     /// <summary>The pool for grain state and reminders.</summary>
     public NpgsqlDataSource Grains { get; }
@@ -74,15 +74,15 @@ internal sealed partial class PostgresDatabase : IDisposable
     /// Handles the discovery that the database was replaced or rolled back: blocks all further reads and writes, starts
     /// shutting down the process, and throws <paramref name="exception"/>.
     /// </summary>
-    public void GiveUp(DatabaseRestoredException exception)
+    public void FailAsReplaced(DatabaseRestoredException exception)
     {
-        _guard.Refuse(exception);
+        _guard.MarkReplaced(exception);
         throw exception;
     }
 
     public void Dispose()
     {
-        Groups.Dispose();
+        Batches.Dispose();
         Grains.Dispose();
         Membership.Dispose();
         Tables.Dispose();
@@ -111,25 +111,25 @@ internal sealed record PostgresOptions
     /// How long to retry at startup while the database is unreachable. The application and the database are often
     /// started together.
     /// </summary>
-    public TimeSpan StartPatience { get; init; }
+    public TimeSpan StartupTimeout { get; init; }
 
     /// <summary>Cancels the startup retries when the process is stopping.</summary>
     public CancellationToken Stopping { get; init; }
 
     /// <summary>Called when the database was replaced or rolled back. The callback must stop the process.</summary>
-    public Action? Replaced { get; init; }
+    public Action? OnReplaced { get; init; }
 }
 
 /// <summary>Creates and configures PostgreSQL connection pools.</summary>
 internal static partial class PostgresSetup
 {
     public const string ApplicationName = "actors";
-    private const int OldestMajor = 15;
-    private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(1);
+    private const int MinMajorVersion = 15;
+    private static readonly TimeSpan s_retryDelay = TimeSpan.FromSeconds(1);
 
     /// <summary>
     /// Creates a pool, validates the database settings and applies pending schema migrations. Retries for up to
-    /// <see cref="PostgresOptions.StartPatience"/> while the database is starting. Other errors are not retried.
+    /// <see cref="PostgresOptions.StartupTimeout"/> while the database is starting. Other errors are not retried.
     /// </summary>
     /// <exception cref="InvalidDataException">The database's version, settings or schema are not supported.</exception>
     /// <exception cref="IOException">The database is unreachable or rejects the connection.</exception>
@@ -145,19 +145,19 @@ internal static partial class PostgresSetup
                 try
                 {
                     using var connection = source.OpenConnection();
-                    Check(connection);
+                    ValidateConfiguration(connection);
                     Schema.Upgrade(source);
-                    guard.Arm(connection);
+                    guard.Initialize(connection);
                     return source;
                 }
                 catch (NpgsqlException exception)
-                    when (PostgresFailure.IsStarting(exception)
-                        && TimeProvider.System.GetElapsedTime(startedAt) < options.StartPatience
+                    when (PostgresFailure.IsTransientAtStartup(exception)
+                        && TimeProvider.System.GetElapsedTime(startedAt) < options.StartupTimeout
                         && !options.Stopping.IsCancellationRequested
                     )
                 {
                     LogWaiting(logger ?? NullLogger.Instance, PostgresFailure.ToIOException(exception).Message);
-                    options.Stopping.WaitHandle.WaitOne(s_pause);
+                    options.Stopping.WaitHandle.WaitOne(s_retryDelay);
                 }
             }
         }
@@ -232,7 +232,7 @@ internal static partial class PostgresSetup
     }
 
     /// <summary>Throws if the database's version or settings would break the storage guarantees.</summary>
-    private static void Check(NpgsqlConnection connection)
+    private static void ValidateConfiguration(NpgsqlConnection connection)
     {
         if (FindConfigurationProblem(connection) is { } problem)
         {
@@ -248,9 +248,9 @@ internal static partial class PostgresSetup
             """;
         var settings = connection.QuerySingle<(string, string, string, string, bool)>(Query);
         var (synchronousCommit, encoding, fsync, fullPageWrites, isStandby) = settings;
-        if (connection.PostgreSqlVersion.Major < OldestMajor)
+        if (connection.PostgreSqlVersion.Major < MinMajorVersion)
         {
-            return $"it is version {connection.PostgreSqlVersion}, but version {OldestMajor} or later is required";
+            return $"it is version {connection.PostgreSqlVersion}, but version {MinMajorVersion} or later is required";
         }
 
         // "local" is accepted: a replica may lose acknowledged writes, but the primary does not.

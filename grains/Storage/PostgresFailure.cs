@@ -13,7 +13,7 @@ internal static class PostgresFailure
     /// Returns whether the connection is broken or unusable. If it broke during a write, the outcome of that write is
     /// unknown.
     /// </summary>
-    public static bool IsLost(Exception exception) =>
+    public static bool IsConnectionLost(Exception exception) =>
         exception is PostgresException server
             ? server.InvariantSeverity is "FATAL" or "PANIC"
                 || server.SqlState
@@ -28,7 +28,7 @@ internal static class PostgresFailure
                     or ObjectDisposedException;
 
     /// <summary>Returns whether the pool had no free connection. The pooled connections are still healthy.</summary>
-    public static bool IsExhausted(Exception exception) =>
+    public static bool IsPoolExhausted(Exception exception) =>
         exception is NpgsqlException { InnerException: TimeoutException }
         && exception.Message.StartsWith("The connection pool has been exhausted", StringComparison.Ordinal);
 
@@ -36,13 +36,13 @@ internal static class PostgresFailure
     /// Returns whether a retry may succeed because the database is unreachable or not ready yet. A wrong user name,
     /// password or database name is permanent.
     /// </summary>
-    public static bool IsStarting(Exception exception) =>
+    public static bool IsTransientAtStartup(Exception exception) =>
         exception
             is PostgresException
             {
                 SqlState: ['0', '8', ..] or ['5', '7', 'P', ..] or PostgresErrorCodes.TooManyConnections
             }
-        || (exception is not PostgresException && IsLost(exception));
+        || (exception is not PostgresException && IsConnectionLost(exception));
 
     /// <summary>Wraps an error in an <see cref="IOException"/> whose message contains no address or secret.</summary>
     public static IOException ToIOException(Exception exception) =>
@@ -94,7 +94,7 @@ internal static class PostgresFailure
                 "The database server did not respond in time.",
                 exception
             ),
-            _ when IsLost(exception) => new IOException("The database server cannot be reached.", exception),
+            _ when IsConnectionLost(exception) => new IOException("The database server cannot be reached.", exception),
             _ => new IOException($"Database error: {exception.Message}", exception),
         };
 }

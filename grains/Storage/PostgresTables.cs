@@ -8,7 +8,7 @@ namespace Actors.Storage;
 /// <summary>The PostgreSQL implementation of <see cref="Tables"/>.</summary>
 internal sealed class PostgresTables : Tables, IDisposable
 {
-    private const int ReadAttempts = 9;
+    private const int MaxReadAttempts = 9;
 
     /// <summary>The first key of each two-key advisory lock. The second key is the lock id.</summary>
     private const int AdvisoryLockNamespace = 1097823347;
@@ -16,11 +16,11 @@ internal sealed class PostgresTables : Tables, IDisposable
     private readonly PostgresDatabase _database;
     private readonly NpgsqlDataSource _source;
     private readonly SemaphoreSlim _connections;
-    private readonly PostgresTables? _forGroups;
+    private readonly PostgresTables? _forBatches;
 
     public PostgresTables(PostgresDatabase database)
         : this(database, database.Tables, PostgresDatabase.TableConnections) =>
-        _forGroups = new PostgresTables(database, database.Groups, connections: 1);
+        _forBatches = new PostgresTables(database, database.Batches, connections: 1);
 
     private PostgresTables(PostgresDatabase database, NpgsqlDataSource source, int connections)
         : base(database.Health)
@@ -37,23 +37,23 @@ internal sealed class PostgresTables : Tables, IDisposable
     /// with cold caches. The connection's write buffer holds a whole command, so a process that freezes has sent either
     /// all of a batch or nothing executable.
     /// </summary>
-    public override Tables ForGroups => _forGroups ?? this;
+    public override Tables ForBatches => _forBatches ?? this;
 
-    protected override string Probe => "UPDATE storage_generation SET counter = counter";
+    protected override string ProbeSql => "UPDATE storage_generation SET counter = counter";
 
-    public override string Each(string parameter) =>
+    public override string JsonValues(string parameter) =>
         $"(SELECT value FROM jsonb_array_elements_text(CAST({parameter} AS jsonb)) AS value)";
 
-    public override string Rows(string parameter, string columns) =>
+    public override string JsonRows(string parameter, string columns) =>
         $"json_to_recordset(CAST({parameter} AS json)) AS item ({columns})";
 
-    public override string OneAtATime(int what) =>
-        $"DO 'BEGIN PERFORM pg_advisory_xact_lock({AdvisoryLockNamespace}, {what}); END';";
+    public override string AdvisoryLockSql(int lockId) =>
+        $"DO 'BEGIN PERFORM pg_advisory_xact_lock({AdvisoryLockNamespace}, {lockId}); END';";
 
     /// <summary>Inserts the batch in one round trip, with one array parameter per column.</summary>
-    public override async ValueTask<RowsPlaced> InsertAsync(PlacedRows rows)
+    public override async ValueTask<AppendResult> InsertAsync(AppendBatch rows)
     {
-        var names = NamesOf(rows.Columns);
+        var names = GetColumnNames(rows.Columns);
         var parameters = new DynamicParameters(new { now = rows.Now, count = (long)rows.Values.Count });
         var arrays = new List<string>();
         foreach (var (index, column) in rows.Columns.Split(", ").Index())
@@ -61,18 +61,18 @@ internal sealed class PostgresTables : Tables, IDisposable
             var nameAndType = column.Split(' ');
             var name = nameAndType[0];
             var type = nameAndType[1];
-            parameters.Add(name, Column(type, rows.Values.Select(row => row[index])));
+            parameters.Add(name, ToTypedArray(type, rows.Values.Select(row => row[index])));
             arrays.Add($"CAST(@{name} AS {type}[])");
         }
 
         var arrayList = string.Join(", ", arrays);
         var results = await WriteAsync(
             $"""
-            {rows.Head.Advance};
-            INSERT INTO {rows.Table} ({rows.Names}) SELECT {names}, ({rows.Head.Find}) - @count + ordinal
+            {rows.Head.AdvanceSql};
+            INSERT INTO {rows.Table} ({rows.ColumnNames}) SELECT {names}, ({rows.Head.SelectSql}) - @count + ordinal
             FROM unnest({arrayList}) WITH ORDINALITY AS item ({names}, ordinal)
-            {rows.OnConflict} RETURNING {rows.Place}, NULL::bigint;
-            {rows.Head.Step}
+            {rows.OnConflict} RETURNING {rows.PositionColumn}, NULL::bigint;
+            {rows.Head.SelectRangeSql}
             """,
             parameters,
             row => (Position: row.GetInt64(0), Previous: row.NumberOrNull(1)),
@@ -88,14 +88,15 @@ internal sealed class PostgresTables : Tables, IDisposable
             stored[position - firstPosition] = true;
         }
 
-        return new RowsPlaced(previous!.Value, end, stored);
+        return new AppendResult(previous!.Value, end, stored);
     }
 
-    public override void GiveUp(string why) => _database.GiveUp(new DatabaseRestoredException(why));
+    public override void FailAsReplaced(string reason) =>
+        _database.FailAsReplaced(new DatabaseRestoredException(reason));
 
     public void Dispose()
     {
-        _forGroups?.Dispose();
+        _forBatches?.Dispose();
         _connections.Dispose();
     }
 
@@ -107,7 +108,7 @@ internal sealed class PostgresTables : Tables, IDisposable
         Func<DbConnection, Task<T>> read,
         CancellationToken cancellationToken
     ) =>
-        await UseAsync(
+        await WithConnectionSlotAsync(
             async () =>
             {
                 for (var attempt = 1; ; attempt++)
@@ -118,7 +119,8 @@ internal sealed class PostgresTables : Tables, IDisposable
                     {
                         return await read(connection);
                     }
-                    catch (Exception exception) when (attempt < ReadAttempts && PostgresFailure.IsLost(exception))
+                    catch (Exception exception)
+                        when (attempt < MaxReadAttempts && PostgresFailure.IsConnectionLost(exception))
                     {
                         // Retry on another connection.
                     }
@@ -134,7 +136,7 @@ internal sealed class PostgresTables : Tables, IDisposable
     {
         try
         {
-            var result = await UseAsync(
+            var result = await WithConnectionSlotAsync(
                 async () =>
                 {
                     await using var connection = await _source.OpenConnectionAsync(cancellationToken);
@@ -152,7 +154,7 @@ internal sealed class PostgresTables : Tables, IDisposable
         }
     }
 
-    private static Array Column(string type, IEnumerable<object?> values) =>
+    private static Array ToTypedArray(string type, IEnumerable<object?> values) =>
         type switch
         {
             "uuid" => values.Select(value => (Guid?)value).ToArray(),
@@ -162,7 +164,7 @@ internal sealed class PostgresTables : Tables, IDisposable
             _ => values.Select(value => value as string ?? (value is null ? null : ColumnTypes.Json(value))).ToArray(),
         };
 
-    private async Task<T> UseAsync<T>(Func<Task<T>> use, CancellationToken cancellationToken)
+    private async Task<T> WithConnectionSlotAsync<T>(Func<Task<T>> use, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();
         _database.ThrowIfReplaced();
@@ -174,7 +176,7 @@ internal sealed class PostgresTables : Tables, IDisposable
         catch (Exception exception)
             when (exception is NpgsqlException or IOException or TimeoutException or SocketException)
         {
-            if (PostgresFailure.IsLost(exception))
+            if (PostgresFailure.IsConnectionLost(exception))
             {
                 // The other pooled connections are probably broken too.
                 _source.Clear();

@@ -28,10 +28,10 @@ internal static class Schema
     /// "Acts" in ASCII. It is the SQLite <c>application_id</c> and the key of the PostgreSQL advisory lock that is held
     /// during migrations.
     /// </summary>
-    private const long Acts = 0x41637473;
-    private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(10);
-    private static readonly TimeSpan s_turnPatience = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(10);
+    private const long ApplicationId = 0x41637473;
+    private static readonly TimeSpan s_scriptTimeout = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan s_lockTimeout = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_lockRetryDelay = TimeSpan.FromMilliseconds(10);
 
     /// <summary>Migrates a SQLite database.</summary>
     /// <param name="file">The database file. It is created if it is missing.</param>
@@ -41,7 +41,7 @@ internal static class Schema
     /// </exception>
     public static void Upgrade(string file, string scripts)
     {
-        using var schemaLock = WaitForTurn(Path.Combine(Path.GetDirectoryName(file)!, "schema.lock"));
+        using var schemaLock = AcquireLock(Path.Combine(Path.GetDirectoryName(file)!, "schema.lock"));
         // An existing file is left to SQLite: closing another handle releases this process's POSIX locks on it,
         // and on macOS the flock that FileStream takes conflicts with those locks.
         if (!File.Exists(file))
@@ -53,7 +53,7 @@ internal static class Schema
         var connection = new SqliteConnectionStringBuilder { DataSource = file, Pooling = false }.ToString();
         try
         {
-            Check(connection, file);
+            InitializeOrValidate(connection, file);
             var target = DeployChanges.To.SqliteDatabase(connection).WithVariable(AllowFullScan, "");
             Run(target, "integer PRIMARY KEY AUTOINCREMENT", "text", "blob", "blob", scripts);
         }
@@ -69,14 +69,14 @@ internal static class Schema
         using var lockConnection = source.OpenConnection();
         // Wait without a timeout: another process may be migrating, and starting many processes together is slow.
         lockConnection.Execute(
-            $"SET lock_timeout = 0; SET statement_timeout = 0; SELECT pg_advisory_lock({Acts})",
+            $"SET lock_timeout = 0; SET statement_timeout = 0; SELECT pg_advisory_lock({ApplicationId})",
             commandTimeout: 0
         );
         try
         {
             if (lockConnection.ExecuteScalar<bool>("SELECT to_regclass('storage_version') IS NOT NULL"))
             {
-                throw new InvalidDataException(OldKind("database"));
+                throw new InvalidDataException(GetLegacyDataMessage("database"));
             }
 
             var target = DeployChanges
@@ -94,7 +94,9 @@ internal static class Schema
         }
         finally
         {
-            lockConnection.Execute($"SELECT pg_advisory_unlock({Acts}); RESET lock_timeout; RESET statement_timeout");
+            lockConnection.Execute(
+                $"SELECT pg_advisory_unlock({ApplicationId}); RESET lock_timeout; RESET statement_timeout"
+            );
         }
     }
 
@@ -103,23 +105,23 @@ internal static class Schema
         connection
             .Query<string>($"SELECT scriptname FROM schemaversions WHERE scriptname LIKE '{Tables}/%'")
             .ToHashSet(StringComparer.Ordinal)
-            .SetEquals(Scripts(Tables).Select(script => script.Name));
+            .SetEquals(LoadScripts(Tables).Select(script => script.Name));
 
-    private static void Check(string connectionString, string file)
+    private static void InitializeOrValidate(string connectionString, string file)
     {
         using var connection = new SqliteConnection(connectionString);
         connection.Open();
         if (connection.ExecuteScalar<long>("SELECT count(*) FROM sqlite_schema") == 0)
         {
-            connection.Execute($"PRAGMA application_id = {Acts}; PRAGMA journal_mode = WAL");
+            connection.Execute($"PRAGMA application_id = {ApplicationId}; PRAGMA journal_mode = WAL");
         }
-        else if (connection.ExecuteScalar<long>("PRAGMA application_id") != Acts)
+        else if (connection.ExecuteScalar<long>("PRAGMA application_id") != ApplicationId)
         {
             throw new InvalidDataException($"The database file {file} belongs to another program.");
         }
         else if (connection.ExecuteScalar<long>("PRAGMA user_version") != 0)
         {
-            throw new InvalidDataException(OldKind($"data folder ({Path.GetDirectoryName(file)})"));
+            throw new InvalidDataException(GetLegacyDataMessage($"data folder ({Path.GetDirectoryName(file)})"));
         }
     }
 
@@ -127,7 +129,7 @@ internal static class Schema
     /// Waits for the migration lock file. A CLI command and the API process may open a new folder concurrently, and
     /// SQLite has no lock that spans several transactions.
     /// </summary>
-    private static FileStream WaitForTurn(string file)
+    private static FileStream AcquireLock(string file)
     {
         var startedAt = TimeProvider.System.GetTimestamp();
         while (true)
@@ -138,18 +140,18 @@ internal static class Schema
             }
             catch (IOException exception)
                 when (exception.GetType() == typeof(IOException)
-                    && TimeProvider.System.GetElapsedTime(startedAt) < s_turnPatience
+                    && TimeProvider.System.GetElapsedTime(startedAt) < s_lockTimeout
                 )
             {
 #pragma warning disable RS0030 // The database is opened once, in synchronous startup code.
-                Thread.Sleep(s_pause);
+                Thread.Sleep(s_lockRetryDelay);
 #pragma warning restore RS0030
             }
         }
     }
 
     /// <summary>Returns the error message for data written before this program was based on Orleans.</summary>
-    private static string OldKind(string store) =>
+    private static string GetLegacyDataMessage(string store) =>
         $"This {store} was written by an old version of this program and cannot be migrated. "
         + "It was not modified. Start with an empty one.";
 
@@ -168,7 +170,7 @@ internal static class Schema
         params string[] folders
     )
     {
-        var scripts = folders.SelectMany(Scripts).ToList();
+        var scripts = folders.SelectMany(LoadScripts).ToList();
         var engine = target
             .WithScripts(scripts)
             .WithVariable("id", id)
@@ -176,7 +178,7 @@ internal static class Schema
             .WithVariable("uuid", uuid)
             .WithVariable("bytes", bytes)
             .WithTransactionPerScript()
-            .WithExecutionTimeout(s_patience)
+            .WithExecutionTimeout(s_scriptTimeout)
             .LogToNowhere()
             .Build();
         if (engine.GetExecutedScripts().Except(scripts.Select(script => script.Name), StringComparer.Ordinal).Any())
@@ -193,7 +195,7 @@ internal static class Schema
         }
     }
 
-    private static IEnumerable<SqlScript> Scripts(string folder)
+    private static IEnumerable<SqlScript> LoadScripts(string folder)
     {
         var assembly = typeof(Schema).Assembly;
         return assembly

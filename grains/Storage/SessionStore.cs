@@ -36,7 +36,7 @@ internal sealed class SessionStore(Tables tables, TimeProvider time)
                 session.Name,
                 scopes = string.Join(' ', session.Scopes),
                 session.ExpiresAt,
-                idleExpiresAt = ColumnTypes.Number(session.IdleExpiresAt),
+                idleExpiresAt = ColumnTypes.ToTicks(session.IdleExpiresAt),
                 hash,
                 login?.IdToken,
                 login?.Sid,
@@ -98,7 +98,7 @@ internal sealed class SessionStore(Tables tables, TimeProvider time)
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync(
-            $"SELECT id FROM console_session WHERE id IN {tables.Each("@ids")} AND {Valid}",
+            $"SELECT id FROM console_session WHERE id IN {tables.JsonValues("@ids")} AND {Valid}",
             new { ids = JsonSerializer.Serialize(ids), now = time.GetUtcNow() },
             row => row.GetString(0),
             cancellationToken
@@ -116,7 +116,7 @@ internal sealed class SessionStore(Tables tables, TimeProvider time)
     public async Task<bool> DeleteAsync(string id, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             "DELETE FROM console_session WHERE id = @id",
-            new { id = ColumnText.Cut(id) },
+            new { id = ColumnText.Truncate(id) },
             cancellationToken
         ) == 1;
 

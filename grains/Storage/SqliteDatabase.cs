@@ -11,12 +11,12 @@ namespace Actors.Storage;
 /// </summary>
 internal sealed class SqliteDatabase : IDisposable
 {
-    public const string TablesName = "actors.db";
-    public const string StateName = "state.db";
+    public const string TablesFileName = "actors.db";
+    public const string StateFileName = "state.db";
 
     /// <summary>The marker file that exists while a restore is replacing the database files.</summary>
-    public const string RestoringName = "restore.incomplete";
-    private const string PidName = "actors.pid";
+    public const string RestoreMarkerFileName = "restore.incomplete";
+    private const string PidFileName = "actors.pid";
 
     private readonly string _tablesFile;
     private readonly string _pidFile;
@@ -24,18 +24,18 @@ internal sealed class SqliteDatabase : IDisposable
 
     private SqliteDatabase(string folder, bool exclusive)
     {
-        _tablesFile = Path.Combine(folder, TablesName);
-        _pidFile = Path.Combine(folder, PidName);
-        StateFile = Path.Combine(folder, StateName);
+        _tablesFile = Path.Combine(folder, TablesFileName);
+        _pidFile = Path.Combine(folder, PidFileName);
+        StateFile = Path.Combine(folder, StateFileName);
         _lock = exclusive ? Lock(folder) : null;
     }
 
     /// <summary>The names of both database files, their write-ahead logs and their shared-memory files.</summary>
     public static ImmutableArray<string> FileNames { get; } =
-    [.. new[] { TablesName, StateName }.SelectMany(name => (string[])[name, $"{name}-wal", $"{name}-shm"])];
+    [.. new[] { TablesFileName, StateFileName }.SelectMany(name => (string[])[name, $"{name}-wal", $"{name}-shm"])];
 
     /// <summary>The connection string for the application tables.</summary>
-    public string TablesConnection => Connection(_tablesFile);
+    public string TablesConnectionString => GetConnectionString(_tablesFile);
 
     public string StateFile { get; }
 
@@ -47,10 +47,10 @@ internal sealed class SqliteDatabase : IDisposable
     /// <exception cref="DataFolderInUseException">Another process has locked the folder.</exception>
     public static SqliteDatabase Open(string dataPath, bool exclusive = true)
     {
-        var database = new SqliteDatabase(OwnerFile.MakeFolder(Path.GetFullPath(dataPath)), exclusive);
+        var database = new SqliteDatabase(OwnerFile.CreateFolder(Path.GetFullPath(dataPath)), exclusive);
         try
         {
-            ThrowIfHalfRestored(dataPath);
+            ThrowIfRestoreIncomplete(dataPath);
             if (exclusive)
             {
                 // The process id needs its own file, because other processes cannot read the locked one.
@@ -68,12 +68,13 @@ internal sealed class SqliteDatabase : IDisposable
         }
     }
 
-    public static string Connection(string file) => new SqliteConnectionStringBuilder { DataSource = file }.ToString();
+    public static string GetConnectionString(string file) =>
+        new SqliteConnectionStringBuilder { DataSource = file }.ToString();
 
     public void Dispose()
     {
         // Closing the last connection checkpoints the write-ahead log into the database file.
-        foreach (var connection in (string[])[TablesConnection, Connection(StateFile)])
+        foreach (var connection in (string[])[TablesConnectionString, GetConnectionString(StateFile)])
         {
             using var pooled = new SqliteConnection(connection);
             SqliteConnection.ClearPool(pooled);
@@ -92,9 +93,9 @@ internal sealed class SqliteDatabase : IDisposable
         OwnerFile.TryLock(Path.Combine(folder, "actors.lock"))
         ?? throw new DataFolderInUseException(folder, ReadProcessId(folder));
 
-    public static void ThrowIfHalfRestored(string folder)
+    public static void ThrowIfRestoreIncomplete(string folder)
     {
-        if (File.Exists(Path.Combine(folder, RestoringName)))
+        if (File.Exists(Path.Combine(folder, RestoreMarkerFileName)))
         {
             throw new InvalidDataException($"A restore into {folder} did not finish. Run it again.");
         }
@@ -102,7 +103,7 @@ internal sealed class SqliteDatabase : IDisposable
 
     private static int? ReadProcessId(string folder)
     {
-        var file = Path.Combine(folder, PidName);
+        var file = Path.Combine(folder, PidFileName);
         return File.Exists(file) && int.TryParse(File.ReadAllText(file), out var processId) ? processId : null;
     }
 }
@@ -123,19 +124,19 @@ internal sealed class DataFolderInUseException(string path, int? processId)
 /// flushing the write-ahead log (<c>synchronous = NORMAL</c>, https://sqlite.org/pragma.html#pragma_synchronous).
 /// A single fsync of the log then makes all waiting writes durable.
 /// </summary>
-internal sealed class SqliteState : OrleansDatabase, IDisposable
+internal sealed class SqliteOrleansDatabase : OrleansDatabase, IDisposable
 {
     // Writes are serialized here because the driver sleeps for 150 ms whenever it finds the database locked.
-    private readonly ConcurrentExclusiveSchedulerPair _turns = new();
-    private readonly string _log;
-    private readonly Groups<bool, bool> _flushes;
-    private bool _isDoubtful;
+    private readonly ConcurrentExclusiveSchedulerPair _writeScheduler = new();
+    private readonly string _walFile;
+    private readonly Batcher<bool, bool> _flushes;
+    private bool _needsCheckpoint;
 
-    public SqliteState(string file)
-        : base("System.Data.SQLite", new Connections(file))
+    public SqliteOrleansDatabase(string file)
+        : base("System.Data.SQLite", new SqliteDataSource(file))
     {
-        _log = $"{file}-wal";
-        _flushes = new Groups<bool, bool>(async writes =>
+        _walFile = $"{file}-wal";
+        _flushes = new Batcher<bool, bool>(async writes =>
         {
             await FlushAsync();
             return [.. writes];
@@ -149,7 +150,7 @@ internal sealed class SqliteState : OrleansDatabase, IDisposable
                 write,
                 CancellationToken.None,
                 TaskCreationOptions.DenyChildAttach,
-                _turns.ExclusiveScheduler
+                _writeScheduler.ExclusiveScheduler
             )
             .Unwrap();
         await _flushes.AddAsync(item: true);
@@ -158,7 +159,7 @@ internal sealed class SqliteState : OrleansDatabase, IDisposable
 
     public void Dispose()
     {
-        _turns.Complete();
+        _writeScheduler.Complete();
         _flushes.Dispose();
         Source.Dispose();
     }
@@ -171,28 +172,28 @@ internal sealed class SqliteState : OrleansDatabase, IDisposable
     {
         try
         {
-            if (!_isDoubtful)
+            if (!_needsCheckpoint)
             {
-                await FileFlush.FileAsync(_log);
+                await FileFlush.FlushFileAsync(_walFile);
                 return;
             }
         }
         catch (IOException)
         {
-            _isDoubtful = true;
+            _needsCheckpoint = true;
         }
 
         await using var connection = await Source.OpenConnectionAsync();
-        _isDoubtful = await connection.ExecuteScalarAsync<long>("PRAGMA wal_checkpoint(TRUNCATE)") != 0;
-        if (_isDoubtful)
+        _needsCheckpoint = await connection.ExecuteScalarAsync<long>("PRAGMA wal_checkpoint(TRUNCATE)") != 0;
+        if (_needsCheckpoint)
         {
             throw new IOException("Grain state could not be flushed to disk.");
         }
     }
 
-    private sealed class Connections(string file) : DbDataSource
+    private sealed class SqliteDataSource(string file) : DbDataSource
     {
-        public override string ConnectionString { get; } = SqliteDatabase.Connection(file);
+        public override string ConnectionString { get; } = SqliteDatabase.GetConnectionString(file);
 
         protected override DbConnection CreateDbConnection()
         {

@@ -18,7 +18,7 @@ internal sealed class SqliteTables : Tables, IDisposable
     private const int CheckpointPages = 16_000;
 
     private readonly string _connectionString;
-    private readonly SemaphoreSlim _turn = new(1);
+    private readonly SemaphoreSlim _writeLock = new(1);
     private readonly SqliteConnection _writer;
     private readonly Dictionary<string, SqliteInsert> _prepared = new(StringComparer.Ordinal);
 
@@ -40,11 +40,11 @@ internal sealed class SqliteTables : Tables, IDisposable
 
     public override bool IsShared => false;
 
-    protected override string Probe => "INSERT INTO probe (content) VALUES (zeroblob(65536)); DELETE FROM probe";
+    protected override string ProbeSql => "INSERT INTO probe (content) VALUES (zeroblob(65536)); DELETE FROM probe";
 
-    public override string Each(string parameter) => $"(SELECT value FROM json_each({parameter}))";
+    public override string JsonValues(string parameter) => $"(SELECT value FROM json_each({parameter}))";
 
-    public override string Rows(string parameter, string columns)
+    public override string JsonRows(string parameter, string columns)
     {
         var selected = columns
             .Split(", ")
@@ -61,25 +61,28 @@ internal sealed class SqliteTables : Tables, IDisposable
     }
 
     /// <summary>Returns an empty statement, because SQLite writes are already serialized.</summary>
-    public override string OneAtATime(int what) => "";
+    public override string AdvisoryLockSql(int lockId) => "";
 
     /// <summary>
     /// Inserts the rows one by one with a prepared statement, which is much faster than parsing JSON.
     /// </summary>
-    public override ValueTask<RowsPlaced> InsertAsync(PlacedRows rows)
+    public override ValueTask<AppendResult> InsertAsync(AppendBatch rows)
     {
-        return this.TraceAsync("SQL write", InsertText(rows), () =>
+        return this.TraceAsync("SQL write", BuildInsertSql(rows), () =>
             WriteAsync(InsertRowsAsync, CancellationToken.None)
         );
 
-        async Task<RowsPlaced> InsertRowsAsync(DbConnection connection)
+        async Task<AppendResult> InsertRowsAsync(DbConnection connection)
         {
-            await connection.ExecuteAsync(rows.Head.Advance, new { now = rows.Now, count = (long)rows.Values.Count });
-            var (end, previous) = await connection.QuerySingleAsync<(long, long)>(rows.Head.Step);
-            var insert = Prepared(rows);
+            await connection.ExecuteAsync(
+                rows.Head.AdvanceSql,
+                new { now = rows.Now, count = (long)rows.Values.Count }
+            );
+            var (end, previous) = await connection.QuerySingleAsync<(long, long)>(rows.Head.SelectRangeSql);
+            var insert = GetOrPrepareInsert(rows);
             var firstPosition = end - rows.Values.Count + 1;
-            bool[] stored = [.. rows.Values.Select((row, index) => insert.Run(row, firstPosition + index))];
-            return new RowsPlaced(previous, end, stored);
+            bool[] stored = [.. rows.Values.Select((row, index) => insert.Execute(row, firstPosition + index))];
+            return new AppendResult(previous, end, stored);
         }
     }
 
@@ -91,7 +94,7 @@ internal sealed class SqliteTables : Tables, IDisposable
         }
 
         _writer.Dispose();
-        _turn.Dispose();
+        _writeLock.Dispose();
     }
 
     protected override async ValueTask<T> ReadAsync<T>(
@@ -117,7 +120,7 @@ internal sealed class SqliteTables : Tables, IDisposable
         CancellationToken cancellationToken
     )
     {
-        await _turn.WaitAsync(cancellationToken);
+        await _writeLock.WaitAsync(cancellationToken);
         try
         {
             // The driver blocks the calling thread on disk I/O, so move the write off the grain's scheduler.
@@ -146,22 +149,22 @@ internal sealed class SqliteTables : Tables, IDisposable
         }
         finally
         {
-            _turn.Release();
+            _writeLock.Release();
         }
     }
 
-    private static string InsertText(PlacedRows rows)
+    private static string BuildInsertSql(AppendBatch rows)
     {
-        var columnCount = rows.Names.AsSpan().Count(',') + 1;
+        var columnCount = rows.ColumnNames.AsSpan().Count(',') + 1;
         var placeholders = string.Join(", ", Enumerable.Repeat("?", columnCount));
-        return $"INSERT INTO {rows.Table} ({rows.Names}) VALUES ({placeholders}) {rows.OnConflict}";
+        return $"INSERT INTO {rows.Table} ({rows.ColumnNames}) VALUES ({placeholders}) {rows.OnConflict}";
     }
 
-    private SqliteInsert Prepared(PlacedRows rows)
+    private SqliteInsert GetOrPrepareInsert(AppendBatch rows)
     {
         if (!_prepared.TryGetValue(rows.Table, out var insert))
         {
-            insert = new SqliteInsert(_writer.Handle!, InsertText(rows));
+            insert = new SqliteInsert(_writer.Handle!, BuildInsertSql(rows));
             _prepared[rows.Table] = insert;
         }
 
@@ -203,20 +206,20 @@ internal sealed class SqliteInsert : IDisposable
     public SqliteInsert(sqlite3 database, string sql)
     {
         _database = database;
-        Check(raw.sqlite3_prepare_v2(database, sql, out _statement));
+        ThrowIfError(raw.sqlite3_prepare_v2(database, sql, out _statement));
     }
 
     /// <summary>Inserts a row. Returns false if the row was skipped because of a conflict.</summary>
-    public bool Run(object?[] values, long place)
+    public bool Execute(object?[] values, long position)
     {
         for (var i = 0; i < values.Length; i++)
         {
-            Check(Bind(i + 1, values[i]));
+            ThrowIfError(Bind(i + 1, values[i]));
         }
 
-        Check(raw.sqlite3_bind_int64(_statement, values.Length + 1, place));
+        ThrowIfError(raw.sqlite3_bind_int64(_statement, values.Length + 1, position));
         raw.sqlite3_step(_statement);
-        Check(raw.sqlite3_reset(_statement));
+        ThrowIfError(raw.sqlite3_reset(_statement));
         return raw.sqlite3_changes(_database) == 1;
     }
 
@@ -243,5 +246,5 @@ internal sealed class SqliteInsert : IDisposable
         }
     }
 
-    private void Check(int result) => SqliteException.ThrowExceptionForRC(result, _database);
+    private void ThrowIfError(int result) => SqliteException.ThrowExceptionForRC(result, _database);
 }

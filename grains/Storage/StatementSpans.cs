@@ -8,7 +8,7 @@ namespace Actors.Storage;
 /// </summary>
 internal static class StatementSpans
 {
-    private const int MaxText = 2_000;
+    private const int MaxTextLength = 2_000;
     private static readonly ActivitySource s_source = new("Actors.Storage");
     private static readonly AsyncLocal<ActivityContext[]?> s_callers = new();
 
@@ -16,7 +16,7 @@ internal static class StatementSpans
     /// Sets the parents for statements that the calling async method runs from now on, so that a batched statement
     /// appears in the trace of every caller in the batch.
     /// </summary>
-    public static void RunFor(IEnumerable<Activity?> callers)
+    public static void SetCallers(IEnumerable<Activity?> callers)
     {
         if (s_source.HasListeners())
         {
@@ -60,7 +60,9 @@ internal static class StatementSpans
             // Stop the spans in reverse order, because stopping one restores the previous Activity.Current.
             spans.Reverse();
             spans.ForEach(span =>
-                span.SetTag("db.system.name", system).SetTag("db.query.text", ColumnText.Cut(sql, MaxText)).Dispose()
+                span.SetTag("db.system.name", system)
+                    .SetTag("db.query.text", ColumnText.Truncate(sql, MaxTextLength))
+                    .Dispose()
             );
         }
     }

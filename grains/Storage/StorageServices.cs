@@ -29,11 +29,11 @@ internal static class StorageServiceCollectionExtensions
         services.TryAddSingleton(TimeProvider.System);
         return services
             .AddSingleton(_ => SqliteDatabase.Open(dataPath, exclusive))
-            .AddSingleton<OrleansDatabase>(provider => new SqliteState(
+            .AddSingleton<OrleansDatabase>(provider => new SqliteOrleansDatabase(
                 provider.GetRequiredService<SqliteDatabase>().StateFile
             ))
             .AddSingleton<Tables>(provider => new SqliteTables(
-                provider.GetRequiredService<SqliteDatabase>().TablesConnection,
+                provider.GetRequiredService<SqliteDatabase>().TablesConnectionString,
                 new StorageHealth(provider.GetService<ILogger<StorageHealth>>())
             ))
             .AddStores(_ => new FolderFileStore(Path.Combine(dataPath, FolderFileStore.DefaultName)));
@@ -54,9 +54,9 @@ internal static class StorageServiceCollectionExtensions
                 new PostgresOptions
                 {
                     ConnectionString = connectionString,
-                    StartPatience = TimeSpan.FromMinutes(1),
+                    StartupTimeout = TimeSpan.FromMinutes(1),
                     Stopping = provider.GetService<IHostApplicationLifetime>()?.ApplicationStopping ?? default,
-                    Replaced = () => ProcessEnd.Begin(provider.GetService<IHostApplicationLifetime>()),
+                    OnReplaced = () => ProcessShutdown.Begin(provider.GetService<IHostApplicationLifetime>()),
                 },
                 provider.GetService<ILogger<PostgresDatabase>>()
             ))
@@ -105,8 +105,8 @@ internal static class StorageServiceCollectionExtensions
             .AddSingleton<MeetingEvents>()
             .AddSingleton<MemberDirectory>()
             .AddSingleton<PrintFacts>()
-            .AddSingleton<KeptFiles>()
-            .AddSingleton<StoredFiles>()
+            .AddSingleton<StorageUsageStore>()
+            .AddSingleton<PrintFileScanner>()
             .AddSingleton<PrintFileList>()
             .AddSingleton<QuotaStore>()
             .AddSingleton<PrinterStore>()
@@ -196,7 +196,7 @@ internal sealed partial class StorageHealth(ILogger? logger = null)
 /// seconds: without the database, a silo would take a long time to release its grains, and they would be unavailable
 /// until then.
 /// </summary>
-internal static class ProcessEnd
+internal static class ProcessShutdown
 {
     private static int s_begun;
 
@@ -206,11 +206,11 @@ internal static class ProcessEnd
     {
         if (lifetime is not null && Interlocked.Exchange(ref s_begun, 1) == 0)
         {
-            _ = EndAsync(lifetime);
+            _ = ShutDownAsync(lifetime);
         }
     }
 
-    private static async Task EndAsync(IHostApplicationLifetime lifetime)
+    private static async Task ShutDownAsync(IHostApplicationLifetime lifetime)
     {
         Environment.ExitCode = Exit.Failed;
         lifetime.StopApplication();

@@ -7,15 +7,15 @@ using Npgsql;
 namespace Actors.Storage;
 
 /// <summary>Copies all tables between SQLite and PostgreSQL, and verifies each table by reading it back.</summary>
-/// <param name="embedded">The SQLite tables database, with the state database attached as <c>orleans</c>.</param>
-/// <param name="shared">A PostgreSQL connection with the same schema version and an open transaction.</param>
-internal sealed class TableCopy(SqliteConnection embedded, NpgsqlConnection shared)
+/// <param name="sqlite">The SQLite tables database, with the state database attached as <c>orleans</c>.</param>
+/// <param name="postgres">A PostgreSQL connection with the same schema version and an open transaction.</param>
+internal sealed class TableCopy(SqliteConnection sqlite, NpgsqlConnection postgres)
 {
     /// <summary>This table is seeded by the schema, so it has rows even in an empty database.</summary>
-    private const string Heads = "log_head";
+    private const string LogHeadTable = "log_head";
 
     /// <summary>Internal tables that are specific to each database and are not copied.</summary>
-    private static readonly string[] s_own =
+    private static readonly string[] s_internalTables =
     [
         "schemaversions",
         "orleansquery",
@@ -27,12 +27,12 @@ internal sealed class TableCopy(SqliteConnection embedded, NpgsqlConnection shar
 
     private readonly List<Table> _tables =
     [
-        .. shared
+        .. postgres
             .Query<(string Table, string Name, string Type, bool IsIdentity)>(
                 "SELECT table_name, column_name, data_type, is_identity = 'YES' FROM information_schema.columns "
                     + "WHERE table_schema = current_schema() AND table_name = ANY(@names) "
                     + "ORDER BY table_name, ordinal_position",
-                new { names = NamesIn(embedded) }
+                new { names = GetTableNames(sqlite) }
             )
             .GroupBy(column => column.Table)
             .Select(table => new Table(
@@ -43,36 +43,36 @@ internal sealed class TableCopy(SqliteConnection embedded, NpgsqlConnection shar
     ];
 
     /// <summary>Returns the names of the tables to copy.</summary>
-    public static string[] NamesIn(SqliteConnection embedded) =>
+    public static string[] GetTableNames(SqliteConnection sqlite) =>
         [
-            .. embedded
+            .. sqlite
                 .Query<string>(
                     "SELECT lower(name) FROM main.sqlite_schema WHERE type = 'table' "
                         + "UNION SELECT lower(name) FROM orleans.sqlite_schema WHERE type = 'table'"
                 )
-                .Except(s_own, StringComparer.Ordinal),
+                .Except(s_internalTables, StringComparer.Ordinal),
         ];
 
-    public bool IsSharedEmpty() =>
+    public bool IsPostgresEmpty() =>
         _tables.TrueForAll(table =>
-            table.Name == Heads || !shared.ExecuteScalar<bool>($"SELECT EXISTS (SELECT 1 FROM {table.Name})")
+            table.Name == LogHeadTable || !postgres.ExecuteScalar<bool>($"SELECT EXISTS (SELECT 1 FROM {table.Name})")
         );
 
     /// <summary>Replaces the rows in PostgreSQL with the rows from SQLite.</summary>
     /// <exception cref="InvalidDataException">The rows read back differ from the rows written.</exception>
-    public void ToShared(CancellationToken cancellationToken)
+    public void CopyToPostgres(CancellationToken cancellationToken)
     {
         foreach (var table in _tables)
         {
-            shared.Execute($"TRUNCATE {table.Name}");
+            postgres.Execute($"TRUNCATE {table.Name}");
             using var sent = new RowHash();
             using (
-                var import = shared.BeginBinaryImport(
+                var import = postgres.BeginBinaryImport(
                     $"COPY {table.Name} ({table.ColumnList}) FROM STDIN (FORMAT binary)"
                 )
             )
             {
-                foreach (var values in table.Read(embedded, cancellationToken))
+                foreach (var values in table.Read(sqlite, cancellationToken))
                 {
                     sent.Add(values);
                     import.StartRow();
@@ -85,40 +85,40 @@ internal sealed class TableCopy(SqliteConnection embedded, NpgsqlConnection shar
                 import.Complete();
             }
 
-            Compare(table, sent, shared, cancellationToken);
+            Verify(table, sent, postgres, cancellationToken);
             if (table.Identity is not null)
             {
                 // Never reuse an id: a new member must not inherit the quota and prints of a deleted one. The sequence
                 // is never lowered, because a rollback does not undo setval.
-                var last = embedded.ExecuteScalar<long>(
+                var last = sqlite.ExecuteScalar<long>(
                     "SELECT coalesce(max(seq), 0) FROM sqlite_sequence WHERE name = @Name",
                     new { table.Name }
                 );
-                shared.Execute(
-                    $"SELECT setval('{SequenceOf(table)}', {Math.Max(last, LastNumberOf(table)) + 1}, false)"
+                postgres.Execute(
+                    $"SELECT setval('{GetSequenceName(table)}', {Math.Max(last, GetLastSequenceValue(table)) + 1}, false)"
                 );
             }
 
-            shared.Execute($"ANALYZE {table.Name}");
+            postgres.Execute($"ANALYZE {table.Name}");
         }
     }
 
     /// <summary>Replaces the rows in SQLite with the rows from PostgreSQL.</summary>
     /// <exception cref="InvalidDataException">The rows read back differ from the rows written.</exception>
-    public void ToEmbedded(CancellationToken cancellationToken)
+    public void CopyToSqlite(CancellationToken cancellationToken)
     {
-        using var transaction = embedded.BeginTransaction();
+        using var transaction = sqlite.BeginTransaction();
         foreach (var table in _tables)
         {
-            embedded.Execute($"DELETE FROM {table.Name}");
+            sqlite.Execute($"DELETE FROM {table.Name}");
             using var sent = new RowHash();
-            using var insert = embedded.CreateCommand();
+            using var insert = sqlite.CreateCommand();
             var parameters = table
                 .Columns.Select((_, i) => insert.Parameters.AddWithValue($"@p{i}", DBNull.Value))
                 .ToList();
             var placeholders = string.Join(", ", parameters.Select(parameter => parameter.ParameterName));
             insert.CommandText = $"INSERT INTO {table.Name} ({table.ColumnList}) VALUES ({placeholders})";
-            foreach (var values in table.Read(shared, cancellationToken))
+            foreach (var values in table.Read(postgres, cancellationToken))
             {
                 sent.Add(values);
                 for (var i = 0; i < values.Length; i++)
@@ -131,12 +131,12 @@ internal sealed class TableCopy(SqliteConnection embedded, NpgsqlConnection shar
                 insert.ExecuteNonQuery();
             }
 
-            Compare(table, sent, embedded, cancellationToken);
+            Verify(table, sent, sqlite, cancellationToken);
             if (table.Identity is not null)
             {
-                embedded.Execute(
+                sqlite.Execute(
                     "DELETE FROM sqlite_sequence WHERE name = @Name; INSERT INTO sqlite_sequence VALUES (@Name, @last)",
-                    new { table.Name, last = LastNumberOf(table) }
+                    new { table.Name, last = GetLastSequenceValue(table) }
                 );
             }
         }
@@ -144,7 +144,7 @@ internal sealed class TableCopy(SqliteConnection embedded, NpgsqlConnection shar
         transaction.Commit();
     }
 
-    private static void Compare(Table table, RowHash sent, DbConnection target, CancellationToken cancellationToken)
+    private static void Verify(Table table, RowHash sent, DbConnection target, CancellationToken cancellationToken)
     {
         using var readBack = new RowHash();
         foreach (var row in table.Read(target, cancellationToken))
@@ -161,15 +161,15 @@ internal sealed class TableCopy(SqliteConnection embedded, NpgsqlConnection shar
         }
     }
 
-    private string SequenceOf(Table table) =>
-        shared.ExecuteScalar<string>(
+    private string GetSequenceName(Table table) =>
+        postgres.ExecuteScalar<string>(
             "SELECT pg_get_serial_sequence(@Name, @Identity)",
             new { table.Name, table.Identity }
         )!;
 
-    private long LastNumberOf(Table table) =>
-        shared.ExecuteScalar<long>(
-            $"SELECT last_value - CASE WHEN is_called THEN 0 ELSE 1 END FROM {SequenceOf(table)}"
+    private long GetLastSequenceValue(Table table) =>
+        postgres.ExecuteScalar<long>(
+            $"SELECT last_value - CASE WHEN is_called THEN 0 ELSE 1 END FROM {GetSequenceName(table)}"
         );
 
     /// <summary>Converts a SQLite value to the given PostgreSQL type. Times are truncated to microseconds.</summary>

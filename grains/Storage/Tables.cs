@@ -25,7 +25,7 @@ internal abstract class Tables(StorageHealth health)
     public abstract bool IsShared { get; }
 
     /// <summary>The instance to use for stores that write large batches sequentially.</summary>
-    public virtual Tables ForGroups => this;
+    public virtual Tables ForBatches => this;
 
     /// <summary>Why the last write failed, or null while writes succeed.</summary>
     public string? Problem => health.Problem;
@@ -33,10 +33,10 @@ internal abstract class Tables(StorageHealth health)
     protected StorageHealth Health => health;
 
     /// <summary>A write statement that needs disk space but leaves the data unchanged.</summary>
-    protected abstract string Probe { get; }
+    protected abstract string ProbeSql { get; }
 
     /// <summary>Removes the types from a column list: <c>name text, id bigint</c> becomes <c>name, id</c>.</summary>
-    public static string NamesOf(string columns) =>
+    public static string GetColumnNames(string columns) =>
         string.Join(
             ", ",
             columns.Split(", ").Select(column => column[..column.IndexOf(' ', StringComparison.Ordinal)])
@@ -47,7 +47,7 @@ internal abstract class Tables(StorageHealth health)
     /// blocked for long.
     /// </summary>
     /// <returns>The total number of deleted rows.</returns>
-    public static async Task<int> DeleteInStepsAsync(Func<int, ValueTask<int>> delete, int limit = 1_000)
+    public static async Task<int> DeleteInBatchesAsync(Func<int, ValueTask<int>> delete, int limit = 1_000)
     {
         var count = 0;
         int deleted;
@@ -62,7 +62,7 @@ internal abstract class Tables(StorageHealth health)
 
     /// <summary>Returns SQL that expands a JSON array of strings into a table with the column <c>value</c>.</summary>
     /// <param name="parameter">The SQL parameter that holds the array, with its prefix, such as <c>@ids</c>.</param>
-    public abstract string Each(string parameter);
+    public abstract string JsonValues(string parameter);
 
     /// <summary>Returns SQL that expands a JSON array of objects into a table named <c>item</c>.</summary>
     /// <param name="parameter">
@@ -72,19 +72,19 @@ internal abstract class Tables(StorageHealth health)
     /// The properties to read, with their PostgreSQL types, such as <c>surname text, id bigint</c>. A nested object in
     /// a text column is read as JSON.
     /// </param>
-    public abstract string Rows(string parameter, string columns);
+    public abstract string JsonRows(string parameter, string columns);
 
     /// <summary>
     /// Returns a statement that takes an advisory lock until the end of the transaction. Start a write with it to
     /// serialize all writes that use the same lock id.
     /// </summary>
-    public abstract string OneAtATime(int what);
+    public abstract string AdvisoryLockSql(int lockId);
 
     /// <summary>
     /// Reports that rows written by this process are missing because the database was restored from a backup. Always
     /// throws. On PostgreSQL it also blocks all further reads and writes, and shuts down the process.
     /// </summary>
-    public virtual void GiveUp(string why) => throw new IOException($"The database was replaced: {why}.");
+    public virtual void FailAsReplaced(string reason) => throw new IOException($"The database was replaced: {reason}.");
 
     public ValueTask<ImmutableArray<T>> ListAsync<T>(
         string sql,
@@ -93,7 +93,7 @@ internal abstract class Tables(StorageHealth health)
         CancellationToken cancellationToken
     ) =>
         this.TraceAsync("SQL read", sql, () =>
-            ReadAsync(connection => RunAsync(connection, sql, parameters, read), cancellationToken)
+            ReadAsync(connection => QueryRowsAsync(connection, sql, parameters, read), cancellationToken)
         );
 
     /// <summary>Returns the first row of a query, or the default value if there are no rows.</summary>
@@ -119,18 +119,18 @@ internal abstract class Tables(StorageHealth health)
         CancellationToken cancellationToken
     ) =>
         this.TraceAsync("SQL write", sql, () =>
-            WriteAsync(connection => RunAsync(connection, sql, parameters, read), cancellationToken)
+            WriteAsync(connection => QueryRowsAsync(connection, sql, parameters, read), cancellationToken)
         );
 
     /// <summary>Appends a batch of rows in a single transaction and assigns each row a log position.</summary>
-    public abstract ValueTask<RowsPlaced> InsertAsync(PlacedRows rows);
+    public abstract ValueTask<AppendResult> InsertAsync(AppendBatch rows);
 
     /// <summary>Performs a test write, updates <see cref="Problem"/> and returns whether the write succeeded.</summary>
     public async ValueTask<bool> ProbeAsync(CancellationToken cancellationToken)
     {
         try
         {
-            await WriteAsync(Probe, parameters: null, cancellationToken);
+            await WriteAsync(ProbeSql, parameters: null, cancellationToken);
             return true;
         }
         catch (IOException)
@@ -149,7 +149,7 @@ internal abstract class Tables(StorageHealth health)
         CancellationToken cancellationToken
     );
 
-    protected static async Task<ImmutableArray<T>> RunAsync<T>(
+    protected static async Task<ImmutableArray<T>> QueryRowsAsync<T>(
         DbConnection connection,
         string sql,
         object? parameters,
@@ -193,13 +193,13 @@ internal static class ColumnTypes
     }
 
     /// <summary>Converts a time to its column value, in ticks since the Unix epoch.</summary>
-    public static long Number(DateTimeOffset time) => time.UtcTicks - DateTimeOffset.UnixEpoch.Ticks;
+    public static long ToTicks(DateTimeOffset time) => time.UtcTicks - DateTimeOffset.UnixEpoch.Ticks;
 
     /// <summary>Converts an optional time to its column value, in ticks since the Unix epoch.</summary>
-    public static long? Number(DateTimeOffset? time) => time is { } known ? Number(known) : null;
+    public static long? ToTicks(DateTimeOffset? time) => time is { } known ? ToTicks(known) : null;
 
-    /// <summary>Encodes bytes in the format that <see cref="Tables.Rows"/> expects for a <c>bytea</c> column.</summary>
-    public static string Hex(ReadOnlySpan<byte> bytes) => @"\x" + Convert.ToHexString(bytes);
+    /// <summary>Encodes bytes in the format that <see cref="Tables.JsonRows"/> expects for a <c>bytea</c> column.</summary>
+    public static string ToByteaHex(ReadOnlySpan<byte> bytes) => @"\x" + Convert.ToHexString(bytes);
 
     /// <summary>Serializes a value to JSON with snake_case property names, which match column names.</summary>
     public static string Json<T>(T value) => JsonSerializer.Serialize(value, s_json);
@@ -236,7 +236,7 @@ internal static class ColumnTypes
     private sealed class TimeHandler : SqlMapper.TypeHandler<DateTimeOffset>
     {
         public override void SetValue(IDbDataParameter parameter, DateTimeOffset value) =>
-            parameter.Value = Number(value);
+            parameter.Value = ToTicks(value);
 
         public override DateTimeOffset Parse(object value) => DateTimeOffset.UnixEpoch.AddTicks((long)value);
     }
@@ -254,115 +254,115 @@ internal static class ColumnTypes
 /// <summary>
 /// Processes items in batches, one batch at a time. Items that arrive while a batch is running go into the next batch.
 /// </summary>
-internal sealed class Groups<TItem, TResult> : IDisposable
+internal sealed class Batcher<TItem, TResult> : IDisposable
 {
-    private const int MaxWaiting = 10_000;
+    private const int MaxQueueLength = 10_000;
 
-    private readonly Channel<Waiting> _queue = Channel.CreateBounded<Waiting>(
-        new BoundedChannelOptions(MaxWaiting) { SingleReader = true }
+    private readonly Channel<PendingItem> _queue = Channel.CreateBounded<PendingItem>(
+        new BoundedChannelOptions(MaxQueueLength) { SingleReader = true }
     );
     private readonly Func<List<TItem>, Task<TResult[]>> _run;
-    private readonly Task _running;
+    private readonly Task _loop;
 
     /// <param name="run">
     /// Processes a batch and returns one result per item, in order. If it throws <see cref="RowRefusedException"/>, the
     /// items are retried in smaller batches.
     /// </param>
-    public Groups(Func<List<TItem>, Task<TResult[]>> run, int maxSize = 500)
+    public Batcher(Func<List<TItem>, Task<TResult[]>> run, int maxSize = 500)
     {
         _run = run;
-        _running = Task.Run(() => RunAllAsync(maxSize));
+        _loop = Task.Run(() => ProcessQueueAsync(maxSize));
     }
 
     /// <summary>Queues an item and returns its result. Waits for space if the queue is full.</summary>
     public async Task<TResult> AddAsync(TItem item)
     {
-        var waiting = new Waiting(
+        var pending = new PendingItem(
             item,
             new TaskCompletionSource<TResult>(TaskCreationOptions.RunContinuationsAsynchronously),
             Activity.Current
         );
-        await _queue.Writer.WriteAsync(waiting);
-        return await waiting.Result.Task;
+        await _queue.Writer.WriteAsync(pending);
+        return await pending.Result.Task;
     }
 
     public void Dispose()
     {
         _queue.Writer.TryComplete();
 #pragma warning disable VSTHRD002 // The loop runs on the thread pool, so blocking here cannot deadlock.
-        _running.GetAwaiter().GetResult();
+        _loop.GetAwaiter().GetResult();
 #pragma warning restore VSTHRD002
     }
 
-    private async Task RunAllAsync(int maxSize)
+    private async Task ProcessQueueAsync(int maxSize)
     {
         while (await _queue.Reader.WaitToReadAsync())
         {
-            var group = new List<Waiting>();
-            while (group.Count < maxSize && _queue.Reader.TryRead(out var next))
+            var batch = new List<PendingItem>();
+            while (batch.Count < maxSize && _queue.Reader.TryRead(out var next))
             {
-                group.Add(next);
+                batch.Add(next);
             }
 
-            await RunAsync(group);
+            await RunBatchAsync(batch);
         }
     }
 
-    private async Task RunAsync(List<Waiting> group)
+    private async Task RunBatchAsync(List<PendingItem> batch)
     {
         try
         {
-            StatementSpans.RunFor(group.Select(waiting => waiting.Caller));
-            var results = await _run(group.ConvertAll(waiting => waiting.Item));
-            for (var i = 0; i < group.Count; i++)
+            StatementSpans.SetCallers(batch.Select(pending => pending.Caller));
+            var results = await _run(batch.ConvertAll(pending => pending.Item));
+            for (var i = 0; i < batch.Count; i++)
             {
-                group[i].Result.SetResult(results[i]);
+                batch[i].Result.SetResult(results[i]);
             }
         }
-        catch (RowRefusedException) when (group.Count > 1)
+        catch (RowRefusedException) when (batch.Count > 1)
         {
             // One invalid item fails the whole batch. Split the batch in half until that item is isolated.
-            await RunAsync(group[..(group.Count / 2)]);
-            await RunAsync(group[(group.Count / 2)..]);
+            await RunBatchAsync(batch[..(batch.Count / 2)]);
+            await RunBatchAsync(batch[(batch.Count / 2)..]);
         }
         catch (Exception exception)
         {
-            group.ForEach(waiting => waiting.Result.SetException(exception));
+            batch.ForEach(pending => pending.Result.SetException(exception));
         }
     }
 
-    private sealed record Waiting(TItem Item, TaskCompletionSource<TResult> Result, Activity? Caller);
+    private sealed record PendingItem(TItem Item, TaskCompletionSource<TResult> Result, Activity? Caller);
 }
 
 /// <summary>A batch of rows to append. Each row is assigned a position, and positions follow commit order.</summary>
 /// <param name="Head">The counter that assigns the positions.</param>
 /// <param name="Now">The current time as a position. All assigned positions are greater.</param>
-/// <param name="Place">The name of the column that receives the position.</param>
+/// <param name="PositionColumn">The name of the column that receives the position.</param>
 /// <param name="Columns">The other columns with their PostgreSQL types, such as <c>surname text, id bigint</c>.</param>
 /// <param name="OnConflict">The <c>ON CONFLICT</c> clause for rows that already exist.</param>
 /// <param name="Values">The column values of each row. An object in a text column is stored as JSON.</param>
-internal sealed record PlacedRows(
+internal sealed record AppendBatch(
     LogHead Head,
     long Now,
     string Table,
-    string Place,
+    string PositionColumn,
     string Columns,
     string OnConflict,
     IReadOnlyList<object?[]> Values
 )
 {
     /// <summary>The comma-separated column names, with the position column last.</summary>
-    public string Names { get; } = $"{Tables.NamesOf(Columns)}, {Place}";
+    public string ColumnNames { get; } = $"{Tables.GetColumnNames(Columns)}, {PositionColumn}";
 }
 
 /// <summary>The result of appending a batch of rows.</summary>
 /// <param name="Previous">The head position before the batch.</param>
 /// <param name="End">The head position after the batch, which is the position reserved for its last row.</param>
 /// <param name="Stored">For each row, whether it was stored rather than skipped because of a conflict.</param>
-internal sealed record RowsPlaced(long Previous, long End, bool[] Stored)
+internal sealed record AppendResult(long Previous, long End, bool[] Stored)
 {
     /// <summary>The position of each row, or null for a row that was not stored.</summary>
-    public IEnumerable<long?> Places =>
+    public IEnumerable<long?> Positions =>
         Stored.Select((isStored, index) => isStored ? End - Stored.Length + 1 + index : (long?)null);
 }
 
@@ -379,18 +379,18 @@ internal sealed class LogHead(string name)
     public static readonly LogHead Audit = new("audit");
 
     /// <summary>SQL that selects the current position.</summary>
-    public string Find { get; } = $"SELECT place FROM log_head WHERE name = '{name}'";
+    public string SelectSql { get; } = $"SELECT place FROM log_head WHERE name = '{name}'";
 
     /// <summary>SQL that locks the counter and reserves <c>@count</c> positions, all later than <c>@now</c>.</summary>
-    public string Advance { get; } =
+    public string AdvanceSql { get; } =
         "UPDATE log_head SET previous = place, place = CASE WHEN place < @now THEN @now ELSE place END + @count "
         + $"WHERE name = '{name}'";
 
-    /// <summary>SQL that selects the new and the previous position after <see cref="Advance"/>.</summary>
-    public string Step { get; } = $"SELECT place, previous FROM log_head WHERE name = '{name}'";
+    /// <summary>SQL that selects the new and the previous position after <see cref="AdvanceSql"/>.</summary>
+    public string SelectRangeSql { get; } = $"SELECT place, previous FROM log_head WHERE name = '{name}'";
 
     /// <summary>Converts a time to a position.</summary>
-    public static long At(DateTimeOffset time) =>
+    public static long PositionAt(DateTimeOffset time) =>
         (time - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond;
 }
 
@@ -401,9 +401,9 @@ internal static class ColumnText
 {
     public const int MaxLength = 200;
 
-    public static string Cut(string text) => Cut(text, MaxLength);
+    public static string Truncate(string text) => Truncate(text, MaxLength);
 
-    public static string Cut(string text, int maxLength)
+    public static string Truncate(string text, int maxLength)
     {
         text = text.Replace("\0", "", StringComparison.Ordinal);
         var length = Math.Min(text.Length, maxLength);

@@ -8,16 +8,16 @@ internal sealed class TokenStore(Tables tables, TimeProvider time)
 {
     private const string Columns = "id, name, scopes, hash, created_at, revoked_at, expires_at, created_by";
     private const string Values = "@Id, @Name, @Scopes, @Hash, @CreatedAt, @RevokedAt, @ExpiresAt, @CreatedBy";
-    private const string InForce =
+    private const string ActiveWithScope =
         "revoked_at IS NULL AND (expires_at IS NULL OR expires_at > @now) "
         + "AND replace(' ' || scopes || ' ', ' ' || @scope || ' ', '') <> ' ' || scopes || ' '";
-    private const int First = 1;
+    private const int FirstTokenLockId = 1;
 
     /// <summary>Adds a token. Returns false if its id or hash already exists.</summary>
     public async ValueTask<bool> InsertAsync(ApiToken token, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             $"INSERT INTO api_token ({Columns}) VALUES ({Values}) ON CONFLICT DO NOTHING",
-            Row(token),
+            ToParameters(token),
             cancellationToken
         ) == 1;
 
@@ -28,9 +28,9 @@ internal sealed class TokenStore(Tables tables, TimeProvider time)
     public async ValueTask<bool> InsertFirstAsync(ApiToken token, string scope, CancellationToken cancellationToken)
     {
         var inserted = await tables.WriteAsync(
-            $"{tables.OneAtATime(First)} INSERT INTO api_token ({Columns}) SELECT {Values} "
-                + $"WHERE NOT EXISTS (SELECT 1 FROM api_token WHERE {InForce}) ON CONFLICT DO NOTHING RETURNING 1",
-            Row(token, scope),
+            $"{tables.AdvisoryLockSql(FirstTokenLockId)} INSERT INTO api_token ({Columns}) SELECT {Values} "
+                + $"WHERE NOT EXISTS (SELECT 1 FROM api_token WHERE {ActiveWithScope}) ON CONFLICT DO NOTHING RETURNING 1",
+            ToParameters(token, scope),
             static _ => true,
             cancellationToken
         );
@@ -75,20 +75,25 @@ internal sealed class TokenStore(Tables tables, TimeProvider time)
         );
 
     /// <summary>Returns the ids in <paramref name="ids"/> whose tokens are revoked or expired.</summary>
-    public ValueTask<ImmutableArray<string>> FindEndedAsync(
+    public ValueTask<ImmutableArray<string>> FindInactiveAsync(
         IReadOnlyCollection<string> ids,
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync(
             $"SELECT id FROM api_token WHERE (revoked_at IS NOT NULL OR expires_at <= @now) "
-                + $"AND id IN {tables.Each("@ids")}",
+                + $"AND id IN {tables.JsonValues("@ids")}",
             new { ids = JsonSerializer.Serialize(ids), now = time.GetUtcNow() },
             row => row.GetString(0),
             cancellationToken
         );
 
     /// <summary>Records when and for what a token was last used, unless a later use is already recorded.</summary>
-    public async Task RecordUseAsync(string id, DateTimeOffset at, string what, CancellationToken cancellationToken) =>
+    public async Task RecordUseAsync(
+        string id,
+        DateTimeOffset at,
+        string usedFor,
+        CancellationToken cancellationToken
+    ) =>
         await tables.WriteAsync(
             "UPDATE api_token SET used_at = @at, used_for = @usedFor "
                 + "WHERE id = @id AND (used_at IS NULL OR used_at <= @at)",
@@ -96,20 +101,20 @@ internal sealed class TokenStore(Tables tables, TimeProvider time)
             {
                 id,
                 at,
-                usedFor = ColumnText.Cut(what),
+                usedFor = ColumnText.Truncate(usedFor),
             },
             cancellationToken
         );
 
     public ValueTask<int> CountActiveAsync(string scope, CancellationToken cancellationToken) =>
         tables.FindAsync(
-            $"SELECT count(*) FROM api_token WHERE {InForce}",
+            $"SELECT count(*) FROM api_token WHERE {ActiveWithScope}",
             new { scope, now = time.GetUtcNow() },
             row => (int)row.GetInt64(0),
             cancellationToken
         );
 
-    private object Row(ApiToken token, string? scope = null) =>
+    private object ToParameters(ApiToken token, string? scope = null) =>
         new
         {
             token.Id,
@@ -118,7 +123,7 @@ internal sealed class TokenStore(Tables tables, TimeProvider time)
             Hash = token.Hash.ToArray(),
             token.CreatedAt,
             token.RevokedAt,
-            ExpiresAt = ColumnTypes.Number(token.ExpiresAt),
+            ExpiresAt = ColumnTypes.ToTicks(token.ExpiresAt),
             token.CreatedBy,
             scope,
             now = time.GetUtcNow(),

@@ -11,16 +11,16 @@ namespace Actors.Tallying;
 internal sealed class AttendanceIndex(Tables tables, AttendanceStore store, SkippedItems skipped)
 {
     /// <summary>Log rows per batch. The batch is small because on SQLite scans wait while it is written.</summary>
-    private const int SmallStep = 25;
-    private const int SmallSteps = 40;
-    private const int LargeStep = 200;
-    private const int LockNumber = 10;
+    private const int SmallBatchSize = 25;
+    private const int MaxSmallBatches = 40;
+    private const int LargeBatchSize = 200;
+    private const int AdvisoryLockId = 10;
 
-    private const string PersonTypes =
+    private const string PersonColumnDefinitions =
         "certificate uuid, name text, email text, reference text, name_key text, search_key text, status text, "
         + "first_entry bigint, gate text";
 
-    private readonly ConcurrentDictionary<string, SemaphoreSlim> _turns = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, SemaphoreSlim> _campaignLocks = new(StringComparer.Ordinal);
 
     /// <summary>Updates the read models with everything that was stored before the call.</summary>
     /// <param name="campaign">The slug of an existing campaign.</param>
@@ -36,36 +36,36 @@ internal sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skip
             row => new Cursor(row.NumberOrNull(0) ?? 0, row.NumberOrNull(1) ?? 0),
             cancellationToken
         );
-        var turn = _turns.GetOrAdd(campaign, static _ => new SemaphoreSlim(1));
-        await turn.WaitAsync(cancellationToken);
+        var campaignLock = _campaignLocks.GetOrAdd(campaign, static _ => new SemaphoreSlim(1));
+        await campaignLock.WaitAsync(cancellationToken);
         try
         {
-            for (var step = 0; ; step++)
+            for (var batchNumber = 0; ; batchNumber++)
             {
                 var from = await FindCursorAsync(campaign, end, cancellationToken);
-                if (from.Change >= end.Change && from.Place >= end.Place)
+                if (from.Change >= end.Change && from.Position >= end.Position)
                 {
                     break;
                 }
 
                 // Switch to large batches when there is a long backlog.
-                var scans = step < SmallSteps ? SmallStep : LargeStep;
-                var changed = await ReadStepAsync(
+                var scanBatchSize = batchNumber < MaxSmallBatches ? SmallBatchSize : LargeBatchSize;
+                var changed = await ReadBatchAsync(
                     "tally_certificate",
                     "change",
-                    LargeStep,
+                    LargeBatchSize,
                     campaign,
                     from.Change,
                     end.Change,
                     cancellationToken
                 );
-                var scanned = await ReadStepAsync(
+                var scanned = await ReadBatchAsync(
                     "tally_event",
                     "id",
-                    scans,
+                    scanBatchSize,
                     campaign,
-                    from.Place,
-                    end.Place,
+                    from.Position,
+                    end.Position,
                     cancellationToken
                 );
                 var people = await FindReadableAsync(
@@ -85,7 +85,7 @@ internal sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skip
         }
         finally
         {
-            turn.Release();
+            campaignLock.Release();
         }
     }
 
@@ -105,7 +105,7 @@ internal sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skip
             var people = new List<Attendee>();
             foreach (var id in certificates)
             {
-                await skipped.RunOrSkipAsync(nameof(AttendanceIndex), $"ticket {new Masked(id)}", async () =>
+                await skipped.RunOrSkipAsync(nameof(AttendanceIndex), $"ticket {new MaskedUuid(id)}", async () =>
                     people.AddRange(await store.FindAsync(campaign, [id], cancellationToken))
                 );
             }
@@ -126,9 +126,9 @@ internal sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skip
             cancellationToken
         ) ?? end with { Change = 0 };
 
-    private async Task<(IEnumerable<Guid> Certificates, long Last)> ReadStepAsync(
+    private async Task<(IEnumerable<Guid> Certificates, long Last)> ReadBatchAsync(
         string table,
-        string place,
+        string positionColumn,
         int size,
         string campaign,
         long after,
@@ -138,8 +138,8 @@ internal sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skip
     {
         var rows = await tables.ListAsync(
             $"""
-            SELECT certificate, {place} FROM {table}
-            WHERE campaign = @campaign AND {place} > @after ORDER BY {place} LIMIT {size}
+            SELECT certificate, {positionColumn} FROM {table}
+            WHERE campaign = @campaign AND {positionColumn} > @after ORDER BY {positionColumn} LIMIT {size}
             """,
             new { campaign, after },
             row => (Certificate: row.Uuid(0), Place: row.GetInt64(1)),
@@ -161,17 +161,17 @@ internal sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skip
         CancellationToken cancellationToken
     )
     {
-        const string Unmoved = "campaign = @campaign AND change = @change AND place = @place";
-        const string IsCurrent = $"EXISTS (SELECT 1 FROM tally_person_cursor WHERE {Unmoved})";
-        var columns = Tables.NamesOf(PersonTypes);
-        var ids = $"SELECT certificate FROM {tables.Rows("@ids", "certificate uuid")}";
+        const string CursorUnchanged = "campaign = @campaign AND change = @change AND place = @place";
+        const string IsCurrent = $"EXISTS (SELECT 1 FROM tally_person_cursor WHERE {CursorUnchanged})";
+        var columns = Tables.GetColumnNames(PersonColumnDefinitions);
+        var ids = $"SELECT certificate FROM {tables.JsonRows("@ids", "certificate uuid")}";
         var replaced = $"SELECT certificate FROM tally_replacement WHERE replacement IN ({ids})";
-        var personRows = tables.Rows("@people", PersonTypes);
-        var conflictRows = tables.Rows("@conflicts", "certificate uuid, event_id uuid, first_event uuid");
+        var personRows = tables.JsonRows("@people", PersonColumnDefinitions);
+        var conflictRows = tables.JsonRows("@conflicts", "certificate uuid, event_id uuid, first_event uuid");
         var assignments = string.Join(", ", columns.Split(", ").Skip(1).Select(name => $"{name} = excluded.{name}"));
         await tables.WriteAsync(
             $"""
-            {tables.OneAtATime(LockNumber)}
+            {tables.AdvisoryLockSql(AdvisoryLockId)}
             INSERT INTO tally_person_cursor (campaign, change, place) VALUES (@campaign, @change, @place)
             ON CONFLICT DO NOTHING;
             DELETE FROM tally_person WHERE certificate IN ({replaced}) AND {IsCurrent};
@@ -182,20 +182,20 @@ internal sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skip
             WHERE campaign = @campaign AND certificate IN ({ids} UNION {replaced}) AND {IsCurrent};
             INSERT INTO tally_conflict (campaign, certificate, event_id, first_event)
             SELECT @campaign, item.* FROM {conflictRows} WHERE {IsCurrent};
-            UPDATE tally_person_cursor SET change = @nextChange, place = @nextPlace WHERE {Unmoved}
+            UPDATE tally_person_cursor SET change = @nextChange, place = @nextPlace WHERE {CursorUnchanged}
             """,
             new
             {
                 campaign,
                 change = from.Change,
-                place = from.Place,
+                place = from.Position,
                 nextChange = to.Change,
-                nextPlace = to.Place,
+                nextPlace = to.Position,
                 ids = ColumnTypes.Json(people.Select(person => new { Certificate = person.Certificate.Id })),
-                people = ColumnTypes.Json(people.Select(Values)),
+                people = ColumnTypes.Json(people.Select(ToPersonRow)),
                 conflicts = ColumnTypes.Json(
                     people.SelectMany(
-                        person => person.OpenConflicts(lateAfter),
+                        person => person.GetOpenConflicts(lateAfter),
                         (person, conflict) =>
                             new
                             {
@@ -210,20 +210,20 @@ internal sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skip
         );
     }
 
-    private static object Values(Attendee person) =>
+    private static object ToPersonRow(Attendee person) =>
         new
         {
             Certificate = person.Certificate.Id,
-            Name = ColumnText.Cut(person.Name),
-            Email = person.Email is { } email ? ColumnText.Cut(email) : null,
-            Reference = person.Reference is { } reference ? ColumnText.Cut(reference) : null,
-            NameKey = ColumnText.Cut(NameKey.Of(person.Name)),
+            Name = ColumnText.Truncate(person.Name),
+            Email = person.Email is { } email ? ColumnText.Truncate(email) : null,
+            Reference = person.Reference is { } reference ? ColumnText.Truncate(reference) : null,
+            NameKey = ColumnText.Truncate(NameKey.From(person.Name)),
             person.SearchKey,
             person.Status,
-            FirstEntry = ColumnTypes.Number(person.FirstEntry?.Time),
+            FirstEntry = ColumnTypes.ToTicks(person.FirstEntry?.Time),
             Gate = person.FirstGate,
         };
 
     [StructLayout(LayoutKind.Auto)]
-    private readonly record struct Cursor(long Change, long Place);
+    private readonly record struct Cursor(long Change, long Position);
 }

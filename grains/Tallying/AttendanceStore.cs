@@ -61,7 +61,7 @@ internal sealed class AttendanceStore(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        var items = tables.Rows("@ids", "wanted uuid");
+        var items = tables.JsonRows("@ids", "wanted uuid");
         var found = await tables.ListAsync(
             $"""
             SELECT certificate, campaign, version, revoked, validity_start, validity_end, data, metadata, qr_text
@@ -88,7 +88,7 @@ internal sealed class AttendanceStore(Tables tables)
             row => (Holder: row.Uuid(row.FieldCount - 1), Row: TallyLog.Read(row)),
             cancellationToken
         );
-        var byHolder = rows.OrderBy(row => row.Row.Place).ToLookup(row => row.Holder, row => row.Row);
+        var byHolder = rows.OrderBy(row => row.Row.Position).ToLookup(row => row.Holder, row => row.Row);
         return [.. found.Select(certificate => new Attendee(certificate, [.. byHolder[certificate.Id]]))];
 
         static object Ids(IEnumerable<Guid> ids) =>
@@ -99,7 +99,7 @@ internal sealed class AttendanceStore(Tables tables)
     /// Links a certificate to its replacement. Call this before saving the replacement, because that save triggers the
     /// reindexing of both.
     /// </summary>
-    public async Task NoteReplacementAsync(Guid certificate, Guid replacement, CancellationToken cancellationToken) =>
+    public async Task SaveReplacementAsync(Guid certificate, Guid replacement, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             """
             UPDATE tally_replacement SET replacement = @replacement WHERE replacement = @certificate;
@@ -122,19 +122,19 @@ internal sealed class AttendanceStore(Tables tables)
     )
     {
         // The coalesce keeps the query planner on the index tally_person_name, which covers all filtered columns.
-        var ofStatus = status switch
+        var statusFilter = status switch
         {
             null => "",
             Came => "AND coalesce(first_entry, 0) <> 0",
             _ => "AND status = @status",
         };
-        var ofHolder = certificate is null
+        var certificateFilter = certificate is null
             ? ""
             : "AND certificate = "
                 + "coalesce((SELECT replacement FROM tally_replacement r WHERE r.certificate = @id), @id)";
         var list = new ListSql(LineColumns, "tally_person p", "name_key, certificate")
         {
-            Where = $"campaign = @campaign {ofStatus} {ofHolder}",
+            Where = $"campaign = @campaign {statusFilter} {certificateFilter}",
             SearchKey = "search_key",
             Sorts =
             {
@@ -162,7 +162,7 @@ internal sealed class AttendanceStore(Tables tables)
         AttendeeLine Line,
         ImmutableArray<TextPair> Data,
         ImmutableArray<TextPair> Metadata
-    )> ReadWhoCameAsync(string campaign, [EnumeratorCancellation] CancellationToken cancellationToken)
+    )> ReadCheckedInAsync(string campaign, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         var key = "";
         var id = Guid.Empty;

@@ -34,7 +34,7 @@ internal sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<Tally
         "given name",
     ];
 
-    public string Name => NameOf(Certificate.Id, Certificate.Data);
+    public string Name => GetDisplayName(Certificate.Id, Certificate.Data);
 
     public string? Email => Find(Certificate.Metadata, EmailField);
 
@@ -45,7 +45,7 @@ internal sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<Tally
         new[] { Name, Email, Reference }
             .Concat(Certificate.Data.Concat(Certificate.Metadata).Select(pair => pair.Value))
             .OfType<string>()
-            .Select(text => ColumnText.Cut(NameKey.Of(text)))
+            .Select(text => ColumnText.Truncate(NameKey.From(text)))
             .Distinct()
             .Aggregate((keys, key) => keys.Length + key.Length < MaxSearchLength ? $"{keys} {key}" : keys);
 
@@ -79,15 +79,15 @@ internal sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<Tally
             .Select(visit => visit.Closed.FirstOrDefault()?.First ?? visit.First)
             .MinBy(first => first?.Time);
 
-    public string? FirstGate => RowOf(FirstEntry?.EventId)?.Scan.Gate;
+    public string? FirstGate => FindRow(FirstEntry?.EventId)?.Scan.Gate;
 
     /// <summary>The only scan that can be undone: the current check-in, or otherwise the last check-out.</summary>
-    public Scan? Undoable => RowOf(Visit.First?.EventId ?? Visit.Closed.LastOrDefault()?.ClosedBy)?.Scan;
+    public Scan? UndoableScan => FindRow(Visit.First?.EventId ?? Visit.Closed.LastOrDefault()?.ClosedBy)?.Scan;
 
     /// <summary>The check-in of a visit that is still open on a replaced certificate, or null.</summary>
-    public TallyRow? EntryByEarlierCode =>
+    public TallyRow? OpenEntryOnReplacedCertificate =>
         Visits
-            .Select(visit => RowOf(visit.First?.EventId))
+            .Select(visit => FindRow(visit.First?.EventId))
             .OfType<TallyRow>()
             .FirstOrDefault(row => row.Certificate != Certificate.Id);
 
@@ -99,23 +99,28 @@ internal sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<Tally
         Visits.LastOrDefault(visit => visit is not { First: null, Closed: [] }) ?? new VisitState();
 
     /// <summary>Returns the IDs of the entries that were moved to a replacement certificate.</summary>
-    public HashSet<Guid> MovedEvents() => [.. RelatedTo(TallyEventType.Seen)];
+    public HashSet<Guid> GetMovedEventIds() => [.. GetRelatedEventIds(TallyEventType.Seen)];
 
     /// <summary>
     /// Returns the IDs of the undone scans. Moved entries are excluded, as is a scan that still counts because its undo
     /// had no effect. For example, undoing an entry has no effect after an exit.
     /// </summary>
-    public HashSet<Guid> UndoneEvents() =>
-        [.. RelatedTo(TallyEventType.Undo).Except([.. MovedEvents(), Undoable?.EventId ?? Guid.Empty])];
+    public HashSet<Guid> GetUndoneEventIds() =>
+        [
+            .. GetRelatedEventIds(TallyEventType.Undo)
+                .Except([.. GetMovedEventIds(), UndoableScan?.EventId ?? Guid.Empty]),
+        ];
 
     /// <summary>Returns the attendee's unresolved conflicts.</summary>
     /// <param name="lateAfter">The upload delay above which a duplicate counts as made offline.</param>
-    public IEnumerable<ConflictInfo> OpenConflicts(TimeSpan lateAfter)
+    public IEnumerable<ConflictInfo> GetOpenConflicts(TimeSpan lateAfter)
     {
         var byRelated = Rows.ToLookup(row => row.Scan.RelatedEventId);
-        return Rows.Where(row => row.Answer.Outcome == ScanOutcome.Duplicate)
+        return Rows.Where(row => row.Decision.Outcome == ScanOutcome.Duplicate)
             .Where(row =>
-                row.Answer.Displaced is not null || row.Scan.Offline || row.Scan.ReceivedAt - row.Scan.Time > lateAfter
+                row.Decision.Displaced is not null
+                || row.Scan.Offline
+                || row.Scan.ReceivedAt - row.Scan.Time > lateAfter
             )
             .Select(row => Conflicts.Describe(row, byRelated))
             .OfType<ConflictInfo>()
@@ -126,14 +131,14 @@ internal sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<Tally
     /// <summary>
     /// Builds a display name from the well-known name fields. Falls back to the first value, then to the masked UUID.
     /// </summary>
-    public static string NameOf(Guid certificate, ImmutableArray<TextPair> data)
+    public static string GetDisplayName(Guid certificate, ImmutableArray<TextPair> data)
     {
         data = data.RemoveAll(pair => string.IsNullOrWhiteSpace(pair.Value));
         var given = Find(data, s_givenNames);
         var family = Find(data, s_names);
         if (given is null && family is null)
         {
-            return data.FirstOrDefault()?.Value ?? new Masked(certificate).ToString();
+            return data.FirstOrDefault()?.Value ?? new MaskedUuid(certificate).ToString();
         }
 
         return $"{given} {family}".Trim();
@@ -145,8 +150,8 @@ internal sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<Tally
             )
             .FirstOrDefault(value => value is not null);
 
-    private IEnumerable<Guid> RelatedTo(TallyEventType type) =>
+    private IEnumerable<Guid> GetRelatedEventIds(TallyEventType type) =>
         Rows.Where(row => row.Scan.Type == type).Select(row => row.Scan.RelatedEventId).OfType<Guid>();
 
-    private TallyRow? RowOf(Guid? eventId) => Rows.FirstOrDefault(row => row.Scan.EventId == eventId);
+    private TallyRow? FindRow(Guid? eventId) => Rows.FirstOrDefault(row => row.Scan.EventId == eventId);
 }

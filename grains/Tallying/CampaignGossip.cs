@@ -15,18 +15,18 @@ internal sealed partial class CampaignGossip
     private const int MaxContacts = 1_000;
 
     /// <summary>The delay after a page of the catch-up, as a multiple of the time that the page took.</summary>
-    private const int Pause = 3;
+    private const int CatchUpDelayFactor = 3;
 
     /// <summary>A silo advertises several reader grains as its addresses, because a grain can move.</summary>
     private const int MaxAddresses = 4;
 
     /// <summary>Events older than this are cached but not pushed to pages.</summary>
-    private static readonly TimeSpan NewsFor = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_maxPushAge = TimeSpan.FromMinutes(1);
 
     private readonly Lock _lock = new();
     private readonly string _campaign;
-    private readonly GossipServices _services;
-    private readonly ILogger _log;
+    private readonly GossipContext _services;
+    private readonly ILogger _logger;
     private readonly CounterCache _counters;
     private readonly HashSet<Guid> _readers = [];
     private readonly Dictionary<Guid, ReaderContact> _contacts = [];
@@ -34,15 +34,15 @@ internal sealed partial class CampaignGossip
 
     // The event cache: by event ID, by certificate, and the event IDs in arrival order for eviction.
     private readonly Dictionary<Guid, TallyEvent> _events = [];
-    private readonly Dictionary<Guid, ImmutableArray<TallyEvent>> _ofCertificates = [];
+    private readonly Dictionary<Guid, ImmutableArray<TallyEvent>> _eventsByCertificate = [];
     private readonly Queue<Guid> _arrivals = new();
 
     /// <summary>New events that are waiting to be pushed to pages and forwarded to other silos.</summary>
-    private readonly Channel<(ImmutableArray<TallyEvent> ToPush, ImmutableArray<TallyEvent> ToPassOn)> _news =
+    private readonly Channel<(ImmutableArray<TallyEvent> ToPush, ImmutableArray<TallyEvent> ToPassOn)> _outgoing =
         Channel.CreateUnbounded<(ImmutableArray<TallyEvent> ToPush, ImmutableArray<TallyEvent> ToPassOn)>();
 
-    private ImmutableArray<ReaderNode> _others = [];
-    private bool _isBegun;
+    private ImmutableArray<ReaderNode> _peers = [];
+    private bool _isCursorInitialized;
     private bool _hasCaughtUp;
     private int _isCatchingUp;
 
@@ -50,15 +50,15 @@ internal sealed partial class CampaignGossip
     private long _start;
     private long _cursor;
 
-    public CampaignGossip(string campaign, GossipServices services)
+    public CampaignGossip(string campaign, GossipContext services)
     {
         _campaign = campaign;
         _services = services;
-        _log = services.Log;
-        _start = LogHead.At(services.Time.GetUtcNow() - services.Options.RecentWindow);
+        _logger = services.Logger;
+        _start = LogHead.PositionAt(services.Time.GetUtcNow() - services.Options.RecentWindow);
         _cursor = _start;
         _counters = new CounterCache(campaign, services, Push);
-        Task.Run(NotifyAsync).Ignore();
+        Task.Run(RunSendLoopAsync).Ignore();
     }
 
     /// <summary>The cached occupancy counters, or null if they have not been loaded yet.</summary>
@@ -92,29 +92,29 @@ internal sealed partial class CampaignGossip
     }
 
     /// <summary>Clears the cache if no reader is active. Caching resumes when a reader joins.</summary>
-    public void Rest()
+    public void ClearIfIdle()
     {
         lock (_lock)
         {
             if (_readers.Count == 0)
             {
                 _events.Clear();
-                _ofCertificates.Clear();
+                _eventsByCertificate.Clear();
                 _arrivals.Clear();
                 _start = _cursor;
-                _isBegun = false;
+                _isCursorInitialized = false;
                 _hasCaughtUp = false;
             }
         }
     }
 
-    public void Saw(ReaderContact contact)
+    public void RecordContact(ReaderContact contact)
     {
         lock (_lock)
         {
             if (_contacts.Count >= MaxContacts && !_contacts.ContainsKey(contact.Reader))
             {
-                _contacts.Remove(_contacts.Values.MinBy(known => known.At)!.Reader);
+                _contacts.Remove(_contacts.Values.MinBy(cached => cached.At)!.Reader);
             }
 
             _contacts[contact.Reader] = contact;
@@ -127,7 +127,7 @@ internal sealed partial class CampaignGossip
     public void Unwatch(IPushObserver observer) => _observers.TryRemove(observer, out _);
 
     /// <summary>Caches the events, and pushes and forwards those that were not cached yet.</summary>
-    public void Notify(ImmutableArray<TallyEvent> events) => Take(events, isFromLog: false);
+    public void Notify(ImmutableArray<TallyEvent> events) => AddEvents(events, isFromLog: false);
 
     public void Push(Push push)
     {
@@ -153,15 +153,15 @@ internal sealed partial class CampaignGossip
         lock (_lock)
         {
             var events = _events
-                .Values.Where(known => known.Position > after)
-                .OrderBy(known => known.Position)
+                .Values.Where(cached => cached.Position > after)
+                .OrderBy(cached => cached.Position)
                 .ToList();
             if (after >= _start && events.Count > limit)
             {
                 var last = Math.Min(events[limit - 1].Position, _cursor);
                 if (last >= events[0].Position)
                 {
-                    return new EventPage(last, More: true, [.. events.TakeWhile(known => known.Position <= last)]);
+                    return new EventPage(last, More: true, [.. events.TakeWhile(cached => cached.Position <= last)]);
                 }
             }
 
@@ -180,21 +180,23 @@ internal sealed partial class CampaignGossip
         lock (_lock)
         {
             FirstScan? first = null;
-            foreach (var known in _ofCertificates.GetValueOrDefault(certificate, []).OrderBy(known => known.Position))
+            foreach (
+                var cached in _eventsByCertificate.GetValueOrDefault(certificate, []).OrderBy(cached => cached.Position)
+            )
             {
-                first = known switch
+                first = cached switch
                 {
                     { Type: TallyEventType.Seen, Outcome: ScanOutcome.First } => new FirstScan(
-                        known.EventId,
-                        known.ReaderId,
-                        known.ReaderName,
-                        known.Time
+                        cached.EventId,
+                        cached.ReaderId,
+                        cached.ReaderName,
+                        cached.Time
                     ),
                     { Type: TallyEventType.Reorder, WinnerEventId: { } winner } => new FirstScan(
                         winner,
-                        known.ReaderId,
-                        known.ReaderName,
-                        known.Time
+                        cached.ReaderId,
+                        cached.ReaderName,
+                        cached.Time
                     ),
                     { Outcome: ScanOutcome.Left or ScanOutcome.Undone } => null,
                     _ => first,
@@ -213,8 +215,8 @@ internal sealed partial class CampaignGossip
     {
         try
         {
-            var nodes = await _services.Grains.GetReaderDirectoryGrain(_campaign).ReportAsync(Report());
-            _others = [.. nodes.Where(node => node.Node != _services.Node).OrderBy(node => node.Node)];
+            var nodes = await _services.Grains.GetReaderDirectoryGrain(_campaign).ReportAsync(CreateReport());
+            _peers = [.. nodes.Where(node => node.Node != _services.Node).OrderBy(node => node.Node)];
             if (Interlocked.Exchange(ref _isCatchingUp, 1) == 0)
             {
                 try
@@ -227,13 +229,13 @@ internal sealed partial class CampaignGossip
                 }
             }
         }
-        catch (Exception failure) when (failure is not OutOfMemoryException)
+        catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            LogNotRefreshed(failure, _campaign);
+            LogRefreshFailed(exception, _campaign);
         }
     }
 
-    private ReaderReport Report()
+    private ReaderReport CreateReport()
     {
         lock (_lock)
         {
@@ -243,17 +245,17 @@ internal sealed partial class CampaignGossip
 
     private async Task CatchUpAsync()
     {
-        if (!_isBegun)
+        if (!_isCursorInitialized)
         {
-            _isBegun = true;
-            await BeginAsync();
+            _isCursorInitialized = true;
+            await InitializeCursorAsync();
         }
 
         while (true)
         {
-            var began = _services.Time.GetTimestamp();
+            var startedAt = _services.Time.GetTimestamp();
             var page = await ReadNextAsync();
-            Take(page.Events, isFromLog: true);
+            AddEvents(page.Events, isFromLog: true);
             _cursor = page.Cursor;
             if (!page.More)
             {
@@ -262,12 +264,12 @@ internal sealed partial class CampaignGossip
             }
 
             // The backlog after a start can be large. Throttle the catch-up so that live scans have priority.
-            await Task.Delay(Pause * _services.Time.GetElapsedTime(began), _services.Time);
+            await Task.Delay(CatchUpDelayFactor * _services.Time.GetElapsedTime(startedAt), _services.Time);
         }
     }
 
     /// <summary>Moves the cursor past old events that would not fit in the cache.</summary>
-    private async Task BeginAsync()
+    private async Task InitializeCursorAsync()
     {
         try
         {
@@ -290,37 +292,38 @@ internal sealed partial class CampaignGossip
         {
             return await _services.TallyLog.ReadAsync(_campaign, _cursor, PageSize, CancellationToken.None);
         }
-        catch (IOException) when (_others is { IsEmpty: false } others)
+        catch (IOException) when (_peers is { IsEmpty: false } others)
         {
-            return await Reader(others[Random.Shared.Next(others.Length)]).RecallAsync(_cursor, PageSize);
+            return await PickReaderGrain(others[Random.Shared.Next(others.Length)])
+                .ReadCachedEventsAsync(_cursor, PageSize);
         }
     }
 
-    private void Take(ImmutableArray<TallyEvent> events, bool isFromLog)
+    private void AddEvents(ImmutableArray<TallyEvent> events, bool isFromLog)
     {
         lock (_lock)
         {
-            events = [.. events.Where(tallied => _events.TryAdd(tallied.EventId, tallied))];
-            foreach (var tallied in events)
+            events = [.. events.Where(tallyEvent => _events.TryAdd(tallyEvent.EventId, tallyEvent))];
+            foreach (var tallyEvent in events)
             {
-                _arrivals.Enqueue(tallied.EventId);
-                if (tallied.Type != TallyEventType.Refused)
+                _arrivals.Enqueue(tallyEvent.EventId);
+                if (tallyEvent.Type != TallyEventType.Refused)
                 {
-                    _ofCertificates[tallied.CertificateId] = _ofCertificates
-                        .GetValueOrDefault(tallied.CertificateId, [])
-                        .Add(tallied);
+                    _eventsByCertificate[tallyEvent.CertificateId] = _eventsByCertificate
+                        .GetValueOrDefault(tallyEvent.CertificateId, [])
+                        .Add(tallyEvent);
                 }
             }
 
             EvictOldest();
         }
 
-        var youngest = _services.Time.GetUtcNow() - NewsFor;
-        ImmutableArray<TallyEvent> toPush = [.. events.Where(tallied => tallied.ReceivedAt > youngest)];
+        var pushCutoff = _services.Time.GetUtcNow() - s_maxPushAge;
+        ImmutableArray<TallyEvent> toPush = [.. events.Where(tallyEvent => tallyEvent.ReceivedAt > pushCutoff)];
         ImmutableArray<TallyEvent> toPassOn = isFromLog ? [] : events;
         if (!toPush.IsEmpty || !toPassOn.IsEmpty)
         {
-            _news.Writer.TryWrite((toPush, toPassOn));
+            _outgoing.Writer.TryWrite((toPush, toPassOn));
         }
     }
 
@@ -335,7 +338,7 @@ internal sealed partial class CampaignGossip
             }
 
             _start = Math.Max(_start, oldest.Position);
-            if (!_ofCertificates.TryGetValue(oldest.CertificateId, out var certificateEvents))
+            if (!_eventsByCertificate.TryGetValue(oldest.CertificateId, out var certificateEvents))
             {
                 continue;
             }
@@ -343,23 +346,23 @@ internal sealed partial class CampaignGossip
             var remaining = certificateEvents.Remove(oldest);
             if (remaining.IsEmpty)
             {
-                _ofCertificates.Remove(oldest.CertificateId);
+                _eventsByCertificate.Remove(oldest.CertificateId);
             }
             else
             {
-                _ofCertificates[oldest.CertificateId] = remaining;
+                _eventsByCertificate[oldest.CertificateId] = remaining;
             }
         }
     }
 
     /// <summary>Sends the first event immediately, and batches those that arrive during the push interval.</summary>
-    private async Task NotifyAsync()
+    private async Task RunSendLoopAsync()
     {
-        while (await _news.Reader.WaitToReadAsync())
+        while (await _outgoing.Reader.WaitToReadAsync())
         {
             var toPush = new List<TallyEvent>();
             var toPassOn = new List<TallyEvent>();
-            while (_news.Reader.TryRead(out var news))
+            while (_outgoing.Reader.TryRead(out var news))
             {
                 toPush.AddRange(news.ToPush);
                 toPassOn.AddRange(news.ToPassOn);
@@ -375,7 +378,7 @@ internal sealed partial class CampaignGossip
             {
                 foreach (var peer in ChoosePeers())
                 {
-                    Reader(peer).OnGossipAsync([.. toPassOn]).Ignore();
+                    PickReaderGrain(peer).OnGossipAsync([.. toPassOn]).Ignore();
                 }
             }
 
@@ -386,7 +389,7 @@ internal sealed partial class CampaignGossip
 
     private IEnumerable<ReaderNode> ChoosePeers()
     {
-        var others = _others;
+        var others = _peers;
         if (others.IsEmpty)
         {
             return [];
@@ -396,12 +399,12 @@ internal sealed partial class CampaignGossip
         return others.Remove(next).Shuffle().Take(RandomPeers).Prepend(next);
     }
 
-    private IReaderGrain Reader(ReaderNode node) =>
+    private IReaderGrain PickReaderGrain(ReaderNode node) =>
         _services.Grains.GetReaderGrain(node.Readers[Random.Shared.Next(node.Readers.Length)]);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
         Message = "Could not refresh the event cache of campaign {Campaign}. Retrying in a few seconds."
     )]
-    private partial void LogNotRefreshed(Exception failure, string campaign);
+    private partial void LogRefreshFailed(Exception exception, string campaign);
 }

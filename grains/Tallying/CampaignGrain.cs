@@ -9,18 +9,18 @@ internal sealed partial class CampaignGrain(
     TimeProvider time,
     IOptions<TallyingOptions> options,
     TallyingInstruments instruments,
-    ILogger<CampaignGrain> log
+    ILogger<CampaignGrain> logger
 ) : Grain, ICampaignGrain, IMayBeEmpty
 {
-    private const int MaxConflictsOfCertificate = 1_000;
+    private const int MaxConflictsPerCertificate = 1_000;
 
     /// <summary>The last committed state. Interleaved calls read it so that they never see a pending write.</summary>
     private CampaignState? _current;
     private ECDsa? _signer;
 
     private CampaignTally _tally = null!;
-    private Task? _counting;
-    private IGrainTimer? _storing;
+    private Task? _catchUp;
+    private IGrainTimer? _storeCountsTimer;
     private bool _wasFull;
 
     private string Slug => this.GetId();
@@ -29,7 +29,7 @@ internal sealed partial class CampaignGrain(
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
-        Use(state.RecordExists ? state.State : null);
+        ApplyState(state.RecordExists ? state.State : null);
         _tally = new CampaignTally(counts.RecordExists ? counts.State : null);
         return Task.CompletedTask;
     }
@@ -124,7 +124,7 @@ internal sealed partial class CampaignGrain(
         var page = await tallyLog.ReadConflictsAsync(
             Slug,
             after: 0,
-            MaxConflictsOfCertificate,
+            MaxConflictsPerCertificate,
             options.Value.LateAfter,
             row.Certificate
         );
@@ -167,8 +167,8 @@ internal sealed partial class CampaignGrain(
             return null;
         }
 
-        await CountAsync();
-        return _tally.Describe(_current.Capacity, time.GetUtcNow());
+        await UpdateCountsAsync();
+        return _tally.GetStatistics(_current.Capacity, time.GetUtcNow());
     }
 
     public async Task<CampaignCounters?> GetCountersAsync()
@@ -178,8 +178,8 @@ internal sealed partial class CampaignGrain(
             return null;
         }
 
-        await CountAsync();
-        var counters = _tally.Counters(_current.Capacity, time.GetUtcNow());
+        await UpdateCountsAsync();
+        var counters = _tally.GetCounters(_current.Capacity, time.GetUtcNow());
         if (counters.IsFull && !_wasFull)
         {
             instruments.Full.Add(1);
@@ -191,23 +191,23 @@ internal sealed partial class CampaignGrain(
     }
 
     /// <summary>Brings the counts up to date with the log. Concurrent callers share one catch-up.</summary>
-    private async Task CountAsync()
+    private async Task UpdateCountsAsync()
     {
-        if (_counting is { IsCompleted: false } running)
+        if (_catchUp is { IsCompleted: false } running)
         {
             // The running catch-up may have missed the newest events, so wait for it and then start another.
             await running;
         }
 
-        if (_counting is null or { IsCompleted: true })
+        if (_catchUp is null or { IsCompleted: true })
         {
-            _counting = _tally.CatchUpAsync(tallyLog, Slug);
+            _catchUp = _tally.CatchUpAsync(tallyLog, Slug);
         }
 
-        await _counting;
+        await _catchUp;
         if (_tally.Cursor != counts.State.Cursor)
         {
-            _storing ??= this.RegisterGrainTimer(
+            _storeCountsTimer ??= this.RegisterGrainTimer(
                 StoreCountsAsync,
                 options.Value.CountsInterval,
                 options.Value.CountsInterval
@@ -219,8 +219,8 @@ internal sealed partial class CampaignGrain(
     {
         if (_tally.Cursor == counts.State.Cursor)
         {
-            _storing?.Dispose();
-            _storing = null;
+            _storeCountsTimer?.Dispose();
+            _storeCountsTimer = null;
             return;
         }
 
@@ -230,11 +230,11 @@ internal sealed partial class CampaignGrain(
     private async Task StoreAsync(CampaignState next)
     {
         await this.StoreAsync(state, next);
-        Use(next);
+        ApplyState(next);
         GrainFactory.GetReaderDirectoryGrain(Slug).NotifyConfigurationAsync().Ignore();
     }
 
-    private void Use(CampaignState? stored)
+    private void ApplyState(CampaignState? stored)
     {
         _current = stored;
         _signer?.Dispose();

@@ -15,7 +15,7 @@ internal sealed class CampaignStore(OrleansDatabase database, Tables tables)
 {
     private const string ContactColumns = "reader uuid, seen_at bigint, unsent int";
 
-    private static readonly JsonStateSerializer s_state = new();
+    private static readonly JsonStateSerializer s_serializer = new();
 
     /// <summary>Returns all campaigns, newest first.</summary>
     public async Task<IEnumerable<CampaignLine>> ListAsync(CancellationToken cancellationToken) =>
@@ -68,7 +68,7 @@ internal sealed class CampaignStore(OrleansDatabase database, Tables tables)
         await tables.WriteAsync(
             $"""
             INSERT INTO tally_contact (campaign, reader, seen_at, unsent)
-            SELECT @campaign, item.* FROM {tables.Rows("@contacts", ContactColumns)} WHERE true
+            SELECT @campaign, item.* FROM {tables.JsonRows("@contacts", ContactColumns)} WHERE true
             ON CONFLICT (campaign, reader) DO UPDATE SET seen_at = excluded.seen_at, unsent = excluded.unsent
             WHERE tally_contact.seen_at <= excluded.seen_at
             """,
@@ -76,11 +76,11 @@ internal sealed class CampaignStore(OrleansDatabase database, Tables tables)
             {
                 campaign,
                 contacts = ColumnTypes.Json(
-                    contacts.Select(seen => new
+                    contacts.Select(contact => new
                     {
-                        seen.Reader,
-                        SeenAt = ColumnTypes.Number(seen.At),
-                        seen.Unsent,
+                        contact.Reader,
+                        SeenAt = ColumnTypes.ToTicks(contact.At),
+                        contact.Unsent,
                     })
                 ),
             },
@@ -119,12 +119,12 @@ internal sealed class CampaignStore(OrleansDatabase database, Tables tables)
                 )
             );
             return rows.Select(row =>
-                (row.Key.Split(':')[1], s_state.Deserialize<T>(BinaryData.FromString(row.Payload)))
+                (row.Key.Split(':')[1], s_serializer.Deserialize<T>(BinaryData.FromString(row.Payload)))
             );
         }
-        catch (DbException failure)
+        catch (DbException exception)
         {
-            throw PostgresFailure.ToIOException(failure);
+            throw PostgresFailure.ToIOException(exception);
         }
     }
 }

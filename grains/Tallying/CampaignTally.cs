@@ -46,24 +46,24 @@ internal sealed class CampaignTally
         do
         {
             page = await tallyLog.ReadAsync(campaign, Cursor, PageSize, CancellationToken.None);
-            foreach (var tallied in page.Events.Where(tallied => tallied.Type != TallyEventType.Resolve))
+            foreach (var tallyEvent in page.Events.Where(tallyEvent => tallyEvent.Type != TallyEventType.Resolve))
             {
-                Count(tallied);
+                Count(tallyEvent);
             }
 
             Cursor = page.Cursor;
         } while (page.More);
     }
 
-    private void Count(TallyEvent tallied)
+    private void Count(TallyEvent tallyEvent)
     {
-        if (tallied.Type == TallyEventType.Reorder)
+        if (tallyEvent.Type == TallyEventType.Reorder)
         {
             _reordered++;
             return;
         }
 
-        var (entries, exits) = tallied.Outcome switch
+        var (entries, exits) = tallyEvent.Outcome switch
         {
             ScanOutcome.First => (1, 0),
             ScanOutcome.Undone => (-1, 0),
@@ -73,35 +73,35 @@ internal sealed class CampaignTally
         };
         _entries += entries;
         _exits += exits;
-        CountGate(tallied.Gate, entries, exits);
-        CountQuarter(tallied, entries, exits);
-        if (tallied is { Type: TallyEventType.Seen, RelatedEventId: not null })
+        CountGate(tallyEvent.Gate, entries, exits);
+        CountQuarter(tallyEvent, entries, exits);
+        if (tallyEvent is { Type: TallyEventType.Seen, RelatedEventId: not null })
         {
             // An entry moved from a replaced certificate offsets the undo on that certificate, but is not a real scan.
             return;
         }
 
-        CollectionsMarshal.GetValueRefOrAddDefault(_outcomes, tallied.Outcome, out _)++;
-        if (tallied.Type == TallyEventType.Seen)
+        CollectionsMarshal.GetValueRefOrAddDefault(_outcomes, tallyEvent.Outcome, out _)++;
+        if (tallyEvent.Type == TallyEventType.Seen)
         {
             _seen++;
-            CountReader(tallied, entries);
-            CountHour(tallied, entries);
+            CountReader(tallyEvent, entries);
+            CountHour(tallyEvent, entries);
         }
     }
 
-    public CampaignCounters Counters(int? capacity, DateTimeOffset now) =>
+    public CampaignCounters GetCounters(int? capacity, DateTimeOffset now) =>
         new(Cursor, now, _entries, _exits, capacity, [.. _gates.Values]);
 
-    public CampaignStatistics Describe(int? capacity, DateTimeOffset now) =>
+    public CampaignStatistics GetStatistics(int? capacity, DateTimeOffset now) =>
         new(
             Cursor,
             _seen,
             _reordered,
-            [.. Outcomes().OrderBy(count => count.Outcome)],
+            [.. GetOutcomeCounts().OrderBy(count => count.Outcome)],
             [.. _readers.Values.OrderByDescending(count => count.Seen).ThenBy(count => count.ReaderId)],
             [.. _hours.Values],
-            Counters(capacity, now),
+            GetCounters(capacity, now),
             [.. _quarters.Values]
         );
 
@@ -112,32 +112,33 @@ internal sealed class CampaignTally
             _reordered,
             _entries,
             _exits,
-            [.. Outcomes()],
+            [.. GetOutcomeCounts()],
             [.. _readers.Values],
             [.. _hours.Values],
             [.. _gates.Values],
             [.. _quarters.Values]
         );
 
-    private IEnumerable<OutcomeCount> Outcomes() => _outcomes.Select(count => new OutcomeCount(count.Key, count.Value));
+    private IEnumerable<OutcomeCount> GetOutcomeCounts() =>
+        _outcomes.Select(count => new OutcomeCount(count.Key, count.Value));
 
-    private void CountReader(TallyEvent tallied, int first)
+    private void CountReader(TallyEvent tallyEvent, int first)
     {
-        if (_readers.TryGetValue(tallied.ReaderId, out var count) || _readers.Count < MaxReaders)
+        if (_readers.TryGetValue(tallyEvent.ReaderId, out var count) || _readers.Count < MaxReaders)
         {
-            _readers[tallied.ReaderId] = new ReaderCount(
-                tallied.ReaderId,
-                tallied.ReaderName,
+            _readers[tallyEvent.ReaderId] = new ReaderCount(
+                tallyEvent.ReaderId,
+                tallyEvent.ReaderName,
                 (count?.Seen ?? 0) + 1,
                 (count?.First ?? 0) + first,
-                tallied.ReceivedAt
+                tallyEvent.ReceivedAt
             );
         }
     }
 
-    private void CountHour(TallyEvent tallied, int first)
+    private void CountHour(TallyEvent tallyEvent, int first)
     {
-        var start = Start(tallied.ReceivedAt, TimeSpan.TicksPerHour);
+        var start = RoundDown(tallyEvent.ReceivedAt, TimeSpan.TicksPerHour);
         var count = _hours.GetValueOrDefault(start) ?? new HourCount(start, 0, 0);
         _hours[start] = count with { Seen = count.Seen + 1, First = count.First + first };
         DropOldest(_hours, MaxHours);
@@ -152,21 +153,21 @@ internal sealed class CampaignTally
         }
     }
 
-    private void CountQuarter(TallyEvent tallied, int entries, int exits)
+    private void CountQuarter(TallyEvent tallyEvent, int entries, int exits)
     {
-        var start = Start(tallied.Time, 15 * TimeSpan.TicksPerMinute);
+        var start = RoundDown(tallyEvent.Time, 15 * TimeSpan.TicksPerMinute);
         var count = _quarters.GetValueOrDefault(start) ?? new QuarterCount(start, 0, 0, 0, 0);
         var refused =
-            tallied.Type != TallyEventType.Undo
-            && tallied.Outcome
+            tallyEvent.Type != TallyEventType.Undo
+            && tallyEvent.Outcome
                 is ScanOutcome.Unknown
                     or ScanOutcome.Foreign
                     or ScanOutcome.Expired
                     or ScanOutcome.Early
                     or ScanOutcome.Revoked
                     or ScanOutcome.Forged;
-        refused |= DirectionRules.IsRefusal(tallied.Type, tallied.Outcome);
-        var seen = tallied is { Type: TallyEventType.Seen, RelatedEventId: null } ? 1 : 0;
+        refused |= DirectionRules.IsRefusal(tallyEvent.Type, tallyEvent.Outcome);
+        var seen = tallyEvent is { Type: TallyEventType.Seen, RelatedEventId: null } ? 1 : 0;
         _quarters[start] = new QuarterCount(
             start,
             count.Seen + seen,
@@ -177,7 +178,7 @@ internal sealed class CampaignTally
         DropOldest(_quarters, MaxQuarters);
     }
 
-    private static DateTimeOffset Start(DateTimeOffset time, long span) =>
+    private static DateTimeOffset RoundDown(DateTimeOffset time, long span) =>
         new(time.UtcTicks - time.UtcTicks % span, TimeSpan.Zero);
 
     private static void DropOldest<TCount>(SortedDictionary<DateTimeOffset, TCount> counts, int max)

@@ -12,25 +12,25 @@ internal sealed partial class CertificateGrain(
     ITallyLog tallyLog,
     CertificateSecrets secrets,
     TimeProvider time,
-    ILogger<CertificateGrain> log
+    ILogger<CertificateGrain> logger
 ) : Grain, ICertificateGrain, IMayBeEmpty
 {
     private const int MaxAttempts = 5;
 
-    private StoredCertificate _known = null!;
+    private StoredCertificate _cached = null!;
 
     private Guid Id => Guid.ParseExact(this.GetId(), "N");
 
-    bool IMayBeEmpty.IsEmpty => _known.State is null;
+    bool IMayBeEmpty.IsEmpty => _cached.State is null;
 
     public override async Task OnActivateAsync(CancellationToken cancellationToken) =>
-        _known = await store.FindAsync(Id);
+        _cached = await store.FindAsync(Id);
 
-    public Task<CertificateInfo?> GetAsync() => Task.FromResult(_known.State);
+    public Task<CertificateInfo?> GetAsync() => Task.FromResult(_cached.State);
 
     public Task<ImmutableArray<TextPair>?> ReadMetadataAsync(string campaign, ImmutableArray<string> keys) =>
         Task.FromResult<ImmutableArray<TextPair>?>(
-            _known.State is { } certificate && certificate.Campaign == campaign
+            _cached.State is { } certificate && certificate.Campaign == campaign
                 ? [.. certificate.Metadata.Where(pair => keys.Contains(pair.Key))]
                 : null
         );
@@ -43,12 +43,12 @@ internal sealed partial class CertificateGrain(
             ValidityStart = ToSeconds(command.ValidityStart),
             ValidityEnd = ToSeconds(command.ValidityEnd),
         };
-        if (ProblemOf(command) is { } problem)
+        if (Validate(command) is { } problem)
         {
             return new(problem, Certificate: null);
         }
 
-        if (!Says(command))
+        if (!IsUnchanged(command))
         {
             if (await SignAsync(command) is not { } next)
             {
@@ -58,12 +58,12 @@ internal sealed partial class CertificateGrain(
             await StoreAsync(next);
         }
 
-        return new(SaveCertificateStatus.Saved, _known.State);
+        return new(SaveCertificateStatus.Saved, _cached.State);
     }
 
     public async Task<CertificateInfo?> RevokeAsync(string campaign)
     {
-        if (_known.State is not { } certificate || certificate.Campaign != campaign)
+        if (_cached.State is not { } certificate || certificate.Campaign != campaign)
         {
             return null;
         }
@@ -71,10 +71,10 @@ internal sealed partial class CertificateGrain(
         if (!certificate.Revoked)
         {
             await StoreAsync(certificate with { Revoked = true });
-            LogRevoked(new Masked(Id));
+            LogRevoked(new MaskedUuid(Id));
         }
 
-        while (!_known.Visit.Revoked)
+        while (!_cached.Visit.Revoked)
         {
             var now = time.GetUtcNow();
             var scan = new Scan(
@@ -88,22 +88,22 @@ internal sealed partial class CertificateGrain(
                 ReceivedAt: now
             );
             var decision = new ScanDecision(ScanOutcome.Revoked, First: null, Displaced: null);
-            var position = await AppendAsync(scan, decision, _known.Visit with { Revoked = true });
+            var position = await AppendAsync(scan, decision, _cached.Visit with { Revoked = true });
             if (position is null)
             {
-                _known = await store.FindAsync(Id);
+                _cached = await store.FindAsync(Id);
             }
         }
 
         GrainFactory.GetReaderDirectoryGrain(campaign).NotifyConfigurationAsync().Ignore();
-        return _known.State;
+        return _cached.State;
     }
 
-    public async Task<ScanAnswer> ScanAsync(Scan scan)
+    public async Task<ScanResponse> ScanAsync(Scan scan)
     {
         if (
             scan is { Type: not TallyEventType.Seen, RelatedEventId: { } related }
-            && !await MayReferToAsync(scan, related)
+            && !await IsValidTargetAsync(scan, related)
         )
         {
             scan = scan with { RelatedEventId = null };
@@ -111,30 +111,34 @@ internal sealed partial class CertificateGrain(
 
         for (var attempt = 0; attempt < MaxAttempts; attempt++)
         {
-            if (VisitRules.ExceedsUndoLimit(_known.Visit, scan))
+            if (VisitRules.ExceedsUndoLimit(_cached.Visit, scan))
             {
                 // Remove the target, so that consumers of the log do not treat this undo as effective.
                 scan = scan with { RelatedEventId = null };
             }
 
             var decision = await DecideAsync(scan);
-            if (await AppendAsync(scan, decision.Answer, decision.Next ?? _known.Visit) is { } place)
+            if (await AppendAsync(scan, decision.Answer, decision.Next ?? _cached.Visit) is { } position)
             {
-                LogDecided(new Masked(Id), scan.EventId, decision.Answer.Outcome);
-                return new ScanAnswer(decision.Answer, place, VisitRules.IsReturn(decision.Answer, _known.Visit));
+                LogDecided(new MaskedUuid(Id), scan.EventId, decision.Answer.Outcome);
+                return new ScanResponse(decision.Answer, position, VisitRules.IsReturn(decision.Answer, _cached.Visit));
             }
 
-            if (await tallyLog.FindAsync(scan.EventId) is { } known)
+            if (await tallyLog.FindAsync(scan.EventId) is { } stored)
             {
                 // If the event ID was used for another certificate, its decision must not admit this one as well.
-                var answer =
-                    known.Certificate == Id
-                        ? known.Answer
+                var storedDecision =
+                    stored.Certificate == Id
+                        ? stored.Decision
                         : new ScanDecision(ScanOutcome.Unknown, First: null, Displaced: null);
-                return new ScanAnswer(answer, Place: null, VisitRules.IsReturn(answer, known.Visit));
+                return new ScanResponse(
+                    storedDecision,
+                    Place: null,
+                    VisitRules.IsReturn(storedDecision, stored.Visit)
+                );
             }
 
-            _known = await store.FindAsync(Id);
+            _cached = await store.FindAsync(Id);
         }
 
         throw new InconsistentStateException($"Write conflict after {MaxAttempts} attempts.");
@@ -143,7 +147,7 @@ internal sealed partial class CertificateGrain(
     /// <summary>Decides a scan. Certificate data is not versioned by the log, so reloads it before rejecting.</summary>
     private async Task<VisitDecision> DecideAsync(Scan scan)
     {
-        var decision = VisitRules.Decide(_known.State, _known.Visit, scan);
+        var decision = VisitRules.Decide(_cached.State, _cached.Visit, scan);
         if (
             decision.Answer.Outcome
             is ScanOutcome.Unknown
@@ -152,30 +156,30 @@ internal sealed partial class CertificateGrain(
                 or ScanOutcome.Expired
         )
         {
-            _known = await store.FindAsync(Id);
-            decision = VisitRules.Decide(_known.State, _known.Visit, scan);
+            _cached = await store.FindAsync(Id);
+            decision = VisitRules.Decide(_cached.State, _cached.Visit, scan);
         }
 
         return decision;
     }
 
-    private async Task<long?> AppendAsync(Scan scan, ScanDecision answer, VisitState visit)
+    private async Task<long?> AppendAsync(Scan scan, ScanDecision decision, VisitState visit)
     {
-        var number = _known.Number + 1;
-        var place = await tallyLog.AppendAsync(new TallyRow(Id, number, scan, answer, visit));
-        if (place is not null)
+        var number = _cached.Number + 1;
+        var position = await tallyLog.AppendAsync(new TallyRow(Id, number, scan, decision, visit));
+        if (position is not null)
         {
-            _known = _known with { Number = number, Visit = visit };
+            _cached = _cached with { Number = number, Visit = visit };
         }
 
-        return place;
+        return position;
     }
 
     /// <summary>
     /// Checks the target of an undo or resolve, which must be an entry or exit of this certificate. A reader may undo
     /// its own scans and resolve any scan in its campaign. Staff (an empty reader ID) may undo or resolve any of them.
     /// </summary>
-    private async Task<bool> MayReferToAsync(Scan scan, Guid related)
+    private async Task<bool> IsValidTargetAsync(Scan scan, Guid related)
     {
         var target = await tallyLog.FindAsync(related);
         if (target is not { Scan.Type: TallyEventType.Seen or TallyEventType.Exit } || target.Certificate != Id)
@@ -191,25 +195,25 @@ internal sealed partial class CertificateGrain(
         return target.Scan.ReaderId == scan.ReaderId;
     }
 
-    private SaveCertificateStatus? ProblemOf(SaveCertificate command) =>
-        _known.State switch
+    private SaveCertificateStatus? Validate(SaveCertificate command) =>
+        _cached.State switch
         {
             _ when !CertificateLimits.Allow(command.Data, command.Metadata) => SaveCertificateStatus.TooLarge,
-            { } known when known.Campaign != command.Campaign => SaveCertificateStatus.OtherCampaign,
+            { } stored when stored.Campaign != command.Campaign => SaveCertificateStatus.OtherCampaign,
             { Revoked: true } => SaveCertificateStatus.Revoked,
             _ => null,
         };
 
-    private bool Says(SaveCertificate command) =>
-        _known.State is { } known
-        && known.Data.SequenceEqual(command.Data)
-        && known.Metadata.SequenceEqual(command.Metadata)
-        && known.ValidityStart == command.ValidityStart
-        && known.ValidityEnd == command.ValidityEnd;
+    private bool IsUnchanged(SaveCertificate command) =>
+        _cached.State is { } stored
+        && stored.Data.SequenceEqual(command.Data)
+        && stored.Metadata.SequenceEqual(command.Metadata)
+        && stored.ValidityStart == command.ValidityStart
+        && stored.ValidityEnd == command.ValidityEnd;
 
     private async Task<CertificateInfo?> SignAsync(SaveCertificate command)
     {
-        var version = Math.Max(time.GetUtcNow().ToUnixTimeSeconds(), (_known.State?.Version ?? 0) + 1);
+        var version = Math.Max(time.GetUtcNow().ToUnixTimeSeconds(), (_cached.State?.Version ?? 0) + 1);
         var claims = new CertificateClaims(
             Id,
             version,
@@ -243,22 +247,22 @@ internal sealed partial class CertificateGrain(
     {
         var secret = await secrets.FindAsync(next.Campaign)
             ?? throw new InvalidOperationException($"Campaign {next.Campaign} does not exist.");
-        await this.OrDeactivateAsync(async () =>
+        await this.WriteOrDeactivateAsync(async () =>
         {
-            if (!await store.SaveAsync(next, secret.CodeOf(Id)))
+            if (!await store.SaveAsync(next, secret.GetShortCode(Id)))
             {
                 throw new InconsistentStateException("Write conflict: another activation changed this certificate.");
             }
         });
-        _known = _known with { State = next };
+        _cached = _cached with { State = next };
     }
 
     private static DateTimeOffset? ToSeconds(DateTimeOffset? time) =>
         time is { } value ? DateTimeOffset.FromUnixTimeSeconds(Math.Max(0, value.ToUnixTimeSeconds())) : null;
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Certificate {Certificate} was revoked.")]
-    private partial void LogRevoked(Masked certificate);
+    private partial void LogRevoked(MaskedUuid certificate);
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "Certificate {Certificate}: event {EventId} is {Outcome}.")]
-    private partial void LogDecided(Masked certificate, Guid eventId, ScanOutcome outcome);
+    private partial void LogDecided(MaskedUuid certificate, Guid eventId, ScanOutcome outcome);
 }

@@ -8,12 +8,12 @@ namespace Actors.Tallying;
 /// <summary>Caches campaign secrets for the lifetime of the process, because a secret never changes.</summary>
 internal sealed class CertificateSecrets(IGrainFactory grains)
 {
-    private readonly ConcurrentDictionary<string, CertificateSecret> _known = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, CertificateSecret> _cache = new(StringComparer.Ordinal);
 
     /// <summary>Returns a campaign's secret, or null if the campaign does not exist.</summary>
     public async ValueTask<CertificateSecret?> FindAsync(string campaign)
     {
-        if (_known.TryGetValue(campaign, out var cached))
+        if (_cache.TryGetValue(campaign, out var cached))
         {
             return cached;
         }
@@ -23,7 +23,7 @@ internal sealed class CertificateSecrets(IGrainFactory grains)
             return null;
         }
 
-        return _known.GetOrAdd(campaign, new CertificateSecret(secret));
+        return _cache.GetOrAdd(campaign, new CertificateSecret(secret));
     }
 }
 
@@ -36,26 +36,27 @@ internal sealed class CertificateSecret(ImmutableArray<byte> secret)
     private const int KeyBytes = 16;
 
     /// <summary>Returns the access key for the URL of a certificate's QR code: 22 base64url characters.</summary>
-    public string KeyOf(Guid certificate) => Base64Url.EncodeToString(Hash("key", certificate).AsSpan(0, KeyBytes));
+    public string GetAccessKey(Guid certificate) =>
+        Base64Url.EncodeToString(Hash("key", certificate).AsSpan(0, KeyBytes));
 
-    public bool IsKeyOf(Guid certificate, string key) =>
+    public bool VerifyAccessKey(Guid certificate, string key) =>
         CryptographicOperations.FixedTimeEquals(
             Encoding.UTF8.GetBytes(key),
-            Encoding.UTF8.GetBytes(KeyOf(certificate))
+            Encoding.UTF8.GetBytes(GetAccessKey(certificate))
         );
 
     /// <summary>Returns the 8-character short code that is printed under the QR code for manual entry.</summary>
-    public string CodeOf(Guid certificate) => ShortCode.Of(Hash("code", certificate));
+    public string GetShortCode(Guid certificate) => ShortCode.FromHash(Hash("code", certificate));
 
     /// <summary>
     /// Returns the UUID that replaces a lost certificate or reader. It is deterministic, but cannot be computed from
     /// the lost UUID without the secret.
     /// </summary>
-    public Guid ReplacementOf(Guid lost) => HashedUuid.Of(Hash("replacement", lost));
+    public Guid GetReplacementId(Guid lost) => HashedUuid.Create(Hash("replacement", lost));
 
     /// <summary>Returns a deterministic UUID for an imported attendee that does not reveal their identity.</summary>
-    public Guid IdOf(string person) =>
-        HashedUuid.Of(HMACSHA256.HashData(secret.AsSpan(), Encoding.UTF8.GetBytes($"person:{person}")));
+    public Guid GetAttendeeId(string person) =>
+        HashedUuid.Create(HMACSHA256.HashData(secret.AsSpan(), Encoding.UTF8.GetBytes($"person:{person}")));
 
     /// <summary>
     /// Creates the key that signs phones' passes. It is independent of certificate signing and of key rotation.
@@ -68,23 +69,23 @@ internal sealed class CertificateSecret(ImmutableArray<byte> secret)
         return ECDsa.Create(new ECParameters { Curve = ECCurve.NamedCurves.nistP256, D = scalar });
     }
 
-    private byte[] Hash(string use, Guid certificate) =>
-        HMACSHA256.HashData(secret.AsSpan(), Encoding.UTF8.GetBytes($"{use}:{certificate:D}"));
+    private byte[] Hash(string purpose, Guid certificate) =>
+        HMACSHA256.HashData(secret.AsSpan(), Encoding.UTF8.GetBytes($"{purpose}:{certificate:D}"));
 }
 
 /// <summary>
 /// The code printed under a QR code for manual entry: the first 40 bits of an HMAC, as 8 characters of Crockford's
-/// Base32 (see <see cref="CertificateSecret.CodeOf"/>). Readers cannot resolve it offline, as they lack the secret.
+/// Base32 (see <see cref="CertificateSecret.GetShortCode"/>). Readers cannot resolve it offline, as they lack the secret.
 /// </summary>
 internal static class ShortCode
 {
     private const int Length = 8;
     private const string Alphabet = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
     private const int BitsPerCharacter = 5;
-    private const int MaxTyped = 64;
+    private const int MaxInputLength = 64;
 
     /// <summary>Encodes the first 40 bits of a hash.</summary>
-    public static string Of(ReadOnlySpan<byte> hash)
+    public static string FromHash(ReadOnlySpan<byte> hash)
     {
         var bits = BinaryPrimitives.ReadUInt64BigEndian(hash);
         var code = new char[Length];
@@ -103,7 +104,7 @@ internal static class ShortCode
     /// <summary>Parses a typed code, ignoring case, dashes and white space. I and L are read as 1, O as 0.</summary>
     public static bool TryParse(string? typed, [NotNullWhen(true)] out string? code)
     {
-        var characters = typed is { Length: <= MaxTyped }
+        var characters = typed is { Length: <= MaxInputLength }
             ? typed.Where(c => c is not '-' && !char.IsWhiteSpace(c))
             : [];
         code = string.Concat(

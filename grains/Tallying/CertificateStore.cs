@@ -10,26 +10,26 @@ internal sealed record StoredCertificate(CertificateInfo? State, int Number, Vis
 /// <summary>Stores certificates, batching concurrent reads and writes. Only certificate grains write to it.</summary>
 internal class CertificateStore : IDisposable
 {
-    private const string Types =
+    private const string ColumnDefinitions =
         "certificate uuid, campaign text, code text, version bigint, revoked boolean, validity_start bigint, "
         + "validity_end bigint, data text, metadata text, qr_text text";
 
-    private static readonly string s_columns = Tables.NamesOf(Types);
+    private static readonly string s_columns = Tables.GetColumnNames(ColumnDefinitions);
 
     /// <summary>Prevents a silently dropped connection from blocking the reads that are queued behind it.</summary>
-    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_readTimeout = TimeSpan.FromSeconds(2);
 
     private readonly Tables _tables;
     private readonly TimeProvider _time;
-    private readonly Groups<Guid, StoredCertificate> _finds;
-    private readonly Groups<(CertificateInfo Certificate, string Code), bool> _saves;
+    private readonly Batcher<Guid, StoredCertificate> _finds;
+    private readonly Batcher<(CertificateInfo Certificate, string Code), bool> _saves;
 
     public CertificateStore(Tables tables, TimeProvider time)
     {
         _tables = tables;
         _time = time;
-        _finds = new Groups<Guid, StoredCertificate>(ReadAsync);
-        _saves = new Groups<(CertificateInfo Certificate, string Code), bool>(WriteAsync);
+        _finds = new Batcher<Guid, StoredCertificate>(ReadAsync);
+        _saves = new Batcher<(CertificateInfo Certificate, string Code), bool>(WriteAsync);
     }
 
     public virtual Task<StoredCertificate> FindAsync(Guid certificate) => _finds.AddAsync(certificate);
@@ -111,7 +111,7 @@ internal class CertificateStore : IDisposable
                 $"""
                 SELECT item.certificate, c.campaign, c.version, c.revoked, c.validity_start, c.validity_end, c.data,
                   c.metadata, c.qr_text, newest.number, newest.visit
-                FROM {_tables.Rows("@certificates", "certificate uuid")}
+                FROM {_tables.JsonRows("@certificates", "certificate uuid")}
                 LEFT JOIN tally_certificate c ON c.certificate = item.certificate
                 LEFT JOIN tally_event newest ON newest.certificate = item.certificate
                   AND newest.number = (SELECT max(number) FROM tally_event e WHERE e.certificate = item.certificate)
@@ -129,7 +129,7 @@ internal class CertificateStore : IDisposable
                 CancellationToken.None
             )
             .AsTask()
-            .WaitAsync(s_patience, TimeProvider.System);
+            .WaitAsync(s_readTimeout, TimeProvider.System);
         var byId = found.DistinctBy(pair => pair.Key).ToDictionary();
         return [.. certificates.Select(certificate => byId[certificate])];
     }
@@ -137,33 +137,33 @@ internal class CertificateStore : IDisposable
     private async Task<bool[]> WriteAsync(List<(CertificateInfo Certificate, string Code)> rows)
     {
         var newValues = string.Join(", ", s_columns.Split(", ").Select(name => "excluded." + name));
-        var written = await _tables.ForGroups.InsertAsync(
-            new PlacedRows(
+        var written = await _tables.ForBatches.InsertAsync(
+            new AppendBatch(
                 LogHead.Certificates,
-                LogHead.At(_time.GetUtcNow()),
+                LogHead.PositionAt(_time.GetUtcNow()),
                 "tally_certificate",
                 "change",
-                Types,
+                ColumnDefinitions,
                 $"""
                 ON CONFLICT (certificate) DO UPDATE SET ({s_columns}, change) = ({newValues}, excluded.change)
                   WHERE NOT tally_certificate.revoked
                     AND (tally_certificate.version < excluded.version OR excluded.revoked)
                 """,
-                [.. rows.Select(row => Values(row.Certificate, row.Code))]
+                [.. rows.Select(row => ToColumnValues(row.Certificate, row.Code))]
             )
         );
         return written.Stored;
     }
 
-    private static object?[] Values(CertificateInfo certificate, string code) =>
+    private static object?[] ToColumnValues(CertificateInfo certificate, string code) =>
         [
             certificate.Id,
             certificate.Campaign,
             code,
             certificate.Version,
             certificate.Revoked,
-            ColumnTypes.Number(certificate.ValidityStart),
-            ColumnTypes.Number(certificate.ValidityEnd),
+            ColumnTypes.ToTicks(certificate.ValidityStart),
+            ColumnTypes.ToTicks(certificate.ValidityEnd),
             certificate.Data,
             certificate.Metadata,
             certificate.QrText,

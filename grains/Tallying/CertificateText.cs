@@ -97,7 +97,7 @@ internal static class ClaimsCodec
     }
 
     /// <summary>Returns the size of the data entries in CBOR, in bytes.</summary>
-    public static int DataLength(ImmutableArray<TextPair> data)
+    public static int GetDataLength(ImmutableArray<TextPair> data)
     {
         const int MaxMapHeaderLength = 2;
         return MaxMapHeaderLength + data.Sum(entry => TextLength(entry.Key) + TextLength(entry.Value));
@@ -128,13 +128,13 @@ internal static class CertificateLimits
 
     /// <summary>Returns whether the entries are within the count and size limits and have unique keys.</summary>
     public static bool Allow(ImmutableArray<TextPair> data, ImmutableArray<TextPair> metadata) =>
-        HaveGoodKeys(data)
-        && HaveGoodKeys(metadata)
-        && ClaimsCodec.DataLength(data) <= MaxDataBytes
+        HaveValidKeys(data)
+        && HaveValidKeys(metadata)
+        && ClaimsCodec.GetDataLength(data) <= MaxDataBytes
         && metadata.Sum(pair => Encoding.UTF8.GetByteCount(pair.Key) + Encoding.UTF8.GetByteCount(pair.Value))
             <= MaxMetadataBytes;
 
-    private static bool HaveGoodKeys(ImmutableArray<TextPair> pairs) =>
+    private static bool HaveValidKeys(ImmutableArray<TextPair> pairs) =>
         pairs.Length <= MaxEntries
         && pairs.All(pair => pair.Key.Length is >= 1 and <= MaxKeyLength)
         && pairs.DistinctBy(pair => pair.Key).Count() == pairs.Length;

@@ -16,11 +16,11 @@ public sealed record CodeMailCounts(int WithoutAddress, int Unsent, int Queued, 
 
 /// <summary>The subject and text of a campaign's QR code emails.</summary>
 /// <param name="Site">The base URL of the link in the email.</param>
-internal sealed record CodeLetter(string Campaign, string Subject, string Text, string Site);
+internal sealed record CodeMailTemplate(string Campaign, string Subject, string Text, string Site);
 
 /// <summary>An email that was requested but is not in the mail queue yet.</summary>
 /// <param name="QueueId">The ID that the email will have in the mail queue.</param>
-internal sealed record OrderedMail(Holder Holder, string QueueId, string Address, CodeLetter Letter);
+internal sealed record RequestedMail(Holder Holder, string QueueId, string Address, CodeMailTemplate Letter);
 
 /// <summary>
 /// The outbox for QR code emails. It has one row per certificate, which prevents emailing an attendee twice.
@@ -31,19 +31,22 @@ internal sealed record OrderedMail(Holder Holder, string QueueId, string Address
 /// </remarks>
 internal sealed class CodeMailStore(Tables tables, TimeProvider time)
 {
-    private const int Writing = 11;
+    private const int AdvisoryLockId = 11;
     private const int Stopped = -1;
     private const int Requested = 0;
     private const int RowsPerWrite = 1_000;
-    public const string Joined = "tally_code_mail m JOIN tally_certificate c ON c.certificate = m.certificate";
-    private const string Revise = "UPDATE tally_letter SET revision = revision + 1, revised_at = @now WHERE campaign";
+    public const string MailWithCertificateSql =
+        "tally_code_mail m JOIN tally_certificate c ON c.certificate = m.certificate";
+    private const string IncrementRevisionSql =
+        "UPDATE tally_letter SET revision = revision + 1, revised_at = @now WHERE campaign";
 
     /// <summary>The SQL condition for requested emails that still have to enter the mail queue.</summary>
-    public const string Ordered = "m.state = 0 AND NOT c.revoked AND replace(c.metadata, m.entry, '') <> c.metadata";
+    public const string RequestedCondition =
+        "m.state = 0 AND NOT c.revoked AND replace(c.metadata, m.entry, '') <> c.metadata";
 
-    private readonly ConcurrentDictionary<string, (string? Version, CodeMailCounts Counts)> _counted = new();
+    private readonly ConcurrentDictionary<string, (string? Version, CodeMailCounts Counts)> _countsCache = new();
 
-    public async Task SaveLetterAsync(CodeLetter letter, CancellationToken cancellationToken) =>
+    public async Task SaveTemplateAsync(CodeMailTemplate letter, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             """
             INSERT INTO tally_letter (campaign, subject, body, site) VALUES (@Campaign, @Subject, @Text, @Site)
@@ -53,11 +56,11 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    public ValueTask<CodeLetter?> FindLetterAsync(string campaign, CancellationToken cancellationToken) =>
+    public ValueTask<CodeMailTemplate?> FindTemplateAsync(string campaign, CancellationToken cancellationToken) =>
         tables.FindAsync(
             "SELECT subject, body, site FROM tally_letter WHERE campaign = @campaign",
             new { campaign },
-            row => new CodeLetter(campaign, row.GetString(0), row.GetString(1), row.GetString(2)),
+            row => new CodeMailTemplate(campaign, row.GetString(0), row.GetString(1), row.GetString(2)),
             cancellationToken
         );
 
@@ -65,29 +68,29 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
     /// Requests an email for each attendee whose current address has not been emailed yet. A queued email to a previous
     /// address is cancelled.
     /// </summary>
-    /// <param name="again">The states in which an existing email is requested again.</param>
+    /// <param name="statesToResend">The states in which an existing email is requested again.</param>
     /// <returns>The number of emails requested.</returns>
-    public async Task<int> OrderAsync(
+    public async Task<int> RequestAsync(
         string campaign,
         IEnumerable<Holder> people,
-        MailState[] again,
+        MailState[] statesToResend,
         CancellationToken cancellationToken
     )
     {
         const string Types =
             "certificate uuid, mail text, name_key text, address text, entry text, state smallint, error text";
-        var rowSource = tables.Rows("@rows", Types);
-        var resendStates = string.Join(", ", again.Select(state => (int)state).Append(Stopped));
+        var rowSource = tables.JsonRows("@rows", Types);
+        var resendStates = string.Join(", ", statesToResend.Select(state => (int)state).Append(Stopped));
         var count = 0;
-        foreach (var some in people.Where(holder => !holder.Revoked && holder.Email.Length > 0).Chunk(RowsPerWrite))
+        foreach (var batch in people.Where(holder => !holder.Revoked && holder.Email.Length > 0).Chunk(RowsPerWrite))
         {
-            var ordered = await tables.WriteAsync(
+            var requested = await tables.WriteAsync(
                 $"""
-                {tables.OneAtATime(Writing)} {Revise} = @campaign;
+                {tables.AdvisoryLockSql(AdvisoryLockId)} {IncrementRevisionSql} = @campaign;
                 DELETE FROM mail WHERE id IN (SELECT m.mail FROM (SELECT certificate, entry FROM {rowSource}) r
                   CROSS JOIN tally_code_mail m WHERE m.certificate = r.certificate AND m.entry <> r.entry);
-                INSERT INTO tally_code_mail (campaign, {Tables.NamesOf(Types)})
-                SELECT @campaign, {Tables.NamesOf(Types)} FROM {rowSource} WHERE true
+                INSERT INTO tally_code_mail (campaign, {Tables.GetColumnNames(Types)})
+                SELECT @campaign, {Tables.GetColumnNames(Types)} FROM {rowSource} WHERE true
                 ON CONFLICT (certificate) DO UPDATE SET (mail, name_key, address, entry, state, error)
                   = (excluded.mail, excluded.name_key, excluded.address, excluded.entry, excluded.state, excluded.error)
                 WHERE tally_code_mail.entry <> excluded.entry OR tally_code_mail.state IN ({resendStates})
@@ -97,12 +100,12 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
                 {
                     campaign,
                     now = time.GetUtcNow(),
-                    rows = ColumnTypes.Json(some.Select(RowOf)),
+                    rows = ColumnTypes.Json(batch.Select(ToRow)),
                 },
                 _ => true,
                 cancellationToken
             );
-            count += ordered.Length;
+            count += requested.Length;
         }
 
         return count;
@@ -121,23 +124,23 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
             row => new { Certificate = row.Uuid(0) },
             cancellationToken
         );
-        var named = $"certificate IN (SELECT certificate FROM {tables.Rows("@rows", "certificate uuid")})";
+        var batchFilter = $"certificate IN (SELECT certificate FROM {tables.JsonRows("@rows", "certificate uuid")})";
         var count = 0;
-        foreach (var some in waiting.Chunk(RowsPerWrite))
+        foreach (var batch in waiting.Chunk(RowsPerWrite))
         {
             var stopped = await tables.WriteAsync(
                 $"""
-                {tables.OneAtATime(Writing)} {Revise} = @campaign;
-                DELETE FROM mail WHERE id IN (SELECT m.mail FROM tally_code_mail m WHERE {named})
+                {tables.AdvisoryLockSql(AdvisoryLockId)} {IncrementRevisionSql} = @campaign;
+                DELETE FROM mail WHERE id IN (SELECT m.mail FROM tally_code_mail m WHERE {batchFilter})
                   AND (tries = 0 OR (state = 1 AND last_error IS NOT NULL));
                 UPDATE tally_code_mail AS m SET state = {Stopped}, error = NULL
-                WHERE {named} AND NOT EXISTS (SELECT 1 FROM mail q WHERE q.id = m.mail) RETURNING 1
+                WHERE {batchFilter} AND NOT EXISTS (SELECT 1 FROM mail q WHERE q.id = m.mail) RETURNING 1
                 """,
                 new
                 {
                     campaign,
                     now = time.GetUtcNow(),
-                    rows = ColumnTypes.Json(some),
+                    rows = ColumnTypes.Json(batch),
                 },
                 _ => true,
                 cancellationToken
@@ -150,7 +153,7 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
 
     /// <summary>Returns the next requested emails to enqueue, skipping those whose address has changed.</summary>
     /// <param name="window">The maximum number of QR code emails that may await a first attempt in the queue.</param>
-    public async Task<ImmutableArray<OrderedMail>> ListOrderedAsync(int window, CancellationToken cancellationToken)
+    public async Task<ImmutableArray<RequestedMail>> ListRequestedAsync(int window, CancellationToken cancellationToken)
     {
         var untried = await tables.FindAsync(
             "SELECT count(*) FROM tally_code_mail m JOIN mail q ON q.id = m.mail WHERE m.state = 1 AND q.tries = 0",
@@ -161,11 +164,11 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
         return await tables.ListAsync(
             $"""
             SELECT {HolderStore.Columns}, m.mail, m.address, l.campaign, l.subject, l.body, l.site
-            FROM {Joined} JOIN tally_letter l ON l.campaign = m.campaign
-            WHERE {Ordered} LIMIT @limit
+            FROM {MailWithCertificateSql} JOIN tally_letter l ON l.campaign = m.campaign
+            WHERE {RequestedCondition} LIMIT @limit
             """,
             new { limit = Math.Max(0, window - untried) },
-            row => new OrderedMail(
+            row => new RequestedMail(
                 HolderStore.Read(row),
                 row.GetString(9),
                 row.GetString(10),
@@ -176,10 +179,10 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
     }
 
     /// <summary>Marks a requested email as failed because it cannot be enqueued.</summary>
-    public async Task FailAsync(OrderedMail mail, string error, CancellationToken cancellationToken) =>
+    public async Task FailAsync(RequestedMail mail, string error, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             $"""
-            {tables.OneAtATime(Writing)} {Revise} = @Campaign;
+            {tables.AdvisoryLockSql(AdvisoryLockId)} {IncrementRevisionSql} = @Campaign;
             UPDATE tally_code_mail SET state = {(int)MailState.Failed}, error = @error
             WHERE certificate = @Id AND mail = @QueueId AND state = 0
             """,
@@ -199,7 +202,7 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
     /// shared with scans.
     /// </summary>
     /// <param name="added">The certificates whose emails were just enqueued.</param>
-    public async Task FollowQueueAsync(IEnumerable<Guid> added, CancellationToken cancellationToken)
+    public async Task SyncWithQueueAsync(IEnumerable<Guid> added, CancellationToken cancellationToken)
     {
         var changed = await tables.ListAsync(
             """
@@ -210,16 +213,18 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
             row => row.Uuid(0),
             cancellationToken
         );
-        var named = $"m.certificate IN (SELECT certificate FROM {tables.Rows("@rows", "certificate uuid")})";
-        foreach (var some in changed.Union(added).Chunk(RowsPerWrite))
+        var batchFilter = $"m.certificate IN (SELECT certificate FROM {tables.JsonRows("@rows", "certificate uuid")})";
+        foreach (var batch in changed.Union(added).Chunk(RowsPerWrite))
         {
             await tables.WriteAsync(
                 $"""
-                {tables.OneAtATime(Writing)} {Revise} IN (SELECT m.campaign FROM tally_code_mail m WHERE {named});
+                {tables.AdvisoryLockSql(
+                    AdvisoryLockId
+                )} {IncrementRevisionSql} IN (SELECT m.campaign FROM tally_code_mail m WHERE {batchFilter});
                 UPDATE tally_code_mail AS m SET state = q.state, error = q.last_error
-                FROM mail q WHERE q.id = m.mail AND {named}
+                FROM mail q WHERE q.id = m.mail AND {batchFilter}
                 """,
-                new { now = time.GetUtcNow(), rows = ColumnTypes.Json(some.Select(id => new { certificate = id })) },
+                new { now = time.GetUtcNow(), rows = ColumnTypes.Json(batch.Select(id => new { certificate = id })) },
                 cancellationToken
             );
         }
@@ -240,7 +245,7 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
             row => $"{row.NumberOrNull(0)} {row.NumberOrNull(1)}",
             cancellationToken
         );
-        if (_counted.TryGetValue(campaign, out var known) && known.Version == version)
+        if (_countsCache.TryGetValue(campaign, out var known) && known.Version == version)
         {
             return known.Counts;
         }
@@ -259,8 +264,8 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
             new
             {
                 campaign,
-                any = EntryOf("")[..^2],
-                empty = EntryOf(""),
+                any = SerializeEmailEntry("")[..^2],
+                empty = SerializeEmailEntry(""),
             },
             row => (State: row.GetInt32(0), Count: (int)row.GetInt64(1)),
             cancellationToken
@@ -272,7 +277,7 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
             Sent: CountIn((int)MailState.Sent),
             Failed: CountIn((int)MailState.Failed)
         );
-        _counted[campaign] = (version, result);
+        _countsCache[campaign] = (version, result);
         return result;
 
         int CountIn(int state) => counts.FirstOrDefault(count => count.State == state).Count;
@@ -287,7 +292,11 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
         CancellationToken cancellationToken
     ) =>
         tables.PageAsync(
-            new ListSql($"{HolderStore.Columns}, m.address, m.state, m.error", Joined, "m.name_key, m.certificate")
+            new ListSql(
+                $"{HolderStore.Columns}, m.address, m.state, m.error",
+                MailWithCertificateSql,
+                "m.name_key, m.certificate"
+            )
             {
                 Where =
                     $"m.campaign = @campaign AND m.state <> {Stopped} AND NOT c.revoked "
@@ -308,18 +317,19 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    private static string EntryOf(string email) => ColumnTypes.Json(new TextPair(Attendee.EmailField, email));
+    private static string SerializeEmailEntry(string email) =>
+        ColumnTypes.Json(new TextPair(Attendee.EmailField, email));
 
-    private static object RowOf(Holder holder)
+    private static object ToRow(Holder holder)
     {
         var address = MailAddresses.IsValid(holder.Email) ? MailAddresses.Parse(holder.Email).Address : null;
         return new
         {
             Certificate = holder.Id,
             Mail = $"code-{Guid.NewGuid():N}>{address?.ToLowerInvariant()}",
-            NameKey = ColumnText.Cut(NameKey.Of(holder.Name)),
-            Address = address is null ? ColumnText.Cut(holder.Email) : holder.Email,
-            Entry = EntryOf(holder.Email),
+            NameKey = ColumnText.Truncate(NameKey.From(holder.Name)),
+            Address = address is null ? ColumnText.Truncate(holder.Email) : holder.Email,
+            Entry = SerializeEmailEntry(holder.Email),
             State = address is null ? (int)MailState.Failed : Requested,
             Error = address is null ? "No valid mail address." : null,
         };

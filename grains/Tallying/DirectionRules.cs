@@ -31,7 +31,7 @@ internal static class DirectionRules
 
     /// <summary>Returns the direction history to store when a reader is saved.</summary>
     /// <param name="stored">The reader before the save, or null for a new one.</param>
-    public static PastDirection[] HistoryAfterSave(ReaderInfo? stored, ReaderDirection direction, DateTimeOffset now)
+    public static PastDirection[] GetHistoryAfterSave(ReaderInfo? stored, ReaderDirection direction, DateTimeOffset now)
     {
         var history = stored?.PastDirections ?? [];
         if (stored is null || stored.Direction == direction)

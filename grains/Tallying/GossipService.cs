@@ -10,23 +10,23 @@ internal sealed class GossipService(
     TimeProvider time,
     IOptions<TallyingOptions> options,
     TallyingInstruments instruments,
-    ILogger<GossipService> log
-) : PeriodicService(TimeSpan.FromSeconds(3), time, log)
+    ILogger<GossipService> logger
+) : PeriodicService(TimeSpan.FromSeconds(3), time, logger)
 {
-    private const int AtOnce = 8;
+    private const int MaxConcurrentRefreshes = 8;
 
     private readonly ConcurrentDictionary<string, CampaignGossip> _campaigns = new(StringComparer.Ordinal);
-    private readonly GossipServices _services = new(
+    private readonly GossipContext _services = new(
         Guid.NewGuid(),
         grains,
         tallyLog,
         time,
         options.Value,
         instruments,
-        log
+        logger
     );
 
-    public CampaignGossip Of(string campaign)
+    public CampaignGossip GetOrCreate(string campaign)
     {
         if (_campaigns.TryGetValue(campaign, out var known))
         {
@@ -43,24 +43,28 @@ internal sealed class GossipService(
         var idle = _campaigns.Values.ToLookup(campaign => campaign.IsIdle);
         foreach (var campaign in idle[true])
         {
-            campaign.Rest();
+            campaign.ClearIfIdle();
         }
 
-        var parallel = new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellationToken };
+        var parallel = new ParallelOptions
+        {
+            MaxDegreeOfParallelism = MaxConcurrentRefreshes,
+            CancellationToken = cancellationToken,
+        };
         await Parallel.ForEachAsync(idle[false], parallel, async (campaign, _) => await campaign.RefreshAsync());
     }
 }
 
 /// <summary>The dependencies that all <see cref="CampaignGossip"/> instances on a silo share.</summary>
 /// <param name="Node">A random ID that identifies the silo until it restarts.</param>
-internal sealed record GossipServices(
+internal sealed record GossipContext(
     Guid Node,
     IGrainFactory Grains,
     ITallyLog TallyLog,
     TimeProvider Time,
     TallyingOptions Options,
     TallyingInstruments Instruments,
-    ILogger Log
+    ILogger Logger
 );
 
 /// <summary>
@@ -69,22 +73,22 @@ internal sealed record GossipServices(
 /// </summary>
 internal sealed partial class CounterCache
 {
-    private readonly Channel<bool> _wanted = Channel.CreateBounded<bool>(
+    private readonly Channel<bool> _refreshRequests = Channel.CreateBounded<bool>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
     );
     private readonly string _campaign;
-    private readonly GossipServices _services;
+    private readonly GossipContext _services;
     private readonly Action<Push> _push;
-    private readonly ILogger _log;
+    private readonly ILogger _logger;
     private CampaignCounters? _counters;
 
-    public CounterCache(string campaign, GossipServices services, Action<Push> push)
+    public CounterCache(string campaign, GossipContext services, Action<Push> push)
     {
         _campaign = campaign;
         _services = services;
         _push = push;
-        _log = services.Log;
-        Task.Run(AskAsync).Ignore();
+        _logger = services.Logger;
+        Task.Run(RunRefreshLoopAsync).Ignore();
     }
 
     /// <summary>The cached counters. If they are not loaded yet, returns null and requests a refresh.</summary>
@@ -102,24 +106,24 @@ internal sealed partial class CounterCache
     }
 
     /// <summary>Requests a refresh. Pending requests are coalesced.</summary>
-    public void Refresh() => _wanted.Writer.TryWrite(true);
+    public void Refresh() => _refreshRequests.Writer.TryWrite(true);
 
-    private async Task AskAsync()
+    private async Task RunRefreshLoopAsync()
     {
-        await foreach (var _ in _wanted.Reader.ReadAllAsync())
+        await foreach (var _ in _refreshRequests.Reader.ReadAllAsync())
         {
-            await AskOnceAsync();
+            await LoadCountersAsync();
             await Task.Delay(_services.Options.CounterInterval, _services.Time);
-            if (!_wanted.Reader.TryPeek(out var _))
+            if (!_refreshRequests.Reader.TryPeek(out var _))
             {
                 // The campaign grain may have read a slightly stale log tail, and no later event may come to correct
                 // the counters, so refresh once more.
-                await AskOnceAsync();
+                await LoadCountersAsync();
             }
         }
     }
 
-    private async Task AskOnceAsync()
+    private async Task LoadCountersAsync()
     {
         try
         {
@@ -130,20 +134,20 @@ internal sealed partial class CounterCache
             }
 
             var previous = Interlocked.Exchange(ref _counters, counters);
-            if (!counters.ShowsSame(previous))
+            if (!counters.HasSameValues(previous))
             {
                 _push(new CountersPush(counters));
             }
         }
-        catch (Exception e) when (e is not OutOfMemoryException)
+        catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            LogNotCounted(e, _campaign);
+            LogRefreshFailed(exception, _campaign);
             Refresh();
         }
     }
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "Could not refresh the counters of campaign {Campaign}.")]
-    private partial void LogNotCounted(Exception error, string campaign);
+    private partial void LogRefreshFailed(Exception exception, string campaign);
 }
 
 /// <inheritdoc cref="IReaderDirectoryGrain"/>
@@ -152,8 +156,8 @@ internal sealed class ReaderDirectoryGrain(CampaignStore store, TimeProvider tim
     private const int MaxContacts = 10_000;
 
     /// <summary>Long enough to tolerate several late or lost reports from a silo.</summary>
-    private static readonly TimeSpan Lease = TimeSpan.FromSeconds(15);
-    private static readonly TimeSpan BetweenSaves = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_lease = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan s_saveInterval = TimeSpan.FromSeconds(30);
 
     private readonly Dictionary<Guid, (ReaderNode Node, DateTimeOffset Until)> _nodes = [];
     private readonly Dictionary<Guid, ReaderContact> _contacts = [];
@@ -163,7 +167,7 @@ internal sealed class ReaderDirectoryGrain(CampaignStore store, TimeProvider tim
     public Task<ImmutableArray<ReaderNode>> ReportAsync(ReaderReport report)
     {
         var now = time.GetUtcNow();
-        _nodes[report.Node] = (new ReaderNode(report.Node, report.Readers), now + Lease);
+        _nodes[report.Node] = (new ReaderNode(report.Node, report.Readers), now + s_lease);
         foreach (var contact in report.Contacts)
         {
             var shouldUpdate = _contacts.TryGetValue(contact.Reader, out var known)
@@ -176,7 +180,7 @@ internal sealed class ReaderDirectoryGrain(CampaignStore store, TimeProvider tim
             }
         }
 
-        if (_unsaved.Count > 0 && now - _savedAt >= BetweenSaves)
+        if (_unsaved.Count > 0 && now - _savedAt >= s_saveInterval)
         {
             // Not awaited, because gossip must work without the database. A lost write only leaves "last seen" stale.
             store.SaveContactsAsync(this.GetId(), [.. _unsaved.Select(reader => _contacts[reader])]).Ignore();
@@ -184,19 +188,19 @@ internal sealed class ReaderDirectoryGrain(CampaignStore store, TimeProvider tim
             _savedAt = now;
         }
 
-        return Task.FromResult(Live(now));
+        return Task.FromResult(GetLiveNodes(now));
     }
 
     public Task NotifyConfigurationAsync() =>
         Task.WhenAll(
-            Live(time.GetUtcNow())
+            GetLiveNodes(time.GetUtcNow())
                 .Select(node => GrainFactory.GetReaderGrain(node.Readers[0]).OnConfigurationChangedAsync())
         );
 
     public Task<ImmutableArray<ReaderContact>> ReadContactsAsync() =>
         Task.FromResult<ImmutableArray<ReaderContact>>([.. _contacts.Values]);
 
-    private ImmutableArray<ReaderNode> Live(DateTimeOffset now)
+    private ImmutableArray<ReaderNode> GetLiveNodes(DateTimeOffset now)
     {
         foreach (var (id, node) in _nodes)
         {

@@ -21,7 +21,7 @@ internal sealed record Holder(
 {
     public const string CategoryField = "category";
 
-    public string Name => Attendee.NameOf(Id, Data);
+    public string Name => Attendee.GetDisplayName(Id, Data);
 
     public string Category => Get(Data, CategoryField);
 
@@ -88,7 +88,7 @@ internal sealed class HolderStore(Tables tables)
     {
         // A certificate that changes between two pages is read twice, so deduplicate by ID.
         var all = new Dictionary<Guid, Holder>();
-        var after = PlaceOf(since);
+        var after = ToPosition(since);
         while (true)
         {
             var page = await tables.ListAsync(
@@ -117,10 +117,10 @@ internal sealed class HolderStore(Tables tables)
     public ValueTask<int> CountAsync(string campaign, DateTimeOffset? since, CancellationToken cancellationToken) =>
         tables.FindAsync(
             "SELECT count(*) FROM tally_certificate WHERE campaign = @campaign AND change > @after AND NOT revoked",
-            new { campaign, after = PlaceOf(since) },
+            new { campaign, after = ToPosition(since) },
             row => (int)row.GetInt64(0),
             cancellationToken
         );
 
-    private static long PlaceOf(DateTimeOffset? time) => LogHead.At(time ?? DateTimeOffset.UnixEpoch);
+    private static long ToPosition(DateTimeOffset? time) => LogHead.PositionAt(time ?? DateTimeOffset.UnixEpoch);
 }

@@ -18,10 +18,10 @@ internal interface ITallyLog
     Task<TallyRow?> FindAsync(Guid eventId);
 
     /// <summary>Stores the time of a reader's last complete sync, unless a later time is already stored.</summary>
-    Task NoteSyncAsync(Guid reader, DateTimeOffset at);
+    Task SaveLastSyncAsync(Guid reader, DateTimeOffset at);
 
     /// <summary>Returns the stored time of a reader's last complete sync, or null if there is none.</summary>
-    Task<DateTimeOffset?> FindSyncAsync(Guid reader);
+    Task<DateTimeOffset?> FindLastSyncAsync(Guid reader);
 
     /// <summary>Returns a page of a campaign's events, in log order.</summary>
     /// <param name="campaign">The campaign's slug.</param>
@@ -44,7 +44,7 @@ internal interface ITallyLog
             }
         }
 
-        return await ReadAsync(campaign, LogHead.At(since), limit, CancellationToken.None);
+        return await ReadAsync(campaign, LogHead.PositionAt(since), limit, CancellationToken.None);
     }
 
     /// <summary>Returns a page of a campaign's conflicts in log order, omitting those with an undone scan.</summary>
@@ -72,7 +72,7 @@ internal interface ITallyLog
     /// holds the current check-in state.
     /// </summary>
     /// <returns>The number of deleted rows.</returns>
-    Task<long> ForgetAsync(DateTimeOffset before, CancellationToken cancellationToken);
+    Task<long> DeleteBeforeAsync(DateTimeOffset before, CancellationToken cancellationToken);
 }
 
 /// <summary>A row of the log: a scan, the decision on it, and the certificate's resulting check-in state.</summary>
@@ -81,27 +81,27 @@ internal interface ITallyLog
 /// certificate grain.
 /// </param>
 /// <param name="Visit">The check-in state after this scan. Null if the row has no sequence number.</param>
-/// <param name="Place">The row's position in the log, assigned when it is stored.</param>
+/// <param name="Position">The row's position in the log, assigned when it is stored.</param>
 internal sealed record TallyRow(
     Guid Certificate,
     int? Number,
     Scan Scan,
-    ScanDecision Answer,
+    ScanDecision Decision,
     VisitState? Visit,
-    long Place = 0
+    long Position = 0
 )
 {
     /// <summary>Returns the scan's event, followed by a reorder event if it displaced the first scan.</summary>
-    public IEnumerable<TallyEvent> Events()
+    public IEnumerable<TallyEvent> ToEvents()
     {
         var scanned = new TallyEvent(
-            Place,
+            Position,
             Scan.EventId,
             Certificate,
             Scan.ReaderId,
             Scan.ReaderName,
             Scan.Type,
-            Answer.Outcome,
+            Decision.Outcome,
             Scan.Time,
             Scan.ReaderTime,
             Scan.ReceivedAt,
@@ -112,11 +112,11 @@ internal sealed record TallyRow(
             Scan.Gate
         );
         yield return scanned;
-        if (Answer.Displaced is { EventId: var displaced })
+        if (Decision.Displaced is { EventId: var displaced })
         {
             yield return scanned with
             {
-                EventId = ReorderId(displaced, Scan.EventId),
+                EventId = CreateReorderId(displaced, Scan.EventId),
                 Type = TallyEventType.Reorder,
                 RelatedEventId = displaced,
                 WinnerEventId = Scan.EventId,
@@ -125,20 +125,20 @@ internal sealed record TallyRow(
     }
 
     /// <summary>Derives a deterministic event ID from the two scans.</summary>
-    private static Guid ReorderId(Guid displaced, Guid winner)
+    private static Guid CreateReorderId(Guid displaced, Guid winner)
     {
         Span<byte> bytes = stackalloc byte[48];
         "actors-reorder:v"u8.CopyTo(bytes);
         displaced.TryWriteBytes(bytes[16..], bigEndian: true, out _);
         winner.TryWriteBytes(bytes[32..], bigEndian: true, out _);
-        return HashedUuid.Of(bytes);
+        return HashedUuid.Create(bytes);
     }
 }
 
 /// <summary>Creates version 8 UUIDs (RFC 9562) from SHA-256 hashes.</summary>
 internal static class HashedUuid
 {
-    public static Guid Of(ReadOnlySpan<byte> bytes)
+    public static Guid Create(ReadOnlySpan<byte> bytes)
     {
         Span<byte> hash = stackalloc byte[SHA256.HashSizeInBytes];
         SHA256.HashData(bytes, hash);

@@ -4,29 +4,29 @@ namespace Actors.Tallying;
 internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time) : Grain, IPeerDirectoryGrain
 {
     private const int MaxPhones = 2_000;
-    private const int MaxPhonesOfReader = 50;
+    private const int MaxPhonesPerReader = 50;
     private const int MaxProposed = 16;
     private const int MaxWaitingCalls = 32;
 
     /// <summary>One reader's URL can register any number of fake phones, so each list has a quota per reader.</summary>
-    private const int MaxProposedOfReader = 3;
-    private const int MaxWaitingCallsOfReader = 4;
+    private const int MaxProposedPerReader = 3;
+    private const int MaxWaitingCallsPerReader = 4;
 
     /// <summary>The revocation list must fit in one message between two phones.</summary>
     private const int MaxRevoked = 2_000;
 
     /// <summary>Phones report every 10 seconds, so the lease tolerates several late or lost reports.</summary>
     private static readonly TimeSpan s_lease = TimeSpan.FromSeconds(45);
-    private static readonly TimeSpan s_betweenReadings = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_refreshInterval = TimeSpan.FromSeconds(5);
 
-    private readonly Dictionary<Guid, Present> _phones = [];
+    private readonly Dictionary<Guid, OnlinePhone> _phones = [];
     private ImmutableArray<Guid> _revoked = [];
-    private DateTimeOffset _readAt;
+    private DateTimeOffset _refreshedAt;
 
-    public async Task<PeerNews> ReportAsync(PeerReport report)
+    public async Task<PeerReportResult> ReportAsync(PeerReport report)
     {
         var now = time.GetUtcNow();
-        if (now - _readAt >= s_betweenReadings)
+        if (now - _refreshedAt >= s_refreshInterval)
         {
             await RefreshAsync(now);
         }
@@ -43,21 +43,21 @@ internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time)
         var proposed = Propose(report);
         if (HasRoomForPhone(report.Reader))
         {
-            _phones[report.Phone] = new Present(report.Reader, report.Network, now + s_lease, []);
+            _phones[report.Phone] = new OnlinePhone(report.Reader, report.Network, now + s_lease, []);
         }
 
         return new(proposed, before is null ? [] : [.. before.Calls.Values], _revoked);
     }
 
-    private static bool HasRoomForCall(Present called, PeerReport caller)
+    private static bool HasRoomForCall(OnlinePhone called, PeerReport caller)
     {
         if (called.Calls.ContainsKey(caller.Phone))
         {
             return true;
         }
 
-        var ofReader = called.Calls.Values.Count(call => call.Reader == caller.Reader);
-        return called.Calls.Count < MaxWaitingCalls && ofReader < MaxWaitingCallsOfReader;
+        var countForReader = called.Calls.Values.Count(call => call.Reader == caller.Reader);
+        return called.Calls.Count < MaxWaitingCalls && countForReader < MaxWaitingCallsPerReader;
     }
 
     /// <summary>
@@ -66,8 +66,8 @@ internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time)
     /// </summary>
     private bool HasRoomForPhone(Guid reader)
     {
-        var ofReader = _phones.Values.Count(phone => phone.Reader == reader);
-        return ofReader == 0 || (ofReader < MaxPhonesOfReader && _phones.Count < MaxPhones);
+        var countForReader = _phones.Values.Count(phone => phone.Reader == reader);
+        return countForReader == 0 || (countForReader < MaxPhonesPerReader && _phones.Count < MaxPhones);
     }
 
     /// <summary>
@@ -79,11 +79,12 @@ internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time)
         var ring = _phones
             .Select(other => (Id: other.Key, other.Value.Reader, IsRemote: other.Value.Network != caller.Network))
             .OrderBy(other => (other.IsRemote, other.Id < caller.Phone, other.Id));
-        var shares = ring.GroupBy(other => other.Reader).SelectMany(phones => phones.Take(MaxProposedOfReader).Index());
-        var inTurns = shares.OrderBy(share =>
+        var shares = ring.GroupBy(other => other.Reader)
+            .SelectMany(phones => phones.Take(MaxProposedPerReader).Index());
+        var roundRobin = shares.OrderBy(share =>
             (share.Item.IsRemote, share.Index, share.Item.Id < caller.Phone, share.Item.Id)
         );
-        return [.. inTurns.Take(MaxProposed).Select(share => share.Item.Id)];
+        return [.. roundRobin.Take(MaxProposed).Select(share => share.Item.Id)];
     }
 
     private async Task RefreshAsync(DateTimeOffset now)
@@ -92,13 +93,13 @@ internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time)
         _revoked =
         [
             .. readers
-                .Where(reader => !reader.Tally || ReaderRules.MayOpen(reader, now) == ReaderStatus.Expired)
+                .Where(reader => !reader.Tally || ReaderRules.GetOpenStatus(reader, now) == ReaderStatus.Expired)
                 .OrderByDescending(reader => reader.ValidityEnd ?? DateTimeOffset.MaxValue)
                 .Take(MaxRevoked)
-                .Select(reader => ReaderRules.PublicId(reader.Id))
+                .Select(reader => ReaderRules.GetPublicId(reader.Id))
                 .Order(),
         ];
-        _readAt = now;
+        _refreshedAt = now;
         foreach (var (phone, _) in _phones.Where(phone => phone.Value.Until < now).ToList())
         {
             _phones.Remove(phone);
@@ -107,5 +108,10 @@ internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time)
 
     /// <summary>A phone that is online, with the end of its lease.</summary>
     /// <param name="Calls">The latest undelivered call from each calling phone.</param>
-    private sealed record Present(Guid Reader, string Network, DateTimeOffset Until, Dictionary<Guid, PeerCall> Calls);
+    private sealed record OnlinePhone(
+        Guid Reader,
+        string Network,
+        DateTimeOffset Until,
+        Dictionary<Guid, PeerCall> Calls
+    );
 }

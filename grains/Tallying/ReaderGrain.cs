@@ -12,7 +12,7 @@ internal sealed partial class ReaderGrain(
     TimeProvider time,
     IOptions<TallyingOptions> options,
     TallyingInstruments instruments,
-    ILogger<ReaderGrain> log
+    ILogger<ReaderGrain> logger
 ) : Grain, IReaderGrain, IMayBeEmpty
 {
     private const int MaxScans = 1_000;
@@ -21,17 +21,17 @@ internal sealed partial class ReaderGrain(
     private const int MaxConflicts = 100;
 
     /// <summary>Shorter than the API process's timeout, which leaves time to fall back to the event cache.</summary>
-    private static readonly TimeSpan LogPatience = TimeSpan.FromSeconds(1.5);
+    private static readonly TimeSpan s_logReadTimeout = TimeSpan.FromSeconds(1.5);
 
-    private static readonly TimeSpan BetweenNotes = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_lastSyncSaveInterval = TimeSpan.FromSeconds(10);
 
-    private readonly Watchers _watchers = new(time, log);
-    private readonly SyncFloor _floor = new(options.Value.SyncSpan);
+    private readonly Watchers _watchers = new(time, logger);
+    private readonly LastSyncTracker _syncTracker = new(options.Value.SyncSpan);
 
     /// <summary>The last committed state. Interleaved calls read it so that they never see a pending write.</summary>
     private ReaderInfo? _reader;
     private CampaignGossip? _gossip;
-    private DateTimeOffset _noted;
+    private DateTimeOffset _savedLastSync;
     private int? _unsent;
 
     private Guid Id => Guid.ParseExact(this.GetId(), "N");
@@ -44,7 +44,7 @@ internal sealed partial class ReaderGrain(
         {
             var stored = state.State with { Id = Id };
             var upgraded = await campaigns.UpgradeReadersAsync(stored.Campaign, [stored], cancellationToken);
-            Use(upgraded[0]);
+            ApplyState(upgraded[0]);
         }
     }
 
@@ -71,11 +71,11 @@ internal sealed partial class ReaderGrain(
         var now = TimeCorrection.ToMicroseconds(time.GetUtcNow());
         reader = reader with
         {
-            PastDirections = DirectionRules.HistoryAfterSave(_reader, reader.Direction, now),
+            PastDirections = DirectionRules.GetHistoryAfterSave(_reader, reader.Direction, now),
             CreatedAt = _reader is null ? now : _reader.CreatedAt,
         };
         await this.StoreAsync(state, reader);
-        Use(reader);
+        ApplyState(reader);
         await _watchers.NotifyAsync(new ConfigurationPush());
         return SaveReaderStatus.Saved;
     }
@@ -88,7 +88,7 @@ internal sealed partial class ReaderGrain(
         }
 
         var now = TimeCorrection.ToMicroseconds(time.GetUtcNow());
-        var status = ReaderRules.MayTally(_reader, now);
+        var status = ReaderRules.GetTallyStatus(_reader, now);
         if (status != ReaderStatus.Usable)
         {
             return new(status, []);
@@ -97,25 +97,27 @@ internal sealed partial class ReaderGrain(
         instruments.SyncSize.Record(command.Events.Length);
         if (!command.Relayed)
         {
-            _gossip!.Saw(new ReaderContact(Id, _reader!.Name, now, _unsent));
+            _gossip!.RecordContact(new ReaderContact(Id, _reader!.Name, now, _unsent));
         }
 
-        var answers = await DecideAsync(_reader!, command, now);
+        var responses = await DecideAsync(_reader!, command, now);
         if (command.Unsent is { } notInBatch)
         {
             // The page also keeps the unconfirmed scans of this batch.
             var unconfirmed = command.Events.Count(report =>
-                !answers.ContainsKey((report.EventId, report.CertificateId))
+                !responses.ContainsKey((report.EventId, report.CertificateId))
             );
             _unsent = notInBatch + unconfirmed;
-            _gossip!.Saw(new ReaderContact(Id, _reader!.Name, time.GetUtcNow(), _unsent));
+            _gossip!.RecordContact(new ReaderContact(Id, _reader!.Name, time.GetUtcNow(), _unsent));
         }
 
         var results = command
-            .Events.Select(report => Answer(report, answers.GetValueOrDefault((report.EventId, report.CertificateId))))
+            .Events.Select(report =>
+                CreateResult(report, responses.GetValueOrDefault((report.EventId, report.CertificateId)))
+            )
             .ToImmutableArray();
         var counters = _gossip!.Counters;
-        var events = command.List is { } list ? await ReadAsync(_reader!, list) : null;
+        var events = command.List is { } list ? await ReadEventsAsync(_reader!, list) : null;
         return new(status, results, counters, events);
     }
 
@@ -124,22 +126,22 @@ internal sealed partial class ReaderGrain(
         if (_reader is { } reader)
         {
             _watchers.Add(observer);
-            if (ReaderRules.MayOpen(reader, time.GetUtcNow()) == ReaderStatus.Expired)
+            if (ReaderRules.GetOpenStatus(reader, time.GetUtcNow()) == ReaderStatus.Expired)
             {
                 // A lost phone may keep its connection open, so stop pushing events to an expired reader.
                 _gossip!.Unwatch(observer);
-                return _watchers.Activation;
+                return _watchers.ActivationId;
             }
 
             _gossip!.Watch(observer, time.GetUtcNow() + Watchers.Lifetime);
-            _gossip.Saw(new ReaderContact(Id, reader.Name, time.GetUtcNow(), _unsent));
-            if (known != _watchers.Activation && _gossip.Counters is { } counters)
+            _gossip.RecordContact(new ReaderContact(Id, reader.Name, time.GetUtcNow(), _unsent));
+            if (known != _watchers.ActivationId && _gossip.Counters is { } counters)
             {
                 await observer.OnPushAsync(new CountersPush(counters));
             }
         }
 
-        return _watchers.Activation;
+        return _watchers.ActivationId;
     }
 
     public Task UnwatchAsync(IPushObserver observer)
@@ -155,7 +157,7 @@ internal sealed partial class ReaderGrain(
         return Task.CompletedTask;
     }
 
-    public Task<EventPage> RecallAsync(long after, int limit) =>
+    public Task<EventPage> ReadCachedEventsAsync(long after, int limit) =>
         Task.FromResult(_gossip?.Read(after, limit) ?? new EventPage(after, More: false, []));
 
     public Task OnConfigurationChangedAsync()
@@ -172,45 +174,45 @@ internal sealed partial class ReaderGrain(
         }
     }
 
-    private void Use(ReaderInfo stored)
+    private void ApplyState(ReaderInfo stored)
     {
         _reader = stored with { Id = Id };
-        _gossip = gossip.Of(_reader.Campaign);
-        if (ReaderRules.MayOpen(_reader, time.GetUtcNow()) != ReaderStatus.Expired)
+        _gossip = gossip.GetOrCreate(_reader.Campaign);
+        if (ReaderRules.GetOpenStatus(_reader, time.GetUtcNow()) != ReaderStatus.Expired)
         {
             _gossip.Join(Id);
         }
     }
 
-    private async Task<EventPage> ReadAsync(ReaderInfo reader, ListEvents list)
+    private async Task<EventPage> ReadEventsAsync(ReaderInfo reader, ListEvents list)
     {
         var since = time.GetUtcNow() - options.Value.RecentWindow;
         try
         {
             return await tallyLog
                 .ReadSinceAsync(reader.Campaign, list.After, list.Limit, since)
-                .WaitAsync(LogPatience, time);
+                .WaitAsync(s_logReadTimeout, time);
         }
-        catch (Exception failure) when (failure is IOException or TimeoutException)
+        catch (Exception exception) when (exception is IOException or TimeoutException)
         {
-            LogServedWithoutLog(failure, new Masked(Id));
-            return _gossip!.Read(list.After > 0 ? list.After : LogHead.At(since), list.Limit);
+            LogServedFromCache(exception, new MaskedUuid(Id));
+            return _gossip!.Read(list.After > 0 ? list.After : LogHead.PositionAt(since), list.Limit);
         }
     }
 
-    private async Task<Dictionary<(Guid Event, Guid Certificate), ScanAnswer>> DecideAsync(
+    private async Task<Dictionary<(Guid Event, Guid Certificate), ScanResponse>> DecideAsync(
         ReaderInfo reader,
         SyncScans command,
         DateTimeOffset now
     )
     {
-        if (!_floor.IsKnown && !command.Events.IsEmpty)
+        if (!_syncTracker.IsInitialized && !command.Events.IsEmpty)
         {
-            _floor.Recall(await tallyLog.FindSyncAsync(Id));
+            _syncTracker.SetLast(await tallyLog.FindLastSyncAsync(Id));
         }
 
-        var offset = TimeCorrection.Offset(now, command.ReaderNow);
-        var notBefore = command.Relayed ? _floor.Last : _floor.Begin(now);
+        var offset = TimeCorrection.GetOffset(now, command.ReaderNow);
+        var notBefore = command.Relayed ? _syncTracker.Last : _syncTracker.BeginBatch(now);
         if (notBefore is null || notBefore < reader.CreatedAt)
         {
             notBefore = reader.CreatedAt;
@@ -218,49 +220,51 @@ internal sealed partial class ReaderGrain(
 
         var scans = command
             .Events.DistinctBy(report => (report.EventId, report.CertificateId))
-            .Select(report => ReceivedScan.Of(reader, report, now, offset, notBefore))
+            .Select(report => ReceivedScan.Create(reader, report, now, offset, notBefore))
             .ToList();
-        var answers = await new CertificateService(GrainFactory, tallyLog, time, options.Value, log).DecideAsync(scans);
+        var responses = await new ScanDispatcher(GrainFactory, tallyLog, time, options.Value, logger).DecideAsync(
+            scans
+        );
         if (!command.Relayed)
         {
-            _floor.End(now, command.More, isWhole: answers.Count == scans.Count);
+            _syncTracker.EndBatch(now, command.More, isComplete: responses.Count == scans.Count);
         }
 
-        if (scans.Count > 0 && _floor.Last - _noted >= BetweenNotes)
+        if (scans.Count > 0 && _syncTracker.Last - _savedLastSync >= s_lastSyncSaveInterval)
         {
             // Only the next activation reads this value. Writes are throttled, so it can be up to one interval old.
-            _noted = _floor.Last!.Value;
-            tallyLog.NoteSyncAsync(Id, _noted).Ignore();
+            _savedLastSync = _syncTracker.Last!.Value;
+            tallyLog.SaveLastSyncAsync(Id, _savedLastSync).Ignore();
         }
 
         var decided = scans
-            .Where(scan => answers.TryGetValue(scan.Key, out var answer) && answer.Place is not null)
+            .Where(scan => responses.TryGetValue(scan.Key, out var response) && response.Place is not null)
             .Select(scan => new TallyRow(
                 scan.Certificate,
                 Number: null,
                 scan.Scan,
-                answers[scan.Key].Decision,
+                responses[scan.Key].Decision,
                 Visit: null,
-                answers[scan.Key].Place!.Value
+                responses[scan.Key].Place!.Value
             ))
-            .OrderBy(row => row.Place)
+            .OrderBy(row => row.Position)
             .ToList();
-        _gossip!.Notify([.. decided.SelectMany(row => row.Events())]);
+        _gossip!.Notify([.. decided.SelectMany(row => row.ToEvents())]);
         NotifyConflicts(decided);
-        return answers;
+        return responses;
     }
 
     /// <summary>
     /// Builds the result of a scan. Without a decision, the result is unconfirmed and carries the first scan from the
     /// gossip cache as a hint.
     /// </summary>
-    private ScanResult Answer(ScanReport report, ScanAnswer? answer)
+    private ScanResult CreateResult(ScanReport report, ScanResponse? response)
     {
-        var outcome = answer?.Decision.Outcome ?? ScanOutcome.Unconfirmed;
+        var outcome = response?.Decision.Outcome ?? ScanOutcome.Unconfirmed;
         instruments.Scans.Count(outcome.ToString());
-        var first = answer is null ? _gossip!.FindFirst(report.CertificateId) : answer.Decision.First;
-        var returning = answer?.Returning ?? false;
-        return new ScanResult(report.EventId, outcome, first, returning, answer?.WrongDirection ?? false);
+        var first = response is null ? _gossip!.FindFirst(report.CertificateId) : response.Decision.First;
+        var returning = response?.Returning ?? false;
+        return new ScanResult(report.EventId, outcome, first, returning, response?.WrongDirection ?? false);
     }
 
     /// <summary>
@@ -270,7 +274,7 @@ internal sealed partial class ReaderGrain(
     private void NotifyConflicts(IEnumerable<TallyRow> decided)
     {
         var conflictsByReader = decided
-            .SelectMany(row => Conflicts.Of(row, options.Value.LateAfter))
+            .SelectMany(row => Conflicts.GetNotifications(row, options.Value.LateAfter))
             .GroupBy(notice => notice.Reader, notice => notice.Conflict);
         foreach (var group in conflictsByReader)
         {
@@ -291,7 +295,7 @@ internal sealed partial class ReaderGrain(
         Level = LogLevel.Warning,
         Message = "The scan log could not be read. Reader {Reader} is serving events from the cache."
     )]
-    private partial void LogServedWithoutLog(Exception failure, Masked reader);
+    private partial void LogServedFromCache(Exception exception, MaskedUuid reader);
 }
 
 /// <summary>Rules for a reader's public ID, permissions and validity.</summary>
@@ -302,7 +306,7 @@ internal static class ReaderRules
     /// the log, so the public ID is a hash of it.
     /// </summary>
     /// <param name="self">The reader that receives the response. Its own UUID is returned unchanged.</param>
-    public static Guid PublicId(Guid reader, Guid self = default)
+    public static Guid GetPublicId(Guid reader, Guid self = default)
     {
         if (reader == self)
         {
@@ -314,7 +318,7 @@ internal static class ReaderRules
         Span<byte> text = stackalloc byte[PrefixLength + UuidLength];
         "reader:"u8.CopyTo(text);
         reader.TryFormat(text[PrefixLength..], out _);
-        return HashedUuid.Of(text);
+        return HashedUuid.Create(text);
     }
 
     /// <summary>Returns the reader with its effective permissions under the campaign's settings.</summary>
@@ -330,7 +334,7 @@ internal static class ReaderRules
         };
 
     /// <summary>Checks whether the reader may be opened to verify certificates.</summary>
-    public static ReaderStatus MayOpen(ReaderInfo? reader, DateTimeOffset now) =>
+    public static ReaderStatus GetOpenStatus(ReaderInfo? reader, DateTimeOffset now) =>
         reader switch
         {
             null => ReaderStatus.Unknown,
@@ -340,8 +344,8 @@ internal static class ReaderRules
         };
 
     /// <summary>Checks whether the reader may record scans.</summary>
-    public static ReaderStatus MayTally(ReaderInfo? reader, DateTimeOffset now) =>
-        MayOpen(reader, now) switch
+    public static ReaderStatus GetTallyStatus(ReaderInfo? reader, DateTimeOffset now) =>
+        GetOpenStatus(reader, now) switch
         {
             ReaderStatus.Usable when !reader!.Tally => ReaderStatus.NotTallying,
             var status => status,

@@ -8,25 +8,25 @@ internal sealed class TallyLog : ITallyLog, IDisposable
 {
     private const int MaxLimit = 1_000;
     private const int RowsPerCommit = 1_000;
-    private const int ForgottenAtOnce = 1_000;
+    private const int DeleteBatchSize = 1_000;
 
     /// <summary>
     /// A revocation is logged as a row so that no activation of the certificate can miss it. Event lists omit it.
     /// </summary>
     private const int Revoked = (int)TallyEventType.Revoked;
 
-    private const string Types =
+    private const string ColumnDefinitions =
         "certificate uuid, number int, event_id uuid, campaign text, type int, related_event uuid, reader uuid, "
         + "reader_name text, gate text, offline boolean, reader_time bigint, clock_offset bigint, not_before bigint, "
         + "received_at bigint, time bigint, outcome int, first text, displaced text, visit text";
 
-    private static readonly TimeSpan s_staleness = TimeSpan.FromMilliseconds(10);
-    public static readonly string Columns = Tables.NamesOf(Types);
+    private static readonly TimeSpan s_maxTailStaleness = TimeSpan.FromMilliseconds(10);
+    public static readonly string Columns = Tables.GetColumnNames(ColumnDefinitions);
 
     private readonly Tables _tables;
     private readonly TimeProvider _time;
     private readonly LogTail _tail = new();
-    private readonly Groups<(TallyRow Row, object?[] Values), long?> _appends;
+    private readonly Batcher<(TallyRow Row, object?[] Values), long?> _appends;
     private long _lookedUpAt;
     private volatile bool _isCurrent;
 
@@ -39,7 +39,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
 
     /// <inheritdoc/>
     /// <remarks>The row is serialized before it is queued, because the single writer is the bottleneck.</remarks>
-    public Task<long?> AppendAsync(TallyRow row) => _appends.AddAsync((row, Values(row)));
+    public Task<long?> AppendAsync(TallyRow row) => _appends.AddAsync((row, ToColumnValues(row)));
 
     public async Task<TallyRow?> FindAsync(Guid eventId) =>
         await _tables.FindAsync(
@@ -49,7 +49,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
             CancellationToken.None
         );
 
-    public async Task NoteSyncAsync(Guid reader, DateTimeOffset at) =>
+    public async Task SaveLastSyncAsync(Guid reader, DateTimeOffset at) =>
         await _tables.WriteAsync(
             """
             INSERT INTO tally_reader (reader, synced_at) VALUES (@reader, @at)
@@ -60,7 +60,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
             CancellationToken.None
         );
 
-    public async Task<DateTimeOffset?> FindSyncAsync(Guid reader) =>
+    public async Task<DateTimeOffset?> FindLastSyncAsync(Guid reader) =>
         await _tables.FindAsync(
             "SELECT synced_at FROM tally_reader WHERE reader = @reader",
             new { reader },
@@ -94,9 +94,9 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         var more = rows.Length > limit;
         rows = more ? rows[..limit] : rows;
         return new EventPage(
-            rows is [.., var last] ? last.Place : after,
+            rows is [.., var last] ? last.Position : after,
             more,
-            [.. rows.SelectMany(row => row.Events())]
+            [.. rows.SelectMany(row => row.ToEvents())]
         );
     }
 
@@ -138,7 +138,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         var byRelated = rows.ToLookup(row => row.Scan.RelatedEventId);
         var page = byRelated[null].Take(limit).ToList();
         return new ConflictPage(
-            page is [.., var last] ? last.Place : after,
+            page is [.., var last] ? last.Position : after,
             byRelated[null].Count() > limit,
             [.. page.Select(row => Conflicts.Describe(row, byRelated)).OfType<ConflictInfo>()]
         );
@@ -161,19 +161,26 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         ) ?? after;
 
     public async Task<long> FindEndAsync(CancellationToken cancellationToken) =>
-        !_tables.IsShared && _tail.IsBegun
+        !_tables.IsShared && _tail.IsInitialized
             ? _tail.End
-            : await _tables.FindAsync(LogHead.Log.Find, parameters: null, row => row.GetInt64(0), cancellationToken);
+            : await _tables.FindAsync(
+                LogHead.Log.SelectSql,
+                parameters: null,
+                row => row.GetInt64(0),
+                cancellationToken
+            );
 
-    public async Task<long> ForgetAsync(DateTimeOffset before, CancellationToken cancellationToken)
+    public async Task<long> DeleteBeforeAsync(DateTimeOffset before, CancellationToken cancellationToken)
     {
-        var forgotten = 0L;
+        var deleted = 0L;
         foreach (var campaign in await ListCampaignsAsync(cancellationToken))
         {
             var from = 0L;
-            while (await FindStepAsync(campaign, from, LogHead.At(before), cancellationToken) is { } to)
+            while (
+                await FindDeleteBatchEndAsync(campaign, from, LogHead.PositionAt(before), cancellationToken) is { } to
+            )
             {
-                forgotten += await _tables.WriteAsync(
+                deleted += await _tables.WriteAsync(
                     """
                     DELETE FROM tally_event WHERE campaign = @campaign AND id > @from AND id <= @to
                     AND (number IS NULL OR number < (
@@ -191,7 +198,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
             }
         }
 
-        return forgotten;
+        return deleted;
     }
 
     /// <summary>
@@ -200,24 +207,27 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     /// </summary>
     private async ValueTask<bool> IsTailCurrentAsync(CancellationToken cancellationToken)
     {
-        if (_tail.IsBegun && (!_tables.IsShared || _time.GetElapsedTime(Volatile.Read(ref _lookedUpAt)) < s_staleness))
+        if (
+            _tail.IsInitialized
+            && (!_tables.IsShared || _time.GetElapsedTime(Volatile.Read(ref _lookedUpAt)) < s_maxTailStaleness)
+        )
         {
             return _isCurrent;
         }
 
-        var began = _time.GetTimestamp();
+        var startedAt = _time.GetTimestamp();
         var end = await _tables.FindAsync(
-            LogHead.Log.Find,
+            LogHead.Log.SelectSql,
             parameters: null,
             row => row.GetInt64(0),
             cancellationToken
         );
-        _tail.Begin(end);
-        NoteCurrent(end <= _tail.End, began);
+        _tail.Initialize(end);
+        SetTailCurrent(end <= _tail.End, startedAt);
         return _isCurrent;
     }
 
-    private void NoteCurrent(bool isCurrent, long at)
+    private void SetTailCurrent(bool isCurrent, long at)
     {
         _isCurrent = isCurrent;
         Volatile.Write(ref _lookedUpAt, at);
@@ -229,34 +239,34 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     private async Task<long?[]> WriteAsync(List<(TallyRow Row, object?[] Values)> rows)
     {
         var known = _tail.End;
-        var written = await _tables.ForGroups.InsertAsync(
-            new PlacedRows(
+        var written = await _tables.ForBatches.InsertAsync(
+            new AppendBatch(
                 LogHead.Log,
-                LogHead.At(_time.GetUtcNow()),
+                LogHead.PositionAt(_time.GetUtcNow()),
                 "tally_event",
                 "id",
-                Types,
+                ColumnDefinitions,
                 "ON CONFLICT DO NOTHING",
                 rows.ConvertAll(row => row.Values)
             )
         );
         if (written.Previous < known)
         {
-            _tables.GiveUp("its log ends before a position that this process has already written");
+            _tables.FailAsReplaced("its log ends before a position that this process has already written");
         }
 
-        long?[] places = [.. written.Places];
+        long?[] positions = [.. written.Positions];
         _tail.Add(
             written.Previous,
             written.End,
-            rows.Zip(places, (row, place) => row.Row with { Place = place ?? 0 })
-                .Where(row => row.Place > 0 && row.Scan.Type != TallyEventType.Revoked)
+            rows.Zip(positions, (row, position) => row.Row with { Position = position ?? 0 })
+                .Where(row => row.Position > 0 && row.Scan.Type != TallyEventType.Revoked)
         );
-        NoteCurrent(isCurrent: true, _time.GetTimestamp());
-        return places;
+        SetTailCurrent(isCurrent: true, _time.GetTimestamp());
+        return positions;
     }
 
-    private static object?[] Values(TallyRow row)
+    private static object?[] ToColumnValues(TallyRow row)
     {
         var scan = row.Scan;
         return
@@ -271,14 +281,14 @@ internal sealed class TallyLog : ITallyLog, IDisposable
             scan.ReaderName,
             scan.Gate,
             scan.Offline,
-            ColumnTypes.Number(scan.ReaderTime),
+            ColumnTypes.ToTicks(scan.ReaderTime),
             scan.Offset.Ticks,
-            ColumnTypes.Number(scan.NotBefore),
-            ColumnTypes.Number(scan.ReceivedAt),
-            ColumnTypes.Number(scan.Time),
-            (int)row.Answer.Outcome,
-            Json(row.Answer.First),
-            Json(row.Answer.Displaced),
+            ColumnTypes.ToTicks(scan.NotBefore),
+            ColumnTypes.ToTicks(scan.ReceivedAt),
+            ColumnTypes.ToTicks(scan.Time),
+            (int)row.Decision.Outcome,
+            Json(row.Decision.First),
+            Json(row.Decision.Displaced),
             Json(row.Visit),
         ];
 
@@ -328,7 +338,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
             cancellationToken
         );
 
-    private ValueTask<long?> FindStepAsync(
+    private ValueTask<long?> FindDeleteBatchEndAsync(
         string campaign,
         long from,
         long before,
@@ -338,7 +348,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
             $"""
             SELECT max(id) FROM (
               SELECT id FROM tally_event WHERE campaign = @campaign AND id > @from AND id < @before
-              ORDER BY id LIMIT {ForgottenAtOnce}) AS step
+              ORDER BY id LIMIT {DeleteBatchSize}) AS step
             """,
             new
             {
@@ -377,14 +387,14 @@ internal sealed class LogTail
         }
     }
 
-    public bool IsBegun => Volatile.Read(ref _start) != long.MaxValue;
+    public bool IsInitialized => Volatile.Read(ref _start) != long.MaxValue;
 
     /// <summary>Initializes the empty tail at the current end of the log. Later calls have no effect.</summary>
-    public void Begin(long end)
+    public void Initialize(long end)
     {
         lock (_lock)
         {
-            if (!IsBegun)
+            if (!IsInitialized)
             {
                 _start = end;
                 _end = end;
@@ -413,13 +423,13 @@ internal sealed class LogTail
             {
                 ref var campaign = ref CollectionsMarshal.GetValueRefOrAddDefault(_campaigns, row.Scan.Campaign, out _);
                 campaign ??= [];
-                campaign.Add(new Entry(row.Place, [.. row.Events()]));
+                campaign.Add(new Entry(row.Position, [.. row.ToEvents()]));
                 _count++;
             }
 
             if (_count > MaxRows)
             {
-                Halve();
+                EvictOlderHalf();
             }
         }
     }
@@ -444,14 +454,14 @@ internal sealed class LogTail
             }
 
             return new EventPage(
-                page.IsEmpty ? after : page[^1].Place,
+                page.IsEmpty ? after : page[^1].Position,
                 rows.Length > page.Length,
                 events.DrainToImmutable()
             );
         }
     }
 
-    private void Halve()
+    private void EvictOlderHalf()
     {
         _start += (_end - _start) / 2;
         foreach (var (campaign, rows) in _campaigns)
@@ -466,16 +476,16 @@ internal sealed class LogTail
         }
     }
 
-    private static int CountUpTo(ReadOnlySpan<Entry> rows, long place)
+    private static int CountUpTo(ReadOnlySpan<Entry> rows, long position)
     {
-        var index = rows.BinarySearch(new PlaceOf(place));
+        var index = rows.BinarySearch(new PositionComparable(position));
         return index < 0 ? ~index : index + 1;
     }
 
-    private sealed record Entry(long Place, ImmutableArray<TallyEvent> Events);
+    private sealed record Entry(long Position, ImmutableArray<TallyEvent> Events);
 
-    private readonly struct PlaceOf(long place) : IComparable<Entry>
+    private readonly struct PositionComparable(long position) : IComparable<Entry>
     {
-        public int CompareTo(Entry? other) => place.CompareTo(other!.Place);
+        public int CompareTo(Entry? other) => position.CompareTo(other!.Position);
     }
 }

@@ -51,16 +51,16 @@ internal sealed partial class LogRetention(
     ITallyLog tallyLog,
     TimeProvider time,
     IOptions<TallyingOptions> options,
-    ILogger<LogRetention> log
-) : PeriodicService(TimeSpan.FromHours(1), time, log)
+    ILogger<LogRetention> logger
+) : PeriodicService(TimeSpan.FromHours(1), time, logger)
 {
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
         var cutoff = Time.GetUtcNow() - options.Value.LogRetention;
-        var deleted = await tallyLog.ForgetAsync(cutoff, cancellationToken);
+        var deleted = await tallyLog.DeleteBeforeAsync(cutoff, cancellationToken);
         if (deleted > 0)
         {
-            LogForgotten(Log, deleted, options.Value.LogRetention);
+            LogDeleted(Logger, deleted, options.Value.LogRetention);
         }
     }
 
@@ -68,11 +68,11 @@ internal sealed partial class LogRetention(
         Level = LogLevel.Information,
         Message = "Deleted {Count} events that were received more than {Retention} ago (Tally:LogRetention)."
     )]
-    private static partial void LogForgotten(ILogger logger, long count, TimeSpan retention);
+    private static partial void LogDeleted(ILogger logger, long count, TimeSpan retention);
 }
 
 /// <summary>Formats a UUID for logs as its first 8 digits, because the full UUID can be a credential.</summary>
-internal readonly record struct Masked(Guid Uuid)
+internal readonly record struct MaskedUuid(Guid Uuid)
 {
     public override string ToString() => $"{Uuid.ToString("N")[..8]}…";
 }

@@ -18,7 +18,7 @@ internal sealed class MeetingEvents(Tables tables)
     /// Records the status that a BigBlueButton server reports for a meeting. Writes only when the conference starts,
     /// moves to another BigBlueButton server, or ends.
     /// </summary>
-    public async Task NoteAsync(Guid meeting, string server, MeetingContent content, MeetingPresence presence)
+    public async Task RecordStatusAsync(Guid meeting, string server, MeetingContent content, MeetingPresence presence)
     {
         var known = await tables.FindAsync(
             $"{Select} WHERE meeting = @meeting",
@@ -60,10 +60,15 @@ internal sealed class MeetingEvents(Tables tables)
         {
             WebhookEvent[] events =
             [
-                WebhookEvent.Of(WebhookEvent.MeetingEnded, $"{meeting} {data.StartedAt.UtcTicks}", presence.At, data),
+                WebhookEvent.Create(
+                    WebhookEvent.MeetingEnded,
+                    $"{meeting} {data.StartedAt.UtcTicks}",
+                    presence.At,
+                    data
+                ),
             ];
             await tables.WriteAsync(
-                $"{WebhookQueue.Insert(tables, events)} DELETE FROM webhook_conference WHERE meeting = @meeting",
+                $"{WebhookQueue.BuildInsertSql(tables, events)} DELETE FROM webhook_conference WHERE meeting = @meeting",
                 new { meeting, events = ColumnTypes.Json(events) },
                 CancellationToken.None
             );
@@ -83,21 +88,21 @@ internal sealed record StartedConference(Guid Meeting, string Server, Conference
 internal sealed record ConferenceData(string Slug, string IdempotentId, string Name, DateTimeOffset StartedAt);
 
 /// <summary>Polls the tracked conferences to detect those that ended while no grain was watching them.</summary>
-internal sealed class ConferenceWatch(
+internal sealed class ConferenceEndPoller(
     IGrainFactory grains,
     MeetingEvents events,
     TimeProvider time,
-    ILogger<ConferenceWatch> log
-) : PeriodicService(TimeSpan.FromSeconds(30), time, log)
+    ILogger<ConferenceEndPoller> logger
+) : PeriodicService(TimeSpan.FromSeconds(30), time, logger)
 {
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        await FanOut.EachAsync(
+        await FanOut.ForEachAsync(
             await events.ListAsync(cancellationToken),
             async conference =>
             {
                 var server = grains.GetBbbServerGrain(conference.Server);
-                var presence = await server.LookAsync(conference.Meeting).WaitAsync(cancellationToken);
+                var presence = await server.GetPresenceAsync(conference.Meeting).WaitAsync(cancellationToken);
                 await events.EndIfOverAsync(conference, presence);
             },
             cancellationToken

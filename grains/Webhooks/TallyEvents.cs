@@ -15,7 +15,7 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
     /// The SQL condition for an entry that is not the attendee's first: it was moved from a replaced certificate, or
     /// the attendee had already checked out with one.
     /// </summary>
-    private static readonly string s_cameBefore = $"""
+    private static readonly string s_hasEarlierVisitSql = $"""
         EXISTS (SELECT 1 FROM tally_replacement r CROSS JOIN tally_event earlier
           WHERE r.replacement = coalesce(
               (SELECT replacement FROM tally_replacement own WHERE own.certificate = e.certificate), e.certificate)
@@ -42,7 +42,7 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
                 SELECT id, event_id, campaign, certificate, reader_name, gate, time, outcome, first, displaced, visit,
                   (SELECT data FROM tally_certificate c WHERE c.certificate = e.certificate)
                 FROM tally_event e WHERE campaign = @campaign AND id > @after AND id <= @end
-                  AND ((outcome = {FirstOutcome} AND NOT {s_cameBefore})
+                  AND ((outcome = {FirstOutcome} AND NOT {s_hasEarlierVisitSql})
                     OR (outcome = {DuplicateOutcome}
                       AND (displaced IS NOT NULL OR offline OR received_at - time > @late)))
                 ORDER BY id LIMIT @limit
@@ -72,9 +72,9 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
         {
             return Read(row);
         }
-        catch (Exception failure) when (Failures.IsBadItem(failure))
+        catch (Exception exception) when (Failures.IsBadItem(exception))
         {
-            skipped.Add(nameof(TallyEvents), $"the scan at position {position}", failure);
+            skipped.Add(nameof(TallyEvents), $"the scan at position {position}", exception);
             return null;
         }
     }
@@ -96,9 +96,9 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
             .ToDictionary(pair => pair.Key, pair => pair.Value);
         if (decision.Outcome is ScanOutcome.Duplicate)
         {
-            var first = PublicScan.Of(decision.First);
-            var later = PublicScan.Of(decision.Displaced) ?? scan;
-            return WebhookEvent.Of(
+            var first = PublicScan.From(decision.First);
+            var later = PublicScan.From(decision.Displaced) ?? scan;
+            return WebhookEvent.Create(
                 WebhookEvent.Conflict,
                 $"{scan.Id}",
                 recorded,
@@ -115,7 +115,7 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
 
         return VisitRules.IsReturn(decision, row.JsonOrNull<VisitState>(10))
             ? null
-            : WebhookEvent.Of(
+            : WebhookEvent.Create(
                 WebhookEvent.FirstEntry,
                 $"{scan.Id}",
                 recorded,
@@ -152,7 +152,7 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
     /// <summary>A scan in a webhook payload. It has the reader's name, because the UUID is a credential.</summary>
     private sealed record PublicScan(Guid Id, string Reader, DateTimeOffset Time)
     {
-        public static PublicScan? Of(FirstScan? scan) =>
+        public static PublicScan? From(FirstScan? scan) =>
             scan is null ? null : new(scan.EventId, scan.ReaderName, scan.Time);
     }
 }

@@ -34,7 +34,7 @@ internal sealed record WebhookEvent(string Id, string Type, long At, string Body
 
     /// <summary>Creates an event with a deterministic ID.</summary>
     /// <param name="uniqueKey">Identifies the event within its type. It is hashed, so it may contain a secret.</param>
-    public static WebhookEvent Of(string type, string uniqueKey, DateTimeOffset time, object data)
+    public static WebhookEvent Create(string type, string uniqueKey, DateTimeOffset time, object data)
     {
         var hash = SHA256.HashData(Encoding.UTF8.GetBytes($"{type} {uniqueKey}"));
         var id = "msg_" + Convert.ToHexStringLower(hash.AsSpan(0, 16));
@@ -44,11 +44,11 @@ internal sealed record WebhookEvent(string Id, string Type, long At, string Body
             timestamp = time.ToUniversalTime(),
             data,
         };
-        return new(id, type, ColumnTypes.Number(time), JsonSerializer.Serialize(payload, s_json));
+        return new(id, type, ColumnTypes.ToTicks(time), JsonSerializer.Serialize(payload, s_json));
     }
 
-    public static WebhookEvent OfPrint(PrintFact print) =>
-        Of(
+    public static WebhookEvent FromPrint(PrintFact print) =>
+        Create(
             Printed,
             $"{print.Id}",
             print.At,
@@ -61,7 +61,7 @@ internal sealed record WebhookEvent(string Id, string Type, long At, string Body
         );
 
     /// <summary>Creates an event for each notification delivery that failed permanently.</summary>
-    public static WebhookEvent[] OfDeliveries(IEnumerable<(string User, DeliveryResult Result)> deliveries) =>
+    public static WebhookEvent[] FromDeliveries(IEnumerable<(string User, DeliveryResult Result)> deliveries) =>
         [
             .. from delivery in deliveries
             let result = delivery.Result
@@ -71,10 +71,10 @@ internal sealed record WebhookEvent(string Id, string Type, long At, string Body
                         Kind: DeliveryKind.Show,
                         State: DeliveryState.Failed or DeliveryState.Expired or DeliveryState.Gone
                     }
-            select OfDelivery(result.Notification, delivery.User, result.Device, result.State, result.At),
+            select FromDelivery(result.Notification, delivery.User, result.Device, result.State, result.At),
         ];
 
-    public static WebhookEvent OfDelivery(
+    public static WebhookEvent FromDelivery(
         string notification,
         string user,
         string device,
@@ -84,8 +84,8 @@ internal sealed record WebhookEvent(string Id, string Type, long At, string Body
     {
         // Omit the ID of a meeting reminder, because it gives access to the personal join link in the reminder.
         var isReminder = notification.Length == 40 && notification.StartsWith("meeting-", StringComparison.Ordinal);
-        var message = isReminder ? null : NotificationIds.MessageOf(notification);
-        return Of(
+        var message = isReminder ? null : NotificationIds.GetMessageId(notification);
+        return Create(
             MessageFailed,
             $"{notification} {device}",
             now,
@@ -100,7 +100,7 @@ internal sealed record WebhookEvent(string Id, string Type, long At, string Body
     }
 
     /// <summary>Creates an event for each alert that a change to a dossier opened.</summary>
-    public static WebhookEvent[] OfAlerts(StoredDossier? before, StoredDossier after) =>
+    public static WebhookEvent[] FromAlerts(StoredDossier? before, StoredDossier after) =>
         [
             .. from alert in after.Alerts
             where
@@ -113,6 +113,6 @@ internal sealed record WebhookEvent(string Id, string Type, long At, string Body
                 text = AlertTexts.French(alert.Code),
                 alert.Group,
             }
-            select Of(AlertOpened, $"{data.dossier} {data.code} {alert.OpenedAt.UtcTicks}", alert.OpenedAt, data),
+            select Create(AlertOpened, $"{data.dossier} {data.code} {alert.OpenedAt.UtcTicks}", alert.OpenedAt, data),
         ];
 }

@@ -21,10 +21,10 @@ internal sealed partial class WebhookGrain(
     WebhookInstruments instruments,
     SkippedItems skipped,
     TimeProvider time,
-    ILogger<WebhookGrain> log
+    ILogger<WebhookGrain> logger
 ) : Grain, IWebhookGrain
 {
-    private const int Batch = 200;
+    private const int BatchSize = 200;
     private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(1);
 
     /// <summary>The backoff after each consecutive failure. The delays add up to 24 hours and 43 minutes.</summary>
@@ -77,15 +77,15 @@ internal sealed partial class WebhookGrain(
                 return;
             }
 
-            var hasMore = await SendAsync(hook);
+            var hasMore = await SendBatchAsync(hook);
             if (hasMore)
             {
                 _timer!.Change(TimeSpan.Zero, s_interval);
             }
         }
-        catch (IOException failure)
+        catch (IOException exception)
         {
-            LogInterrupted(this.GetId(), failure.Message);
+            LogStorageError(this.GetId(), exception.Message);
             _timer!.Change(5 * s_interval, s_interval);
         }
         catch (OperationCanceledException) when (_stopping.IsCancellationRequested)
@@ -96,11 +96,11 @@ internal sealed partial class WebhookGrain(
 
     private async Task QueueScansAsync(Webhook hook)
     {
-        var end = hook.FollowsScans ? await tallyLog.FindEndAsync(_stopping) : 0;
+        var end = hook.SubscribesToScans ? await tallyLog.FindEndAsync(_stopping) : 0;
         var cursor = hook.TallyCursor;
         while (cursor < end)
         {
-            var batch = await scans.ReadAsync(cursor, end, Batch, tallying.Value.LateAfter, _stopping);
+            var batch = await scans.ReadAsync(cursor, end, BatchSize, tallying.Value.LateAfter, _stopping);
             cursor = batch.Cursor;
             await queue.AddAsync(hook.Id, batch.Events, cursor, _stopping);
         }
@@ -110,9 +110,9 @@ internal sealed partial class WebhookGrain(
     /// Posts queued events until one fails or a second has passed, and records all attempts in one write.
     /// </summary>
     /// <returns>True if more events can be sent immediately.</returns>
-    private async Task<bool> SendAsync(Webhook hook)
+    private async Task<bool> SendBatchAsync(Webhook hook)
     {
-        var waiting = await queue.ReadWaitingAsync(hook.Id, Batch, _stopping);
+        var waiting = await queue.ReadWaitingAsync(hook.Id, BatchSize, _stopping);
         if (waiting.IsEmpty)
         {
             return false;
@@ -140,29 +140,29 @@ internal sealed partial class WebhookGrain(
         await queue.RecordAsync(hook.Id, attempts, CancellationToken.None);
         if (!attempts[^1].IsDelivered)
         {
-            await FailAsync(hook, attempts[^1].Answer);
+            await HandleFailureAsync(hook, attempts[^1].Answer);
             return false;
         }
 
-        return attempts.Count < waiting.Length || waiting.Length == Batch;
+        return attempts.Count < waiting.Length || waiting.Length == BatchSize;
     }
 
     /// <summary>Schedules a retry, or disables the webhook and sends an email if no retries are left.</summary>
-    private async Task FailAsync(Webhook hook, string answer)
+    private async Task HandleFailureAsync(Webhook hook, string result)
     {
         DateTimeOffset? retryAt =
             hook.Failures < s_retrySeconds.Length ? time.GetUtcNow().AddSeconds(s_retrySeconds[hook.Failures]) : null;
         if (retryAt is not null)
         {
-            LogFailed(hook.Id, answer, retryAt);
+            LogFailed(hook.Id, result, retryAt);
         }
         else if ((await hooks.FindAsync(hook.Id, _stopping))?.Version == hook.Version)
         {
             // Enqueue the email before disabling. If a crash repeats this step, the email's ID deduplicates it.
             await skipped.RunOrSkipAsync(nameof(WebhookGrain), $"the email about webhook {hook.Id}", async () =>
-                await mails.EnqueueAsync(SwitchedOffMail(hook, answer), _stopping)
+                await mails.EnqueueAsync(CreateDisabledMail(hook, result), _stopping)
             );
-            LogSwitchedOff(hook.Id, answer);
+            LogDisabled(hook.Id, result);
         }
 
         await hooks.SetFailuresAsync(
@@ -176,7 +176,7 @@ internal sealed partial class WebhookGrain(
         );
     }
 
-    private OutgoingMail SwitchedOffMail(Webhook hook, string answer)
+    private OutgoingMail CreateDisabledMail(Webhook hook, string result)
     {
         var host = new Uri(hook.Url).Host;
         var days = options.Value.Retention.Days;
@@ -185,10 +185,10 @@ internal sealed partial class WebhookGrain(
             [MailAddresses.Parse(hook.Email)],
             $"Webhook désactivé / switched off: {hook.Name}",
             $"""
-            Le webhook « {hook.Name} » a été désactivé : {host} n’accepte plus d’événements depuis un jour (dernier résultat : {answer}).
+            Le webhook « {hook.Name} » a été désactivé : {host} n’accepte plus d’événements depuis un jour (dernier résultat : {result}).
             Ils sont conservés {days} jours. Réparez le destinataire, puis réactivez le webhook : il rattrapera son retard.
 
-            The webhook "{hook.Name}" was switched off: {host} has accepted no event for a day (last result: {answer}).
+            The webhook "{hook.Name}" was switched off: {host} has accepted no event for a day (last result: {result}).
             Events are kept for {days} days. Repair the receiver, then switch the webhook on again: it will catch up.
 
             {hook.Site}/console/webhooks/{hook.Id}
@@ -204,8 +204,8 @@ internal sealed partial class WebhookGrain(
         Message = "Webhook {Hook} was disabled after failing for a day ({Result}). "
             + "Fix the receiver, then enable the webhook at /console/webhooks."
     )]
-    private partial void LogSwitchedOff(string hook, string result);
+    private partial void LogDisabled(string hook, string result);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Webhook {Hook} will retry after a storage error: {Problem}")]
-    private partial void LogInterrupted(string hook, string problem);
+    private partial void LogStorageError(string hook, string problem);
 }

@@ -14,13 +14,13 @@ internal sealed class WebhookQueue(Tables tables)
     /// by <see cref="ColumnTypes.Json{T}(T)"/> as <c>@events</c>.
     /// </summary>
     /// <param name="condition">An additional SQL condition for the insert.</param>
-    public static string Insert(Tables tables, WebhookEvent[]? events, string condition = "1 = 1") =>
+    public static string BuildInsertSql(Tables tables, WebhookEvent[]? events, string condition = "1 = 1") =>
         events is null or []
             ? ""
             : $"""
                 INSERT INTO webhook_delivery (hook, id, type, at, body)
                   SELECT webhook.id, item.id, item.type, item.at, item.body
-                  FROM webhook CROSS JOIN {tables.Rows("@events", "id text, type text, at bigint, body text")}
+                  FROM webhook CROSS JOIN {tables.JsonRows("@events", "id text, type text, at bigint, body text")}
                   WHERE webhook.events || ' {WebhookEvent.Test}' LIKE '%' || item.type || '%' AND {condition}
                   ON CONFLICT DO NOTHING;
                 """;
@@ -29,7 +29,7 @@ internal sealed class WebhookQueue(Tables tables)
     public async Task AddAsync(string hook, WebhookEvent[] events, long cursor, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             $"""
-            {Insert(tables, events, "webhook.id = @hook")}
+            {BuildInsertSql(tables, events, "webhook.id = @hook")}
             UPDATE webhook SET tally_cursor = @cursor WHERE id = @hook AND tally_cursor < @cursor
             """,
             new
@@ -85,7 +85,7 @@ internal sealed class WebhookQueue(Tables tables)
             $"""
             UPDATE webhook_delivery SET state = CASE WHEN item.is_delivered THEN 1 ELSE state END,
               attempts = attempts + 1, attempted_at = item.at, answer = item.answer
-            FROM {tables.Rows("@attempts", "id text, at bigint, answer text, is_delivered boolean")}
+            FROM {tables.JsonRows("@attempts", "id text, at bigint, answer text, is_delivered boolean")}
             WHERE place = (SELECT place FROM webhook_delivery d WHERE d.hook = @hook AND d.id = item.id)
             """,
             new { hook, attempts = ColumnTypes.Json(attempts) },
@@ -93,18 +93,18 @@ internal sealed class WebhookQueue(Tables tables)
         );
 
     /// <summary>Requeues a delivery or skips a pending one, and resets the webhook's backoff.</summary>
-    /// <param name="waits">True to requeue the delivery, or false to skip it.</param>
+    /// <param name="isWaiting">True to requeue the delivery, or false to skip it.</param>
     /// <returns>False if the delivery does not exist.</returns>
-    public async Task<bool> SetWaitingAsync(string hook, string id, bool waits, CancellationToken cancellationToken)
+    public async Task<bool> SetWaitingAsync(string hook, string id, bool isWaiting, CancellationToken cancellationToken)
     {
-        var newState = waits ? "0" : "CASE state WHEN 0 THEN 2 ELSE state END";
+        var newState = isWaiting ? "0" : "CASE state WHEN 0 THEN 2 ELSE state END";
         var changed = await tables.WriteAsync(
             $"""
             UPDATE webhook_delivery SET state = {newState} WHERE hook = @hook AND id = @id;
-            UPDATE webhook SET {WebhookStore.Restart}
+            UPDATE webhook SET {WebhookStore.ResetBackoffSql}
             WHERE id = @hook AND EXISTS (SELECT 1 FROM webhook_delivery d WHERE d.hook = @hook AND d.id = @id)
             """,
-            new { hook, id = ColumnText.Cut(id) },
+            new { hook, id = ColumnText.Truncate(id) },
             cancellationToken
         );
         return changed > 0;

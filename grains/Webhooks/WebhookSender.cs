@@ -28,10 +28,10 @@ internal sealed class WebhookSender(IPushNetwork network, IOptions<WebhookOption
     {
         var now = time.GetUtcNow();
         // Validate the URL again, because the settings may have changed since the webhook was registered.
-        var answer = options.Value.Allows(hook.Url)
+        var result = options.Value.Allows(hook.Url)
             ? await PostAsync(hook, delivery, now.ToUnixTimeSeconds(), cancellationToken)
             : "address";
-        return new(delivery.Id, ColumnTypes.Number(now), answer);
+        return new(delivery.Id, ColumnTypes.ToTicks(now), result);
     }
 
     public void Dispose() => _http.Dispose();
@@ -62,10 +62,10 @@ internal sealed class WebhookSender(IPushNetwork network, IOptions<WebhookOption
             );
             return $"{(int)response.StatusCode:000}";
         }
-        catch (Exception failure)
-            when (failure is not OutOfMemoryException && !cancellationToken.IsCancellationRequested)
+        catch (Exception exception)
+            when (exception is not OutOfMemoryException && !cancellationToken.IsCancellationRequested)
         {
-            return failure switch
+            return exception switch
             {
                 OperationCanceledException => "timeout",
                 { InnerException: SocketException { SocketErrorCode: SocketError.HostNotFound } } => "address",

@@ -11,9 +11,9 @@ internal static class WebhookServices
         services.AddSingleton<WebhookInstruments>();
         return services
             .AddSingleton<WebhookSender>()
-            .AddHostedService<WebhookWatch>()
+            .AddHostedService<WebhookActivator>()
             .AddHostedService<WebhookRetention>()
-            .AddHostedService<ConferenceWatch>();
+            .AddHostedService<ConferenceEndPoller>();
     }
 }
 
@@ -57,7 +57,7 @@ internal sealed class WebhookOptions : ISettings
         }
     }
 
-    public IEnumerable<string> Problems() =>
+    public IEnumerable<string> Validate() =>
         InternalHosts
             .Where(host => Uri.CheckHostName(host) is UriHostNameType.Unknown)
             .Select(host =>
@@ -67,12 +67,12 @@ internal sealed class WebhookOptions : ISettings
 }
 
 /// <summary>Calls every webhook grain periodically, to activate it after startup or the loss of a silo.</summary>
-internal sealed class WebhookWatch(
+internal sealed class WebhookActivator(
     IGrainFactory grains,
     WebhookStore hooks,
     TimeProvider time,
-    ILogger<WebhookWatch> log
-) : PeriodicService(TimeSpan.FromSeconds(5), time, log)
+    ILogger<WebhookActivator> logger
+) : PeriodicService(TimeSpan.FromSeconds(5), time, logger)
 {
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
@@ -87,11 +87,11 @@ internal sealed class WebhookRetention(
     WebhookQueue queue,
     IOptions<WebhookOptions> options,
     TimeProvider time,
-    ILogger<WebhookRetention> log
-) : PeriodicService(TimeSpan.FromHours(1), time, log)
+    ILogger<WebhookRetention> logger
+) : PeriodicService(TimeSpan.FromHours(1), time, logger)
 {
     protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
-        Tables.DeleteInStepsAsync(limit =>
+        Tables.DeleteInBatchesAsync(limit =>
             queue.DeleteAsync(Time.GetUtcNow() - options.Value.Retention, limit, cancellationToken)
         );
 }

@@ -15,10 +15,10 @@ internal sealed class WebhookStore(Tables tables)
     /// A webhook that was disabled by failures keeps its failure count, and therefore its warning, until staff enable
     /// or disable it.
     /// </remarks>
-    public const string Restart =
+    public const string ResetBackoffSql =
         "version = version + 1, failures = CASE WHEN enabled THEN 0 ELSE failures END, retry_at = NULL";
 
-    private const int Adding = 16;
+    private const int AdvisoryLockId = 16;
     private const string Select = """
         SELECT id, name, url, events, email, secret, site, tally_cursor, enabled, version, failures, retry_at
         FROM webhook
@@ -28,15 +28,17 @@ internal sealed class WebhookStore(Tables tables)
         tables.ListAsync($"{Select} ORDER BY name, id", parameters: null, Read, cancellationToken);
 
     public ValueTask<Webhook?> FindAsync(string id, CancellationToken cancellationToken) =>
-        tables.FindAsync($"{Select} WHERE id = @id", new { id = ColumnText.Cut(id) }, Read, cancellationToken);
+        tables.FindAsync($"{Select} WHERE id = @id", new { id = ColumnText.Truncate(id) }, Read, cancellationToken);
 
     /// <summary>Adds a webhook, which receives only future events.</summary>
     /// <returns>False if the name is taken or the maximum number of webhooks is reached.</returns>
     public async Task<bool> AddAsync(Webhook hook, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             $"""
-            {tables.OneAtATime(Adding)} INSERT INTO webhook (id, name, url, events, email, secret, site, tally_cursor)
-            SELECT @Id, @Name, @Url, @Events, @Email, @Secret, @Site, ({LogHead.Log.Find})
+            {tables.AdvisoryLockSql(
+                AdvisoryLockId
+            )} INSERT INTO webhook (id, name, url, events, email, secret, site, tally_cursor)
+            SELECT @Id, @Name, @Url, @Events, @Email, @Secret, @Site, ({LogHead.Log.SelectSql})
             WHERE (SELECT count(*) FROM webhook) < {MaxHooks}
               AND NOT EXISTS (SELECT 1 FROM webhook WHERE name = @Name)
             """,
@@ -49,7 +51,7 @@ internal sealed class WebhookStore(Tables tables)
         ChangeAsync(
             $"""
             name = @Name, url = @Url, events = @Events, email = @Email,
-            tally_cursor = CASE WHEN events LIKE '%tally.%' THEN tally_cursor ELSE ({LogHead.Log.Find}) END
+            tally_cursor = CASE WHEN events LIKE '%tally.%' THEN tally_cursor ELSE ({LogHead.Log.SelectSql}) END
             """,
             hook,
             cancellationToken
@@ -68,8 +70,9 @@ internal sealed class WebhookStore(Tables tables)
     public Task<bool> SetSecretAsync(string id, string secret, CancellationToken cancellationToken) =>
         ChangeAsync("secret = @secret", new { Id = id, secret }, cancellationToken);
 
-    public async Task<bool> RestartAsync(string id, CancellationToken cancellationToken) =>
-        await tables.WriteAsync($"UPDATE webhook SET {Restart} WHERE id = @id", new { id }, cancellationToken) > 0;
+    public async Task<bool> ResetBackoffAsync(string id, CancellationToken cancellationToken) =>
+        await tables.WriteAsync($"UPDATE webhook SET {ResetBackoffSql} WHERE id = @id", new { id }, cancellationToken)
+        > 0;
 
     /// <summary>Stores a webhook's retry state and enabled flag, unless staff changed it since it was read.</summary>
     public async Task SetFailuresAsync(Webhook hook, CancellationToken cancellationToken) =>
@@ -84,7 +87,7 @@ internal sealed class WebhookStore(Tables tables)
                 hook.Version,
                 hook.Failures,
                 hook.Enabled,
-                retryAt = ColumnTypes.Number(hook.RetryAt),
+                retryAt = ColumnTypes.ToTicks(hook.RetryAt),
             },
             cancellationToken
         );
@@ -93,7 +96,7 @@ internal sealed class WebhookStore(Tables tables)
     public async Task<bool> DeleteAsync(string id, CancellationToken cancellationToken)
     {
         var deleted = await tables.WriteAsync("DELETE FROM webhook WHERE id = @id", new { id }, cancellationToken);
-        await Tables.DeleteInStepsAsync(limit =>
+        await Tables.DeleteInBatchesAsync(limit =>
             tables.WriteAsync(
                 """
                 DELETE FROM webhook_delivery
@@ -108,7 +111,7 @@ internal sealed class WebhookStore(Tables tables)
 
     private async Task<bool> ChangeAsync(string assignments, object parameters, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            $"UPDATE webhook SET {assignments}, {Restart} WHERE id = @Id",
+            $"UPDATE webhook SET {assignments}, {ResetBackoffSql} WHERE id = @Id",
             parameters,
             cancellationToken
         ) > 0;
@@ -152,5 +155,5 @@ internal sealed record Webhook(
     DateTimeOffset? RetryAt = null
 )
 {
-    public bool FollowsScans => Events.Contains("tally.", StringComparison.Ordinal);
+    public bool SubscribesToScans => Events.Contains("tally.", StringComparison.Ordinal);
 }

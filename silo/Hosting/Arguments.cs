@@ -12,9 +12,9 @@ internal sealed record Arguments(ParseResult Parsed, string[] Settings)
 
     /// <summary>
     /// Parses the command line. Returns null after printing help, the version or an error, in which case the program
-    /// should exit with <paramref name="code"/>.
+    /// should exit with <paramref name="exitCode"/>.
     /// </summary>
-    public static Arguments? Read(RootCommand root, string[] args, out int code)
+    public static Arguments? Read(RootCommand root, string[] args, out int exitCode)
     {
         var commandArgs = new List<string>();
         var settings = new List<string>();
@@ -35,7 +35,7 @@ internal sealed record Arguments(ParseResult Parsed, string[] Settings)
             }
             else
             {
-                code = Exit.With(Exit.Refused, $"The argument {args[i]} has no value.", "See --help.");
+                exitCode = Exit.With(Exit.Refused, $"The argument {args[i]} has no value.", "See --help.");
                 return null;
             }
         }
@@ -43,24 +43,24 @@ internal sealed record Arguments(ParseResult Parsed, string[] Settings)
         var parsed = root.Parse(commandArgs is ["help"] ? ["--help"] : commandArgs);
         if (parsed.Action is HelpAction help)
         {
-            code = help.Invoke(parsed);
+            exitCode = help.Invoke(parsed);
             return null;
         }
 
         if (parsed.GetResult("--version") is not null)
         {
             Console.WriteLine(ProgramVersion.Text);
-            code = Exit.Done;
+            exitCode = Exit.Done;
             return null;
         }
 
         if (parsed.Errors.Count > 0)
         {
-            code = Exit.With(Exit.Refused, Problem(parsed), "See --help.");
+            exitCode = Exit.With(Exit.Refused, DescribeError(parsed), "See --help.");
             return null;
         }
 
-        code = Exit.Done;
+        exitCode = Exit.Done;
         return new Arguments(parsed, [.. settings]);
     }
 
@@ -68,7 +68,7 @@ internal sealed record Arguments(ParseResult Parsed, string[] Settings)
         command.Options.Any(option => option.Name == argument.Split('=')[0])
         || command.Subcommands.Any(subcommand => IsOption(subcommand, argument));
 
-    private static string Problem(ParseResult parsed)
+    private static string DescribeError(ParseResult parsed)
     {
         var commands = parsed.CommandResult.Command.Subcommands.Select(command => command.Name).ToList();
         if (commands.Count > 0 && parsed.UnmatchedTokens is [var word, ..] && !word.StartsWith('-'))

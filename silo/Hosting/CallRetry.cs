@@ -9,15 +9,15 @@ namespace Actors.Silo.Hosting;
 /// <see cref="AtMostOnceAttribute"/>. Even during a graceful shutdown, Orleans rejects some calls to migrating grains
 /// and drops responses that were routed through the stopping silo's gateway.
 /// </summary>
-internal sealed class CallRetry(SiloLosses losses, IServiceProvider services) : IOutgoingGrainCallFilter
+internal sealed class CallRetry(SiloLossMonitor losses, IServiceProvider services) : IOutgoingGrainCallFilter
 {
     /// <summary>
     /// The total timeout for a call, including retries. It is shorter than the pages' request timeout, so that they
     /// receive the error.
     /// </summary>
-    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
 
-    private static readonly AsyncLocal<bool> s_isRepeating = new();
+    private static readonly AsyncLocal<bool> s_isRetrying = new();
 
     public async Task Invoke(IOutgoingGrainCallContext context)
     {
@@ -31,14 +31,14 @@ internal sealed class CallRetry(SiloLosses losses, IServiceProvider services) : 
                     is OrleansMessageRejectionException
                         or ConnectionFailedException
                         or InconsistentStateException
-                && MayRepeat(context)
+                && CanRetry(context)
             )
         {
             // Retry as a new call, because this context is still bound to the first response. The new call passes
             // through this filter again, so the flag prevents nested retries.
-            s_isRepeating.Value = true;
+            s_isRetrying.Value = true;
             var runtime = services.GetRequiredService<IGrainReferenceRuntime>();
-            context.Result = await Retry.UntilAnsweredAsync(
+            context.Result = await Retry.ExecuteAsync(
                 _ =>
                     runtime
                         .InvokeMethodAsync<object>(
@@ -47,15 +47,15 @@ internal sealed class CallRetry(SiloLosses losses, IServiceProvider services) : 
                             ((IRequest)context.Request).Options
                         )
                         .AsTask(),
-                Patience - TimeProvider.System.GetElapsedTime(startedAt),
+                Timeout - TimeProvider.System.GetElapsedTime(startedAt),
                 TimeProvider.System,
                 CancellationToken.None
             );
         }
     }
 
-    private bool MayRepeat(IOutgoingGrainCallContext call) =>
-        !s_isRepeating.Value
+    private bool CanRetry(IOutgoingGrainCallContext call) =>
+        !s_isRetrying.Value
         && losses.HasSilos
         && !call.TargetId.IsSystemTarget()
         && !((IRequest)call.Request).Options.HasFlag(InvokeMethodOptions.OneWay)

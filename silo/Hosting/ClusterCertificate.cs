@@ -15,12 +15,12 @@ internal sealed class ClusterCertificate : IDisposable
     private const string ServerAuthentication = "1.3.6.1.5.5.7.3.1";
     private const string ClientAuthentication = "1.3.6.1.5.5.7.3.2";
 
-    private readonly X509Certificate2Collection _known;
+    private readonly X509Certificate2Collection _trusted;
 
     public ClusterCertificate(IOptions<ClusterOptions> options, SettingStore settings)
     {
-        _known = options.Value.Certificate is { } file ? FromFile(file) : FromSettings(settings);
-        Tls = Options(_ => OrleansDatabase.ServiceId);
+        _trusted = options.Value.Certificate is { } file ? FromFile(file) : FromSettings(settings);
+        Tls = CreateTlsOptions(_ => OrleansDatabase.ServiceId);
     }
 
     /// <summary>The TLS options for both ends of connections from API processes to silos.</summary>
@@ -34,41 +34,42 @@ internal sealed class ClusterCertificate : IDisposable
     /// Without this check, Orleans would use one connection for both generations and close it ten seconds after the old
     /// silo is declared dead. Calls in flight would then hang for 30 seconds.
     /// </remarks>
-    public TlsOptions BetweenSilos(SiloAddress self, Func<ClusterMembershipSnapshot> members)
+    public TlsOptions CreateSiloTlsOptions(SiloAddress self, Func<ClusterMembershipSnapshot> members)
     {
-        var tls = Options(endpoint =>
+        var tls = CreateTlsOptions(endpoint =>
         {
             var target = members()
                 .Members.Values.Where(member =>
                     member.Status is not SiloStatus.Dead && member.SiloAddress.Endpoint.Equals(endpoint)
                 )
                 .MaxBy(member => member.SiloAddress.Generation);
-            return target is null ? OrleansDatabase.ServiceId : NameOf(target.SiloAddress);
+            return target is null ? OrleansDatabase.ServiceId : GetServerName(target.SiloAddress);
         });
         tls.LocalServerCertificateSelector = (_, name) =>
-            name == NameOf(self) || name == OrleansDatabase.ServiceId ? _known[0] : null!;
+            name == GetServerName(self) || name == OrleansDatabase.ServiceId ? _trusted[0] : null!;
         return tls;
     }
 
     public void Dispose()
     {
-        foreach (var certificate in _known)
+        foreach (var certificate in _trusted)
         {
             certificate.Dispose();
         }
     }
 
-    private static string NameOf(SiloAddress silo) =>
+    private static string GetServerName(SiloAddress silo) =>
         string.Create(CultureInfo.InvariantCulture, $"{silo.Generation}.{OrleansDatabase.ServiceId}");
 
-    private TlsOptions Options(Func<EndPoint?, string> nameOf) =>
+    private TlsOptions CreateTlsOptions(Func<EndPoint?, string> getServerName) =>
         new()
         {
-            LocalCertificate = _known[0],
+            LocalCertificate = _trusted[0],
             ClientCertificateMode = RemoteCertificateMode.RequireCertificate,
             RemoteCertificateValidation = (presented, _, _) =>
-                _known.Any(trusted => trusted.RawDataMemory.Span.SequenceEqual(presented.RawDataMemory.Span)),
-            OnAuthenticateAsClient = (connection, client) => client.TargetHost = nameOf(connection.RemoteEndPoint),
+                _trusted.Any(trusted => trusted.RawDataMemory.Span.SequenceEqual(presented.RawDataMemory.Span)),
+            OnAuthenticateAsClient = (connection, client) =>
+                client.TargetHost = getServerName(connection.RemoteEndPoint),
         };
 
     /// <summary>
@@ -101,13 +102,13 @@ internal sealed class ClusterCertificate : IDisposable
     private static X509Certificate2Collection FromSettings(SettingStore settings) =>
         [
             X509CertificateLoader.LoadPkcs12(
-                settings.GetOrCreateAsync(Setting, Make, CancellationToken.None).AsTask().GetAwaiter().GetResult(),
+                settings.GetOrCreateAsync(Setting, Generate, CancellationToken.None).AsTask().GetAwaiter().GetResult(),
                 password: null
             ),
         ];
 #pragma warning restore VSTHRD002
 
-    private static byte[] Make()
+    private static byte[] Generate()
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest($"CN={OrleansDatabase.ServiceId}", key, HashAlgorithmName.SHA256);

@@ -12,9 +12,9 @@ namespace Actors.Silo.Hosting;
 internal static partial class ClusterHosting
 {
     /// <summary>Configures a single silo that has no gateway and aborts every inbound connection.</summary>
-    public static ISiloBuilder BeAlone(this ISiloBuilder silo) =>
+    public static ISiloBuilder UseSingleNode(this ISiloBuilder silo) =>
         silo.UseLocalhostClustering(
-                FreePort(),
+                FindFreePort(),
                 serviceId: OrleansDatabase.ServiceId,
                 clusterId: OrleansDatabase.ServiceId
             )
@@ -40,14 +40,14 @@ internal static partial class ClusterHosting
             silo.UseKubernetesHosting();
         }
 
-        silo.Services.AddCaller(options);
-        silo.Services.AddLivenessTimes();
-        silo.Services.ListenAlone();
+        silo.Services.AddCommonClusterOptions(options);
+        silo.Services.ConfigureFailureDetection();
+        silo.Services.UseExclusiveListeners();
         silo.Services.AddOptions<SiloConnectionOptions>()
             .Configure<ClusterCertificate, ILocalSiloDetails, IServiceProvider>(
                 (connections, certificate, self, services) =>
                 {
-                    var tls = certificate.BetweenSilos(self.SiloAddress, () =>
+                    var tls = certificate.CreateSiloTlsOptions(self.SiloAddress, () =>
                         services.GetRequiredService<IClusterMembershipService>().CurrentSnapshot
                     );
                     connections.ConfigureSiloInboundConnection(inbound => inbound.UseServerTls(tls));
@@ -57,10 +57,10 @@ internal static partial class ClusterHosting
             );
         silo.Configure<EndpointOptions>(endpoints =>
         {
-            var advertised = Reachable(options.Endpoint);
+            var advertised = ResolveEndpoint(options.Endpoint);
             endpoints.AdvertisedIPAddress = advertised.Address;
             endpoints.SiloPort = advertised.Port;
-            endpoints.GatewayPort = options.Gateway ?? FreePort();
+            endpoints.GatewayPort = options.Gateway ?? FindFreePort();
             if (options.Listen is not null)
             {
                 endpoints.SiloListeningEndpoint = IPEndPoint.Parse(options.Listen);
@@ -98,21 +98,23 @@ internal static partial class ClusterHosting
 
     public static IClientBuilder JoinCluster(this IClientBuilder client, Settings.ClusterOptions options, string? redis)
     {
-        client.Services.AddCaller(options);
+        client.Services.AddCommonClusterOptions(options);
         client
             .Services.AddOptions<ClientConnectionOptions>()
             .Configure<ClusterCertificate>(
                 (connections, certificate) =>
                     connections.ConfigureConnection(outbound => outbound.UseClientTls(certificate.Tls))
             );
-        client.Services.AddSingleton<IClientConnectionRetryFilter, ConnectionPatience>();
-        client.Services.AddSingleton<SiloLosses>();
+        client.Services.AddSingleton<IClientConnectionRetryFilter, RetryForeverFilter>();
+        client.Services.AddSingleton<SiloLossMonitor>();
         client.AddOutgoingGrainCallFilter<CallRetry>();
-        client.Services.AddSingleton<IOutgoingGrainCallFilter>(services => services.GetRequiredService<SiloLosses>());
-        client.Services.AddSingleton<IClusterConnectionStatusObserver>(services =>
-            services.GetRequiredService<SiloLosses>()
+        client.Services.AddSingleton<IOutgoingGrainCallFilter>(services =>
+            services.GetRequiredService<SiloLossMonitor>()
         );
-        client.Configure<ClientMessagingOptions>(messaging => messaging.ResponseTimeout = CallRetry.Patience);
+        client.Services.AddSingleton<IClusterConnectionStatusObserver>(services =>
+            services.GetRequiredService<SiloLossMonitor>()
+        );
+        client.Configure<ClientMessagingOptions>(messaging => messaging.ResponseTimeout = CallRetry.Timeout);
         // Let the API process listen, and report that it is not ready, while the client waits for a silo.
         client.Services.Configure<HostOptions>(host => host.ServicesStartConcurrently = true);
         if (redis is not null)
@@ -133,7 +135,7 @@ internal static partial class ClusterHosting
         }
 
         client.Services.Decorate<IGatewayListProvider>(
-            (list, services) => new WatchedGateways(list, services.GetRequiredService<SiloLosses>())
+            (list, services) => new MonitoredGatewayListProvider(list, services.GetRequiredService<SiloLossMonitor>())
         );
         return client;
     }
@@ -142,7 +144,7 @@ internal static partial class ClusterHosting
     /// Replaces the Orleans socket listeners with Kestrel's, which bind their port exclusively. With the Orleans
     /// listeners, a second process can bind the same port, and each process then receives some of the other's messages.
     /// </summary>
-    private static void ListenAlone(this IServiceCollection services)
+    private static void UseExclusiveListeners(this IServiceCollection services)
     {
         var listeners = services.Where(service => service.ServiceType == typeof(IConnectionListenerFactory)).ToList();
         foreach (var listener in listeners)
@@ -175,7 +177,7 @@ internal static partial class ClusterHosting
     }
 
     /// <summary>Registers the cluster options that silos and clients share.</summary>
-    private static void AddCaller(this IServiceCollection services, Settings.ClusterOptions options)
+    private static void AddCommonClusterOptions(this IServiceCollection services, Settings.ClusterOptions options)
     {
         services.Configure<ClusterOptions>(cluster =>
         {
@@ -195,7 +197,7 @@ internal static partial class ClusterHosting
     /// Shortens failure detection. The Orleans defaults suit large clusters: the membership table is refreshed once a
     /// minute, and a silo must miss three five-second probes.
     /// </summary>
-    private static void AddLivenessTimes(this IServiceCollection services)
+    private static void ConfigureFailureDetection(this IServiceCollection services)
     {
         services.Configure<ClusterMembershipOptions>(membership =>
         {
@@ -221,28 +223,28 @@ internal static partial class ClusterHosting
     /// <summary>
     /// Resolves <c>Cluster:Endpoint</c> to an IP endpoint, because Orleans does not accept host names.
     /// </summary>
-    private static IPEndPoint Reachable(string? given)
+    private static IPEndPoint ResolveEndpoint(string? configured)
     {
-        if (given is null)
+        if (configured is null)
         {
-            return new IPEndPoint(IPAddress.Loopback, FreePort());
+            return new IPEndPoint(IPAddress.Loopback, FindFreePort());
         }
 
-        if (IPEndPoint.TryParse(given, out var endpoint))
+        if (IPEndPoint.TryParse(configured, out var endpoint))
         {
             return endpoint;
         }
 
-        var colon = given.LastIndexOf(':');
-        var addresses = Dns.GetHostAddresses(colon == 0 ? Dns.GetHostName() : given[..colon]);
+        var colon = configured.LastIndexOf(':');
+        var addresses = Dns.GetHostAddresses(colon == 0 ? Dns.GetHostName() : configured[..colon]);
         var address = addresses
             .OrderBy(candidate => IPAddress.IsLoopback(candidate) || candidate.IsIPv6LinkLocal)
             .ThenBy(candidate => candidate.AddressFamily is not AddressFamily.InterNetwork)
             .First();
-        return new IPEndPoint(address, int.Parse(given.AsSpan(colon + 1), CultureInfo.InvariantCulture));
+        return new IPEndPoint(address, int.Parse(configured.AsSpan(colon + 1), CultureInfo.InvariantCulture));
     }
 
-    private static int FreePort()
+    private static int FindFreePort()
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
@@ -254,7 +256,7 @@ internal static partial class ClusterHosting
 }
 
 /// <summary>Retries the client's initial connection until a silo is available. By default, Orleans gives up.</summary>
-internal sealed partial class ConnectionPatience(ILogger<ConnectionPatience> logger) : IClientConnectionRetryFilter
+internal sealed partial class RetryForeverFilter(ILogger<RetryForeverFilter> logger) : IClientConnectionRetryFilter
 {
     private bool _isLogged;
 
@@ -263,7 +265,7 @@ internal sealed partial class ConnectionPatience(ILogger<ConnectionPatience> log
         if (!_isLogged)
         {
             _isLogged = true;
-            Waiting(logger, exception.Message);
+            LogWaiting(logger, exception.Message);
         }
 
         await Task.Delay(TimeSpan.FromMilliseconds(500), TimeProvider.System, cancellationToken);
@@ -271,5 +273,5 @@ internal sealed partial class ConnectionPatience(ILogger<ConnectionPatience> log
     }
 
     [LoggerMessage(EventId = 2, Level = LogLevel.Warning, Message = "Waiting for a silo to become available: {Reason}")]
-    private static partial void Waiting(ILogger logger, string reason);
+    private static partial void LogWaiting(ILogger logger, string reason);
 }

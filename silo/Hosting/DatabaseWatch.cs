@@ -19,28 +19,32 @@ internal sealed partial class DatabaseWatch(
 ) : BackgroundService
 {
     private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_outageTimeout = TimeSpan.FromSeconds(5);
 
-    private long _seenAt;
+    private long _lastSuccessAt;
 
     /// <summary>Whether a database check has succeeded within the last 2.5 seconds.</summary>
-    public bool SeesDatabase => TimeProvider.System.GetElapsedTime(Volatile.Read(ref _seenAt)) < s_interval * 2.5;
+    public bool IsDatabaseReachable =>
+        TimeProvider.System.GetElapsedTime(Volatile.Read(ref _lastSuccessAt)) < s_interval * 2.5;
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         // The silo has just joined the cluster. Start counting now, because startup may have exceeded the timeout.
-        Volatile.Write(ref _seenAt, TimeProvider.System.GetTimestamp());
+        Volatile.Write(ref _lastSuccessAt, TimeProvider.System.GetTimestamp());
         using var timer = new PeriodicTimer(s_interval, TimeProvider.System);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
-            if (await IsDoneAsync(ReachesAsync(stoppingToken)))
+            if (await SucceedsInTimeAsync(PingAsync(stoppingToken)))
             {
-                Volatile.Write(ref _seenAt, TimeProvider.System.GetTimestamp());
+                Volatile.Write(ref _lastSuccessAt, TimeProvider.System.GetTimestamp());
             }
-            else if (TimeProvider.System.GetElapsedTime(_seenAt) >= s_patience && await AnotherSeesItAsync())
+            else if (
+                TimeProvider.System.GetElapsedTime(_lastSuccessAt) >= s_outageTimeout
+                && await IsReachableFromOtherSiloAsync()
+            )
             {
-                LogAlone(logger, database.Health.Problem);
-                ProcessEnd.Begin(lifetime);
+                LogIsolated(logger, database.Health.Problem);
+                ProcessShutdown.Begin(lifetime);
                 return;
             }
         }
@@ -49,14 +53,14 @@ internal sealed partial class DatabaseWatch(
     /// <summary>
     /// Pings the database through the membership pool. The other pools can be blocked by a lock on every silo in turn.
     /// </summary>
-    private async Task<bool> ReachesAsync(CancellationToken cancellationToken)
+    private async Task<bool> PingAsync(CancellationToken cancellationToken)
     {
         await using var command = database.Membership.CreateCommand("SELECT 1");
         await command.ExecuteScalarAsync(cancellationToken);
         return true;
     }
 
-    private async Task<bool> AnotherSeesItAsync()
+    private async Task<bool> IsReachableFromOtherSiloAsync()
     {
         var others = membership
             .CurrentSnapshot.Members.Values.Where(member =>
@@ -64,11 +68,13 @@ internal sealed partial class DatabaseWatch(
             )
             .Select(member => member.SiloAddress)
             .ToImmutableArray();
-        var results = await Task.WhenAll(others.Select(silo => IsDoneAsync(witnesses.AskAsync(silo))));
+        var results = await Task.WhenAll(
+            others.Select(silo => SucceedsInTimeAsync(witnesses.CanReachDatabaseAsync(silo)))
+        );
         return results.Contains(true);
     }
 
-    private static async Task<bool> IsDoneAsync(Task<bool> check)
+    private static async Task<bool> SucceedsInTimeAsync(Task<bool> check)
     {
         try
         {
@@ -87,7 +93,7 @@ internal sealed partial class DatabaseWatch(
         Message = "This silo has lost the database connection while other silos still have theirs. "
             + "It is stopping so that it can be restarted. {Problem}"
     )]
-    private static partial void LogAlone(ILogger logger, string? problem);
+    private static partial void LogIsolated(ILogger logger, string? problem);
 }
 
 /// <summary>A grain service on every silo that reports whether that silo can reach the database.</summary>
@@ -103,11 +109,11 @@ internal sealed class DatabaseWitness(GrainId id, Orleans.Runtime.Silo silo, Dat
     : GrainService(id, silo, NullLoggerFactory.Instance),
         IDatabaseWitness
 {
-    public Task<bool> SeesDatabaseAsync() => Task.FromResult(watch.SeesDatabase);
+    public Task<bool> SeesDatabaseAsync() => Task.FromResult(watch.IsDatabaseReachable);
 }
 
 /// <summary>Calls the <see cref="IDatabaseWitness"/> of a specific silo.</summary>
 internal sealed class DatabaseWitnessClient(IServiceProvider services) : GrainServiceClient<IDatabaseWitness>(services)
 {
-    public Task<bool> AskAsync(SiloAddress silo) => GetGrainService(silo).SeesDatabaseAsync();
+    public Task<bool> CanReachDatabaseAsync(SiloAddress silo) => GetGrainService(silo).SeesDatabaseAsync();
 }

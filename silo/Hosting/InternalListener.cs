@@ -12,7 +12,7 @@ namespace Actors.Silo.Hosting;
 /// A minimal HTTP server for health probes and Prometheus, on a separate port. It bypasses the ASP.NET Core host, so
 /// its requests are not logged, counted or traced.
 /// </summary>
-internal sealed class InternalListener(RequestDelegate answer) : IHttpApplication<HttpContext>
+internal sealed class InternalListener(RequestDelegate handler) : IHttpApplication<HttpContext>
 {
     /// <summary>Starts listening. Dispose the result to stop.</summary>
     /// <param name="setting">The name of the setting that configures the port, for the error message.</param>
@@ -21,7 +21,7 @@ internal sealed class InternalListener(RequestDelegate answer) : IHttpApplicatio
         IServiceProvider services,
         string setting,
         Action<KestrelServerOptions> listen,
-        RequestDelegate answer
+        RequestDelegate handler
     )
     {
         var options = new KestrelServerOptions
@@ -44,7 +44,7 @@ internal sealed class InternalListener(RequestDelegate answer) : IHttpApplicatio
         var server = new KestrelServer(Options.Create(options), sockets, NullLoggerFactory.Instance);
         try
         {
-            await server.StartAsync(new InternalListener(answer), CancellationToken.None);
+            await server.StartAsync(new InternalListener(handler), CancellationToken.None);
             return server;
         }
         catch (Exception exception) when (exception is IOException or SocketException)
@@ -58,7 +58,7 @@ internal sealed class InternalListener(RequestDelegate answer) : IHttpApplicatio
 
     public HttpContext CreateContext(IFeatureCollection contextFeatures) => new DefaultHttpContext(contextFeatures);
 
-    public Task ProcessRequestAsync(HttpContext context) => answer(context);
+    public Task ProcessRequestAsync(HttpContext context) => handler(context);
 
     public void DisposeContext(HttpContext context, Exception? exception) { }
 }

@@ -8,9 +8,9 @@ namespace Actors.Silo.Hosting;
 /// Decorates grain storage so that database errors surface as <see cref="IOException"/>, as in all other stores. Reads
 /// are retried, because the pool may still hold broken connections after an outage.
 /// </summary>
-internal sealed class OutageStorage(IGrainStorage storage, OrleansDatabase database) : IGrainStorage
+internal sealed class OutageAwareGrainStorage(IGrainStorage storage, OrleansDatabase database) : IGrainStorage
 {
-    private const int Attempts = 3;
+    private const int MaxReadAttempts = 3;
 
     public async Task ReadStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
     {
@@ -23,8 +23,8 @@ internal sealed class OutageStorage(IGrainStorage storage, OrleansDatabase datab
             }
             catch (DbException exception)
             {
-                var outage = Take(exception);
-                if (attempt == Attempts || !PostgresFailure.IsLost(exception))
+                var outage = HandleFailure(exception);
+                if (attempt == MaxReadAttempts || !PostgresFailure.IsConnectionLost(exception))
                 {
                     throw outage;
                 }
@@ -53,14 +53,14 @@ internal sealed class OutageStorage(IGrainStorage storage, OrleansDatabase datab
         }
         catch (DbException exception)
         {
-            throw Take(exception);
+            throw HandleFailure(exception);
         }
     }
 
     /// <summary>Clears the pool if the connection was lost, and returns the exception to throw.</summary>
-    private IOException Take(DbException exception)
+    private IOException HandleFailure(DbException exception)
     {
-        if (PostgresFailure.IsLost(exception) && !PostgresFailure.IsExhausted(exception))
+        if (PostgresFailure.IsConnectionLost(exception) && !PostgresFailure.IsPoolExhausted(exception))
         {
             (database.Source as NpgsqlDataSource)?.Clear();
         }
@@ -73,7 +73,7 @@ internal sealed class OutageStorage(IGrainStorage storage, OrleansDatabase datab
 /// Decorates the reminder table so that its writes go through <see cref="OrleansDatabase"/>. On SQLite, that serializes
 /// them with grain state writes and makes them durable.
 /// </summary>
-internal sealed class OrderlyReminders(IReminderTable table, OrleansDatabase database) : IReminderTable
+internal sealed class DurableReminderTable(IReminderTable table, OrleansDatabase database) : IReminderTable
 {
     public Task StartAsync(CancellationToken cancellationToken = default) => table.StartAsync(cancellationToken);
 

@@ -11,16 +11,16 @@ namespace Actors.Silo.Hosting;
 internal sealed partial class ProcessHeartbeat(
     ProcessRole role,
     ProcessStore store,
-    SettingsInForce settings,
+    EffectiveSettings settings,
     DataOptions data,
     MailOptions mail,
     SkippedItems skipped,
     IServiceProvider container,
     TimeProvider time,
-    ILogger<ProcessHeartbeat> log
-) : PeriodicService(ProcessInfo.Interval, time, log, first: TimeSpan.FromMilliseconds(100))
+    ILogger<ProcessHeartbeat> logger
+) : PeriodicService(ProcessInfo.HeartbeatInterval, time, logger, initialDelay: TimeSpan.FromMilliseconds(100))
 {
-    private static readonly TimeSpan s_keepSilent = TimeSpan.FromDays(7);
+    private static readonly TimeSpan s_staleRetention = TimeSpan.FromDays(7);
     private DateTimeOffset _startedAt;
     private double _clockAheadSeconds;
 
@@ -31,7 +31,7 @@ internal sealed partial class ProcessHeartbeat(
 
     public ProcessInfo Describe() =>
         new(
-            ProcessInfo.OwnName,
+            ProcessInfo.CurrentName,
             role,
             Environment.MachineName,
             data.FullPath,
@@ -57,12 +57,12 @@ internal sealed partial class ProcessHeartbeat(
     {
         try
         {
-            await LeaveAsync(cancellationToken).WaitAsync(TimeSpan.FromSeconds(2), Time, CancellationToken.None);
+            await DeregisterAsync(cancellationToken).WaitAsync(TimeSpan.FromSeconds(2), Time, CancellationToken.None);
         }
         catch (Exception exception)
             when (exception is IOException or TimeoutException or OperationCanceledException or ObjectDisposedException)
         {
-            LogNotDeleted(Log, exception.Message);
+            LogNotDeleted(Logger, exception.Message);
         }
     }
 
@@ -78,7 +78,7 @@ internal sealed partial class ProcessHeartbeat(
         await store.WriteAsync(self, settings.All, cancellationToken);
 
         var processes = await store.ListAsync(cancellationToken);
-        var stale = processes.Where(other => self.Replaces(other) || self.SeenAt - other.SeenAt > s_keepSilent);
+        var stale = processes.Where(other => self.Replaces(other) || self.SeenAt - other.SeenAt > s_staleRetention);
         foreach (var process in stale)
         {
             await store.DeleteAsync(process.Name, cancellationToken);
@@ -93,13 +93,13 @@ internal sealed partial class ProcessHeartbeat(
         return problems.Count > 0 ? problems : null;
     }
 
-    private async Task LeaveAsync(CancellationToken cancellationToken)
+    private async Task DeregisterAsync(CancellationToken cancellationToken)
     {
         await base.StopAsync(cancellationToken);
         // Keep the row after a failure, so that the status page reports the process as missing.
         if (ExecuteTask is not null && Environment.ExitCode == Exit.Done)
         {
-            await store.DeleteAsync(ProcessInfo.OwnName, cancellationToken);
+            await store.DeleteAsync(ProcessInfo.CurrentName, cancellationToken);
         }
     }
 

@@ -13,14 +13,19 @@ internal sealed class SiloHealth(IServiceProvider services)
     /// <summary>Starts listening. Dispose the result to stop.</summary>
     /// <exception cref="IOException">The port is already in use.</exception>
     public Task<IDisposable> ListenAsync(int port) =>
-        InternalListener.StartAsync(services, "Cluster:HealthPort", kestrel => kestrel.ListenAnyIP(port), AnswerAsync);
+        InternalListener.StartAsync(
+            services,
+            "Cluster:HealthPort",
+            kestrel => kestrel.ListenAnyIP(port),
+            HandleRequestAsync
+        );
 
-    private Task AnswerAsync(HttpContext context)
+    private Task HandleRequestAsync(HttpContext context)
     {
         var (status, text) = context.Request.Path.Value switch
         {
             "/healthz" => (StatusCodes.Status200OK, "alive"),
-            "/readyz" => Problem() is { } problem
+            "/readyz" => GetReadinessProblem() is { } problem
                 ? (StatusCodes.Status503ServiceUnavailable, problem)
                 : (StatusCodes.Status200OK, "ready"),
             _ => (StatusCodes.Status404NotFound, "A silo serves only /healthz and /readyz."),
@@ -30,7 +35,7 @@ internal sealed class SiloHealth(IServiceProvider services)
         return context.Response.WriteAsync(text, context.RequestAborted);
     }
 
-    private string? Problem()
+    private string? GetReadinessProblem()
     {
         if (_lifetime.ApplicationStopping.IsCancellationRequested)
         {
@@ -42,6 +47,6 @@ internal sealed class SiloHealth(IServiceProvider services)
             return "The silo has not joined the cluster yet.";
         }
 
-        return services.GetRequiredService<DatabaseWatch>().SeesDatabase ? null : "The database is unreachable.";
+        return services.GetRequiredService<DatabaseWatch>().IsDatabaseReachable ? null : "The database is unreachable.";
     }
 }

@@ -44,16 +44,16 @@ internal static class SiloHosting
     /// Gives an API process access to grains: through a private in-process silo on SQLite, or as a cluster client if
     /// <c>ConnectionStrings:Actors</c> is set.
     /// </summary>
-    /// <param name="serves">
+    /// <param name="isServing">
     /// True if the process serves requests, false for a CLI command that runs alongside it.
     /// </param>
-    public static void AddGrains(this IHostApplicationBuilder builder, bool serves)
+    public static void AddGrains(this IHostApplicationBuilder builder, bool isServing)
     {
         var connections = builder.Services.Find<ConnectionStringsOptions>();
-        builder.Services.AddActorsStorage(builder.Services.Find<DataOptions>().FullPath, connections.Actors, serves);
+        builder.Services.AddActorsStorage(builder.Services.Find<DataOptions>().FullPath, connections.Actors, isServing);
         if (connections.Actors is null)
         {
-            builder.UseOrleans(silo => silo.BeAlone().AddTracing().AddActorsGrains().AddDashboard(WithoutLogs));
+            builder.UseOrleans(silo => silo.UseSingleNode().AddTracing().AddActorsGrains().AddDashboard(HideLogStream));
         }
         else
         {
@@ -70,7 +70,7 @@ internal static class SiloHosting
         string? redis
     ) =>
         builder.UseOrleans(silo =>
-            silo.JoinCluster(cluster, redis).AddTracing().AddActorsGrains().AddDashboard(WithoutLogs)
+            silo.JoinCluster(cluster, redis).AddTracing().AddActorsGrains().AddDashboard(HideLogStream)
         );
 
     /// <summary>Adds an Orleans client, which calls the cluster's grains but hosts none.</summary>
@@ -80,14 +80,14 @@ internal static class SiloHosting
         string? redis
     ) =>
         builder.UseOrleansClient(client =>
-            client.AddTracing().JoinCluster(cluster, redis).AddDashboard(WithoutLogs).Services.AddExceptionTypes()
+            client.AddTracing().JoinCluster(cluster, redis).AddDashboard(HideLogStream).Services.AddExceptionTypes()
         );
 
     /// <summary>Registers the services that grains depend on, and the storage for grain state and reminders.</summary>
     public static ISiloBuilder AddActorsGrains(this ISiloBuilder silo)
     {
         silo.Services.TryAddSingleton(TimeProvider.System);
-        silo.Services.TryAddSingleton<SiloLosses>();
+        silo.Services.TryAddSingleton<SiloLossMonitor>();
         silo.Services.AddExceptionTypes();
         silo.AddIncomingGrainCallFilter<EmptyActivationLimiter>();
         silo.Services.AddTallying();
@@ -97,7 +97,7 @@ internal static class SiloHosting
         silo.Services.AddPermits();
         silo.Services.AddWebhooks();
         silo.Services.AddGrainStorage(ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME, (services, _) =>
-            new OutageStorage(
+            new OutageAwareGrainStorage(
                 services.GetRequiredKeyedService<IGrainStorage>(AdoNet),
                 services.GetRequiredService<OrleansDatabase>()
             )
@@ -121,13 +121,13 @@ internal static class SiloHosting
             )
         );
         silo.Services.Decorate<IReminderTable>(
-            (table, services) => new OrderlyReminders(table, services.GetRequiredService<OrleansDatabase>())
+            (table, services) => new DurableReminderTable(table, services.GetRequiredService<OrleansDatabase>())
         );
         return silo;
     }
 
     /// <summary>Wraps the most recent registration of <typeparamref name="T"/> in a decorator.</summary>
-    public static void Decorate<T>(this IServiceCollection services, Func<T, IServiceProvider, T> around)
+    public static void Decorate<T>(this IServiceCollection services, Func<T, IServiceProvider, T> decorator)
         where T : class
     {
         var registered = services.Last(service => service.ServiceType == typeof(T));
@@ -136,12 +136,12 @@ internal static class SiloHosting
         {
             var inner = registered.ImplementationFactory?.Invoke(provider)
                 ?? ActivatorUtilities.CreateInstance(provider, registered.ImplementationType!);
-            return around((T)inner, provider);
+            return decorator((T)inner, provider);
         });
     }
 
     /// <summary>Disables the dashboard's log stream, which would bypass secret masking.</summary>
-    private static void WithoutLogs(DashboardOptions dashboard) => dashboard.HideTrace = true;
+    private static void HideLogStream(DashboardOptions dashboard) => dashboard.HideTrace = true;
 
     /// <summary>Lets Actors and Npgsql exceptions keep their type when they cross process boundaries.</summary>
     public static void AddExceptionTypes(this IServiceCollection services) =>

@@ -12,7 +12,7 @@ namespace Actors.Silo.Telemetry;
 internal static class Logs
 {
     // These have the lowest priority, so any configuration file, environment variable or argument overrides them.
-    private static readonly Dictionary<string, string?> Defaults = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string?> s_defaults = new(StringComparer.Ordinal)
     {
         ["Logging:LogLevel:Microsoft"] = "Warning",
         ["Logging:LogLevel:Orleans"] = "Warning",
@@ -22,7 +22,7 @@ internal static class Logs
         // The caller receives these errors. During a database outage, each failed call would be logged several times.
         ["Logging:LogLevel:Orleans.Grain"] = "Critical",
         ["Logging:LogLevel:Orleans.Storage"] = "Critical",
-        [$"Logging:LogLevel:{typeof(OutageStorage).FullName}"] = "Critical",
+        [$"Logging:LogLevel:{typeof(OutageAwareGrainStorage).FullName}"] = "Critical",
         // Warns at every startup that server GC is disabled, which is intentional.
         ["Logging:LogLevel:Orleans.Runtime.Silo"] = "Error",
         // Its first check reports a false stall, because it measures from the machine's boot time.
@@ -38,7 +38,10 @@ internal static class Logs
     {
         builder.Configuration.Sources.Insert(
             0,
-            new MemoryConfigurationSource { InitialData = Defaults.Append(new("Logging:LogLevel:Default", $"{level}")) }
+            new MemoryConfigurationSource
+            {
+                InitialData = s_defaults.Append(new("Logging:LogLevel:Default", $"{level}")),
+            }
         );
         // Set the formatter explicitly, because the slim host selects one before it reads the configuration.
         builder
@@ -77,7 +80,7 @@ internal sealed class LineFormatter(TimeProvider time) : ConsoleFormatter(Format
         TextWriter textWriter
     )
     {
-        if (IsStartFailure(logEntry) || !_repeats.Admit(logEntry, out var note))
+        if (IsStartFailure(logEntry) || !_repeats.ShouldWrite(logEntry, out var note))
         {
             return;
         }
@@ -85,7 +88,7 @@ internal sealed class LineFormatter(TimeProvider time) : ConsoleFormatter(Format
         var reason = "";
         if (logEntry.Exception is { } exception)
         {
-            reason = " | " + (NeedsStack(logEntry) ? exception.ToString() : Reasons(exception));
+            reason = " | " + (NeedsStack(logEntry) ? exception.ToString() : SummarizeException(exception));
         }
 
         // Remove the stack traces that Orleans and Polly embed in their messages.
@@ -98,7 +101,7 @@ internal sealed class LineFormatter(TimeProvider time) : ConsoleFormatter(Format
         );
         var trace = Activity.Current is { Recorded: true, IsStopped: false } span ? $" trace={span.TraceId}" : "";
         var timestamp = $"{time.GetUtcNow():yyyy-MM-dd'T'HH:mm:ss.fff'Z'}";
-        var line = $"{timestamp} {Level(logEntry.LogLevel)} {logEntry.Category}: {message}{reason}{note}{trace}";
+        var line = $"{timestamp} {FormatLevel(logEntry.LogLevel)} {logEntry.Category}: {message}{reason}{note}{trace}";
         textWriter.WriteLine(line.ReplaceLineEndings(" "));
     }
 
@@ -128,7 +131,7 @@ internal sealed class LineFormatter(TimeProvider time) : ConsoleFormatter(Format
             _ => false,
         };
 
-    private static string Level(LogLevel level) =>
+    private static string FormatLevel(LogLevel level) =>
         level switch
         {
             LogLevel.Trace => "trace",
@@ -142,7 +145,7 @@ internal sealed class LineFormatter(TimeProvider time) : ConsoleFormatter(Format
     /// <summary>
     /// Summarizes an exception chain, root cause last. It is kept short because an outage logs a line per failed call.
     /// </summary>
-    private static string Reasons(Exception exception)
+    private static string SummarizeException(Exception exception)
     {
         var reasons = new List<string>();
         for (Exception? cause = exception; cause is not null; cause = cause.InnerException)
@@ -161,7 +164,7 @@ internal sealed class LineFormatter(TimeProvider time) : ConsoleFormatter(Format
 /// </summary>
 internal sealed class RepeatLimiter(TimeProvider time)
 {
-    private const int PerWindow = 3;
+    private const int MaxPerWindow = 3;
     private static readonly TimeSpan s_window = TimeSpan.FromMinutes(1);
 
     private readonly Lock _lock = new();
@@ -172,7 +175,7 @@ internal sealed class RepeatLimiter(TimeProvider time)
 
     /// <summary>Returns whether the entry should be written.</summary>
     /// <param name="note">Text to append to the entry about suppressed entries, or empty.</param>
-    public bool Admit<TState>(in LogEntry<TState> entry, out string note)
+    public bool ShouldWrite<TState>(in LogEntry<TState> entry, out string note)
     {
         note = "";
         // Never suppress audit events that could not be stored, because this log is their only record.
@@ -189,18 +192,19 @@ internal sealed class RepeatLimiter(TimeProvider time)
         {
             if (!_seen.TryGetValue(kind, out var seen) || time.GetElapsedTime(seen.Since) >= s_window)
             {
-                note = seen.Count > PerWindow ? $" ({seen.Count - PerWindow} similar entries were suppressed)" : "";
+                note =
+                    seen.Count > MaxPerWindow ? $" ({seen.Count - MaxPerWindow} similar entries were suppressed)" : "";
                 seen = (time.GetTimestamp(), 0);
             }
 
             seen.Count++;
             _seen[kind] = seen;
-            if (seen.Count == PerWindow)
+            if (seen.Count == MaxPerWindow)
             {
                 note = " (similar entries are suppressed for a minute)";
             }
 
-            return seen.Count <= PerWindow;
+            return seen.Count <= MaxPerWindow;
         }
     }
 }
@@ -216,7 +220,7 @@ internal sealed class MaskedFormatter(ConsoleFormatter inner) : ConsoleFormatter
     {
         using var buffer = new StringWriter();
         inner.Write(logEntry, scopeProvider, buffer);
-        textWriter.Write(Masking.Keys(buffer.ToString()));
+        textWriter.Write(Masking.MaskSecrets(buffer.ToString()));
     }
 }
 
@@ -227,13 +231,13 @@ internal static partial class Masking
     /// Truncates each UUID to its first 8 digits, which is enough to identify it but not to use it. Pins and codes are
     /// recognized by their prefix and removed entirely, because they are too short to truncate.
     /// </summary>
-    public static string Keys(string text)
+    public static string MaskSecrets(string text)
     {
         var withoutUuids = Uuid()
             .Replace(text, match =>
                 match.Groups["trace"].Success ? match.Value : string.Concat(match.ValueSpan[..8], "…")
             );
-        return ShortKey().Replace(withoutUuids, "${prefix}…");
+        return ShortSecret().Replace(withoutUuids, "${prefix}…");
     }
 
     /// <summary>
@@ -251,5 +255,5 @@ internal static partial class Masking
             + """[0-9A-Za-z_-][^/\s"'?]*|(?<prefix>/apt_validity_check/)[^\s"'?]*""",
         RegexOptions.NonBacktracking | RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
-    private static partial Regex ShortKey();
+    private static partial Regex ShortSecret();
 }

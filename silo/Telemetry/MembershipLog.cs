@@ -7,16 +7,16 @@ namespace Actors.Silo.Telemetry;
 internal sealed partial class MembershipLog(
     IClusterMembershipService membership,
     IHostApplicationLifetime lifetime,
-    ILogger<MembershipLog> log
+    ILogger<MembershipLog> logger
 ) : BackgroundService
 {
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         await using var stopping = lifetime.ApplicationStopping.Register(LogStopping);
-        var before = Active(membership.CurrentSnapshot);
+        var before = GetActiveSilos(membership.CurrentSnapshot);
         await foreach (var snapshot in membership.MembershipUpdates.WithCancellation(stoppingToken))
         {
-            var now = Active(snapshot);
+            var now = GetActiveSilos(snapshot);
             foreach (var silo in now.SymmetricExcept(before))
             {
                 LogChange(silo, now.Contains(silo) ? "joined" : "left", now.Count);
@@ -26,7 +26,7 @@ internal sealed partial class MembershipLog(
         }
     }
 
-    private static ImmutableHashSet<SiloAddress> Active(ClusterMembershipSnapshot snapshot) =>
+    private static ImmutableHashSet<SiloAddress> GetActiveSilos(ClusterMembershipSnapshot snapshot) =>
         [
             .. snapshot
                 .Members.Values.Where(member => member.Status is SiloStatus.Active)

@@ -15,7 +15,7 @@ namespace Actors.Silo.Telemetry;
 /// <summary>Configures the Prometheus endpoint and the OTLP export of traces and metrics.</summary>
 internal static class OpenTelemetryExport
 {
-    private static readonly string[] StandardVariables =
+    private static readonly string[] s_standardVariables =
     [
         "OTEL_EXPORTER_OTLP_ENDPOINT",
         "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT",
@@ -39,7 +39,7 @@ internal static class OpenTelemetryExport
         var listen = builder.Services.Find<PrometheusOptions>().Listen;
         var hasCollector =
             otlp.Endpoint is not null
-            || StandardVariables.Any(name => !string.IsNullOrEmpty(builder.Configuration[name]));
+            || s_standardVariables.Any(name => !string.IsNullOrEmpty(builder.Configuration[name]));
         if (!hasCollector && listen is null)
         {
             return false;
@@ -49,7 +49,11 @@ internal static class OpenTelemetryExport
             .Services.AddOpenTelemetry()
             .ConfigureResource(resource =>
                 resource
-                    .AddService("actors", serviceVersion: ProgramVersion.Text, serviceInstanceId: ProcessInfo.OwnName)
+                    .AddService(
+                        "actors",
+                        serviceVersion: ProgramVersion.Text,
+                        serviceInstanceId: ProcessInfo.CurrentName
+                    )
                     .AddAttributes([new("role", role.ToString().ToLowerInvariant())])
                     .AddEnvironmentVariableDetector()
             )

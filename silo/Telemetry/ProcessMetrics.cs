@@ -11,7 +11,7 @@ namespace Actors.Silo.Telemetry;
 internal sealed class ProcessMetrics(
     IServiceProvider services,
     IMeterFactory meters,
-    ProcessHeartbeat self,
+    ProcessHeartbeat heartbeat,
     PrometheusOptions options,
     TimeProvider time
 ) : IHostedLifecycleService, IDisposable
@@ -43,12 +43,12 @@ internal sealed class ProcessMetrics(
         );
         if (options.Listen is { } listen)
         {
-            var answer = new ApplicationBuilder(services).UseOpenTelemetryPrometheusScrapingEndpoint().Build();
+            var handler = new ApplicationBuilder(services).UseOpenTelemetryPrometheusScrapingEndpoint().Build();
             _listener = await InternalListener.StartAsync(
                 services,
                 "Prometheus:Listen",
                 kestrel => kestrel.Listen(IPEndPoint.Parse(listen)),
-                answer
+                handler
             );
         }
     }
@@ -65,5 +65,6 @@ internal sealed class ProcessMetrics(
 
     public void Dispose() => _listener?.Dispose();
 
-    private IEnumerable<Measurement<long>> ReadFreeBytes() => self.Describe().FreeBytes is { } free ? [new(free)] : [];
+    private IEnumerable<Measurement<long>> ReadFreeBytes() =>
+        heartbeat.Describe().FreeBytes is { } free ? [new(free)] : [];
 }

@@ -10,19 +10,23 @@ namespace Actors.Silo.Telemetry;
 internal static class Tracing
 {
     public static ISiloBuilder AddTracing(this ISiloBuilder silo) =>
-        IsOn(silo.Services) ? silo.AddOutgoingGrainCallFilter(ForgetParentAsync).AddActivityPropagation() : silo;
+        IsEnabled(silo.Services)
+            ? silo.AddOutgoingGrainCallFilter(ClearTraceParentAsync).AddActivityPropagation()
+            : silo;
 
     public static IClientBuilder AddTracing(this IClientBuilder client) =>
-        IsOn(client.Services) ? client.AddOutgoingGrainCallFilter(ForgetParentAsync).AddActivityPropagation() : client;
+        IsEnabled(client.Services)
+            ? client.AddOutgoingGrainCallFilter(ClearTraceParentAsync).AddActivityPropagation()
+            : client;
 
-    private static bool IsOn(IServiceCollection services) =>
+    private static bool IsEnabled(IServiceCollection services) =>
         services.Any(service => service.ServiceType == typeof(TracerProvider));
 
     /// <summary>
     /// Removes the inherited trace parent. Otherwise an unsampled call would forward its caller's parent, and later
     /// calls would reappear in that trace.
     /// </summary>
-    private static Task ForgetParentAsync(IOutgoingGrainCallContext context)
+    private static Task ClearTraceParentAsync(IOutgoingGrainCallContext context)
     {
         RequestContext.Remove("traceparent");
         return context.Invoke();
@@ -44,7 +48,7 @@ internal sealed class RequestSampler(double ratio) : Sampler
     public override SamplingResult ShouldSample(in SamplingParameters samplingParameters) =>
         IsRequest(samplingParameters)
             ? _requests.ShouldSample(samplingParameters)
-            : new(TakesChild(samplingParameters.ParentContext));
+            : new(ShouldSampleChild(samplingParameters.ParentContext));
 
     private static bool IsRequest(in SamplingParameters span) =>
         span.Name is "Microsoft.AspNetCore.Hosting.HttpRequestIn"
@@ -55,7 +59,7 @@ internal sealed class RequestSampler(double ratio) : Sampler
             )
         );
 
-    private bool TakesChild(ActivityContext parent)
+    private bool ShouldSampleChild(ActivityContext parent)
     {
         if (!parent.TraceFlags.HasFlag(ActivityTraceFlags.Recorded))
         {
@@ -84,7 +88,7 @@ internal sealed class RequestSampler(double ratio) : Sampler
 /// </summary>
 internal sealed class SpanScrubber : BaseProcessor<Activity>
 {
-    private static readonly FrozenSet<string> s_kept = FrozenSet.Create(
+    private static readonly FrozenSet<string> s_allowedTags = FrozenSet.Create(
         StringComparer.Ordinal,
         "http.request.method",
         "http.route",
@@ -108,7 +112,7 @@ internal sealed class SpanScrubber : BaseProcessor<Activity>
 
     public override void OnEnd(Activity data)
     {
-        foreach (var tag in data.TagObjects.Where(tag => !s_kept.Contains(tag.Key)).ToList())
+        foreach (var tag in data.TagObjects.Where(tag => !s_allowedTags.Contains(tag.Key)).ToList())
         {
             data.SetTag(tag.Key, null);
         }

@@ -11,7 +11,7 @@ internal static class Appearance
             .violations.flatMap(rule => rule.nodes.map(node => `${rule.id}: ${node.html}`))
         """;
 
-    private static readonly (int Width, int Height)[] Screens = [(1280, 800), (740, 360), (360, 740)];
+    private static readonly (int Width, int Height)[] s_screens = [(1280, 800), (740, 360), (360, 740)];
 
     /// <summary>
     /// Asserts that the page passes axe in light and dark mode, and does not overflow horizontally on a desktop or on a
@@ -31,7 +31,7 @@ internal static class Appearance
         {
             await page.EmulateMediaAsync(new() { ColorScheme = scheme, ReducedMotion = ReducedMotion.Reduce });
             // Dark mode has the same layout, so it is resized only for screenshots.
-            foreach (var (width, height) in folder is null && scheme is ColorScheme.Dark ? [] : Screens)
+            foreach (var (width, height) in folder is null && scheme is ColorScheme.Dark ? [] : s_screens)
             {
                 await page.SetViewportSizeAsync(width, height);
                 if (folder is not null)

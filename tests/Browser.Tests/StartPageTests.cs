@@ -5,7 +5,7 @@ namespace Actors.Browser.Tests;
 public sealed class StartPageTests
 {
     [Fact]
-    public async Task Visitor_WhoBlocksSiteData_FindsHisWayFromAWrongAddress_InHisLanguage()
+    public async Task NotFoundPage_WithSiteDataBlocked_LeadsToTheStartPage_InTheBrowserLanguage()
     {
         var api = await SharedServer.GetAsync();
         await using var phone = await Phone.CreateAsync();

@@ -8,13 +8,13 @@ namespace Actors.Grains.Tests;
 /// </summary>
 public sealed class BoundaryTests
 {
-    private static readonly Assembly[] Assemblies =
+    private static readonly Assembly[] s_assemblies =
     [
         Assembly.Load("Actors.GrainInterfaces"),
         Assembly.Load("Actors.Grains"),
     ];
 
-    private static readonly HashSet<Type> Scalars =
+    private static readonly HashSet<Type> s_scalars =
     [
         typeof(bool),
         typeof(byte),
@@ -44,7 +44,7 @@ public sealed class BoundaryTests
                 .GetParameters()
                 .Select(p => p.ParameterType)
                 .Where(t => t != typeof(CancellationToken));
-            foreach (var type in parameters.Append(ResultOf(method)).OfType<Type>().Distinct())
+            foreach (var type in parameters.Append(GetResultType(method)).OfType<Type>().Distinct())
             {
                 data.Add($"{method.DeclaringType!.Name}.{method.Name}", type);
             }
@@ -80,16 +80,16 @@ public sealed class BoundaryTests
 
     [Theory]
     [MemberData(nameof(Crossing))]
-    public void Value_CrossingABoundary_CannotChange(string method, Type type) =>
-        Assert.Null(WhyChangeable(type, method, []));
+    public void Value_CrossingAGrainBoundary_IsImmutable(string method, Type type) =>
+        Assert.Null(FindMutabilityProblem(type, method, []));
 
     [Theory]
     [MemberData(nameof(States))]
-    public void StateClass_OfAGrain_SurvivesEveryStore(string name, Type type)
+    public void StateClass_OfAGrain_IsSerializable(string name, Type type)
     {
         Assert.NotNull(type.GetCustomAttribute<GenerateSerializerAttribute>());
         Assert.NotNull(type.GetCustomAttribute<AliasAttribute>());
-        Assert.Null(WhyUnstorable(type, name, []));
+        Assert.Null(FindSerializationProblem(type, name, []));
     }
 
     [Fact]
@@ -101,25 +101,27 @@ public sealed class BoundaryTests
     }
 
     private static IEnumerable<Type> GrainInterfaces() =>
-        Assemblies.SelectMany(a => a.GetTypes()).Where(t => t.IsInterface && typeof(IAddressable).IsAssignableFrom(t));
+        s_assemblies
+            .SelectMany(a => a.GetTypes())
+            .Where(t => t.IsInterface && typeof(IAddressable).IsAssignableFrom(t));
 
     private static IEnumerable<Type> GrainClasses() =>
-        Assemblies
+        s_assemblies
             .SelectMany(a => a.GetTypes())
             .Where(t => t is { IsClass: true, IsAbstract: false } && typeof(Grain).IsAssignableFrom(t));
 
-    private static Type? ResultOf(MethodInfo method) =>
+    private static Type? GetResultType(MethodInfo method) =>
         method.ReturnType.IsGenericType ? method.ReturnType.GetGenericArguments()[0] : null;
 
-    private static string? WhyChangeable(Type type, string path, HashSet<Type> seen)
+    private static string? FindMutabilityProblem(Type type, string path, HashSet<Type> seen)
     {
         if (Nullable.GetUnderlyingType(type) is { } inner)
         {
-            return WhyChangeable(inner, path, seen);
+            return FindMutabilityProblem(inner, path, seen);
         }
 
         if (
-            Scalars.Contains(type)
+            s_scalars.Contains(type)
             || type.IsEnum
             || (type.IsInterface && typeof(IAddressable).IsAssignableFrom(type))
             || !seen.Add(type)
@@ -130,7 +132,7 @@ public sealed class BoundaryTests
 
         if (type.IsGenericType && type.GetGenericTypeDefinition() == typeof(ImmutableArray<>))
         {
-            return WhyChangeable(type.GetGenericArguments()[0], $"{path}[]", seen);
+            return FindMutabilityProblem(type.GetGenericArguments()[0], $"{path}[]", seen);
         }
 
         if (
@@ -156,7 +158,7 @@ public sealed class BoundaryTests
                 return $"{path}.{property.Name} can be set.";
             }
 
-            if (WhyChangeable(property.PropertyType, $"{path}.{property.Name}", seen) is { } reason)
+            if (FindMutabilityProblem(property.PropertyType, $"{path}.{property.Name}", seen) is { } reason)
             {
                 return reason;
             }
@@ -166,14 +168,14 @@ public sealed class BoundaryTests
     }
 
     // The Orleans JSON serializer omits default values and appends to existing collections.
-    private static string? WhyUnstorable(Type type, string path, HashSet<Type> seen)
+    private static string? FindSerializationProblem(Type type, string path, HashSet<Type> seen)
     {
         if (Nullable.GetUnderlyingType(type) is { } inner)
         {
-            return WhyUnstorable(inner, path, seen);
+            return FindSerializationProblem(inner, path, seen);
         }
 
-        if (Scalars.Contains(type) || type == typeof(byte[]) || type.IsEnum || !seen.Add(type))
+        if (s_scalars.Contains(type) || type == typeof(byte[]) || type.IsEnum || !seen.Add(type))
         {
             return null;
         }
@@ -193,23 +195,23 @@ public sealed class BoundaryTests
         {
             var parts = type.IsArray ? [type.GetElementType()!] : type.GetGenericArguments();
             return parts
-                .Select(part => WhyUnstorable(part, $"{path}[]", seen))
+                .Select(part => FindSerializationProblem(part, $"{path}[]", seen))
                 .FirstOrDefault(reason => reason is not null);
         }
 
-        var made = type.GetConstructor(Type.EmptyTypes) is { } constructor ? constructor.Invoke(null) : null;
+        var instance = type.GetConstructor(Type.EmptyTypes) is { } constructor ? constructor.Invoke(null) : null;
         foreach (var property in Properties(type))
         {
             if (
-                made is not null
+                instance is not null
                 && property.SetMethod is not null
-                && !IsDefault(property.GetValue(made), property.PropertyType)
+                && !IsDefault(property.GetValue(instance), property.PropertyType)
             )
             {
                 return $"{path}.{property.Name} is initialized to a non-default value.";
             }
 
-            if (WhyUnstorable(property.PropertyType, $"{path}.{property.Name}", seen) is { } reason)
+            if (FindSerializationProblem(property.PropertyType, $"{path}.{property.Name}", seen) is { } reason)
             {
                 return reason;
             }

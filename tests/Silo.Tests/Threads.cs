@@ -8,10 +8,10 @@ namespace Actors.Silo.Tests;
 /// </summary>
 internal static class Threads
 {
-    private const int AtOnce = 128;
+    private const int MinThreads = 128;
 
 #pragma warning disable CA2255 // A module initializer is the only hook that runs before all tests.
     [ModuleInitializer]
 #pragma warning restore CA2255
-    internal static void Provide() => ThreadPool.SetMinThreads(AtOnce, AtOnce);
+    internal static void RaiseMinimum() => ThreadPool.SetMinThreads(MinThreads, MinThreads);
 }

@@ -10,8 +10,8 @@ public static class AlarmHost
 {
     /// <summary>Builds the host.</summary>
     /// <param name="arguments">Command-line settings, the same as for a silo.</param>
-    /// <param name="holdsGrains">True for a silo, false for a cluster client.</param>
-    public static IHost Build(string[] arguments, bool holdsGrains)
+    /// <param name="isSilo">True for a silo, false for a cluster client.</param>
+    public static IHost Build(string[] arguments, bool isSilo)
     {
         var builder = Host.CreateApplicationBuilder(arguments);
         var database = builder.Configuration["ConnectionStrings:Actors"]
@@ -23,7 +23,7 @@ public static class AlarmHost
             exclusive: true
         );
         var cluster = new ClusterOptions { Endpoint = builder.Configuration["Cluster:Endpoint"] };
-        if (holdsGrains)
+        if (isSilo)
         {
             builder.AddClusterSilo(cluster, redis: null);
             builder.Services.Configure<ReminderOptions>(reminders =>

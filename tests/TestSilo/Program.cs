@@ -8,5 +8,5 @@ if (args is [SqliteWriter.Command, var folder])
 }
 
 // Runs a silo that hosts the test-only grains.
-using var host = AlarmHost.Build(args, holdsGrains: true);
+using var host = AlarmHost.Build(args, isSilo: true);
 await host.RunAsync();

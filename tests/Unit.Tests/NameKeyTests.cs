@@ -3,12 +3,12 @@ namespace Actors.Unit.Tests;
 public sealed class NameKeyTests
 {
     [Fact]
-    public void Of_TheSpellingsOfAName_AreEqual_AndNoOthers()
+    public void Keys_AreEqualOnlyForSpellingsOfTheSameName()
     {
         var names = JsonSerializer.Deserialize<string[][]>(
             File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "names.json"))
         )!;
 
-        Assert.Distinct(names.Select(spellings => Assert.Single(spellings.Select(NameKey.Of).Distinct())));
+        Assert.Distinct(names.Select(spellings => Assert.Single(spellings.Select(NameKey.From).Distinct())));
     }
 }

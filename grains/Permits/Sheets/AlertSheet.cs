@@ -52,11 +52,11 @@ internal static class AlertSheet
 
             await book.AddRowAsync(
                 [
-                    Workbook.TextOf(alert.Key, text),
-                    Workbook.TextOf(alert.Group.Label, text),
-                    Workbook.TextOf(AlertTexts.French(alert.Code), text),
-                    Workbook.TextOf(alert.Instructors, text),
-                    Workbook.LinkTo(DossierLinks.Of(alert.Key), link),
+                    Workbook.CreateTextCell(alert.Key, text),
+                    Workbook.CreateTextCell(alert.Group.Label, text),
+                    Workbook.CreateTextCell(AlertTexts.French(alert.Code), text),
+                    Workbook.CreateTextCell(alert.Instructors, text),
+                    Workbook.CreateLinkCell(DossierLinks.GetUrl(alert.Key), link),
                 ],
                 cancellationToken
             );

@@ -23,9 +23,12 @@ internal static class ReportCharts
         drawings.WorksheetDrawing = new Xdr.WorksheetDrawing();
         foreach (var (index, chart) in charts.Index())
         {
-            var drawn = drawings.AddNewPart<ChartPart>();
-            drawn.ChartSpace = new ChartSpace(new RoundedCorners { Val = false }, Draw(chart, $"'{sheet.Name}'!"));
-            drawings.WorksheetDrawing.Append(Place(chart, (uint)index + 1, drawings.GetIdOfPart(drawn)));
+            var chartPart = drawings.AddNewPart<ChartPart>();
+            chartPart.ChartSpace = new ChartSpace(
+                new RoundedCorners { Val = false },
+                CreateChart(chart, $"'{sheet.Name}'!")
+            );
+            drawings.WorksheetDrawing.Append(CreateAnchor(chart, (uint)index + 1, drawings.GetIdOfPart(chartPart)));
         }
 
         // Print on A4 paper, scaled to the page width.
@@ -48,7 +51,7 @@ internal static class ReportCharts
         );
     }
 
-    private static Xdr.TwoCellAnchor Place(BarChart chart, uint number, string id) =>
+    private static Xdr.TwoCellAnchor CreateAnchor(BarChart chart, uint number, string id) =>
         new(
             new Xdr.FromMarker(
                 new Xdr.ColumnId($"{chart.Left}"),
@@ -86,7 +89,7 @@ internal static class ReportCharts
             new Xdr.ClientData()
         );
 
-    private static Chart Draw(BarChart chart, string sheet)
+    private static Chart CreateChart(BarChart chart, string sheetPrefix)
     {
         var bars = new BarChartSeries(
             new DocumentFormat.OpenXml.Drawing.Charts.Index { Val = 0 },
@@ -103,15 +106,15 @@ internal static class ReportCharts
             ),
             new CategoryAxisData(
                 new StringReference(
-                    new Formula(sheet + chart.Labels),
-                    new StringCache(Points<StringPoint>(chart, bar => bar.Label))
+                    new Formula(sheetPrefix + chart.Labels),
+                    new StringCache(CreatePoints<StringPoint>(chart, bar => bar.Label))
                 )
             ),
             new Values(
                 new NumberReference(
-                    new Formula(sheet + chart.Values),
+                    new Formula(sheetPrefix + chart.Values),
                     new NumberingCache(
-                        Points<NumericPoint>(chart, bar => bar.Value.ToString(CultureInfo.InvariantCulture))
+                        CreatePoints<NumericPoint>(chart, bar => bar.Value.ToString(CultureInfo.InvariantCulture))
                     )
                 )
             )
@@ -173,7 +176,7 @@ internal static class ReportCharts
         );
     }
 
-    private static IEnumerable<OpenXmlElement> Points<TPoint>(
+    private static IEnumerable<OpenXmlElement> CreatePoints<TPoint>(
         BarChart chart,
         Func<(string Label, long Value), string> text
     )

@@ -9,7 +9,7 @@ internal static class ReportSheet
 {
     private const int FirstLinkRow = 4;
 
-    public static string FileName(MonthlyReport report) => $"WIF_{Month(report)}_ud{report.Group.Id}.xlsx";
+    public static string GetFileName(MonthlyReport report) => $"WIF_{FormatMonth(report)}_ud{report.Group.Id}.xlsx";
 
     public static Task WriteAsync(StoredReport stored, Stream output, CancellationToken cancellationToken)
     {
@@ -30,15 +30,21 @@ internal static class ReportSheet
     )
     {
         var styles = new ReportStyles(book);
-        await summary.WriteAsync(book, styles, $"{Month(report)} - Synthèse", cancellationToken);
+        await summary.WriteAsync(book, styles, $"{FormatMonth(report)} - Synthèse", cancellationToken);
         foreach (var (index, keys) in report.Refused.Keys.Chunk(Workbook.MaxRows - FirstLinkRow).Index())
         {
             var suffix = index == 0 ? "" : $" ({index + 1})";
-            await WriteLinksAsync(book, styles, $"{Month(report)} - dossier refusés{suffix}", keys, cancellationToken);
+            await WriteLinksAsync(
+                book,
+                styles,
+                $"{FormatMonth(report)} - dossier refusés{suffix}",
+                keys,
+                cancellationToken
+            );
         }
     }
 
-    private static string Month(MonthlyReport report) => $"{report.Month:yyyy-MM}";
+    private static string FormatMonth(MonthlyReport report) => $"{report.Month:yyyy-MM}";
 
     private static async Task WriteLinksAsync(
         Spreadsheet book,
@@ -61,7 +67,10 @@ internal static class ReportSheet
         await book.AddRowAsync(Array.Empty<Cell>(), cancellationToken);
         foreach (var key in keys)
         {
-            await book.AddRowAsync([default, Workbook.LinkTo(DossierLinks.Of(key), styles.Link)], cancellationToken);
+            await book.AddRowAsync(
+                [default, Workbook.CreateLinkCell(DossierLinks.GetUrl(key), styles.Link)],
+                cancellationToken
+            );
         }
     }
 }
@@ -123,18 +132,24 @@ internal sealed class ReportSummary(MonthlyReport report)
         var lastRow = FirstNationalityRow - 1 + _blocks.Max(block => block.Top.Length);
         var rows = Enumerable.Range(1, lastRow).ToDictionary(row => row, _ => new Cell[s_widths.Length]);
         SetMerged(2, 'B', 'J', "Rapport Mensuel - synthèse", styles.Title);
-        SetPair(4, 'B', "Année", Workbook.TextOf($"{report.Month.Year}", styles.Text));
-        SetPair(5, 'B', "Mois", Workbook.TextOf(FrenchDates.Month(report.Month.Month), styles.Text));
-        SetPair(6, 'B', "Département", Workbook.TextOf(report.Group.Label, styles.Text));
+        SetPair(4, 'B', "Année", Workbook.CreateTextCell($"{report.Month.Year}", styles.Text));
+        SetPair(5, 'B', "Mois", Workbook.CreateTextCell(FrenchDates.Month(report.Month.Month), styles.Text));
+        SetPair(6, 'B', "Département", Workbook.CreateTextCell(report.Group.Label, styles.Text));
         SetPairs(4, 'G', _decisions);
         foreach (var block in _blocks)
         {
-            SetMerged(10, block.Labels, block.End, block.Title, styles.Section);
-            SetPairs(12, block.Labels, [("Acceptées", block.Accepted.Keys.Length)]);
-            SetMerged(14, block.Labels, block.End, "Top 10 des nationalités les plus concernées", styles.Caption);
-            rows[16][block.Labels - 'A'] = new Cell("Nationalité", styles.Header);
-            rows[16][block.Values - 'A'] = new Cell("Nombre", styles.Header);
-            SetPairs(FirstNationalityRow, block.Labels, block.Top);
+            SetMerged(10, block.LabelColumn, block.LastColumn, block.Title, styles.Section);
+            SetPairs(12, block.LabelColumn, [("Acceptées", block.Accepted.Keys.Length)]);
+            SetMerged(
+                14,
+                block.LabelColumn,
+                block.LastColumn,
+                "Top 10 des nationalités les plus concernées",
+                styles.Caption
+            );
+            rows[16][block.LabelColumn - 'A'] = new Cell("Nationalité", styles.Header);
+            rows[16][block.ValueColumn - 'A'] = new Cell("Nombre", styles.Header);
+            SetPairs(FirstNationalityRow, block.LabelColumn, block.Top);
         }
 
         foreach (var (row, cells) in rows)
@@ -150,7 +165,7 @@ internal sealed class ReportSummary(MonthlyReport report)
 
         void SetPair(int row, char column, string label, Cell value)
         {
-            rows[row][column - 'A'] = Workbook.TextOf(label, styles.Text);
+            rows[row][column - 'A'] = Workbook.CreateTextCell(label, styles.Text);
             rows[row][column - 'A' + 1] = value;
         }
 
@@ -174,11 +189,11 @@ internal sealed class ReportSummary(MonthlyReport report)
     }
 
     /// <summary>A four-column section for the accepted permits of one duration category.</summary>
-    private sealed record Block(char Labels, string Title, ReportCount Accepted)
+    private sealed record Block(char LabelColumn, string Title, ReportCount Accepted)
     {
-        public char Values => (char)(Labels + 1);
+        public char ValueColumn => (char)(LabelColumn + 1);
 
-        public char End => (char)(Labels + 3);
+        public char LastColumn => (char)(LabelColumn + 3);
 
         public ImmutableArray<(string Label, long Value)> Top { get; } =
         [
@@ -186,7 +201,9 @@ internal sealed class ReportSummary(MonthlyReport report)
                 .Nationalities.Take(TopNationalities)
                 .Select(item =>
                     (
-                        item.Nationality.Length == 0 ? "non renseignée" : Workbook.Clean(item.Nationality),
+                        item.Nationality.Length == 0
+                            ? "non renseignée"
+                            : Workbook.RemoveInvalidXmlChars(item.Nationality),
                         (long)item.Count
                     )
                 ),
@@ -195,12 +212,12 @@ internal sealed class ReportSummary(MonthlyReport report)
         public BarChart Chart =>
             new(
                 $"{Title} : nationalités",
-                Left: Labels - 'A',
+                Left: LabelColumn - 'A',
                 Top: 39,
-                Right: End - 'A' + 1,
+                Right: LastColumn - 'A' + 1,
                 Bottom: 58,
-                Range(Labels),
-                Range(Values),
+                Range(LabelColumn),
+                Range(ValueColumn),
                 Top
             );
 
@@ -217,13 +234,13 @@ internal sealed class ReportStyles(Spreadsheet book)
             new Style
             {
                 Font = { Bold = true, Size = 16 },
-                Border = Around(BorderStyle.DoubleLine),
+                Border = CreateBorder(BorderStyle.DoubleLine),
                 Alignment = Centred,
             }
         );
 
     public StyleId Section { get; } =
-        book.AddStyle(new Style { Font = { Bold = true, Size = 14 }, Border = Around(BorderStyle.Thin) });
+        book.AddStyle(new Style { Font = { Bold = true, Size = 14 }, Border = CreateBorder(BorderStyle.Thin) });
 
     public StyleId Caption { get; } =
         book.AddStyle(
@@ -249,7 +266,7 @@ internal sealed class ReportStyles(Spreadsheet book)
     private static Alignment Centred =>
         new() { Horizontal = HorizontalAlignment.Center, Vertical = VerticalAlignment.Center };
 
-    private static Border Around(BorderStyle style) =>
+    private static Border CreateBorder(BorderStyle style) =>
         new()
         {
             Left = { BorderStyle = style },

@@ -11,10 +11,10 @@ internal static class Workbook
 
     public const int MaxRows = 1_048_576;
 
-    private const int MaxText = 32_767;
+    private const int MaxTextLength = 32_767;
 
     /// <summary>The maximum length of the address in a <c>HYPERLINK</c> formula.</summary>
-    private const int MaxLink = 255;
+    private const int MaxLinkLength = 255;
 
     private static readonly SpreadCheetahOptions s_options = new()
     {
@@ -58,22 +58,22 @@ internal static class Workbook
     /// Creates a text cell from arbitrary text, truncated to the cell limit. Removes U+FFFE and U+FFFF, the only
     /// characters invalid in XML that SpreadCheetah does not remove.
     /// </summary>
-    public static Cell TextOf(string text, StyleId style) =>
+    public static Cell CreateTextCell(string text, StyleId style) =>
         new(
-            text[..Math.Min(text.Length, MaxText)]
+            text[..Math.Min(text.Length, MaxTextLength)]
                 .Replace("\uFFFE", "", StringComparison.Ordinal)
                 .Replace("\uFFFF", "", StringComparison.Ordinal),
             style
         );
 
     /// <summary>Removes the characters that are invalid in XML.</summary>
-    public static string Clean(string text) =>
+    public static string RemoveInvalidXmlChars(string text) =>
         new([.. text.Where(character => XmlConvert.IsXmlChar(character) || char.IsSurrogate(character))]);
 
     /// <summary>Creates a hyperlink cell, or a text cell if the URL is too long for a link.</summary>
     /// <param name="address">The URL. It must not contain quotation marks, which RFC 3986 does not allow.</param>
-    public static Cell LinkTo(string address, StyleId style) =>
-        address.Length <= MaxLink
+    public static Cell CreateLinkCell(string address, StyleId style) =>
+        address.Length <= MaxLinkLength
             ? new(new Formula($"HYPERLINK(\"{address}\")"), address, style)
-            : TextOf(address, style);
+            : CreateTextCell(address, style);
 }

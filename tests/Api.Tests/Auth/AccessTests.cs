@@ -311,49 +311,49 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
         user                      HUB    NotificationsHub.Forget
         """;
 
-    private static readonly HttpStatusCode[] s_refusals = [HttpStatusCode.Unauthorized, HttpStatusCode.Forbidden];
+    private static readonly HttpStatusCode[] s_deniedStatuses = [HttpStatusCode.Unauthorized, HttpStatusCode.Forbidden];
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task EveryRoute_ForEveryCaller_OpensToWhomItShould()
+    public async Task EveryRoute_ForEveryCaller_EnforcesItsAccessRule()
     {
         using var campaign = await api.NewCampaignAsync();
-        var callers = await CallersAsync(campaign);
+        var callers = await CreateCallersAsync(campaign);
         var rules = Rules(row => row.Method != "HUB");
-        var routes = Routes.Of(api);
+        var routes = Routes.GetAll(api);
         Assert.Empty(routes.Select(route => route.ToString()).Except(rules.Keys));
         Assert.Empty(rules.Keys.Except(routes.Select(route => route.ToString())));
 
-        var wrong = new List<string>();
+        var violations = new List<string>();
         var certificate = await campaign.NewCertificateAsync();
-        var (code, _) = await campaign.LinksAsync(certificate);
+        var (code, _) = await campaign.GetLinksAsync(certificate);
         using var client = api.CreateClient(new() { AllowAutoRedirect = false, HandleCookies = false });
         foreach (var route in routes)
         {
             var rule = rules[route.ToString()];
             foreach (var caller in callers)
             {
-                var status = await AskAsync(client, route, caller, (campaign.Slug, certificate, code));
+                var status = await GetStatusAsync(client, route, caller, (campaign.Slug, certificate, code));
                 // An unknown reader UUID gets 404, so that the response does not reveal which readers exist.
                 var isRefused =
-                    s_refusals.Contains(status)
+                    s_deniedStatuses.Contains(status)
                     || (rule.EndsWith("reader", StringComparison.Ordinal) && status == HttpStatusCode.NotFound);
-                if (isRefused == caller.MayPass(rule) || status >= HttpStatusCode.InternalServerError)
+                if (isRefused == caller.IsAllowedBy(rule) || status >= HttpStatusCode.InternalServerError)
                 {
-                    wrong.Add($"{route} ({rule}) returned {(int)status} to {caller.Name}");
+                    violations.Add($"{route} ({rule}) returned {(int)status} to {caller.Name}");
                 }
             }
         }
 
-        Assert.True(wrong.Count == 0, string.Join('\n', wrong));
+        Assert.True(violations.Count == 0, string.Join('\n', violations));
     }
 
     [Fact]
-    public async Task EveryHubMethod_ForEveryCaller_OpensToWhomItShould()
+    public async Task EveryHubMethod_ForEveryCaller_EnforcesItsAccessRule()
     {
         using var campaign = await api.NewCampaignAsync();
-        var callers = await CallersAsync(campaign);
+        var callers = await CreateCallersAsync(campaign);
         var rules = Rules(row => row.Method == "HUB");
         var hubs = api
             .Services.GetRequiredService<EndpointDataSource>()
@@ -367,33 +367,33 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
             )
             .Where(hub => hub.Path != "/_blazor")
             .ToList();
-        var methods = hubs.SelectMany(hub => MethodsOf(hub.HubType)).ToList();
+        var methods = hubs.SelectMany(hub => GetHubMethods(hub.HubType)).ToList();
         Assert.Equal(
             methods.Order(StringComparer.Ordinal),
             rules.Keys.Select(row => row["HUB ".Length..]).Order(StringComparer.Ordinal)
         );
 
-        var wrong = new List<string>();
+        var violations = new List<string>();
         foreach (var caller in callers)
         {
             // The console's hub accepts any session. Each page and service enforces its own scopes.
-            Assert.Equal(caller.MayPass("token"), await SessionTests.ConnectsAsync(api, caller.Cookie));
+            Assert.Equal(caller.IsAllowedBy("token"), await SessionTests.ConnectsAsync(api, caller.Cookie));
         }
 
         foreach (var (path, hub) in hubs)
         {
             foreach (var caller in callers)
             {
-                var isIn = await EnterAsync(path, caller);
-                wrong.AddRange(
-                    MethodsOf(hub)
-                        .Where(method => isIn != caller.MayPass(rules["HUB " + method]))
-                        .Select(method => $"{method} was {(isIn ? "open" : "closed")} to {caller.Name}")
+                var isAllowed = await CanCallHubAsync(path, caller);
+                violations.AddRange(
+                    GetHubMethods(hub)
+                        .Where(method => isAllowed != caller.IsAllowedBy(rules["HUB " + method]))
+                        .Select(method => $"{method} was {(isAllowed ? "open" : "closed")} to {caller.Name}")
                 );
             }
         }
 
-        Assert.True(wrong.Count == 0, string.Join('\n', wrong));
+        Assert.True(violations.Count == 0, string.Join('\n', violations));
     }
 
     private static Dictionary<string, string> Rules(Func<Route, bool> isWanted) =>
@@ -408,12 +408,12 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
             .Where(row => isWanted(new Route(row.Row[0], row.Row[1])))
             .ToDictionary(row => string.Join(' ', row.Row), row => row.Rule, StringComparer.Ordinal);
 
-    private static IEnumerable<string> MethodsOf(Type hub) =>
+    private static IEnumerable<string> GetHubMethods(Type hub) =>
         hub.GetMethods()
             .Where(method => method.DeclaringType == hub && method.GetBaseDefinition().DeclaringType == hub)
             .Select(method => $"{hub.Name}.{method.Name}");
 
-    private static async Task<HttpStatusCode> AskAsync(
+    private static async Task<HttpStatusCode> GetStatusAsync(
         HttpClient client,
         Route route,
         Caller caller,
@@ -421,7 +421,7 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
     )
     {
         var reader = caller.Reader ?? Guid.NewGuid().ToString();
-        var isReaders =
+        var isReaderRoute =
             route.Pattern.Contains("reader/{uuid}", StringComparison.Ordinal)
             && !route.Pattern.Contains("get-", StringComparison.Ordinal)
             && !route.Pattern.Contains("save-", StringComparison.Ordinal);
@@ -431,7 +431,7 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
                 "campaign" or "slug" => known.Campaign,
                 "code" when route.Pattern.StartsWith("/pointage", StringComparison.Ordinal) => known.Code,
                 "reader" => reader,
-                "uuid" when isReaders => reader,
+                "uuid" when isReaderRoute => reader,
                 "uuid" or "guid" => Guid.NewGuid().ToString(),
                 _ => "1",
             }
@@ -455,12 +455,12 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
         }
 
         request.Content = route.Method is "GET" ? null : new StringContent("{}", Encoding.UTF8, "application/json");
-        using var answer = await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, Stop);
-        return answer.StatusCode;
+        using var response = await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, Stop);
+        return response.StatusCode;
     }
 
     /// <summary>Returns whether the hub accepts calls from the caller. An "unknown method" error counts.</summary>
-    private async Task<bool> EnterAsync(string path, Caller caller)
+    private async Task<bool> CanCallHubAsync(string path, Caller caller)
     {
         try
         {
@@ -469,7 +469,7 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
                 Stop,
                 api.Server.CreateWebSocketClient().ConnectAsync
             );
-            return await IsAnsweredAsync(hub);
+            return await AcceptsCallsAsync(hub);
         }
         catch (InvalidOperationException refused)
             when (refused.Message.Contains("status code: 4", StringComparison.Ordinal))
@@ -479,14 +479,14 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
         }
     }
 
-    private static async Task<bool> IsAnsweredAsync(HubClient hub)
+    private static async Task<bool> AcceptsCallsAsync(HubClient hub)
     {
         try
         {
             await hub.InvokeAsync("NoSuchMethod", Stop);
             return true;
         }
-        catch (HubException answer) when (!answer.Message.Contains("closed", StringComparison.Ordinal))
+        catch (HubException response) when (!response.Message.Contains("closed", StringComparison.Ordinal))
         {
             return true;
         }
@@ -499,7 +499,7 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
         }
     }
 
-    private async Task<IReadOnlyList<Caller>> CallersAsync(TallyCampaign campaign)
+    private async Task<IReadOnlyList<Caller>> CreateCallersAsync(TallyCampaign campaign)
     {
         using var other = await api.NewCampaignAsync();
         using var minted = await campaign.Staff.PostAsync("/api/users/ada/tokens".ToUri(), content: null, Stop);
@@ -562,7 +562,7 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
         string? Cookie = null
     )
     {
-        public bool MayPass(string rule) =>
+        public bool IsAllowedBy(string rule) =>
             rule switch
             {
                 "anyone" => true,

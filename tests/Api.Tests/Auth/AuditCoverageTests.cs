@@ -56,7 +56,7 @@ public sealed class AuditCoverageTests(AuditApi api) : IClassFixture<AuditApi>
     [InlineData("/qrcode/{slug}/save-certificate/", """{"data":{"name":"Lovelace"}}""")]
     [InlineData("/api/campaigns/{slug}/certificates", """[{"data":{"name":"Lovelace"}}]""")]
     [InlineData("/api/users/Lovelace/tokens", "")]
-    public async Task Issue_ByAProgram_LeavesARecordWithoutPersonalData(string route, string body)
+    public async Task Issue_WithAnApiToken_LeavesARecordWithoutPersonalData(string route, string body)
     {
         using var campaign = await api.NewCampaignAsync();
         var (client, id) = await CreateAdminAsync();
@@ -72,7 +72,7 @@ public sealed class AuditCoverageTests(AuditApi api) : IClassFixture<AuditApi>
     [Theory]
     [InlineData("PUT", "/api/dossiers/123-456789")]
     [InlineData("POST", "/api/dossiers/import")]
-    public async Task SaveDossier_ByAProgram_LeavesARecord(string method, string path)
+    public async Task SaveDossier_WithAnApiToken_LeavesARecord(string method, string path)
     {
         var (client, id) = await CreateAdminAsync();
         using var request = new HttpRequestMessage(HttpMethod.Parse(method), path);
@@ -91,11 +91,11 @@ public sealed class AuditCoverageTests(AuditApi api) : IClassFixture<AuditApi>
         await campaign.NewCertificateAsync();
         var reader = await campaign.NewReaderAsync(new { name = "program", offline_roster = true });
 
-        await TallyCampaign.DataAsync(
+        await TallyCampaign.ReadDataAsync(
             await campaign.Page.GetAsync($"/pointage/certificates?uuid={reader}".ToUri(), Stop)
         );
 
-        var record = Assert.Single(await ReadRecordsAsync($"reader {await campaign.PublicIdAsync(reader)}"));
+        var record = Assert.Single(await ReadRecordsAsync($"reader {await campaign.GetPublicIdAsync(reader)}"));
         Assert.DoesNotContain(reader, record.ToJsonString(), StringComparison.Ordinal);
     }
 

@@ -8,7 +8,7 @@ public sealed class AuditFloodTests(AuditFloodTests.Server server) : IClassFixtu
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Refusals_InAFloodWithVaryingPaths_AreCountedAndHideNoOtherKind()
+    public async Task DeniedRequests_InAFloodWithVaryingPaths_AreSummarizedWithoutHidingOtherEvents()
     {
         var api = server.Api;
         using var client = api.CreateClient();
@@ -25,7 +25,7 @@ public sealed class AuditFloodTests(AuditFloodTests.Server server) : IClassFixtu
         var log = await RestartAndReadAsync(api);
         Assert.Equal("403", Assert.Single(log, line => line.What == "DELETE /api/tokens/victim").Outcome);
         var flood = log.Where(line => line.What.StartsWith("GET /api/campaigns/", StringComparison.Ordinal)).ToList();
-        Assert.Equal(250, flood.Sum(CountOf));
+        Assert.Equal(250, flood.Sum(GetEventCount));
         Assert.InRange(flood.Count, 2, 210);
     }
 
@@ -41,12 +41,12 @@ public sealed class AuditFloodTests(AuditFloodTests.Server server) : IClassFixtu
         }
 
         var guesses = (await RestartAndReadAsync(api)).Where(line => line.What == "guess tokens").ToList();
-        Assert.Equal(400, guesses.Sum(CountOf));
+        Assert.Equal(400, guesses.Sum(GetEventCount));
         Assert.InRange(guesses.Count, 2, 300);
     }
 
     [Fact]
-    public async Task Tickets_IssuedByAProgram_AreCountedAtShutdown()
+    public async Task Tickets_IssuedWithAnApiToken_AreSummarizedAtShutdown()
     {
         var api = server.Api;
         using var client = api.CreateClient();
@@ -59,7 +59,7 @@ public sealed class AuditFloodTests(AuditFloodTests.Server server) : IClassFixtu
 
         var log = await RestartAndReadAsync(api);
         var records = log.Where(line => line.What.StartsWith("POST /qrcode/", StringComparison.Ordinal)).ToList();
-        Assert.Equal(30, records.Sum(CountOf));
+        Assert.Equal(30, records.Sum(GetEventCount));
         Assert.InRange(records.Count, 2, 3);
     }
 
@@ -95,14 +95,14 @@ public sealed class AuditFloodTests(AuditFloodTests.Server server) : IClassFixtu
     }
 
     /// <summary>A summary begins with its count, such as "150 more".</summary>
-    private static int CountOf(AuditLine line) =>
+    private static int GetEventCount(AuditEntry line) =>
         line.About.Split(' ') is [var count, "more", ..] ? int.Parse(count, CultureInfo.InvariantCulture) : 1;
 
-    private static async Task<IReadOnlyList<AuditLine>> RestartAndReadAsync(ApiServer api)
+    private static async Task<IReadOnlyList<AuditEntry>> RestartAndReadAsync(ApiServer api)
     {
         await api.RestartAsync();
         using var admin = api.CreateClient();
-        return (await admin.GetFromJsonAsync<AuditAnswer>("/api/audit?limit=1000", Stop))!.Events;
+        return (await admin.GetFromJsonAsync<AuditResponse>("/api/audit?limit=1000", Stop))!.Events;
     }
 
     /// <summary>Each test that uses this server floods a different kind of event.</summary>

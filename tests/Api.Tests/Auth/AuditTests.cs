@@ -3,16 +3,20 @@ namespace Actors.Api.Tests.Auth;
 /// <summary>Tests the contents and paging of the audit log.</summary>
 public sealed class AuditTests(AuditApi api) : IClassFixture<AuditApi>
 {
-    private static readonly string[] AuditRead = ["audit.read"];
+    private static readonly string[] s_auditRead = ["audit.read"];
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Audit_OfTokensAndWrongOnes_SaysWhoDidWhatWithoutSecrets()
+    public async Task Audit_AfterTokenOperationsAndAnInvalidToken_RecordsCallerAndActionWithoutSecrets()
     {
         using var admin = api.CreateClientWith();
-        using var made = await admin.PostAsJsonAsync("/api/tokens", new { name = "auditor", scopes = AuditRead }, Stop);
-        var token = await made.ReadJsonAsync();
+        using var created = await admin.PostAsJsonAsync(
+            "/api/tokens",
+            new { name = "auditor", scopes = s_auditRead },
+            Stop
+        );
+        var token = await created.ReadJsonAsync();
         var id = (string)token["id"]!;
         var secret = (string)token["token"]!;
         using var wrong = api.CreateClientWith("act_wrong_one");
@@ -24,10 +28,12 @@ public sealed class AuditTests(AuditApi api) : IClassFixture<AuditApi>
 
         var log = await ReadAllAsync(auditor);
 
-        Assert.Contains(log, line => Is(line, "admin (", "POST /api/tokens", $"auditor ({id}): audit.read", "201"));
-        Assert.Contains(log, line => Is(line, "", "guess tokens", "", "wrong"));
-        Assert.Contains(log, line => Is(line, $"auditor ({id})", $"DELETE /api/tokens/{id}", "", "403"));
-        Assert.Contains(log, line => Is(line, "admin (", "DELETE /api/tokens/unknown", "", "404"));
+        Assert.Contains(log, line =>
+            Matches(line, "admin (", "POST /api/tokens", $"auditor ({id}): audit.read", "201")
+        );
+        Assert.Contains(log, line => Matches(line, "", "guess tokens", "", "wrong"));
+        Assert.Contains(log, line => Matches(line, $"auditor ({id})", $"DELETE /api/tokens/{id}", "", "403"));
+        Assert.Contains(log, line => Matches(line, "admin (", "DELETE /api/tokens/unknown", "", "404"));
         Assert.DoesNotContain(log, line =>
             line.ToJsonString().Contains(secret, StringComparison.Ordinal)
             || line.ToJsonString().Contains("act_wrong_one", StringComparison.Ordinal)
@@ -38,14 +44,14 @@ public sealed class AuditTests(AuditApi api) : IClassFixture<AuditApi>
     [InlineData("cursor=x")]
     [InlineData("limit=0")]
     [InlineData("limit=1001")]
-    public async Task Audit_OfWhatIsNone_IsRefused(string query)
+    public async Task Audit_WithAnInvalidQuery_ReturnsBadRequest(string query)
     {
         using var admin = api.CreateClientWith();
-        using var answer = await admin.GetAsync($"/api/audit?{query}".ToUri(), Stop);
-        await answer.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
+        using var response = await admin.GetAsync($"/api/audit?{query}".ToUri(), Stop);
+        await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
     }
 
-    private static bool Is(JsonNode line, string who, string what, string about, string outcome) =>
+    private static bool Matches(JsonNode line, string who, string what, string about, string outcome) =>
         ((string)line["who"]!).StartsWith(who, StringComparison.Ordinal)
         && (string)line["what"]! == what
         && (string)line["about"]! == about

@@ -3,7 +3,7 @@ namespace Actors.Api.Tests.Auth;
 /// <summary>Browsers attach cached Basic credentials to cross-site requests, so the API must reject those.</summary>
 public sealed class CrossSiteTests(SharedApiFactory api)
 {
-    private const string Act = "/api/20190501/alerts/sync-all";
+    private const string ActionPath = "/api/20190501/alerts/sync-all";
 
     private static readonly string s_password =
         "Basic " + Convert.ToBase64String(Encoding.UTF8.GetBytes($"staff:{ApiFactory.AdminToken}"));
@@ -15,10 +15,10 @@ public sealed class CrossSiteTests(SharedApiFactory api)
     [InlineData("Sec-Fetch-Site", "same-site")]
     [InlineData("Origin", "https://elsewhere.example")]
     [InlineData("Origin", "null")]
-    public async Task PasswordOfABrowser_OnARequestOfAnotherSite_OpensNothing(string header, string value)
+    public async Task BasicCredentials_OnACrossSiteRequest_AreRejected(string header, string value)
     {
-        using var answer = await SendAsync(HttpMethod.Post, Act, (header, value));
-        Assert.Equal(HttpStatusCode.Unauthorized, answer.StatusCode);
+        using var response = await SendAsync(HttpMethod.Post, ActionPath, (header, value));
+        Assert.Equal(HttpStatusCode.Unauthorized, response.StatusCode);
         using var form = await SendAsync(HttpMethod.Delete, "/api/20190501/alerts", (header, value));
         Assert.Equal(HttpStatusCode.Unauthorized, form.StatusCode);
 
@@ -35,13 +35,13 @@ public sealed class CrossSiteTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task PasswordOfABrowser_OnItsOwnRequests_OpensWhatItShould()
+    public async Task BasicCredentials_OnSameOriginRequestsAndNavigations_AreAccepted()
     {
-        using var script = await SendAsync(HttpMethod.Post, Act);
+        using var script = await SendAsync(HttpMethod.Post, ActionPath);
         Assert.Equal(HttpStatusCode.OK, script.StatusCode);
         using var page = await SendAsync(
             HttpMethod.Post,
-            Act,
+            ActionPath,
             ("Sec-Fetch-Site", "same-origin"),
             ("Origin", "http://localhost")
         );

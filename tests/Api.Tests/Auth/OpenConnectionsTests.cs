@@ -5,12 +5,12 @@ namespace Actors.Api.Tests.Auth;
 
 public sealed class OpenConnectionsTests
 {
-    private static readonly TimeSpan Lifetime = TimeSpan.FromHours(1);
+    private static readonly TimeSpan s_lifetime = TimeSpan.FromHours(1);
 
     private readonly FakeTimeProvider _clock = new();
 
     [Fact]
-    public async Task UsersToken_WhenItExpires_EndsItsConnectionsAlone()
+    public async Task UserToken_WhenItExpires_ClosesOnlyItsOwnConnections()
     {
         var store = TestStorage.Open<TokenStore>();
         using var open = new OpenConnections(
@@ -22,11 +22,11 @@ public sealed class OpenConnectionsTests
         );
         var expired = new TaskCompletionSource();
         var other = new TaskCompletionSource();
-        open.Add("expired", new UserCredential("ada", _clock.GetUtcNow() + Lifetime), expired.SetResult);
-        open.Add("other", new UserCredential("ada", _clock.GetUtcNow() + (2 * Lifetime)), other.SetResult);
+        open.Add("expired", new UserCredential("ada", _clock.GetUtcNow() + s_lifetime), expired.SetResult);
+        open.Add("other", new UserCredential("ada", _clock.GetUtcNow() + (2 * s_lifetime)), other.SetResult);
         await open.StartAsync(TestContext.Current.CancellationToken);
 
-        _clock.Advance(Lifetime);
+        _clock.Advance(s_lifetime);
         await Eventually.TrueAsync(() =>
         {
             // The service creates its one-second timer on another thread, possibly after the clock has moved.

@@ -49,7 +49,7 @@ public sealed class OpenIdConnectTests(OidcSites sites) : IClassFixture<OidcSite
     }
 
     [Fact]
-    public async Task SignIn_WithAChallengeKeptForLong_IsRefused()
+    public async Task SignIn_WithAStaleChallenge_IsRefused()
     {
         var site = await sites.GetAsync(new(AlwaysSendsAuthTime: true));
         using var browser = new ProviderBrowser(site.Api);
@@ -83,7 +83,7 @@ public sealed class OpenIdConnectTests(OidcSites sites) : IClassFixture<OidcSite
     }
 
     [Fact]
-    public async Task SignOut_ByDefault_LeadsToTheProviderWithAHintAndNoUnregisteredAddress()
+    public async Task SignOut_ByDefault_RedirectsToTheProviderWithAnIdTokenHintAndNoReturnUrl()
     {
         var site = await sites.GetAsync(new());
         using var browser = new ProviderBrowser(site.Api);

@@ -12,7 +12,7 @@ public sealed class SessionTests(SharedApiFactory api)
     [InlineData("POST", "/api/20190501/alerts/sync-all", "same-origin", 401)]
     [InlineData("GET", "/hubs/terminals", "same-origin", 401)]
     [InlineData("GET", "/console/tokens", "cross-site", 200)]
-    public async Task Cookie_OpensPagesAndTheirDownloads_AndChangesNothing(
+    public async Task Cookie_OnEachKindOfRequest_AuthorizesOnlyPagesAndSameOriginReads(
         string method,
         string path,
         string site,
@@ -20,7 +20,7 @@ public sealed class SessionTests(SharedApiFactory api)
     ) => Assert.Equal(status, await StatusAsync(await SignInAsync(api), method, path, site));
 
     [Fact]
-    public async Task AnotherSite_NeitherConnects_NorSignsInOrOut()
+    public async Task CrossSiteRequest_ToConnectSignInOrSignOut_IsRejected()
     {
         var cookie = await SignInAsync(api);
         await StatusAsync(cookie, "POST", "/console/sign-out", "same-site");
@@ -31,7 +31,7 @@ public sealed class SessionTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task Cookie_IsNoToken_AndIsWorthlessAfterSigningOut()
+    public async Task Cookie_AsABearerTokenOrAfterSignOut_IsRejected()
     {
         var cookie = await SignInAsync(api);
         using var thief = api.CreateClientWith(cookie.Split('=')[1]);
@@ -59,18 +59,18 @@ public sealed class SessionTests(SharedApiFactory api)
     [InlineData("//elsewhere.example/console/", "/console")]
     [InlineData("https://elsewhere.example", "/console")]
     [InlineData("/console/\r\nX: é", "/console")]
-    public async Task SignIn_LeadsToTheConsoleOnly(string next, string location)
+    public async Task SignIn_WithANextUrl_RedirectsOnlyWithinTheConsole(string next, string location)
     {
-        using var answer = await PostTokenAsync(
+        using var response = await PostTokenAsync(
             api,
             ApiFactory.AdminToken,
             $"https://localhost/console/sign-in?next={Uri.EscapeDataString(next)}"
         );
 
-        Assert.Equal(location, answer.Headers.Location!.OriginalString);
+        Assert.Equal(location, response.Headers.Location!.OriginalString);
         Assert.Matches(
             "^__Host-actors-session=.*; secure; samesite=lax; httponly$",
-            answer.Headers.GetValues("Set-Cookie").Single()
+            response.Headers.GetValues("Set-Cookie").Single()
         );
     }
 
@@ -79,17 +79,17 @@ public sealed class SessionTests(SharedApiFactory api)
     [InlineData("offset=-1", "'offset'")]
     [InlineData("sort=id;drop", "time, who")]
     [InlineData("from=01/07/2027", "ISO 8601")]
-    public async Task List_WithAWrongQuery_NamesIt(string query, string words)
+    public async Task List_WithAnInvalidQuery_ExplainsTheError(string query, string expectedDetail)
     {
         using var client = api.CreateClientWith();
-        using var answer = await client.GetAsync($"/api/audit/search?{query}".ToUri(), Stop);
+        using var response = await client.GetAsync($"/api/audit/search?{query}".ToUri(), Stop);
 
-        Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
-        Assert.Contains(words, (string?)(await answer.ReadJsonAsync())["detail"], StringComparison.Ordinal);
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
+        Assert.Contains(expectedDetail, (string?)(await response.ReadJsonAsync())["detail"], StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Log_OfATextWithNul_HasItWithout()
+    public async Task Audit_WithANulCharacter_StripsIt()
     {
         var audit = api.Services.GetRequiredService<Api.Auth.AuditTrail>();
         var caller = new Api.Auth.Caller("1", "Ada", ["admin"]);
@@ -103,12 +103,12 @@ public sealed class SessionTests(SharedApiFactory api)
     /// <summary>Signs in with the token of a client, or the administrator's, and returns the cookie.</summary>
     internal static async Task<string> SignInAsync(ApiFactory api, HttpClient? owner = null)
     {
-        using var answer = await PostTokenAsync(
+        using var response = await PostTokenAsync(
             api,
             owner?.DefaultRequestHeaders.Authorization!.Parameter ?? ApiFactory.AdminToken,
             "http://localhost/console/sign-in"
         );
-        return answer.Headers.GetValues("Set-Cookie").Single().Split(';')[0];
+        return response.Headers.GetValues("Set-Cookie").Single().Split(';')[0];
     }
 
     internal static async Task<bool> ConnectsAsync(ApiFactory api, string? cookie, string origin = "http://localhost")
@@ -150,7 +150,7 @@ public sealed class SessionTests(SharedApiFactory api)
                 { "Sec-Fetch-Mode", "navigate" },
             },
         };
-        using var answer = await client.SendAsync(request, Stop);
-        return (int)answer.StatusCode;
+        using var response = await client.SendAsync(request, Stop);
+        return (int)response.StatusCode;
     }
 }

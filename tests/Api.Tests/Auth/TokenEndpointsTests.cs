@@ -2,20 +2,24 @@ namespace Actors.Api.Tests.Auth;
 
 public sealed class TokenEndpointsTests(SharedApiFactory api)
 {
-    private static readonly string[] TallyRead = ["tally.read"];
+    private static readonly string[] s_tallyRead = ["tally.read"];
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Create_KnownScope_AnswersTheSecretOnce()
+    public async Task Create_KnownScope_ReturnsTheSecretOnce()
     {
         using var client = api.CreateClientWith();
-        using var answer = await client.PostAsJsonAsync("/api/tokens", new { name = "gate", scopes = TallyRead }, Stop);
+        using var response = await client.PostAsJsonAsync(
+            "/api/tokens",
+            new { name = "gate", scopes = s_tallyRead },
+            Stop
+        );
 
-        Assert.Equal(HttpStatusCode.Created, answer.StatusCode);
-        Assert.True(answer.Headers.CacheControl!.NoStore);
-        var created = await answer.ReadJsonAsync();
+        Assert.Equal(HttpStatusCode.Created, response.StatusCode);
+        Assert.True(response.Headers.CacheControl!.NoStore);
+        var created = await response.ReadJsonAsync();
         Assert.StartsWith("act_", (string?)created["token"], StringComparison.Ordinal);
-        Assert.Equal($"/api/tokens/{created["id"]}", answer.Headers.Location!.ToString());
+        Assert.Equal($"/api/tokens/{created["id"]}", response.Headers.Location!.ToString());
 
         var list = await client.GetStringAsync("/api/tokens".ToUri(), Stop);
         Assert.Contains((string)created["id"]!, list, StringComparison.Ordinal);
@@ -26,29 +30,29 @@ public sealed class TokenEndpointsTests(SharedApiFactory api)
     public async Task Create_UnknownScope_IsInvalid()
     {
         using var client = api.CreateClientWith();
-        using var answer = await client.PostAsJsonAsync(
+        using var response = await client.PostAsJsonAsync(
             "/api/tokens",
             new { name = "gate", scopes = new[] { "tally.raed" } },
             Stop
         );
 
-        var problem = await answer.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
+        var problem = await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
         Assert.Contains("tally.raed", problem["errors"]!["scopes"]![0]!.ToString(), StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("""{"name":"","scopes":["admin"]}""", "name")]
     [InlineData("""{"name":"a","scopes":[]}""", "scopes")]
-    public async Task Create_EmptyMember_IsInvalidAndNamed(string body, string member)
+    public async Task Create_EmptyField_ReturnsAnErrorForThatField(string body, string member)
     {
         using var client = api.CreateClientWith();
-        using var answer = await client.PostAsync(
+        using var response = await client.PostAsync(
             "/api/tokens".ToUri(),
             new StringContent(body, null, "application/json"),
             Stop
         );
 
-        var problem = await answer.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
+        var problem = await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
         Assert.NotNull(problem["errors"]![member]);
     }
 
@@ -56,20 +60,20 @@ public sealed class TokenEndpointsTests(SharedApiFactory api)
     public async Task Use_WithoutToken_IsChallenged()
     {
         using var client = api.CreateClient();
-        using var answer = await client.GetAsync("/api/tokens".ToUri(), Stop);
+        using var response = await client.GetAsync("/api/tokens".ToUri(), Stop);
 
-        await answer.ShouldBeProblemAsync(HttpStatusCode.Unauthorized, "unauthenticated");
-        Assert.Equal("Bearer realm=\"actors\"", answer.Headers.WwwAuthenticate.ToString());
+        await response.ShouldBeProblemAsync(HttpStatusCode.Unauthorized, "unauthenticated");
+        Assert.Equal("Bearer realm=\"actors\"", response.Headers.WwwAuthenticate.ToString());
     }
 
     [Fact]
     public async Task Use_WrongToken_IsInvalidToken()
     {
         using var client = api.CreateClientWith("act_wrong");
-        using var answer = await client.GetAsync("/api/tokens".ToUri(), Stop);
+        using var response = await client.GetAsync("/api/tokens".ToUri(), Stop);
 
-        await answer.ShouldBeProblemAsync(HttpStatusCode.Unauthorized, "unauthenticated");
-        Assert.Contains("invalid_token", answer.Headers.WwwAuthenticate.ToString(), StringComparison.Ordinal);
+        await response.ShouldBeProblemAsync(HttpStatusCode.Unauthorized, "unauthenticated");
+        Assert.Contains("invalid_token", response.Headers.WwwAuthenticate.ToString(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -77,24 +81,24 @@ public sealed class TokenEndpointsTests(SharedApiFactory api)
     {
         using var admin = api.CreateClientWith();
         using var client = api.CreateClientWith(await CreateAsync(admin));
-        using var answer = await client.GetAsync("/api/tokens".ToUri(), Stop);
+        using var response = await client.GetAsync("/api/tokens".ToUri(), Stop);
 
-        var problem = await answer.ShouldBeProblemAsync(HttpStatusCode.Forbidden, "missing_scope");
+        var problem = await response.ShouldBeProblemAsync(HttpStatusCode.Forbidden, "missing_scope");
         Assert.Equal("admin", (string?)problem["scope"]);
-        Assert.Contains("scope=\"admin\"", answer.Headers.WwwAuthenticate.ToString(), StringComparison.Ordinal);
+        Assert.Contains("scope=\"admin\"", response.Headers.WwwAuthenticate.ToString(), StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Use_AccessTokenInQuery_OpensHubsOnly()
+    public async Task Use_AccessTokenInQueryOutsideHubs_IsUnauthorized()
     {
         using var client = api.CreateClient();
-        using var answer = await client.GetAsync($"/api/tokens?access_token={ApiFactory.AdminToken}".ToUri(), Stop);
+        using var response = await client.GetAsync($"/api/tokens?access_token={ApiFactory.AdminToken}".ToUri(), Stop);
 
-        Assert.Equal(HttpStatusCode.Unauthorized, answer.StatusCode);
+        Assert.Equal(HttpStatusCode.Unauthorized, response.StatusCode);
     }
 
     [Fact]
-    public async Task Revoke_Token_EndsItAtOnce()
+    public async Task Revoke_Token_TakesEffectImmediately()
     {
         using var admin = api.CreateClientWith();
         using var created = await admin.PostAsJsonAsync(
@@ -116,7 +120,11 @@ public sealed class TokenEndpointsTests(SharedApiFactory api)
 
     private static async Task<string> CreateAsync(HttpClient admin)
     {
-        using var answer = await admin.PostAsJsonAsync("/api/tokens", new { name = "gate", scopes = TallyRead }, Stop);
-        return (string)(await answer.ReadJsonAsync())["token"]!;
+        using var response = await admin.PostAsJsonAsync(
+            "/api/tokens",
+            new { name = "gate", scopes = s_tallyRead },
+            Stop
+        );
+        return (string)(await response.ReadJsonAsync())["token"]!;
     }
 }

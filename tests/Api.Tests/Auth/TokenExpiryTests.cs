@@ -8,7 +8,7 @@ public sealed class TokenExpiryTests(ClockedApi api) : IClassFixture<ClockedApi>
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Token_AfterItsExpiry_OpensNoRouteSessionOrConnection()
+    public async Task Token_AfterItsExpiry_LosesAccessToRoutesSessionsAndConnections()
     {
         using var admin = api.CreateClientWith();
         var token = await CreateAsync(admin, "admin", api.Now + s_lifetime);

@@ -6,7 +6,7 @@ public sealed class TokenGuessTests
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Get_GoodTokenFromAnAddressThatGuesses_IsAnswered()
+    public async Task Get_ValidTokenFromARateLimitedAddress_Succeeds()
     {
         await using var api = new ClockedApi();
         api.Settings["Limits:Misses"] = "2";
@@ -25,7 +25,7 @@ public sealed class TokenGuessTests
         }
 
         using var staff = api.CreateClientWith();
-        using var answer = await staff.GetAsync("/api/tokens".ToUri(), Stop);
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
+        using var response = await staff.GetAsync("/api/tokens".ToUri(), Stop);
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
     }
 }

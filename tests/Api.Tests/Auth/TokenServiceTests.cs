@@ -13,31 +13,31 @@ public sealed class TokenServiceTests
     [Fact]
     public async Task Create_Token_StoresItsHashOnly()
     {
-        var (token, secret) = await Service().CreateAsync("gate", [Scopes.TallyRead], new("test"), Stop);
+        var (token, secret) = await CreateService().CreateAsync("gate", [Scopes.TallyRead], new("test"), Stop);
 
         Assert.Equal(32, token.Hash.Length);
         Assert.True(secret.Length >= 46);
-        Assert.Equal(token.Id, (await Service().FindAsync(secret, Stop))!.Id);
+        Assert.Equal(token.Id, (await CreateService().FindAsync(secret, Stop))!.Id);
     }
 
     [Fact]
-    public async Task Find_RevokedByAnotherProcess_EndsWithTheCache()
+    public async Task Find_RevokedByAnotherProcess_ReturnsNullAfterTheCacheExpires()
     {
-        var service = Service();
+        var service = CreateService();
         var (token, secret) = await service.CreateAsync("gate", [Scopes.TallyRead], new("test"), Stop);
         Assert.NotNull(await service.FindAsync(secret, Stop));
         await _store.RevokeAsync(token.Id, _time.GetUtcNow(), Stop);
 
         Assert.NotNull(await service.FindAsync(secret, Stop));
-        _time.Advance(TokenService.CacheTime);
+        _time.Advance(TokenService.CacheDuration);
         Assert.Null(await service.FindAsync(secret, Stop));
     }
 
     [Fact]
-    public async Task Find_CachedTokenThatExpires_EndsBeforeTheCache()
+    public async Task Find_CachedTokenThatExpires_ReturnsNullBeforeTheCacheExpires()
     {
-        var service = Service();
-        var lifetime = TokenService.CacheTime / 2;
+        var service = CreateService();
+        var lifetime = TokenService.CacheDuration / 2;
         var (_, secret) = await service.CreateAsync("gate", [], new("test", _time.GetUtcNow() + lifetime), Stop);
         Assert.NotNull(await service.FindAsync(secret, Stop));
 
@@ -47,27 +47,27 @@ public sealed class TokenServiceTests
     }
 
     [Fact]
-    public async Task Find_KeyOfThisRun_IsAdminWithoutAnyToken() =>
-        Assert.Equal([Scopes.Admin], (await Service().FindAsync(_machine.Secret, Stop))!.Scopes);
+    public async Task Find_MachineKey_ReturnsAdminWithoutAStoredToken() =>
+        Assert.Equal([Scopes.Admin], (await CreateService().FindAsync(_machine.Secret, Stop))!.Scopes);
 
     [Theory]
     [InlineData("")]
     [InlineData("act_unknown")]
-    public async Task Find_UnknownSecret_IsNobody(string secret) =>
-        Assert.Null(await Service().FindAsync(secret, Stop));
+    public async Task Find_UnknownSecret_ReturnsNull(string secret) =>
+        Assert.Null(await CreateService().FindAsync(secret, Stop));
 
     [Fact]
-    public async Task Find_SecretLongerThanAny_IsNobody() =>
-        Assert.Null(await Service().FindAsync(new string('a', 100_000), Stop));
+    public async Task Find_OverlongSecret_ReturnsNull() =>
+        Assert.Null(await CreateService().FindAsync(new string('a', 100_000), Stop));
 
     [Fact]
-    public async Task CreateFirstAdmin_Twice_MakesOne()
+    public async Task CreateFirstAdmin_Twice_CreatesOnlyOne()
     {
-        var service = Service();
+        var service = CreateService();
 
         Assert.True(await service.CreateFirstAdminAsync(TokenSecret.Create(), Stop));
         Assert.False(await service.CreateFirstAdminAsync(TokenSecret.Create(), Stop));
     }
 
-    private TokenService Service() => new(_store, uses: null!, _machine, audit: null!, _time);
+    private TokenService CreateService() => new(_store, uses: null!, _machine, audit: null!, _time);
 }

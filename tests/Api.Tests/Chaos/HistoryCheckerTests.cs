@@ -3,83 +3,87 @@ namespace Actors.Api.Tests.Chaos;
 /// <summary>The history checker must detect each kind of violation and report no false positives.</summary>
 public sealed class HistoryCheckerTests
 {
-    private static readonly Guid Certificate = Guid.NewGuid();
-    private static readonly Guid One = Guid.NewGuid();
-    private static readonly Guid Two = Guid.NewGuid();
+    private static readonly Guid s_certificate = Guid.NewGuid();
+    private static readonly Guid s_one = Guid.NewGuid();
+    private static readonly Guid s_two = Guid.NewGuid();
 
     [Fact]
-    public void Check_OneFirstAndADuplicateRepeated_IsFine() =>
+    public void Check_RetriedFirstScanAndADuplicate_ReportsNothing() =>
         Assert.Empty(
             HistoryChecker.Check(
-                [Told(One, "first"), Told(Two, "duplicate"), Told(One, "first")],
-                [Kept(One, "first"), Kept(Two, "duplicate")]
+                [Acknowledged(s_one, "first"), Acknowledged(s_two, "duplicate"), Acknowledged(s_one, "first")],
+                [Stored(s_one, "first"), Stored(s_two, "duplicate")]
             )
         );
 
     [Fact]
-    public void Check_AScanInTheLogThatNobodyWasToldOf_IsFine() =>
-        Assert.Empty(HistoryChecker.Check([], [Kept(One, "first"), Kept(Two, "unconfirmed")]));
+    public void Check_StoredScanThatWasNeverAcknowledged_ReportsNothing() =>
+        Assert.Empty(HistoryChecker.Check([], [Stored(s_one, "first"), Stored(s_two, "unconfirmed")]));
 
     [Fact]
-    public void Check_AnAcknowledgedScanMissing_TellsALostWrite() =>
-        Assert.Equal([ViolationKind.LostWrite], Kinds([Told(One, "first")], []));
+    public void Check_AcknowledgedScanMissing_ReportsALostWrite() =>
+        Assert.Equal([ViolationKind.LostWrite], Kinds([Acknowledged(s_one, "first")], []));
 
     [Fact]
-    public void Check_AnAcknowledgedScanStoredForAnotherCertificate_TellsALostWrite() =>
+    public void Check_AcknowledgedScanStoredForAnotherCertificate_ReportsALostWrite() =>
         Assert.Equal(
             [ViolationKind.LostWrite],
-            Kinds([Told(One, "first")], [new StoredScan(Guid.NewGuid(), One, "first")])
+            Kinds([Acknowledged(s_one, "first")], [new StoredScan(Guid.NewGuid(), s_one, "first")])
         );
 
     [Fact]
-    public void Check_AScanTwiceInTheLog_TellsIt() =>
+    public void Check_ScanTwiceInTheLog_ReportsStoredTwice() =>
         Assert.Equal(
             [ViolationKind.StoredTwice],
-            Kinds([Told(One, "first")], [Kept(One, "first"), Kept(One, "first")])
+            Kinds([Acknowledged(s_one, "first")], [Stored(s_one, "first"), Stored(s_one, "first")])
         );
 
     [Fact]
-    public void Check_TwoScansToldFirst_TellsADoubleFirst() =>
+    public void Check_TwoScansAcknowledgedAsFirst_ReportsADoubleFirst() =>
         Assert.Contains(
             ViolationKind.DoubleFirst,
-            Kinds([Told(One, "first"), Told(Two, "first")], [Kept(One, "first"), Kept(Two, "duplicate")])
+            Kinds(
+                [Acknowledged(s_one, "first"), Acknowledged(s_two, "first")],
+                [Stored(s_one, "first"), Stored(s_two, "duplicate")]
+            )
         );
 
     [Fact]
-    public void Check_TwoScansStoredAsFirst_TellsADoubleFirst() =>
+    public void Check_TwoScansStoredAsFirst_ReportsADoubleFirst() =>
         Assert.Equal(
             [ViolationKind.DoubleFirst],
-            Kinds([Told(One, "first")], [Kept(One, "first"), Kept(Two, "first")])
+            Kinds([Acknowledged(s_one, "first")], [Stored(s_one, "first"), Stored(s_two, "first")])
         );
 
     [Fact]
-    public void Check_FirstOfflineAndFirstOnline_IsNotWhatWasAnsweredOnline() =>
+    public void Check_FirstOfflineAndFirstOnline_ReportsNoDoubleFirst() =>
         Assert.Empty(
             HistoryChecker
                 .Check(
-                    [Told(One, "first"), Told(Two, "first") with { IsOnline = false }],
-                    [Kept(One, "first"), Kept(Two, "first") with { Certificate = Guid.NewGuid() }]
+                    [Acknowledged(s_one, "first"), Acknowledged(s_two, "first") with { IsOnline = false }],
+                    [Stored(s_one, "first"), Stored(s_two, "first") with { Certificate = Guid.NewGuid() }]
                 )
                 .Where(violation => violation.Kind is ViolationKind.DoubleFirst)
         );
 
     [Fact]
-    public void Check_AnotherAnswerToTheSameScan_TellsIt() =>
+    public void Check_DifferentResponsesToTheSameScan_ReportsOutcomeChanged() =>
         Assert.Equal(
             [ViolationKind.OutcomeChanged],
-            Kinds([Told(One, "duplicate"), Told(One, "first")], [Kept(One, "first")])
+            Kinds([Acknowledged(s_one, "duplicate"), Acknowledged(s_one, "first")], [Stored(s_one, "first")])
         );
 
     [Theory]
     [InlineData("duplicate")]
     [InlineData("unconfirmed")]
-    public void Check_StoredOtherwiseThanAnswered_TellsIt(string stored) =>
-        Assert.Equal([ViolationKind.OutcomeChanged], Kinds([Told(One, "first")], [Kept(One, stored)]));
+    public void Check_StoredOutcomeDiffersFromTheResponse_ReportsOutcomeChanged(string stored) =>
+        Assert.Equal([ViolationKind.OutcomeChanged], Kinds([Acknowledged(s_one, "first")], [Stored(s_one, stored)]));
 
-    private static AnsweredScan Told(Guid id, string outcome) => new(Certificate, id, outcome, IsOnline: true);
+    private static ObservedScan Acknowledged(Guid id, string outcome) =>
+        new(s_certificate, id, outcome, IsOnline: true);
 
-    private static StoredScan Kept(Guid id, string outcome) => new(Certificate, id, outcome);
+    private static StoredScan Stored(Guid id, string outcome) => new(s_certificate, id, outcome);
 
-    private static IEnumerable<ViolationKind> Kinds(AnsweredScan[] answers, StoredScan[] log) =>
-        HistoryChecker.Check(answers, log).Select(violation => violation.Kind);
+    private static IEnumerable<ViolationKind> Kinds(ObservedScan[] responses, StoredScan[] log) =>
+        HistoryChecker.Check(responses, log).Select(violation => violation.Kind);
 }

@@ -63,7 +63,7 @@ public sealed class AdministrationConsoleTests(ConsoleHost host)
         await using var page = await host.OpenAsync("/console/settings");
 
         await page.FillAsync("Search", "mail:password");
-        page.ShouldHaveRow("Mail:Password", SettingsInForce.Mask);
+        page.ShouldHaveRow("Mail:Password", EffectiveSettings.Mask);
         await page.FillAsync("Search", ConsoleHost.MailPassword);
         page.ShouldShow("Nothing matches.");
     }

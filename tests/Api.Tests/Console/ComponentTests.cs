@@ -81,7 +81,7 @@ public sealed class ComponentTests(ConsoleHost host)
     [InlineData("1e3", 1000)]
     [InlineData("10.0", 10)]
     [InlineData("", null)]
-    public async Task Field_OfANumber_ParsesWhatABrowserSends(string typed, int? expected)
+    public async Task NumberField_WithBrowserInput_ParsesTheValue(string typed, int? expected)
     {
         int? value = -1;
         await using var page = await host.RenderAsync<Field<int?>>(field =>

@@ -32,7 +32,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
 
     private NavigationManager Navigation => _context.Services.GetRequiredService<NavigationManager>();
 
-    private IElement Front => _root.FindAll("dialog") is [.., var dialog] ? dialog : _root.Find("main");
+    private IElement ActiveContainer => _root.FindAll("dialog") is [.., var dialog] ? dialog : _root.Find("main");
 
     public static async Task<ConsolePage> OpenAsync<TRoot>(
         IServiceProvider api,
@@ -52,18 +52,18 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     }
 
     /// <summary>Returns the visible text of each element that matches a CSS selector.</summary>
-    public string[] Texts(string selector) => [.. _root.FindAll(selector).Select(TextOf)];
+    public string[] Texts(string selector) => [.. _root.FindAll(selector).Select(GetText)];
 
     /// <summary>Returns the value of a figure or of an entry in a description list.</summary>
     public string Value(string name) =>
-        TextOf(FindOne(_root.FindAll("dt").Where(term => TextOf(term) == name), name).NextElementSibling!);
+        GetText(FindOne(_root.FindAll("dt").Where(term => GetText(term) == name), name).NextElementSibling!);
 
     public IElement Field(string label) =>
-        FindOne(Front.QuerySelectorAll("[name]").Where(field => field.GetAttribute("name") == label), label);
+        FindOne(ActiveContainer.QuerySelectorAll("[name]").Where(field => field.GetAttribute("name") == label), label);
 
-    public void ShouldShow(string text) => Assert.True(Shows(text), $"'{text}' is not in: {TextOf(Front)}");
+    public void ShouldShow(string text) => Assert.True(Shows(text), $"'{text}' is not in: {GetText(ActiveContainer)}");
 
-    public bool Shows(string text) => Contains(Front, text);
+    public bool Shows(string text) => Contains(ActiveContainer, text);
 
     /// <summary>Asserts that exactly one table row contains all the texts.</summary>
     public void ShouldHaveRow(params string[] texts) =>
@@ -81,10 +81,10 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
         ActAsync(async () =>
         {
             var scope = within is null
-                ? Front
+                ? ActiveContainer
                 : FindOne(_root.FindAll("tbody tr, section.card").Where(part => Contains(part, within)), within);
             var control = FindOne(
-                scope.QuerySelectorAll("a, button").Where(control => TextOf(control) == label),
+                scope.QuerySelectorAll("a, button").Where(control => GetText(control) == label),
                 label
             );
             if (control.GetAttribute("href") is { } href)
@@ -93,7 +93,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
             }
             else if (control.HasAttribute("data-close"))
             {
-                await Front.TriggerEventAsync("onclose", EventArgs.Empty);
+                await ActiveContainer.TriggerEventAsync("onclose", EventArgs.Empty);
             }
             else
             {
@@ -110,7 +110,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     public Task SelectAsync(string label, string option) =>
         ActAsync(() =>
         {
-            var chosen = FindOne(Field(label).Children.Where(child => TextOf(child) == option), option);
+            var chosen = FindOne(Field(label).Children.Where(child => GetText(child) == option), option);
             return Field(label).ChangeAsync(new ChangeEventArgs { Value = chosen.GetAttribute("value") });
         });
 
@@ -167,7 +167,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
                 await RefreshAsync();
                 return condition();
             },
-            () => $"The page still shows: {TextOf(Front)}"
+            () => $"The page still shows: {GetText(ActiveContainer)}"
         );
 
     /// <summary>Lets the console's own polling loop run until the condition is met.</summary>
@@ -197,15 +197,15 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
         return ValueTask.CompletedTask;
     }
 
-    private static string TextOf(INode node) =>
+    private static string GetText(INode node) =>
         node switch
         {
             IText text => string.Join(' ', text.Data.Split(default(char[]), StringSplitOptions.RemoveEmptyEntries)),
             IElement element when element.HasAttribute("hidden") => "",
-            _ => string.Join(' ', node.ChildNodes.Select(TextOf).Where(text => text is not "")),
+            _ => string.Join(' ', node.ChildNodes.Select(GetText).Where(text => text is not "")),
         };
 
-    private static bool Contains(INode node, string text) => TextOf(node).Contains(text, StringComparison.Ordinal);
+    private static bool Contains(INode node, string text) => GetText(node).Contains(text, StringComparison.Ordinal);
 
     private async Task OpenCircuitAsync(IServiceProvider api, ClaimsPrincipal user, string language)
     {
@@ -247,9 +247,9 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     private Task SendFormAsync(string? button) =>
         ActAsync(() =>
         {
-            var buttons = Front
+            var buttons = ActiveContainer
                 .QuerySelectorAll("[type=submit]")
-                .Where(submit => button is null || TextOf(submit) == button);
+                .Where(submit => button is null || GetText(submit) == button);
             return FindOne(buttons, button ?? "submit button")
                 .Closest("form")!
                 .TriggerEventAsync("onsubmit", EventArgs.Empty);
@@ -260,7 +260,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     private IElement FindOne(IEnumerable<IElement> matches, string description)
     {
         var found = matches.ToList();
-        Assert.True(found.Count == 1, $"Found '{description}' {found.Count} times in: {TextOf(_root.Find("main"))}");
+        Assert.True(found.Count == 1, $"Found '{description}' {found.Count} times in: {GetText(_root.Find("main"))}");
         return found[0];
     }
 }

@@ -14,7 +14,7 @@ public sealed class PermitsConsoleTests(ConsoleHost host)
 
         await page.ClickAsync("Mark handled", within: key);
         await page.ClickAsync("Comment", within: key);
-        await page.FillAsync("Comment, for your colleagues", new string('x', PermitService.MaxComment + 1));
+        await page.FillAsync("Comment, for your colleagues", new string('x', PermitService.MaxCommentLength + 1));
         await page.SubmitInvalidAsync("A comment has 2000 characters at most");
         await page.FillAsync("Comment, for your colleagues", "Seen on <b>Monday</b>");
         await page.SubmitAsync();
@@ -65,7 +65,7 @@ public sealed class PermitsConsoleTests(ConsoleHost host)
 
     private async Task<string> OpenAlertAsync(int number)
     {
-        var dossier = new SampleDossier().Numbered(number).Lasting(starts: null, new DateOnly(2026, 7, 14));
+        var dossier = new SampleDossier().WithNumber(number).WithDates(starts: null, new DateOnly(2026, 7, 14));
         await host.PutAsync($"/api/dossiers/{dossier.Key}", dossier.Json);
         await host.Client.GetUntilAsync($"/api/alerts/search?search={dossier.Key}", alerts =>
             (int?)alerts["total"] == 1

@@ -37,7 +37,7 @@ internal sealed class SampleData
         var message = Assert.Single(await host.ListAsync($"/api/push/messages?search={Name}"));
         values["{reference}"] = message["reference"]!.ToString();
 
-        var dossier = new SampleDossier().Lasting(new DateOnly(2026, 1, 1), ends: null);
+        var dossier = new SampleDossier().WithDates(new DateOnly(2026, 1, 1), ends: null);
         await host.PutAsync($"/api/dossiers/{dossier.Key}", dossier.Json);
 
         var webhook = new

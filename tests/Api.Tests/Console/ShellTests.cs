@@ -71,7 +71,7 @@ public sealed class ShellTests(ConsoleHost host)
 
         Assert.Equal($"Start, {entries}", string.Join(", ", start.Texts("#menu a")));
         Assert.Equal(entries, string.Join(", ", start.Texts("a.card strong")));
-        foreach (var entry in MenuGroup.For(Caller.Of(user)).SelectMany(group => group.Entries))
+        foreach (var entry in MenuGroup.For(Caller.From(user)).SelectMany(group => group.Entries))
         {
             await using var page = await host.OpenAsync($"/console/{entry.Path}", user: user);
             Assert.False(page.Shows("This page is restricted"), entry.Path);

@@ -58,7 +58,7 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
     }
 
     [Fact]
-    public async Task Attendee_ScanUndoneAndCodeRevoked_ChangesWhatTheReaderIsAnswered()
+    public async Task Attendee_ScanUndoneAndCodeRevoked_ChangesTheNextScanOutcome()
     {
         var campaign = await SampleEvent.CreateAsync(host, "undo");
         await campaign.ScanAsync();
@@ -85,7 +85,7 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
     }
 
     [Fact]
-    public async Task Conflict_MarkedAsDealtWith_IsClosed()
+    public async Task Conflict_MarkedAsResolved_IsClosed()
     {
         var campaign = await SampleEvent.CreateAsync(host, "conflict");
         await campaign.ScanAsync();

@@ -26,7 +26,7 @@ public sealed class CacheControlTests(TallyApi api) : IClassFixture<TallyApi>
         var reader = await campaign.NewReaderAsync();
         var cacheable = new SortedSet<string>(StringComparer.Ordinal);
 
-        foreach (var route in Routes.Of(api))
+        foreach (var route in Routes.GetAll(api))
         {
             var path = route.Fill(name =>
                 name switch

@@ -13,21 +13,21 @@ public sealed class FrontTests(SharedApiFactory api)
     public async Task Get_Anything_CarriesTheSecurityHeaders(string path)
     {
         using var client = api.CreateClient();
-        using var answer = await client.GetAsync(path.ToUri(), Stop);
+        using var response = await client.GetAsync(path.ToUri(), Stop);
 
-        var policy = Assert.Single(answer.Headers.GetValues("Content-Security-Policy"));
+        var policy = Assert.Single(response.Headers.GetValues("Content-Security-Policy"));
         Assert.Contains("default-src 'self'", policy, StringComparison.Ordinal);
         Assert.Contains("frame-ancestors 'none'", policy, StringComparison.Ordinal);
         Assert.DoesNotContain("unsafe-inline", policy, StringComparison.Ordinal);
-        Assert.Equal("nosniff", Assert.Single(answer.Headers.GetValues("X-Content-Type-Options")));
-        Assert.Equal("no-referrer", Assert.Single(answer.Headers.GetValues("Referrer-Policy")));
+        Assert.Equal("nosniff", Assert.Single(response.Headers.GetValues("X-Content-Type-Options")));
+        Assert.Equal("no-referrer", Assert.Single(response.Headers.GetValues("Referrer-Policy")));
         Assert.Contains(
             "camera=(self)",
-            Assert.Single(answer.Headers.GetValues("Permissions-Policy")),
+            Assert.Single(response.Headers.GetValues("Permissions-Policy")),
             StringComparison.Ordinal
         );
-        Assert.False(answer.Headers.Contains("Server"));
-        Assert.False(answer.Headers.Contains("Strict-Transport-Security"));
+        Assert.False(response.Headers.Contains("Server"));
+        Assert.False(response.Headers.Contains("Strict-Transport-Security"));
     }
 
     [Theory]
@@ -35,23 +35,23 @@ public sealed class FrontTests(SharedApiFactory api)
     [InlineData("/healthz")]
     [InlineData("/readyz")]
     [InlineData("/openapi/v1.json")]
-    public async Task Head_WhatCanBeRead_IsAnswered(string path)
+    public async Task Head_OnAGetRoute_ReturnsOk(string path)
     {
         using var client = api.CreateClient();
-        using var answer = await client.SendAsync(new HttpRequestMessage(HttpMethod.Head, path.ToUri()), Stop);
+        using var response = await client.SendAsync(new HttpRequestMessage(HttpMethod.Head, path.ToUri()), Stop);
 
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
     }
 
     [Fact]
-    public async Task Get_OverHttps_AsksForHttpsFromNowOn()
+    public async Task Get_OverHttps_SendsHsts()
     {
         using var client = api.CreateClient();
-        using var answer = await client.GetAsync("https://counter.example.org/healthz".ToUri(), Stop);
+        using var response = await client.GetAsync("https://counter.example.org/healthz".ToUri(), Stop);
 
         Assert.Contains(
             "max-age=31536000",
-            Assert.Single(answer.Headers.GetValues("Strict-Transport-Security")),
+            Assert.Single(response.Headers.GetValues("Strict-Transport-Security")),
             StringComparison.Ordinal
         );
     }
@@ -60,10 +60,10 @@ public sealed class FrontTests(SharedApiFactory api)
     public async Task Get_ReadinessOfARunningServer_IsReady()
     {
         using var client = api.CreateClient();
-        using var answer = await client.GetAsync("/readyz".ToUri(), Stop);
+        using var response = await client.GetAsync("/readyz".ToUri(), Stop);
 
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-        var body = await answer.ReadJsonAsync();
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        var body = await response.ReadJsonAsync();
         Assert.Equal("ready", (string?)body["status"]);
         Assert.Equal(["storage", "grains"], body["checks"]!.AsArray().Select(check => (string)check!["name"]!));
     }
@@ -72,9 +72,9 @@ public sealed class FrontTests(SharedApiFactory api)
     public async Task Get_OpenApi_DescribesTokensAndTheirScheme()
     {
         using var client = api.CreateClient();
-        using var answer = await client.GetAsync("/openapi/v1.json".ToUri(), Stop);
+        using var response = await client.GetAsync("/openapi/v1.json".ToUri(), Stop);
 
-        var document = await answer.ReadJsonAsync();
+        var document = await response.ReadJsonAsync();
         Assert.Equal("bearer", (string?)document["components"]!["securitySchemes"]!["Bearer"]!["scheme"]);
         var post = document["paths"]!["/api/tokens"]!["post"]!;
         Assert.Equal("admin", (string?)post["security"]![0]!["Bearer"]![0]);
@@ -83,26 +83,29 @@ public sealed class FrontTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task Get_OpenApi_TellsTheRefusalsOfEachRouteInItsShape()
+    public async Task Get_OpenApi_DocumentsEachRoutesErrorsWithItsMediaType()
     {
         using var client = api.CreateClient();
-        using var answer = await client.GetAsync("/openapi/v1.json".ToUri(), Stop);
+        using var response = await client.GetAsync("/openapi/v1.json".ToUri(), Stop);
 
-        var paths = (await answer.ReadJsonAsync())["paths"]!.AsObject();
+        var paths = (await response.ReadJsonAsync())["paths"]!.AsObject();
         foreach (var (path, operations) in paths.Where(path => path.Key is not ("/healthz" or "/readyz")))
         {
-            var shape =
+            var errorMediaType =
                 path.StartsWith("/api/", StringComparison.Ordinal)
                 || path.StartsWith("/push/", StringComparison.Ordinal)
                     ? "application/problem+json"
                     : "application/json";
             foreach (var (method, operation) in operations!.AsObject())
             {
-                var answers = operation!["responses"]!.AsObject();
-                Assert.True(answers.Any(one => one.Key[0] is '2' or '3'), $"{method} {path} has no success response");
-                Assert.NotNull(answers["503"]);
-                Assert.All(answers.Where(one => one.Key[0] is '4' or '5'), one =>
-                    Assert.Equal([shape], one.Value!["content"]!.AsObject().Select(content => content.Key))
+                var responses = operation!["responses"]!.AsObject();
+                Assert.True(
+                    responses.Any(entry => entry.Key[0] is '2' or '3'),
+                    $"{method} {path} has no success response"
+                );
+                Assert.NotNull(responses["503"]);
+                Assert.All(responses.Where(entry => entry.Key[0] is '4' or '5'), entry =>
+                    Assert.Equal([errorMediaType], entry.Value!["content"]!.AsObject().Select(content => content.Key))
                 );
             }
         }
@@ -115,52 +118,52 @@ public sealed class FrontTests(SharedApiFactory api)
         var device = paths["/push/subscriptions/{id}"]!["patch"]!;
         Assert.Equal(
             ["200", "400", "401", "403", "404", "408", "413", "415", "429", "503"],
-            device["responses"]!.AsObject().Select(one => one.Key).Order(StringComparer.Ordinal)
+            device["responses"]!.AsObject().Select(entry => entry.Key).Order(StringComparer.Ordinal)
         );
         Assert.Equal("UserToken", device["security"]![0]!.AsObject().Single().Key);
         var use = paths["/bbb/{slug}/meeting/{guid}/join/link/{key}"]!["post"]!;
         Assert.Equal(
             ["200", "302", "403", "404", "410", "429", "503"],
-            use["responses"]!.AsObject().Select(one => one.Key).Order(StringComparer.Ordinal)
+            use["responses"]!.AsObject().Select(entry => entry.Key).Order(StringComparer.Ordinal)
         );
         Assert.Equal(
             ["200", "400", "403", "404", "408", "413", "415", "429", "503"],
-            sync["responses"]!.AsObject().Select(one => one.Key).Order(StringComparer.Ordinal)
+            sync["responses"]!.AsObject().Select(entry => entry.Key).Order(StringComparer.Ordinal)
         );
     }
 
     [Theory]
     [InlineData("https", "https://a.example:8443")]
     [InlineData("javascript", "http://a.example:8443")]
-    public void Of_ARequestWithoutPublicUrl_IsHttpOrHttps(string scheme, string expected)
+    public void PublicAddress_WithoutAConfiguredUrl_UsesHttpOrHttps(string scheme, string expected)
     {
         var request = new DefaultHttpContext
         {
             Request = { Scheme = scheme, Host = new HostString("a.example", 8443) },
         }.Request;
 
-        Assert.Equal(expected, new Api.Hosting.PublicAddress(new PublicOptions()).Of(request));
+        Assert.Equal(expected, new Api.Hosting.PublicAddress(new PublicOptions()).GetBaseUrl(request));
     }
 
     [Fact]
-    public async Task Get_Preflight_WithoutOrigins_OpensNothing()
+    public async Task Preflight_WithoutConfiguredOrigins_AllowsNoOrigin()
     {
         using var client = api.CreateClient();
         using var request = new HttpRequestMessage(HttpMethod.Options, "/api/tokens".ToUri());
         request.Headers.Add("Origin", "https://portal.example.org");
         request.Headers.Add("Access-Control-Request-Method", "GET");
-        using var answer = await client.SendAsync(request, Stop);
+        using var response = await client.SendAsync(request, Stop);
 
-        Assert.False(answer.Headers.Contains("Access-Control-Allow-Origin"));
+        Assert.False(response.Headers.Contains("Access-Control-Allow-Origin"));
     }
 
     [Fact]
-    public async Task Get_CrossOrigin_KnownOriginOnly()
+    public async Task Get_CrossOrigin_AllowsOnlyConfiguredOrigins()
     {
         await using var own = new ApiFactory { Settings = { ["Cors:Origins"] = "https://portal.example.org" } };
         using var client = own.CreateClient();
-        Assert.Equal("https://portal.example.org", await AllowedAsync(client, "https://portal.example.org"));
-        Assert.Null(await AllowedAsync(client, "https://evil.example.org"));
+        Assert.Equal("https://portal.example.org", await GetAllowedOriginAsync(client, "https://portal.example.org"));
+        Assert.Null(await GetAllowedOriginAsync(client, "https://evil.example.org"));
     }
 
     [Theory]
@@ -169,7 +172,7 @@ public sealed class FrontTests(SharedApiFactory api)
     [InlineData("/reader.html", "no-cache")]
     [InlineData("/assets/plain.js", "no-cache")]
     public void CacheControl_File_DependsOnItsHash(string path, string expected) =>
-        Assert.Equal(expected, Api.Pages.StaticPages.CacheControl(path));
+        Assert.Equal(expected, Api.Pages.StaticPages.GetCacheControl(path));
 
     [Theory]
     [InlineData(null, "fr")]
@@ -178,7 +181,7 @@ public sealed class FrontTests(SharedApiFactory api)
     [InlineData("de", "fr")]
     [InlineData("en;q=0, fr;q=0.1", "fr")]
     [InlineData(";;;,,,", "fr")]
-    public void Choose_AcceptLanguage_GivesOneOfOurs(string? header, string expected) =>
+    public void Choose_AcceptLanguage_ReturnsASupportedLanguage(string? header, string expected) =>
         Assert.Equal(expected, Api.Pages.Languages.Choose(header));
 
     [Theory]
@@ -195,10 +198,10 @@ public sealed class FrontTests(SharedApiFactory api)
     )]
     [InlineData("/healthz", "/healthz")]
     public void Path_WithAKey_IsMasked(string path, string expected) =>
-        Assert.Equal(expected, Silo.Telemetry.Masking.Keys(path));
+        Assert.Equal(expected, Silo.Telemetry.Masking.MaskSecrets(path));
 
     [Fact]
-    public async Task Demo_ThatNobodyAskedFor_HasNoParts()
+    public async Task DemoRoutes_WhenDemoIsDisabled_ReturnNotFound()
     {
         using var staff = api.CreateClientWith();
         foreach (
@@ -223,20 +226,20 @@ public sealed class FrontTests(SharedApiFactory api)
     {
         await using var running = await ApiServer.StartAsync("--Limits:BodyBytes", "2048");
         using var client = running.CreateClient();
-        using var answer = await client.PostAsync(
+        using var response = await client.PostAsync(
             "/api/tokens".ToUri(),
             new StringContent(new string(' ', 5000), null, "application/json"),
             Stop
         );
 
-        await answer.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "too_large");
+        await response.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "too_large");
     }
 
-    private static async Task<string?> AllowedAsync(HttpClient client, string origin)
+    private static async Task<string?> GetAllowedOriginAsync(HttpClient client, string origin)
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, "/healthz".ToUri());
         request.Headers.Add("Origin", origin);
-        using var answer = await client.SendAsync(request, Stop);
-        return answer.Headers.TryGetValues("Access-Control-Allow-Origin", out var values) ? values.Single() : null;
+        using var response = await client.SendAsync(request, Stop);
+        return response.Headers.TryGetValues("Access-Control-Allow-Origin", out var values) ? values.Single() : null;
     }
 }

@@ -4,7 +4,7 @@ namespace Actors.Api.Tests.Hosting;
 public sealed class ProxyTests(SharedApiFactory withoutProxies)
 {
     [Fact]
-    public async Task Get_ForwardedHeaders_CountFromKnownProxiesOnly()
+    public async Task Get_ForwardedHeaders_AreTrustedOnlyFromKnownProxies()
     {
         await using var api = await ApiServer.StartAsync("--Proxy:Known=192.0.2.7,10.0.0.0/8");
         using var knownAddress = api.CreateClientFrom("192.0.2.7");
@@ -33,8 +33,8 @@ public sealed class ProxyTests(SharedApiFactory withoutProxies)
         request.Headers.Add("X-Forwarded-For", "192.0.2.1");
         request.Headers.Add("X-Forwarded-Proto", "https");
         request.Headers.Add("X-Forwarded-Host", "counter.example.org");
-        using var answer = await client.SendAsync(request, TestContext.Current.CancellationToken);
+        using var response = await client.SendAsync(request, TestContext.Current.CancellationToken);
 
-        return answer.EnsureSuccessStatusCode().Headers.Contains("Strict-Transport-Security");
+        return response.EnsureSuccessStatusCode().Headers.Contains("Strict-Transport-Security");
     }
 }

@@ -5,11 +5,11 @@ public sealed class TimeZoneTests
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Time_WithoutAZone_IsTheOrganisations_AndNoOtherFormatIsGuessed()
+    public async Task Timestamp_WithoutAnOffset_UsesTheConfiguredZoneAndMustBeIso8601()
     {
         await using var api = new ApiFactory { Settings = { ["Permits:TimeZone"] = "Asia/Tokyo" } };
         using var staff = api.CreateClientWith();
-        var dossier = new SampleDossier().Lasting(starts: null, ends: null);
+        var dossier = new SampleDossier().WithDates(starts: null, ends: null);
         var certificate = Guid.NewGuid();
         await SendAsync("PUT /api/campaigns/fair", """{"name":"Fair"}""");
         await SendAsync($"PUT /api/dossiers/{dossier.Key}", dossier.ToString());
@@ -33,10 +33,10 @@ public sealed class TimeZoneTests
                 await SendAsync(route, $$"""{"{{member}}":"01/07/2127 10:00",{{more}}}"""),
                 StringComparison.Ordinal
             );
-            var answer = await SendAsync(route, $$"""{"{{member}}":"2127-07-01 10:00",{{more}}}""");
+            var response = await SendAsync(route, $$"""{"{{member}}":"2127-07-01 10:00",{{more}}}""");
             Assert.Contains(
                 "2127-07-01T01:00:00",
-                shownBy is null ? answer : await SendAsync(shownBy),
+                shownBy is null ? response : await SendAsync(shownBy),
                 StringComparison.Ordinal
             );
         }
@@ -52,8 +52,8 @@ public sealed class TimeZoneTests
         {
             using var request = new HttpRequestMessage(HttpMethod.Parse(route.Split(' ')[0]), route.Split(' ')[1]);
             request.Content = body is null ? null : new StringContent(body, Encoding.UTF8, type);
-            using var answer = await staff.SendAsync(request, Cancel);
-            return await answer.Content.ReadAsStringAsync(Cancel);
+            using var response = await staff.SendAsync(request, Cancel);
+            return await response.Content.ReadAsStringAsync(Cancel);
         }
     }
 }

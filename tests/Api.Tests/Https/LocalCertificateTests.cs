@@ -6,18 +6,18 @@ namespace Actors.Api.Tests.Https;
 
 public sealed class LocalCertificateTests : IDisposable
 {
-    private static readonly MachineNames Names = new(
+    private static readonly MachineNames s_names = new(
         ["localhost", "counter"],
         [IPAddress.Loopback, IPAddress.Parse("192.168.1.7"), IPAddress.Parse("203.0.113.9")]
     );
     private readonly string _folder = Directory.CreateTempSubdirectory("actors-https-").FullName;
     private readonly FakeTimeProvider _time = new(TimeProvider.System.GetUtcNow());
-    private MachineNames _names = Names;
+    private MachineNames _names = s_names;
 
     [Fact]
-    public void Current_FirstUse_IsSignedByTheKeptAuthority()
+    public void Current_FirstUse_IsSignedByTheStoredAuthority()
     {
-        using var certificate = New();
+        using var certificate = CreateCertificate();
         using var chain = Chain(certificate);
 
         Assert.True(
@@ -31,10 +31,10 @@ public sealed class LocalCertificateTests : IDisposable
 
     [Fact]
     [UnsupportedOSPlatform("windows")]
-    public void Current_Files_AreForTheirOwnerAlone()
+    public void Current_KeyFile_IsAccessibleOnlyToItsOwner()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows has no Unix file modes.");
-        using var certificate = New();
+        using var certificate = CreateCertificate();
 
         Assert.NotNull(certificate.Current);
         Assert.Equal(
@@ -46,10 +46,10 @@ public sealed class LocalCertificateTests : IDisposable
     [Fact]
     public void Current_AddressOfAPrivateNetworkChanges_KeepsTheAuthority()
     {
-        using var certificate = New();
+        using var certificate = CreateCertificate();
         var before = certificate.Current;
         var authority = File.ReadAllText(certificate.AuthorityPath);
-        _names = Names with { Addresses = [IPAddress.Parse("10.3.4.5")] };
+        _names = s_names with { Addresses = [IPAddress.Parse("10.3.4.5")] };
         _time.Advance(TimeSpan.FromMinutes(1));
 
         Assert.NotEqual(before.Thumbprint, certificate.Current.Thumbprint);
@@ -58,12 +58,12 @@ public sealed class LocalCertificateTests : IDisposable
     }
 
     [Fact]
-    public void Current_NameThatTheAuthorityMayNotCertify_MakesANewAuthority()
+    public void Current_NameOutsideTheConstraints_CreatesANewAuthority()
     {
-        using var certificate = New();
+        using var certificate = CreateCertificate();
         Assert.NotNull(certificate.Current);
         var authority = File.ReadAllText(certificate.AuthorityPath);
-        _names = Names with { Dns = ["elsewhere.example.org"] };
+        _names = s_names with { Dns = ["elsewhere.example.org"] };
         _time.Advance(TimeSpan.FromMinutes(1));
 
         Assert.True(certificate.Current.MatchesHostname("elsewhere.example.org"));
@@ -71,11 +71,11 @@ public sealed class LocalCertificateTests : IDisposable
     }
 
     [Fact]
-    public void Current_NearItsEnd_IsRenewed()
+    public void Current_NearExpiry_IsRenewed()
     {
-        using var certificate = New();
+        using var certificate = CreateCertificate();
         var before = certificate.Current;
-        _time.Advance(LocalAuthority.CertificateLife - TimeSpan.FromDays(29));
+        _time.Advance(LocalAuthority.CertificateLifetime - TimeSpan.FromDays(29));
 
         Assert.True(certificate.Current.NotAfter > before.NotAfter);
     }
@@ -83,10 +83,10 @@ public sealed class LocalCertificateTests : IDisposable
     [Fact]
     public void Current_AfterARestart_ComesFromTheSameAuthority()
     {
-        using var first = New();
+        using var first = CreateCertificate();
         Assert.NotNull(first.Current);
         var authority = File.ReadAllText(first.AuthorityPath);
-        using var second = New();
+        using var second = CreateCertificate();
         using var chain = Chain(second);
 
         Assert.True(chain.Build(second.Current));
@@ -97,7 +97,7 @@ public sealed class LocalCertificateTests : IDisposable
     public void Issue_NameOutsideTheConstraints_IsNotTrusted()
     {
         var authority = new LocalAuthority(_folder, _time);
-        using var root = authority.OpenOrCreate(Names);
+        using var root = authority.OpenOrCreate(s_names);
         using var stranger = authority.Issue(root, new MachineNames(["bank.example.org"], []));
         using var chain = new X509Chain
         {
@@ -128,5 +128,5 @@ public sealed class LocalCertificateTests : IDisposable
         };
     }
 
-    private LocalCertificate New() => new(new LocalAuthority(_folder, _time), () => _names, _time);
+    private LocalCertificate CreateCertificate() => new(new LocalAuthority(_folder, _time), () => _names, _time);
 }

@@ -17,16 +17,16 @@ public sealed class BodyTimesTests
     [InlineData(0L, 30)]
     [InlineData(1L << 20, 94)]
     [InlineData(256L << 20, 900)]
-    public void Of_ALength_GrowsWithItUpToTheMost(long? length, int seconds) =>
-        Assert.Equal(seconds, BodyTimes.Of(length).TotalSeconds);
+    public void Timeout_ForABodyLength_GrowsUpToTheMaximum(long? length, int seconds) =>
+        Assert.Equal(seconds, BodyTimeouts.GetTimeout(length).TotalSeconds);
 
     [Theory]
     [InlineData("Content-Length: 100\r\n\r\n{\"a\":")]
     [InlineData("Transfer-Encoding: chunked\r\n\r\n5\r\n{\"a\":\r\n")]
-    public async Task Post_BodyThatNeverEnds_IsToldSoAndItsConnectionClosed(string rest)
+    public async Task Post_BodyThatNeverEnds_Returns408AndClosesTheConnection(string rest)
     {
-        var bound = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        await using var app = await StartAsync(bound);
+        var timeoutStarted = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        await using var app = await StartAsync(timeoutStarted);
         using var client = new TcpClient();
         await client.ConnectAsync(IPAddress.Loopback, new Uri(app.Urls.Single()).Port, Stop);
         await client
@@ -37,9 +37,9 @@ public sealed class BodyTimesTests
                 ),
                 Stop
             );
-        await bound.Task.WaitAsync(Stop);
+        await timeoutStarted.Task.WaitAsync(Stop);
 
-        _clock.Advance(BodyTimes.Of(100));
+        _clock.Advance(BodyTimeouts.GetTimeout(100));
 
         using var reader = new StreamReader(client.GetStream());
         Assert.StartsWith("HTTP/1.1 408", await reader.ReadLineAsync(Stop), StringComparison.Ordinal);
@@ -54,23 +54,23 @@ public sealed class BodyTimesTests
     }
 
     [Fact]
-    public async Task Post_SecondRequestAfterTheFirstOnesDeadline_IsAnswered()
+    public async Task Post_AfterThePreviousRequestsDeadline_Succeeds()
     {
         await using var app = await StartAsync();
         using var client = new HttpClient { BaseAddress = new Uri(app.Urls.Single()) };
         for (var i = 0; i < 3; i++)
         {
-            using var answer = await client.PostAsync(
+            using var response = await client.PostAsync(
                 new Uri("/things", UriKind.Relative),
                 new StringContent("{\"a\":1}", Encoding.UTF8, "application/json"),
                 Stop
             );
-            Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-            _clock.Advance(BodyTimes.Most);
+            Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+            _clock.Advance(BodyTimeouts.MaxTimeout);
         }
     }
 
-    private async Task<WebApplication> StartAsync(TaskCompletionSource? bound = null)
+    private async Task<WebApplication> StartAsync(TaskCompletionSource? timeoutStarted = null)
     {
         var builder = WebApplication.CreateSlimBuilder([
             "--urls=http://127.0.0.1:0",
@@ -81,12 +81,12 @@ public sealed class BodyTimesTests
         var app = builder.Build();
         app.UseProblems();
         app.UseRouting();
-        app.UseBodyTimes();
+        app.UseBodyTimeouts();
         app.Use(
             (context, next) =>
             {
                 // UseBodyTimes has started the timeout by now, so the test can advance the clock.
-                bound?.TrySetResult();
+                timeoutStarted?.TrySetResult();
                 return next(context);
             }
         );

@@ -20,8 +20,8 @@ public sealed class BudgetApi : IAsyncLifetime
             services.AddSingleton(_ => new NegotiationLimiter(TimeSpan.FromDays(1)))
         );
         using var staff = Api.CreateClient();
-        using var answer = await staff.PutAsJsonAsync("/api/campaigns/fair".ToUri(), new { name = "Fair" }, Stop);
-        answer.EnsureSuccessStatusCode();
+        using var response = await staff.PutAsJsonAsync("/api/campaigns/fair".ToUri(), new { name = "Fair" }, Stop);
+        response.EnsureSuccessStatusCode();
     }
 
     public async Task<string> CreateReaderAsync(string? validityEnd = null)
@@ -33,8 +33,8 @@ public sealed class BudgetApi : IAsyncLifetime
             enable_tallying = true,
             validity_end = validityEnd,
         };
-        var answer = await staff.PostAsJsonAsync("/qrcode/fair/save-reader".ToUri(), reader, Stop);
-        return (string)(await TallyCampaign.DataAsync(answer))["uuid"]!;
+        var response = await staff.PostAsJsonAsync("/qrcode/fair/save-reader".ToUri(), reader, Stop);
+        return (string)(await TallyCampaign.ReadDataAsync(response))["uuid"]!;
     }
 
     /// <summary>Waits until closed connections have released their bytes and the whole budget is free.</summary>

@@ -15,70 +15,80 @@ public sealed class GuessLimiterTests
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Wait_ManyMisses_BlocksThatAddressUntilTheyFade()
+    public async Task Wait_ManyFailedAttempts_BlocksThatAddressUntilTheyExpire()
     {
-        using var limiter = Limiter(new LimitsOptions { Misses = 3 });
+        using var limiter = CreateLimiter(new LimitsOptions { Misses = 3 });
         await FailAttemptAsync(limiter, From("192.0.2.1"), 3);
 
-        var wait = await limiter.WaitAsync(s_kind, limiter.AskerOf(From("192.0.2.1"), s_kind), Stop);
+        var wait = await limiter.GetRetryAfterAsync(s_kind, limiter.GetRequester(From("192.0.2.1"), s_kind), Stop);
         Assert.NotNull(wait);
-        Assert.Null(await limiter.WaitAsync(s_kind, limiter.AskerOf(From("192.0.2.2"), s_kind), Stop));
-        Assert.Null(await limiter.WaitAsync(GuessKind.Pins, limiter.AskerOf(From("192.0.2.1"), s_kind), Stop));
+        Assert.Null(await limiter.GetRetryAfterAsync(s_kind, limiter.GetRequester(From("192.0.2.2"), s_kind), Stop));
+        Assert.Null(
+            await limiter.GetRetryAfterAsync(GuessKind.Pins, limiter.GetRequester(From("192.0.2.1"), s_kind), Stop)
+        );
 
         _time.Advance(wait.Value);
-        Assert.Null(await limiter.WaitAsync(s_kind, limiter.AskerOf(From("192.0.2.1"), s_kind), Stop));
+        Assert.Null(await limiter.GetRetryAfterAsync(s_kind, limiter.GetRequester(From("192.0.2.1"), s_kind), Stop));
     }
 
     [Fact]
     public async Task Wait_AddressesOfOneIPv6Network_CountAsOne()
     {
-        using var limiter = Limiter(new LimitsOptions { Misses = 2 });
+        using var limiter = CreateLimiter(new LimitsOptions { Misses = 2 });
         await FailAttemptAsync(limiter, From("2001:db8:1:2::1"), 1);
         await FailAttemptAsync(limiter, From("2001:db8:1:2:ffff::9"), 1);
 
-        Assert.NotNull(await limiter.WaitAsync(s_kind, limiter.AskerOf(From("2001:db8:1:2::77"), s_kind), Stop));
-        Assert.Null(await limiter.WaitAsync(s_kind, limiter.AskerOf(From("2001:db8:1:3::1"), s_kind), Stop));
+        Assert.NotNull(
+            await limiter.GetRetryAfterAsync(s_kind, limiter.GetRequester(From("2001:db8:1:2::77"), s_kind), Stop)
+        );
+        Assert.Null(
+            await limiter.GetRetryAfterAsync(s_kind, limiter.GetRequester(From("2001:db8:1:3::1"), s_kind), Stop)
+        );
     }
 
     [Fact]
     public async Task Wait_TokenWithTheScope_IsNeverRefusedAndOthersAreCountedByTheirToken()
     {
-        using var limiter = Limiter(new LimitsOptions { Misses = 2 });
+        using var limiter = CreateLimiter(new LimitsOptions { Misses = 2 });
         await FailAttemptAsync(limiter, From("192.0.2.1", "staff", Scopes.TallyRead), 10);
         await FailAttemptAsync(limiter, From("192.0.2.1", "printer", Scopes.PrintFileSend), 1);
         await FailAttemptAsync(limiter, From("192.0.2.9", "printer", Scopes.PrintFileSend), 1);
 
         Assert.Null(
-            await limiter.WaitAsync(s_kind, limiter.AskerOf(From("192.0.2.1", "staff", Scopes.TallyRead), s_kind), Stop)
-        );
-        Assert.NotNull(
-            await limiter.WaitAsync(
+            await limiter.GetRetryAfterAsync(
                 s_kind,
-                limiter.AskerOf(From("192.0.2.5", "printer", Scopes.PrintFileSend), s_kind),
+                limiter.GetRequester(From("192.0.2.1", "staff", Scopes.TallyRead), s_kind),
                 Stop
             )
         );
-        Assert.Null(await limiter.WaitAsync(s_kind, limiter.AskerOf(From("192.0.2.1"), s_kind), Stop));
+        Assert.NotNull(
+            await limiter.GetRetryAfterAsync(
+                s_kind,
+                limiter.GetRequester(From("192.0.2.5", "printer", Scopes.PrintFileSend), s_kind),
+                Stop
+            )
+        );
+        Assert.Null(await limiter.GetRetryAfterAsync(s_kind, limiter.GetRequester(From("192.0.2.1"), s_kind), Stop));
     }
 
     [Fact]
-    public async Task Judge_FloodOfOneAsker_IsCountedBeforeItIsOver()
+    public async Task Attempt_ConcurrentFloodFromOneCaller_IsLimitedWhileInFlight()
     {
-        using var limiter = Limiter(new LimitsOptions { Misses = 10 });
-        var asker = limiter.AskerOf(From("192.0.2.1"), s_kind);
-        var judged = 0;
+        using var limiter = CreateLimiter(new LimitsOptions { Misses = 10 });
+        var caller = limiter.GetRequester(From("192.0.2.1"), s_kind);
+        var evaluated = 0;
 
         await Task.WhenAll(
             Enumerable
                 .Range(0, 500)
                 .Select(_ =>
-                    limiter.JudgeAsync(
+                    limiter.EvaluateAsync(
                         s_kind,
-                        asker,
-                        about: null,
+                        caller,
+                        target: null,
                         async () =>
                         {
-                            Interlocked.Increment(ref judged);
+                            Interlocked.Increment(ref evaluated);
                             await Task.Yield();
                             return false;
                         },
@@ -88,38 +98,38 @@ public sealed class GuessLimiterTests
                 )
         );
 
-        Assert.InRange(judged, 10, 30);
+        Assert.InRange(evaluated, 10, 30);
     }
 
     [Fact]
-    public async Task Judge_AboutWhatManyStrangersTried_IsSlowerByTwoSecondsAtMost()
+    public async Task Attempt_OnATargetThatManyAddressesTried_IsDelayedByAtMostTwoSeconds()
     {
-        using var limiter = Limiter(new LimitsOptions());
+        using var limiter = CreateLimiter(new LimitsOptions());
         for (var i = 0; i < 5; i++)
         {
-            await JudgeAsync(limiter, $"198.51.100.{i}");
+            await AttemptAsync(limiter, $"198.51.100.{i}");
         }
 
         for (var i = 0; i < 50; i++)
         {
-            var slow = JudgeAsync(limiter, $"203.0.113.{i}");
+            var slow = AttemptAsync(limiter, $"203.0.113.{i}");
             _time.Advance(TimeSpan.FromSeconds(2));
             await slow;
         }
 
-        var holder = JudgeAsync(limiter, "192.0.2.1");
+        var holder = AttemptAsync(limiter, "192.0.2.1");
         Assert.False(holder.IsCompleted);
         _time.Advance(TimeSpan.FromSeconds(2));
         Assert.Null((await holder).Wait);
     }
 
-    private GuessLimiter Limiter(LimitsOptions limits) => new(new AttemptCounter(_time), limits, _time);
+    private GuessLimiter CreateLimiter(LimitsOptions limits) => new(new AttemptCounter(_time), limits, _time);
 
-    private static Task<Guess<bool>> JudgeAsync(GuessLimiter limiter, string address) =>
-        limiter.JudgeAsync(
+    private static Task<GuessResult<bool>> AttemptAsync(GuessLimiter limiter, string address) =>
+        limiter.EvaluateAsync(
             s_kind,
-            limiter.AskerOf(From(address), s_kind),
-            about: "4711",
+            limiter.GetRequester(From(address), s_kind),
+            target: "4711",
             () => Task.FromResult(false),
             static found => !found,
             Stop
@@ -129,7 +139,7 @@ public sealed class GuessLimiterTests
     {
         for (var i = 0; i < times; i++)
         {
-            await limiter.CountAsync(s_kind, limiter.AskerOf(context, s_kind), Stop);
+            await limiter.RecordFailureAsync(s_kind, limiter.GetRequester(context, s_kind), Stop);
         }
     }
 

@@ -3,7 +3,7 @@ namespace Actors.Api.Tests.Limits;
 /// <summary>Tests brute-force protection for short secrets: PINs, union numbers and birth dates.</summary>
 public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
 {
-    private const int Many = 60;
+    private const int MaxGuesses = 60;
     private const string Surname = "LOVELACE";
     private const string Number = "4711";
 
@@ -24,10 +24,10 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
     public void Dispose() => _staff.Dispose();
 
     [Fact]
-    public async Task UnionNumbers_CannotBeTriedOneAfterTheOther_OnWhateverRoute()
+    public async Task UnionNumbers_WhenEnumerated_AreRateLimitedOnEveryRoute()
     {
         using var stranger = _api.CreateClientFrom("192.0.2.2");
-        await UntilRefusedAsync(
+        await GuessUntilRateLimitedAsync(
             i => stranger.GetAsync($"/print/is_union_member?surname={Surname}&number={i}".ToUri(), Stop),
             HttpStatusCode.NotFound
         );
@@ -37,9 +37,9 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
             $"/print/is_union_member?surname={Surname}&number={Number}".ToUri(),
             Stop
         );
-        await ShouldWaitAsync(right);
+        await AssertRateLimitedAsync(right);
         using var file = await RegisterAsync(stranger);
-        await ShouldWaitAsync(file);
+        await AssertRateLimitedAsync(file);
         // Bots treat any JSON object as "yes", so the body must be false instead of an error object.
         using var bot = await stranger.GetAsync(
             $"/print/is_union_member?surname={Surname}&number={Number}&v=1".ToUri(),
@@ -58,11 +58,11 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
     }
 
     [Fact]
-    public async Task RightPin_PardonsNoWrongOnes()
+    public async Task CorrectPin_BetweenWrongOnes_DoesNotResetTheLimit()
     {
         using var stranger = _api.CreateClientFrom("192.0.2.4");
         var pin = await UploadAsync(stranger);
-        await UntilRefusedAsync(
+        await GuessUntilRateLimitedAsync(
             async i =>
             {
                 using var right = await stranger.GetAsync($"/print/file/{pin}".ToUri(), Stop);
@@ -71,18 +71,18 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
             HttpStatusCode.NotFound
         );
         using var after = await stranger.GetAsync($"/print/file/{pin}".ToUri(), Stop);
-        await ShouldWaitAsync(after);
+        await AssertRateLimitedAsync(after);
     }
 
     [Fact]
-    public async Task Strangers_WhoTryManyPins_StopNobodyWhoGivesTheOwnersSurname()
+    public async Task PinGuessing_FromManyAddresses_DoesNotBlockRequestsWithTheOwnersSurname()
     {
         using var owner = _api.CreateClientFrom("192.0.2.5");
         var pin = await UploadAsync(owner);
         foreach (var address in (string[])["192.0.2.6", "192.0.2.7", "192.0.2.8"])
         {
             using var stranger = _api.CreateClientFrom(address);
-            await UntilRefusedAsync(
+            await GuessUntilRateLimitedAsync(
                 i => stranger.GetAsync($"/print/file/GUES{i:00}".ToUri(), Stop),
                 HttpStatusCode.NotFound
             );
@@ -90,18 +90,18 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
 
         using var phone = _api.CreateClientFrom("192.0.2.9");
         using var nameless = await phone.GetAsync($"/print/file/{pin}".ToUri(), Stop);
-        await ShouldWaitAsync(nameless);
+        await AssertRateLimitedAsync(nameless);
         using var wrong = await phone.GetAsync($"/print/file/{pin}?surname=Byron".ToUri(), Stop);
-        await ShouldWaitAsync(wrong);
+        await AssertRateLimitedAsync(wrong);
         using var right = await phone.GetAsync($"/print/file/{pin}?surname=Lovelace".ToUri(), Stop);
         Assert.Equal(HttpStatusCode.OK, right.StatusCode);
         using var page = await phone.GetAsync($"/api/print/files/{pin}?surname=lovelace".ToUri(), Stop);
         Assert.Equal(HttpStatusCode.OK, page.StatusCode);
 
-        using var made = await _staff.PostAsJsonAsync("/api/print/terminals", new { name = "Hall" }, Stop);
+        using var created = await _staff.PostAsJsonAsync("/api/print/terminals", new { name = "Hall" }, Stop);
         await using var terminal = await WindowsTerminal.ConnectAsync(
             _api.BaseAddress,
-            (string)(await made.ReadJsonAsync())["token"]!,
+            (string)(await created.ReadJsonAsync())["token"]!,
             Stop
         );
         var qrToken = (string)(await terminal.ReadUntilAsync("qr_token", Stop))["qr_token"]!;
@@ -110,7 +110,7 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
             new { qr_token = qrToken, files = new[] { pin } },
             Stop
         );
-        await ShouldWaitAsync(unnamed);
+        await AssertRateLimitedAsync(unnamed);
         using var printed = await phone.PostAsJsonAsync(
             "/print/qr",
             new
@@ -125,25 +125,25 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
     }
 
     [Fact]
-    public async Task Strangers_WhoGuessTooMuch_LockOutNoTerminal()
+    public async Task PinGuessing_FromATerminalsAddress_DoesNotLockOutTheTerminal()
     {
         using var anyone = _api.CreateClient(admin: false);
-        using var made = await _staff.PostAsJsonAsync("/api/print/terminals", new { name = "Hall" }, Stop);
+        using var created = await _staff.PostAsJsonAsync("/api/print/terminals", new { name = "Hall" }, Stop);
         using var terminal = _api.CreateClient(admin: false);
-        terminal.DefaultRequestHeaders.Authorization = new("Bearer", (string)(await made.ReadJsonAsync())["token"]!);
+        terminal.DefaultRequestHeaders.Authorization = new("Bearer", (string)(await created.ReadJsonAsync())["token"]!);
 
-        var answered = await UntilRefusedAsync(
+        var allowedGuesses = await GuessUntilRateLimitedAsync(
             i => anyone.GetAsync($"/print/file/GUESS{i % 10}", Stop),
             HttpStatusCode.NotFound
         );
 
-        Assert.Equal(s_pinMisses, answered);
+        Assert.Equal(s_pinMisses, allowedGuesses);
         using var atTerminal = await terminal.GetAsync("/print/file/GUESSX", Stop);
         Assert.Equal(HttpStatusCode.NotFound, atTerminal.StatusCode);
     }
 
     [Fact]
-    public async Task Files_ThatAreGone_AreNoGuessesOfWhoeverAsksForThem()
+    public async Task PinOfADeletedFile_WhenRequested_DoesNotCountAsAFailedAttempt()
     {
         using var anyone = _api.CreateClient(admin: false);
         using var registered = await RegisterAsync(anyone);
@@ -159,23 +159,23 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
     }
 
     [Fact]
-    public async Task Strangers_WhoTryBirthDates_LockNobodyElseOutOfThePermit()
+    public async Task BirthDateGuessing_FromOneAddress_DoesNotLockOutOtherAddresses()
     {
         using var put = await _staff.PutAsJsonAsync(
             "/api/dossiers/123-456789",
-            new SampleDossier().Lasting(new DateOnly(2026, 1, 1), new DateOnly(2100, 1, 1)).Json,
+            new SampleDossier().WithDates(new DateOnly(2026, 1, 1), new DateOnly(2100, 1, 1)).Json,
             Stop
         );
         put.EnsureSuccessStatusCode();
         using var stranger = _api.CreateClientFrom("192.0.2.10");
-        await UntilRefusedAsync(
+        await GuessUntilRateLimitedAsync(
             i => CheckAsync(stranger, $"1980-{1 + (i / 28):00}-{1 + (i % 28):00}"),
             HttpStatusCode.OK
         );
 
         // The limit applies to all permit checks from this address, so another permit is rejected too.
         using var another = await stranger.GetAsync("/api/v1/apt_validity_check/456790/1990-12-10".ToUri(), Stop);
-        await ShouldWaitAsync(another);
+        await AssertRateLimitedAsync(another);
         using var employer = _api.CreateClientFrom("192.0.2.11");
         using var seen = await CheckAsync(employer, "1990-12-10");
         Assert.Equal((HttpStatusCode.OK, "valid"), (seen.StatusCode, (string)(await seen.ReadJsonAsync())["status"]!));
@@ -202,29 +202,32 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
     }
 
     /// <summary>Guesses until the API returns 429, and returns the number of guesses allowed before that.</summary>
-    private static async Task<int> UntilRefusedAsync(Func<int, Task<HttpResponseMessage>> guess, HttpStatusCode wrong)
+    private static async Task<int> GuessUntilRateLimitedAsync(
+        Func<int, Task<HttpResponseMessage>> guess,
+        HttpStatusCode wrong
+    )
     {
-        for (var i = 0; i < Many; i++)
+        for (var i = 0; i < MaxGuesses; i++)
         {
-            using var answer = await guess(i);
-            if (answer.StatusCode == HttpStatusCode.TooManyRequests)
+            using var response = await guess(i);
+            if (response.StatusCode == HttpStatusCode.TooManyRequests)
             {
                 return i;
             }
 
-            Assert.Equal(wrong, answer.StatusCode);
+            Assert.Equal(wrong, response.StatusCode);
         }
 
-        throw new InvalidOperationException($"{Many} wrong guesses were not rate limited.");
+        throw new InvalidOperationException($"{MaxGuesses} wrong guesses were not rate limited.");
     }
 
-    private static async Task ShouldWaitAsync(HttpResponseMessage answer)
+    private static async Task AssertRateLimitedAsync(HttpResponseMessage response)
     {
         Assert.True(
-            answer.StatusCode == HttpStatusCode.TooManyRequests,
-            $"{answer.StatusCode}: {await answer.Content.ReadAsStringAsync(Stop)}"
+            response.StatusCode == HttpStatusCode.TooManyRequests,
+            $"{response.StatusCode}: {await response.Content.ReadAsStringAsync(Stop)}"
         );
-        Assert.True(answer.Headers.RetryAfter?.Delta > TimeSpan.Zero);
+        Assert.True(response.Headers.RetryAfter?.Delta > TimeSpan.Zero);
     }
 
     private static Task<HttpResponseMessage> CheckAsync(HttpClient client, string birthDate) =>

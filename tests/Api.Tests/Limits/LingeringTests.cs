@@ -12,7 +12,7 @@ public sealed class LingeringTests(BudgetApi server)
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Refusal_OfABodyThatIsStillSent_IsReadAfterItsEnd()
+    public async Task ErrorResponse_WhileTheBodyIsStillBeingSent_CanBeReadAfterwards()
     {
         var api = server.Api;
 

@@ -16,7 +16,7 @@ public sealed class SharedAddressTests : IClassFixture<SharedAddressTests.Fixtur
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Ask_KnownReaderBesideAGuesser_IsAnsweredOnEveryRoute()
+    public async Task KnownReader_AtARateLimitedAddress_IsServedOnEveryRoute()
     {
         using var campaign = await _api.NewCampaignAsync();
         var reader = await campaign.NewReaderAsync();
@@ -32,18 +32,18 @@ public sealed class SharedAddressTests : IClassFixture<SharedAddressTests.Fixtur
         Assert.Equal(HttpStatusCode.OK, await StatusAsync(campaign, $"/qrcode/{campaign.Slug}/open-reader/{reader}"));
         Assert.Equal(
             HttpStatusCode.OK,
-            await StatusAsync(campaign, (await campaign.LinksAsync(certificate)).Picture.PathAndQuery)
+            await StatusAsync(campaign, (await campaign.GetLinksAsync(certificate)).Picture.PathAndQuery)
         );
         await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.Scan(certificate) }, since = 0 });
     }
 
     [Fact]
-    public async Task Code_ManyWrongOnesAtOneReader_LimitThatReaderAlone()
+    public async Task Code_ManyWrongCodesAtOneReader_LimitsOnlyThatReader()
     {
         using var campaign = await _api.NewCampaignAsync();
         var clumsy = await campaign.NewReaderAsync();
         var other = await campaign.NewReaderAsync();
-        var (code, _) = await campaign.LinksAsync(await campaign.NewCertificateAsync());
+        var (code, _) = await campaign.GetLinksAsync(await campaign.NewCertificateAsync());
         HttpStatusCode[] expected = [HttpStatusCode.NotFound, HttpStatusCode.NotFound, HttpStatusCode.TooManyRequests];
         foreach (var status in expected)
         {
@@ -60,15 +60,15 @@ public sealed class SharedAddressTests : IClassFixture<SharedAddressTests.Fixtur
     }
 
     [Fact]
-    public async Task Get_WithManyWrongTokens_IsRefusedWithRetryAfterButGoodOnesElsewherePass()
+    public async Task Get_WithManyWrongTokens_Returns429WithRetryAfterExceptOnPublicRoutes()
     {
         using var client = _api.CreateClientWith("act_wrong");
         await client.GetAsync("/api/tokens".ToUri(), Stop);
         await client.GetAsync("/api/tokens".ToUri(), Stop);
-        using var answer = await client.GetAsync("/api/tokens".ToUri(), Stop);
+        using var response = await client.GetAsync("/api/tokens".ToUri(), Stop);
 
-        await answer.ShouldBeProblemAsync(HttpStatusCode.TooManyRequests, "too_many_misses");
-        Assert.True(answer.Headers.RetryAfter!.Delta > TimeSpan.Zero);
+        await response.ShouldBeProblemAsync(HttpStatusCode.TooManyRequests, "too_many_misses");
+        Assert.True(response.Headers.RetryAfter!.Delta > TimeSpan.Zero);
         Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/healthz".ToUri(), Stop)).StatusCode);
     }
 
@@ -80,8 +80,8 @@ public sealed class SharedAddressTests : IClassFixture<SharedAddressTests.Fixtur
 
         foreach (var slug in (string[])["a1", "a2", "a3", campaign.Slug])
         {
-            using var answer = await campaign.Page.GetAsync($"/api/campaigns/{slug}/keys".ToUri(), Stop);
-            statuses.Add((int)answer.StatusCode);
+            using var response = await campaign.Page.GetAsync($"/api/campaigns/{slug}/keys".ToUri(), Stop);
+            statuses.Add((int)response.StatusCode);
         }
 
         Assert.Equal([404, 404, 429, 200], statuses);
@@ -89,9 +89,9 @@ public sealed class SharedAddressTests : IClassFixture<SharedAddressTests.Fixtur
 
     private static async Task<HttpStatusCode> StatusAsync(TallyCampaign campaign, string path)
     {
-        using var answer = await campaign.Page.GetAsync(path.ToUri(), Stop);
-        Assert.Equal(answer.StatusCode == HttpStatusCode.TooManyRequests, answer.Headers.RetryAfter is not null);
-        return answer.StatusCode;
+        using var response = await campaign.Page.GetAsync(path.ToUri(), Stop);
+        Assert.Equal(response.StatusCode == HttpStatusCode.TooManyRequests, response.Headers.RetryAfter is not null);
+        return response.StatusCode;
     }
 
     public sealed class Fixture : IAsyncLifetime

@@ -28,7 +28,7 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
     {
         await StartAsync(string.Format(CultureInfo.InvariantCulture, path, Guid.NewGuid()), declaredBytes, 10);
 
-        Assert.Equal([HttpStatusCode.NotFound], await FirstAnswersAsync(1));
+        Assert.Equal([HttpStatusCode.NotFound], await WaitForStatusesAsync(1));
     }
 
     [Fact]
@@ -38,7 +38,7 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
 
         await StartAsync($"/pointage/?uuid={reader}", 8 * MiB, 10);
 
-        Assert.Equal([HttpStatusCode.Forbidden], await FirstAnswersAsync(1));
+        Assert.Equal([HttpStatusCode.Forbidden], await WaitForStatusesAsync(1));
     }
 
     [Theory]
@@ -48,7 +48,7 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
     {
         await StartAsync(path, declared, sent);
 
-        Assert.Equal([HttpStatusCode.RequestEntityTooLarge], await FirstAnswersAsync(1));
+        Assert.Equal([HttpStatusCode.RequestEntityTooLarge], await WaitForStatusesAsync(1));
     }
 
     [Theory]
@@ -64,7 +64,7 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
             await StartAsync($"/pointage/?uuid={greedy}", declaredBytes, sentBytes);
         }
 
-        AssertUnavailable(await FirstAnswersAsync(3));
+        AssertUnavailable(await WaitForStatusesAsync(3));
         Assert.Equal(HttpStatusCode.OK, await SyncAsync(honest, 7 * MiB));
 
         await CloseConnectionsAsync();
@@ -91,7 +91,7 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
             await StartAsync("/api/notifications", 8 * MiB, 32 << 10, ApiFactory.AdminToken);
         }
 
-        AssertUnavailable(await FirstAnswersAsync(8));
+        AssertUnavailable(await WaitForStatusesAsync(8));
         Assert.Equal(HttpStatusCode.OK, await SyncAsync(honest, padding: 0));
 
         await CloseConnectionsAsync();
@@ -128,7 +128,7 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
         }
 
         // Once the tenth is refused, 1 MiB of the share is left: room for the message, but not for its parsed form.
-        AssertUnavailable(await FirstAnswersAsync(1));
+        AssertUnavailable(await WaitForStatusesAsync(1));
         var padding = new string('x', 300_000);
         var call = $$"""{"type":1,"invocationId":"1","target":"Sync","arguments":[{"events":7,"x":"{{padding}}"}]}""";
 
@@ -144,8 +144,8 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
         using var client = server.Api.CreateClient(admin: false);
         for (var i = 0; i < 1_000; i++)
         {
-            using var answer = await client.PostAsync(route, null, Stop);
-            Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
+            using var response = await client.PostAsync(route, null, Stop);
+            Assert.Equal(HttpStatusCode.OK, response.StatusCode);
         }
 
         using var excess = await client.PostAsync(route, null, Stop);
@@ -172,15 +172,15 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
         using var staff = server.Api.CreateClient();
         using var body = TallyCampaign.Json(start + string.Concat(Enumerable.Repeat(filler, 2 * MiB)), type);
 
-        using var answer = await staff.PostAsync("/api/campaigns/fair/certificates".ToUri(), body, Stop);
+        using var response = await staff.PostAsync("/api/campaigns/fair/certificates".ToUri(), body, Stop);
 
-        var report = await answer.ReadJsonAsync();
+        var report = await response.ReadJsonAsync();
         Assert.False((bool)report["complete"]!);
         Assert.Contains("longer than", (string?)report["refused"]!.AsArray()[^1]!["reason"], StringComparison.Ordinal);
     }
 
-    private static void AssertUnavailable(List<HttpStatusCode> answers) =>
-        Assert.All(answers, status => Assert.Equal(HttpStatusCode.ServiceUnavailable, status));
+    private static void AssertUnavailable(List<HttpStatusCode> statuses) =>
+        Assert.All(statuses, status => Assert.Equal(HttpStatusCode.ServiceUnavailable, status));
 
     private static async Task SendAsync(ClientWebSocket socket, string text)
     {
@@ -232,10 +232,10 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
             await UnfinishedRequest.StartAsync(new Uri(server.Api.BaseAddress, path), declaredBytes, sentBytes, token)
         );
 
-    private async Task<List<HttpStatusCode>> FirstAnswersAsync(int count) =>
+    private async Task<List<HttpStatusCode>> WaitForStatusesAsync(int count) =>
         await Task.WhenEach(_requests.Select(request => request.Status))
             .Take(count)
-            .Select((Task<HttpStatusCode> answer, CancellationToken _) => new ValueTask<HttpStatusCode>(answer))
+            .Select((Task<HttpStatusCode> response, CancellationToken _) => new ValueTask<HttpStatusCode>(response))
             .ToListAsync(Stop)
             .AsTask()
             .WaitAsync(s_timeout, Stop);
@@ -244,7 +244,7 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
     {
         using var page = server.Api.CreateClient(admin: false);
         using var body = TallyCampaign.Json(new string(' ', padding) + """{"events":[]}""");
-        using var answer = await page.PostAsync($"/pointage/?uuid={reader}".ToUri(), body, Stop);
-        return answer.StatusCode;
+        using var response = await page.PostAsync($"/pointage/?uuid={reader}".ToUri(), body, Stop);
+        return response.StatusCode;
     }
 }

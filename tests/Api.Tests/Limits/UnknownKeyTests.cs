@@ -29,8 +29,8 @@ public sealed class UnknownKeyTests(UnknownKeyTests.UnlimitedApi api) : IClassFi
         {
             var code = new string(Random.Shared.GetItems("ACDEFHJKMNPRTVWXY".AsSpan(), 6));
             var address = string.Format(CultureInfo.InvariantCulture, path, Guid.NewGuid(), code, i);
-            using var answer = await client.GetAsync(address.ToUri(), Stop);
-            Assert.Contains((int)answer.StatusCode, (int[])[401, 404]);
+            using var response = await client.GetAsync(address.ToUri(), Stop);
+            Assert.Contains((int)response.StatusCode, (int[])[401, 404]);
         }
 
         Assert.InRange(await management.GetTotalActivationCount(Stop) - before, int.MinValue, Requests / 2);

@@ -9,14 +9,14 @@ public sealed class MailPreviewTests(SharedApiFactory api)
     [InlineData("?format=text", "text/plain", "Subject: Erreur sur votre APT Work In France nº 567890")]
     public async Task Get_Template_IsFilledInWithAnExample(string query, string type, string expected)
     {
-        using var client = api.CreateClientWith(await TokenAsync("permits.read"));
-        using var answer = await client.GetAsync($"/api/mails/alert-103/preview{query}".ToUri(), Stop);
+        using var client = api.CreateClientWith(await CreateTokenAsync("permits.read"));
+        using var response = await client.GetAsync($"/api/mails/alert-103/preview{query}".ToUri(), Stop);
 
-        Assert.Equal((HttpStatusCode.OK, type), (answer.StatusCode, answer.Content.Headers.ContentType?.MediaType));
-        Assert.Contains(expected, await answer.Content.ReadAsStringAsync(Stop), StringComparison.Ordinal);
+        Assert.Equal((HttpStatusCode.OK, type), (response.StatusCode, response.Content.Headers.ContentType?.MediaType));
+        Assert.Contains(expected, await response.Content.ReadAsStringAsync(Stop), StringComparison.Ordinal);
         Assert.Contains(
             "sandbox",
-            Assert.Single(answer.Headers.GetValues("Content-Security-Policy")),
+            Assert.Single(response.Headers.GetValues("Content-Security-Policy")),
             StringComparison.Ordinal
         );
     }
@@ -25,32 +25,36 @@ public sealed class MailPreviewTests(SharedApiFactory api)
     [InlineData("alert-104/preview", HttpStatusCode.NotFound, "alert-103")]
     [InlineData("..%2Falert-103/preview", HttpStatusCode.NotFound, "alert-103")]
     [InlineData("alert-103/preview?format=pdf", HttpStatusCode.BadRequest, "html or text")]
-    public async Task Get_WhatThereIsNot_SaysWhatThereIs(string path, HttpStatusCode status, string expected)
+    public async Task Get_UnknownTemplateOrFormat_ListsTheValidValues(
+        string path,
+        HttpStatusCode status,
+        string expected
+    )
     {
         using var client = api.CreateClientWith();
-        using var answer = await client.GetAsync($"/api/mails/{path}".ToUri(), Stop);
+        using var response = await client.GetAsync($"/api/mails/{path}".ToUri(), Stop);
 
-        Assert.Equal(status, answer.StatusCode);
-        Assert.Contains(expected, await answer.Content.ReadAsStringAsync(Stop), StringComparison.Ordinal);
+        Assert.Equal(status, response.StatusCode);
+        Assert.Contains(expected, await response.Content.ReadAsStringAsync(Stop), StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task Get_TokenWithoutTheScope_IsForbidden()
     {
-        using var client = api.CreateClientWith(await TokenAsync("tally.read"));
-        using var answer = await client.GetAsync("/api/mails/alert-103/preview".ToUri(), Stop);
+        using var client = api.CreateClientWith(await CreateTokenAsync("tally.read"));
+        using var response = await client.GetAsync("/api/mails/alert-103/preview".ToUri(), Stop);
 
-        Assert.Equal(HttpStatusCode.Forbidden, answer.StatusCode);
+        Assert.Equal(HttpStatusCode.Forbidden, response.StatusCode);
     }
 
-    private async Task<string> TokenAsync(string scope)
+    private async Task<string> CreateTokenAsync(string scope)
     {
         using var admin = api.CreateClientWith();
-        using var answer = await admin.PostAsJsonAsync(
+        using var response = await admin.PostAsJsonAsync(
             "/api/tokens".ToUri(),
             new { name = scope, scopes = new[] { scope } },
             Stop
         );
-        return (string)(await answer.Content.ReadFromJsonAsync<JsonNode>(Stop))!["token"]!;
+        return (string)(await response.Content.ReadFromJsonAsync<JsonNode>(Stop))!["token"]!;
     }
 }

@@ -21,7 +21,7 @@ public sealed class TicketMailTests(TicketMailTests.Servers shared) : IClassFixt
     }
 
     [Fact]
-    public async Task Mailing_WithUnusualAddressesAndNames_DeliversOrFailsEachAlone()
+    public async Task Mailing_WithUnusualAddressesAndNames_DeliversOrFailsEachIndependently()
     {
         string[] deliverable =
         [
@@ -100,7 +100,7 @@ public sealed class TicketMailTests(TicketMailTests.Servers shared) : IClassFixt
         api.Settings["Mail:Enabled"] = "false";
         using var campaign = await api.NewCampaignAsync();
         await AddAttendeesAsync(campaign, "ada@example.org");
-        await OrderAsync(campaign);
+        await StartMailingAsync(campaign);
 
         var status = await campaign.Staff.GetUntilAsync("/api/status", report => report["stored"] is not null);
         Assert.Equal(1, (int?)status["stored"]!["ticketMails"]?["waiting"]);
@@ -145,7 +145,7 @@ public sealed class TicketMailTests(TicketMailTests.Servers shared) : IClassFixt
         }
     }
 
-    private static async Task OrderAsync(TallyCampaign campaign)
+    private static async Task StartMailingAsync(TallyCampaign campaign)
     {
         var letter = new { subject = "Ticket for {name}", text = "Hello {name}" };
         using var ordered = await campaign.Staff.PostAsJsonAsync(Route(campaign, "mailing"), letter, Stop);
@@ -154,7 +154,7 @@ public sealed class TicketMailTests(TicketMailTests.Servers shared) : IClassFixt
 
     private static async Task<(int Sent, int Failed)> SendAsync(TallyCampaign campaign)
     {
-        await OrderAsync(campaign);
+        await StartMailingAsync(campaign);
         var mailing = await campaign.Staff.GetUntilAsync(Route(campaign, "mailing"), response =>
             (int)response["counts"]!["queued"]! == 0
         );

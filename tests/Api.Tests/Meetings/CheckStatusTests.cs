@@ -8,7 +8,7 @@ public sealed class CheckStatusTests(SharedApiFactory shared)
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Check_OfEachFault_SaysWhatToDo()
+    public async Task Check_ForEachFault_ReportsTheProblemAndRemedy()
     {
         await using var good = await BbbDouble.StartAsync();
         await using var old = await BbbDouble.StartAsync();
@@ -24,24 +24,24 @@ public sealed class CheckStatusTests(SharedApiFactory shared)
         await using var api = await ApiServer.StartAsync(
             timeouts.Configure,
             [
-                .. Server("a-good", good, good.Secret),
+                .. ServerSettings("a-good", good, good.Secret),
                 "--Bbb:Servers:a-good:Weight=0",
-                .. Server("b-wrong", good, "another"),
-                .. Server("c-rolling", good, "the-next"),
+                .. ServerSettings("b-wrong", good, "another"),
+                .. ServerSettings("c-rolling", good, "the-next"),
                 $"--Bbb:Servers:c-rolling:PreviousSecret={good.Secret}",
-                .. Server("d-old", old, old.Secret),
-                .. Server("e-slow", slow, slow.Secret),
-                .. Server("f-late", late, late.Secret),
-                .. Server("g-page", page, page.Secret),
-                .. Server("h-gone", gone, gone.Secret),
+                .. ServerSettings("d-old", old, old.Secret),
+                .. ServerSettings("e-slow", slow, slow.Secret),
+                .. ServerSettings("f-late", late, late.Secret),
+                .. ServerSettings("g-page", page, page.Secret),
+                .. ServerSettings("h-gone", gone, gone.Secret),
             ]
         );
         using var admin = api.CreateClient();
 
-        using var answer = await admin.GetAsync("/api/meetings/servers".ToUri(), Cancel);
+        using var response = await admin.GetAsync("/api/meetings/servers".ToUri(), Cancel);
 
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-        var servers = await ReadServersAsync(answer);
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        var servers = await ReadServersAsync(response);
         Assert.Equal(
             [
                 ("a-good", true),
@@ -64,12 +64,12 @@ public sealed class CheckStatusTests(SharedApiFactory shared)
             )
         );
         Assert.Equal("previous", (string)servers["c-rolling"]["secret"]!);
-        Says("b-wrong", "secret is wrong", "bbb-conf --secret");
-        Says("d-old", "does not support sha256", "Algorithm to sha1");
-        Says("f-late", "clock differs", "NTP");
-        Says("g-page", "not a valid BigBlueButton response", "before /api");
-        Says("h-gone", "cannot be reached", "Bbb:Servers:h-gone:Url");
-        Assert.DoesNotContain(good.Secret, await answer.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
+        AssertDiagnosis("b-wrong", "secret is wrong", "bbb-conf --secret");
+        AssertDiagnosis("d-old", "does not support sha256", "Algorithm to sha1");
+        AssertDiagnosis("f-late", "clock differs", "NTP");
+        AssertDiagnosis("g-page", "not a valid BigBlueButton response", "before /api");
+        AssertDiagnosis("h-gone", "cannot be reached", "Bbb:Servers:h-gone:Url");
+        Assert.DoesNotContain(good.Secret, await response.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
 
         slow.Fault = BbbFault.Silent;
         var checking = admin.GetAsync("/api/meetings/servers".ToUri(), Cancel);
@@ -77,16 +77,20 @@ public sealed class CheckStatusTests(SharedApiFactory shared)
         using var timedOut = await checking;
         servers = await ReadServersAsync(timedOut);
         Assert.False((bool)servers["e-slow"]["good"]!);
-        Says("e-slow", "timed out", "Bbb:Servers:e-slow:Url");
+        AssertDiagnosis("e-slow", "timed out", "Bbb:Servers:e-slow:Url");
 
         slow.Fault = BbbFault.RedirectToHttps;
         page.Fault = BbbFault.Maintenance;
         using var again = await admin.GetAsync("/api/meetings/servers".ToUri(), Cancel);
         servers = await ReadServersAsync(again);
-        Says("e-slow", $"redirects to https://{slow.Address.Authority}/bigbluebutton/", "Set Bbb:Servers:e-slow:Url");
-        Says("g-page", $"redirects to http://{page.Address.Authority}/maintenance", "bbb-conf --status");
+        AssertDiagnosis(
+            "e-slow",
+            $"redirects to https://{slow.Address.Authority}/bigbluebutton/",
+            "Set Bbb:Servers:e-slow:Url"
+        );
+        AssertDiagnosis("g-page", $"redirects to http://{page.Address.Authority}/maintenance", "bbb-conf --status");
 
-        void Says(string server, string problem, string remedy)
+        void AssertDiagnosis(string server, string problem, string remedy)
         {
             Assert.Contains(problem, (string)servers[server]["problem"]!, StringComparison.Ordinal);
             Assert.Contains(remedy, (string)servers[server]["remedy"]!, StringComparison.Ordinal);
@@ -96,18 +100,18 @@ public sealed class CheckStatusTests(SharedApiFactory shared)
     [Fact]
     public async Task Check_WithoutAToken_IsRefused()
     {
-        using var anyone = shared.CreateClient();
+        using var anonymous = shared.CreateClient();
 
-        using var answer = await anyone.GetAsync("/api/meetings/servers".ToUri(), Cancel);
+        using var response = await anonymous.GetAsync("/api/meetings/servers".ToUri(), Cancel);
 
-        Assert.Equal(HttpStatusCode.Unauthorized, answer.StatusCode);
+        Assert.Equal(HttpStatusCode.Unauthorized, response.StatusCode);
     }
 
-    private static async Task<Dictionary<string, JsonNode>> ReadServersAsync(HttpResponseMessage answer) =>
-        (await answer.ReadJsonAsync())
+    private static async Task<Dictionary<string, JsonNode>> ReadServersAsync(HttpResponseMessage response) =>
+        (await response.ReadJsonAsync())
             .AsArray()
             .ToDictionary(server => (string)server!["name"]!, server => server!, StringComparer.Ordinal);
 
-    private static IEnumerable<string> Server(string name, BbbDouble server, string secret) =>
+    private static IEnumerable<string> ServerSettings(string name, BbbDouble server, string secret) =>
         [$"--Bbb:Servers:{name}:Url={server.Address}", $"--Bbb:Servers:{name}:Secret={secret}"];
 }

@@ -7,11 +7,11 @@ public sealed class ClientLibraryTests(MeetingApi api)
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task JoinUrls_AreTheLibrarysOwn_AndTheServerTakesBoth()
+    public async Task JoinUrls_MatchThoseOfTheLibrary_AndBigBlueButtonAcceptsBoth()
     {
-        var bbb = api.Alone;
-        var visitor = api.Anyone;
-        using var made = await api.Admin.PostAsJsonAsync(
+        var bbb = api.Standalone;
+        var visitor = api.Anonymous;
+        using var created = await api.Admin.PostAsJsonAsync(
             "/bbb/sha1/meeting/".ToUri(),
             new
             {
@@ -25,8 +25,8 @@ public sealed class ClientLibraryTests(MeetingApi api)
             },
             Cancel
         );
-        var meeting = (await made.ReadJsonAsync())["data"]!;
-        var ours = new List<string>();
+        var meeting = (await created.ReadJsonAsync())["data"]!;
+        var actorsUrls = new List<string>();
         foreach (
             var link in (string[])
                 [
@@ -36,25 +36,25 @@ public sealed class ClientLibraryTests(MeetingApi api)
         )
         {
             using var redirect = await visitor.GetAsync(link, Cancel);
-            ours.Add(redirect.Headers.Location!.AbsoluteUri);
+            actorsUrls.Add(redirect.Headers.Location!.AbsoluteUri);
         }
 
-        var theirs = await AskAsync(
+        var libraryUrls = await RunLibraryAsync(
             new
             {
                 host = bbb.Address,
                 secret = bbb.Secret,
-                urls = ours,
+                urls = actorsUrls,
             }
         );
 
-        for (var i = 0; i < ours.Count; i++)
+        for (var i = 0; i < actorsUrls.Count; i++)
         {
-            Assert.Equal(ChecksumOf(ours[i]), ChecksumOf((string)theirs[i]!["same"]!));
-            Assert.Equal(new Uri(ours[i]), new Uri((string)theirs[i]!["same"]!));
-            using var page = await visitor.GetAsync((string)theirs[i]!["own"]!, Cancel);
+            Assert.Equal(GetChecksum(actorsUrls[i]), GetChecksum((string)libraryUrls[i]!["same"]!));
+            Assert.Equal(new Uri(actorsUrls[i]), new Uri((string)libraryUrls[i]!["same"]!));
+            using var page = await visitor.GetAsync((string)libraryUrls[i]!["own"]!, Cancel);
             Assert.Contains("id=\"person\"", await page.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
-            using var own = await visitor.GetAsync(ours[i], Cancel);
+            using var own = await visitor.GetAsync(actorsUrls[i], Cancel);
             Assert.Contains("id=\"person\"", await own.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
         }
 
@@ -64,14 +64,14 @@ public sealed class ClientLibraryTests(MeetingApi api)
         );
     }
 
-    private static string ChecksumOf(string url) =>
+    private static string GetChecksum(string url) =>
         System.Web.HttpUtility.ParseQueryString(new Uri(url).Query)["checksum"]!;
 
-    private static async Task<JsonArray> AskAsync(object question)
+    private static async Task<JsonArray> RunLibraryAsync(object input)
     {
         var (code, output) = await Node.RunAsync(
             "tests/node/bbb-client.mjs",
-            [JsonSerializer.Serialize(question)],
+            [JsonSerializer.Serialize(input)],
             Cancel
         );
         Assert.True(code == 0, output);

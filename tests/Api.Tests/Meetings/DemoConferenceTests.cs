@@ -6,17 +6,17 @@ public sealed class DemoConferenceTests(DemoConferenceTests.Server server) : ICl
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Room_IsEnteredByTheLinks_AndEndedByTheAgent()
+    public async Task Room_IsJoinedThroughTheLinks_AndEndedByTheAgent()
     {
         using var admin = server.Api.CreateClient();
         using var visitor = new HttpClient { BaseAddress = server.Api.BaseAddress };
         visitor.DefaultRequestHeaders.AcceptLanguage.ParseAdd("en");
-        using var made = await admin.PostAsJsonAsync(
+        using var created = await admin.PostAsJsonAsync(
             "/bbb/demo/meeting/".ToUri(),
             new { name = "Demo", idempotent_id = "1" },
             Cancel
         );
-        var meeting = (await made.ReadJsonAsync())["data"]!;
+        var meeting = (await created.ReadJsonAsync())["data"]!;
 
         var agent = await OpenAsync(visitor, (string)meeting["join_agent_url"]!);
         var user = await OpenAsync(visitor, (string)meeting["join_user_url"]! + "?fullName=Ada%20%3Cb%3E");
@@ -25,7 +25,7 @@ public sealed class DemoConferenceTests(DemoConferenceTests.Server server) : ICl
         Assert.Contains("<li>Agent <small>(agent)", user.Page, StringComparison.Ordinal);
         Assert.Contains("End for all", agent.Page, StringComparison.Ordinal);
         Assert.DoesNotContain("End for all", user.Page, StringComparison.Ordinal);
-        await UntilRunningAsync(visitor, meeting, running: true);
+        await WaitForRunningAsync(visitor, meeting, running: true);
 
         // A user cannot end the conference.
         using var refused = await visitor.PostAsync(user.Address.AbsolutePath + "/end", content: null, Cancel);
@@ -38,14 +38,14 @@ public sealed class DemoConferenceTests(DemoConferenceTests.Server server) : ICl
             await visitor.GetStringAsync(user.Address, Cancel),
             StringComparison.Ordinal
         );
-        await UntilRunningAsync(visitor, meeting, running: false);
+        await WaitForRunningAsync(visitor, meeting, running: false);
     }
 
     [Theory]
     [InlineData("/demo/bbb/api/join?meetingID=1&fullName=a&checksum=00")]
     [InlineData("/demo/bbb/api/join")]
     [InlineData("/demo/bbb/room/nobody")]
-    public async Task Room_WithoutASignedLink_IsNotEntered(string path)
+    public async Task Room_WithoutASignedLink_CannotBeJoined(string path)
     {
         using var visitor = new HttpClient { BaseAddress = server.Api.BaseAddress };
         visitor.DefaultRequestHeaders.AcceptLanguage.ParseAdd("en");
@@ -54,19 +54,19 @@ public sealed class DemoConferenceTests(DemoConferenceTests.Server server) : ICl
     }
 
     [Fact]
-    public async Task Server_IsNotSimulatedWhereTheOperatorSaysSo()
+    public async Task DemoServer_WhenDisabled_ReturnsNotFound()
     {
         await using var api = await ApiServer.StartAsync("--Bbb:Demo=false");
         using var admin = api.CreateClient();
 
-        using var made = await admin.PostAsJsonAsync(
+        using var created = await admin.PostAsJsonAsync(
             "/bbb/demo/meeting/".ToUri(),
             new { name = "Demo", idempotent_id = "1" },
             Cancel
         );
         using var room = await admin.GetAsync("/demo/bbb/room/x".ToUri(), Cancel);
 
-        Assert.Equal((HttpStatusCode.NotFound, HttpStatusCode.NotFound), (made.StatusCode, room.StatusCode));
+        Assert.Equal((HttpStatusCode.NotFound, HttpStatusCode.NotFound), (created.StatusCode, room.StatusCode));
     }
 
     private static async Task<(Uri Address, string Page)> OpenAsync(HttpClient visitor, string link)
@@ -76,8 +76,8 @@ public sealed class DemoConferenceTests(DemoConferenceTests.Server server) : ICl
         return (page.RequestMessage!.RequestUri!, await page.Content.ReadAsStringAsync(Cancel));
     }
 
-    private static Task<JsonNode> UntilRunningAsync(HttpClient visitor, JsonNode meeting, bool running) =>
-        visitor.GetUntilAsync((string)meeting["is_running_url"]!, answer => (bool)answer["data"]! == running);
+    private static Task<JsonNode> WaitForRunningAsync(HttpClient visitor, JsonNode meeting, bool running) =>
+        visitor.GetUntilAsync((string)meeting["is_running_url"]!, response => (bool)response["data"]! == running);
 
     /// <summary>One API process that the tests of this class share.</summary>
     public sealed class Server : IAsyncLifetime

@@ -7,18 +7,18 @@ public sealed class JoinTests(MeetingApi api)
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Join_WithoutNames_IsUsagerAndAgent()
+    public async Task Join_WithoutNames_UsesTheDefaultNames()
     {
         var meeting = await api.CreateAsync();
         await api.EnterAsync(meeting["join_user_url"]!);
         await api.EnterAsync(meeting["join_agent_url"]!);
         await api.EnterAsync(meeting["join_user_url"]!, "?fullName=%20Ada%20%0A%3Cb%3E");
 
-        Assert.Equal([("Usager", "VIEWER"), ("Agent", "MODERATOR"), ("Ada <b>", "VIEWER")], People(meeting));
+        Assert.Equal([("Usager", "VIEWER"), ("Agent", "MODERATOR"), ("Ada <b>", "VIEWER")], GetParticipants(meeting));
     }
 
     [Fact]
-    public async Task Join_WithNamesOfTheMeeting_HasThose()
+    public async Task Join_WhenTheMeetingHasNames_IgnoresTheQueryName()
     {
         var meeting = await api.CreateAsync(
             new
@@ -32,41 +32,41 @@ public sealed class JoinTests(MeetingApi api)
         await api.EnterAsync(meeting["join_user_url"]!, "?fullName=Ada");
         await api.EnterAsync(meeting["join_agent_url"]!, "?fullName=Ada");
 
-        Assert.Equal([("Zoé", "VIEWER"), ("Guichet 4", "MODERATOR")], People(meeting));
+        Assert.Equal([("Zoé", "VIEWER"), ("Guichet 4", "MODERATOR")], GetParticipants(meeting));
     }
 
     [Fact]
-    public async Task Running_IsTrueWhileSomebodyIsInIt_ForPagesOfAnySite()
+    public async Task IsRunning_IsTrueWhileOccupied_AndAllowsAnyOrigin()
     {
         var meeting = await api.CreateAsync();
         Assert.False((bool)await api.ReadAsync(meeting["is_running_url"]!));
         await api.EnterAsync(meeting["join_agent_url"]!);
 
-        await api.UntilRunningAsync(meeting, running: true);
+        await api.WaitForRunningAsync(meeting, running: true);
         using var request = new HttpRequestMessage(HttpMethod.Get, (string)meeting["is_running_url"]!)
         {
             Headers = { { "Origin", "https://portal.example.org" } },
         };
-        using var answer = await api.Anyone.SendAsync(request, Cancel);
-        Assert.Equal("*", answer.Headers.GetValues("Access-Control-Allow-Origin").Single());
+        using var response = await api.Anonymous.SendAsync(request, Cancel);
+        Assert.Equal("*", response.Headers.GetValues("Access-Control-Allow-Origin").Single());
         Assert.NotNull((string?)(await api.ReadAsync(meeting["url"]!))["last_time_running"]);
 
-        await api.Alone.EndAsync((string)meeting["guid"]!);
-        await api.UntilRunningAsync(meeting, running: false);
+        await api.Standalone.EndAsync((string)meeting["guid"]!);
+        await api.WaitForRunningAsync(meeting, running: false);
         Assert.NotNull((string?)(await api.ReadAsync(meeting["url"]!))["last_time_running"]);
     }
 
     [Fact]
-    public async Task Join_AfterTheConferenceEnded_MakesItAgain()
+    public async Task Join_AfterTheConferenceEnded_RecreatesIt()
     {
         var meeting = await api.CreateAsync();
         var first = await api.EnterAsync(meeting["join_user_url"]!);
-        await api.Alone.EndAsync((string)meeting["guid"]!);
+        await api.Standalone.EndAsync((string)meeting["guid"]!);
 
         var second = await api.EnterAsync(meeting["join_user_url"]!);
 
-        Assert.NotEqual(CreateTime(first), CreateTime(second));
-        using var old = await api.Anyone.GetAsync(first, Cancel);
+        Assert.NotEqual(GetCreateTime(first), GetCreateTime(second));
+        using var old = await api.Anonymous.GetAsync(first, Cancel);
         Assert.Contains(
             "mismatchCreateTimeParam",
             await old.Content.ReadAsStringAsync(Cancel),
@@ -75,9 +75,9 @@ public sealed class JoinTests(MeetingApi api)
     }
 
     [Fact]
-    public async Task Join_TooEarly_ShowsTheOrganisationsTime()
+    public async Task Join_TooEarly_ShowsTheOpeningTimeInTheOrganisationsTimeZone()
     {
-        using var guessed = await api.PostAsync(
+        using var ambiguousDate = await api.PostAsync(
             new
             {
                 name = "RDV",
@@ -94,17 +94,17 @@ public sealed class JoinTests(MeetingApi api)
             }
         );
 
-        using var program = await api.OpenAsync(meeting["join_user_url"]!, "*/*");
+        using var jsonResponse = await api.OpenAsync(meeting["join_user_url"]!, "*/*");
         using var browser = await api.OpenAsync(meeting["join_user_url"]!);
 
         Assert.Contains(
             "not_before. A time is ISO 8601",
-            await guessed.Content.ReadAsStringAsync(Cancel),
+            await ambiguousDate.Content.ReadAsStringAsync(Cancel),
             StringComparison.Ordinal
         );
         Assert.Contains(
             "2127-07-01T08:00:00Z",
-            await program.Content.ReadAsStringAsync(Cancel),
+            await jsonResponse.Content.ReadAsStringAsync(Cancel),
             StringComparison.Ordinal
         );
         Assert.Contains(
@@ -117,22 +117,27 @@ public sealed class JoinTests(MeetingApi api)
     [Theory]
     [InlineData("-2", "-1", HttpStatusCode.Forbidden, "TooLate")]
     [InlineData("1", "2", HttpStatusCode.Forbidden, "TooEarly")]
-    public async Task Join_OutsideOfTheWindow_IsTold(string opens, string closes, HttpStatusCode status, string kind)
+    public async Task Join_OutsideTheTimeWindow_IsForbidden(
+        string opens,
+        string closes,
+        HttpStatusCode status,
+        string kind
+    )
     {
         var meeting = await api.CreateAsync(
             new
             {
                 name = "RDV",
                 idempotent_id = MeetingApi.NewId(),
-                not_before = In(opens),
-                not_after = In(closes),
+                not_before = HoursFromNow(opens),
+                not_after = HoursFromNow(closes),
             }
         );
 
-        using var program = await api.OpenAsync(meeting["join_user_url"]!, "*/*");
+        using var jsonResponse = await api.OpenAsync(meeting["join_user_url"]!, "*/*");
         using var browser = await api.OpenAsync(meeting["join_user_url"]!);
 
-        await MeetingApi.IsErrorAsync(program, status, kind);
+        await MeetingApi.AssertErrorAsync(jsonResponse, status, kind);
         Assert.Equal((status, "text/html"), (browser.StatusCode, browser.Content.Headers.ContentType!.MediaType));
     }
 
@@ -144,12 +149,12 @@ public sealed class JoinTests(MeetingApi api)
     [InlineData(BbbFault.Status500)]
     [InlineData(BbbFault.Abort)]
     [InlineData(BbbFault.Endless)]
-    public async Task Server_ThatAnswersNonsense_IsAskedAgainLater(BbbFault fault)
+    public async Task CreateAndJoin_WhileBigBlueButtonFails_ReturnUnavailableAndThenRecover(BbbFault fault)
     {
         var meeting = await api.CreateAsync();
         var id = MeetingApi.NewId();
-        await api.Alone.EndAsync((string)meeting["guid"]!);
-        api.Alone.Fault = fault;
+        await api.Standalone.EndAsync((string)meeting["guid"]!);
+        api.Standalone.Fault = fault;
         try
         {
             var creating = api.PostAsync(new { name = "RDV", idempotent_id = id });
@@ -161,9 +166,9 @@ public sealed class JoinTests(MeetingApi api)
 
             using var created = await creating;
             using var browser = await opening;
-            using var running = await api.Anyone.GetAsync((string)meeting["is_running_url"]!, Cancel);
+            using var running = await api.Anonymous.GetAsync((string)meeting["is_running_url"]!, Cancel);
 
-            await MeetingApi.IsErrorAsync(created, HttpStatusCode.ServiceUnavailable, "Unavailable");
+            await MeetingApi.AssertErrorAsync(created, HttpStatusCode.ServiceUnavailable, "Unavailable");
             Assert.NotNull(created.Headers.RetryAfter);
             Assert.Equal(
                 (HttpStatusCode.ServiceUnavailable, "text/html"),
@@ -178,26 +183,26 @@ public sealed class JoinTests(MeetingApi api)
         }
         finally
         {
-            api.Alone.Fault = BbbFault.None;
+            api.Standalone.Fault = BbbFault.None;
             // A poll may still be waiting for the silent server.
             api.Timeouts.Expire();
         }
 
-        await UntilTakenAsync(new { name = "RDV", idempotent_id = id });
-        await UntilLedInAsync(meeting["join_user_url"]!);
+        await RetryCreateAsync(new { name = "RDV", idempotent_id = id });
+        await RetryJoinAsync(meeting["join_user_url"]!);
     }
 
     [Fact]
-    public async Task Server_ThatDiesInAMeeting_IsReplacedForEverybodyWithAnOldLink()
+    public async Task Join_AfterTheServerDiesDuringAMeeting_FailsOverWithTheSameLinks()
     {
         var meeting = await api.CreateAsync("pool");
         var first = await api.EnterAsync(meeting["join_agent_url"]!);
-        await api.UntilRunningAsync(meeting, running: true);
+        await api.WaitForRunningAsync(meeting, running: true);
         var dead = api.Pool.Single(server => server.Address.Port == first.Port);
         await dead.KillAsync();
         try
         {
-            var agent = await UntilLedInAsync(meeting["join_agent_url"]!, deadPort: first.Port);
+            var agent = await RetryJoinAsync(meeting["join_agent_url"]!, deadPort: first.Port);
             var user = await api.EnterAsync(meeting["join_user_url"]!);
 
             Assert.NotEqual(first.Port, agent.Port);
@@ -207,7 +212,7 @@ public sealed class JoinTests(MeetingApi api)
                 ["MODERATOR", "VIEWER"],
                 other.Conferences[(string)meeting["guid"]!].People.Select(person => person.Role)
             );
-            await api.UntilRunningAsync(meeting, running: true);
+            await api.WaitForRunningAsync(meeting, running: true);
         }
         finally
         {
@@ -215,31 +220,31 @@ public sealed class JoinTests(MeetingApi api)
         }
     }
 
-    private static string In(string hours) =>
+    private static string HoursFromNow(string hours) =>
         TimeProvider
             .System.GetUtcNow()
             .AddHours(int.Parse(hours, System.Globalization.CultureInfo.InvariantCulture))
             .ToString("O", System.Globalization.CultureInfo.InvariantCulture);
 
-    private static string CreateTime(Uri joined) =>
+    private static string GetCreateTime(Uri joined) =>
         joined.Query.Split('&').Single(part => part.StartsWith("createTime=", StringComparison.Ordinal));
 
-    private (string Name, string Role)[] People(JsonNode meeting) =>
-        [.. api.Alone.Conferences[(string)meeting["guid"]!].People];
+    private (string Name, string Role)[] GetParticipants(JsonNode meeting) =>
+        [.. api.Standalone.Conferences[(string)meeting["guid"]!].People];
 
     /// <summary>
     /// Retries until the meeting is created. The API returns 503 for a second after a BigBlueButton server fails.
     /// </summary>
-    private Task UntilTakenAsync(object body) =>
+    private Task RetryCreateAsync(object body) =>
         Eventually.TrueAsync(async () =>
         {
-            using var answer = await api.PostAsync(body);
-            if (answer.StatusCode is HttpStatusCode.ServiceUnavailable)
+            using var response = await api.PostAsync(body);
+            if (response.StatusCode is HttpStatusCode.ServiceUnavailable)
             {
                 return false;
             }
 
-            Assert.Equal((HttpStatusCode.OK, 0), (answer.StatusCode, (int)(await answer.ReadJsonAsync())["err"]!));
+            Assert.Equal((HttpStatusCode.OK, 0), (response.StatusCode, (int)(await response.ReadJsonAsync())["err"]!));
             return true;
         });
 
@@ -247,21 +252,25 @@ public sealed class JoinTests(MeetingApi api)
     /// <param name="deadPort">
     /// The port of a stopped server. The API may still redirect to it for a second after its last response.
     /// </param>
-    private async Task<Uri> UntilLedInAsync(JsonNode link, int? deadPort = null)
+    private async Task<Uri> RetryJoinAsync(JsonNode link, int? deadPort = null)
     {
         Uri? conference = null;
         await Eventually.TrueAsync(async () =>
         {
-            using var answer = await api.OpenAsync(link);
+            using var response = await api.OpenAsync(link);
             Assert.Contains(
-                answer.StatusCode,
+                response.StatusCode,
                 (HttpStatusCode[])[HttpStatusCode.Redirect, HttpStatusCode.ServiceUnavailable]
             );
-            conference = answer.Headers.Location;
+            conference = response.Headers.Location;
             return conference is not null && conference.Port != deadPort;
         });
 
-        Assert.Contains("id=\"person\"", await api.Anyone.GetStringAsync(conference, Cancel), StringComparison.Ordinal);
+        Assert.Contains(
+            "id=\"person\"",
+            await api.Anonymous.GetStringAsync(conference, Cancel),
+            StringComparison.Ordinal
+        );
         return conference!;
     }
 }

@@ -7,10 +7,10 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     /// <summary>Each poll lists all conferences, so those of earlier tests would slow down the later ones.</summary>
-    public void Dispose() => api.Alone.ExpireEmpty();
+    public void Dispose() => api.Standalone.ExpireEmpty();
 
     [Fact]
-    public async Task Link_OfManyUses_LeadsItsPersonInUnderHisName()
+    public async Task MultiUseLink_JoinsUnderTheNameOfTheLink()
     {
         var meeting = await api.CreateAsync(
             new
@@ -25,9 +25,9 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
         var first = await api.EnterAsync(link["url"]!, "?fullName=Somebody");
         var second = await api.EnterAsync(link["url"]!);
 
-        Assert.Equal([("Marie <Dupont>", "VIEWER"), ("Marie <Dupont>", "VIEWER")], People(meeting));
-        Assert.Equal(UserOf(first), UserOf(second));
-        var listed = Assert.Single(await LinksAsync(meeting))!;
+        Assert.Equal([("Marie <Dupont>", "VIEWER"), ("Marie <Dupont>", "VIEWER")], GetParticipants(meeting));
+        Assert.Equal(GetUserId(first), GetUserId(second));
+        var listed = Assert.Single(await ListLinksAsync(meeting))!;
         Assert.NotNull((string?)listed["first_used"]);
         Assert.Equal(
             (2, "user", "multi", (string)link["url"]!),
@@ -36,7 +36,7 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     }
 
     [Fact]
-    public async Task Link_OfAnAgent_IsAModerator()
+    public async Task AgentLink_JoinsAsModerator()
     {
         var meeting = await api.CreateAsync();
         var (one, other) = (
@@ -54,12 +54,12 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
 
         var (agent, user) = (await api.EnterAsync(one["url"]!), await api.EnterAsync(other["url"]!));
 
-        Assert.Equal([("Guichet 4", "MODERATOR"), ("Ada", "VIEWER")], People(meeting));
-        Assert.NotEqual(UserOf(agent), UserOf(user));
+        Assert.Equal([("Guichet 4", "MODERATOR"), ("Ada", "VIEWER")], GetParticipants(meeting));
+        Assert.NotEqual(GetUserId(agent), GetUserId(user));
     }
 
     [Fact]
-    public async Task Link_OfOneUse_IsNotUsedUpByLooking()
+    public async Task SingleUseLink_WhenOnlyOpened_IsNotConsumed()
     {
         var meeting = await api.CreateAsync();
         var link = await AddAsync(
@@ -72,21 +72,21 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
             }
         );
 
-        using var looked = await api.OpenAsync(link["url"]!);
-        using var program = await api.OpenAsync(link["url"]!, "*/*");
+        using var opened = await api.OpenAsync(link["url"]!);
+        using var jsonResponse = await api.OpenAsync(link["url"]!, "*/*");
 
         Assert.Equal(
             (HttpStatusCode.OK, "text/html"),
-            (looked.StatusCode, looked.Content.Headers.ContentType!.MediaType)
+            (opened.StatusCode, opened.Content.Headers.ContentType!.MediaType)
         );
-        Assert.Contains("Marie", await looked.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
-        await MeetingApi.IsErrorAsync(program, HttpStatusCode.Conflict, "NeedsConfirmation");
-        Assert.Empty(People(meeting));
-        Assert.Null((string?)Assert.Single(await LinksAsync(meeting))!["first_used"]);
+        Assert.Contains("Marie", await opened.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
+        await MeetingApi.AssertErrorAsync(jsonResponse, HttpStatusCode.Conflict, "NeedsConfirmation");
+        Assert.Empty(GetParticipants(meeting));
+        Assert.Null((string?)Assert.Single(await ListLinksAsync(meeting))!["first_used"]);
     }
 
     [Fact]
-    public async Task Link_OfOneUse_LeadsInOnce_AndTheSameBrowserAgain()
+    public async Task SingleUseLink_AfterUse_WorksOnlyInTheSameBrowser()
     {
         var meeting = await api.CreateAsync();
         var link = await AddAsync(
@@ -99,13 +99,13 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
             }
         );
 
-        using var first = await PressAsync(link, cookie: null);
-        using var again = await PressAsync(link, first.Headers.GetValues("Set-Cookie").Single().Split(';')[0]);
-        using var other = await PressAsync(link, cookie: null);
+        using var first = await ConfirmJoinAsync(link, cookie: null);
+        using var again = await ConfirmJoinAsync(link, first.Headers.GetValues("Set-Cookie").Single().Split(';')[0]);
+        using var other = await ConfirmJoinAsync(link, cookie: null);
         using var browser = await api.OpenAsync(link["url"]!);
 
         Assert.Equal((HttpStatusCode.Redirect, HttpStatusCode.Redirect), (first.StatusCode, again.StatusCode));
-        await MeetingApi.IsErrorAsync(other, HttpStatusCode.Gone, "Used");
+        await MeetingApi.AssertErrorAsync(other, HttpStatusCode.Gone, "Used");
         Assert.Equal(
             (HttpStatusCode.Gone, "text/html"),
             (browser.StatusCode, browser.Content.Headers.ContentType!.MediaType)
@@ -113,7 +113,7 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     }
 
     [Fact]
-    public async Task Link_Opened_LeavesItsKeyInNoOtherPlace()
+    public async Task Link_WhenOpened_DoesNotLeakItsKey()
     {
         var meeting = await api.CreateAsync();
         var link = await AddAsync(
@@ -128,26 +128,26 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
         var url = new Uri((string)link["url"]!);
 
         using var page = await api.OpenAsync(link["url"]!);
-        using var pressed = await PressAsync(link, cookie: null, "text/html");
+        using var pressed = await ConfirmJoinAsync(link, cookie: null, "text/html");
 
         var cookie = page.Headers.GetValues("Set-Cookie").Single();
         Assert.All(["httponly", "samesite=lax", "path=/"], part =>
             Assert.Contains(part, cookie, StringComparison.OrdinalIgnoreCase)
         );
         Assert.DoesNotContain(url.Segments[^1], cookie, StringComparison.Ordinal);
-        Assert.All([page, pressed], answer =>
+        Assert.All([page, pressed], response =>
         {
-            Assert.Equal("no-referrer", answer.Headers.GetValues("Referrer-Policy").Single());
+            Assert.Equal("no-referrer", response.Headers.GetValues("Referrer-Policy").Single());
             Assert.Contains(
                 "frame-ancestors 'none'",
-                answer.Headers.GetValues("Content-Security-Policy").Single(),
+                response.Headers.GetValues("Content-Security-Policy").Single(),
                 StringComparison.Ordinal
             );
-            Assert.True(answer.Headers.CacheControl!.NoStore);
+            Assert.True(response.Headers.CacheControl!.NoStore);
         });
         Assert.Contains("Marie &lt;script&gt;", await page.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
         Assert.StartsWith(
-            $"0;url={api.Alone.Address}api/join?",
+            $"0;url={api.Standalone.Address}api/join?",
             pressed.Headers.GetValues("Refresh").Single(),
             StringComparison.Ordinal
         );
@@ -158,14 +158,14 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     }
 
     [Fact]
-    public async Task Link_OfAnAgent_IsNotBoundByTheMeetingsOpening()
+    public async Task AgentLink_BeforeTheMeetingOpens_CanJoin()
     {
         var meeting = await api.CreateAsync(
             new
             {
                 name = "RDV",
                 idempotent_id = MeetingApi.NewId(),
-                not_before = In("1"),
+                not_before = HoursFromNow("1"),
             }
         );
         var (agent, user) = (
@@ -182,27 +182,27 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
         );
 
         using var early = await api.OpenAsync(user["url"]!, "*/*");
-        await MeetingApi.IsErrorAsync(early, HttpStatusCode.Forbidden, "TooEarly");
+        await MeetingApi.AssertErrorAsync(early, HttpStatusCode.Forbidden, "TooEarly");
         await api.EnterAsync(agent["url"]!);
 
-        Assert.Null((string?)(await LobbyAsync(meeting, agent))["opens"]);
-        Assert.NotNull((string?)(await LobbyAsync(meeting, user))["opens"]);
+        Assert.Null((string?)(await GetLobbyAsync(meeting, agent))["opens"]);
+        Assert.NotNull((string?)(await GetLobbyAsync(meeting, user))["opens"]);
     }
 
     [Fact]
-    public async Task Lobby_OfALinkWithItsOwnTime_OpensThen_AndNotALittleEarly()
+    public async Task Lobby_ForALinkWithItsOwnStartTime_OpensExactlyThen()
     {
         var meeting = await api.CreateAsync(
             new
             {
                 name = "RDV",
                 idempotent_id = MeetingApi.NewId(),
-                metadata = new { start = In("5") },
+                metadata = new { start = HoursFromNow("5") },
             }
         );
-        var own = In("1");
+        var own = HoursFromNow("1");
 
-        var lobby = await LobbyAsync(
+        var lobby = await GetLobbyAsync(
             meeting,
             await AddAsync(
                 meeting,
@@ -226,7 +226,7 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     }
 
     [Fact]
-    public async Task Link_OfOneUse_Raced_LeadsOneIn()
+    public async Task SingleUseLink_UsedConcurrently_AdmitsOneVisitor()
     {
         var meeting = await api.CreateAsync();
         var link = await AddAsync(
@@ -239,16 +239,16 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
             }
         );
 
-        var answers = await Task.WhenAll(Enumerable.Range(0, 30).Select(_ => PressAsync(link, cookie: null)));
+        var responses = await Task.WhenAll(Enumerable.Range(0, 30).Select(_ => ConfirmJoinAsync(link, cookie: null)));
 
-        Assert.Single(answers, answer => answer.StatusCode is HttpStatusCode.Redirect);
-        Assert.All(answers.Where(answer => answer.StatusCode is not HttpStatusCode.Redirect), answer =>
-            Assert.Equal(HttpStatusCode.Gone, answer.StatusCode)
+        Assert.Single(responses, response => response.StatusCode is HttpStatusCode.Redirect);
+        Assert.All(responses.Where(response => response.StatusCode is not HttpStatusCode.Redirect), response =>
+            Assert.Equal(HttpStatusCode.Gone, response.StatusCode)
         );
     }
 
     [Fact]
-    public async Task Link_RevokedAndMadeAnew_HasAnotherAddress()
+    public async Task Link_RevokedAndRecreated_HasANewUrl()
     {
         var meeting = await api.CreateAsync();
         var first = await AddAsync(meeting, new { id = "m", name = "Marie" });
@@ -264,11 +264,11 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
             (page.StatusCode, page.Content.Headers.ContentType!.MediaType)
         );
         await api.EnterAsync(second["url"]!);
-        Assert.Equal(2, (await LinksAsync(meeting)).Count);
+        Assert.Equal(2, (await ListLinksAsync(meeting)).Count);
     }
 
     [Fact]
-    public async Task Add_Repeated_IsTheSameLink_AndOtherContentIsRefused()
+    public async Task Add_Repeated_IsIdempotent_AndRejectsDifferentContent()
     {
         var meeting = await api.CreateAsync();
         var links = await Task.WhenAll(
@@ -289,7 +289,7 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
 
         Assert.Single(links.Select(link => (string)link["url"]!).Distinct());
         using var other = await PostAsync(meeting, new { id = "m", name = "Nora" });
-        await MeetingApi.IsErrorAsync(other, HttpStatusCode.OK, "IdNotUnique");
+        await MeetingApi.AssertErrorAsync(other, HttpStatusCode.OK, "IdNotUnique");
     }
 
     [Fact]
@@ -302,10 +302,10 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
         }
 
         using var full = await PostAsync(meeting, new { id = "more", name = "P" });
-        await MeetingApi.IsErrorAsync(full, HttpStatusCode.OK, "TooManyLinks");
+        await MeetingApi.AssertErrorAsync(full, HttpStatusCode.OK, "TooManyLinks");
         using var gone = await api.Admin.DeleteAsync($"{meeting["url"]}links/p0/".ToUri(), Cancel);
         await AddAsync(meeting, new { id = "more", name = "P" });
-        Assert.Equal(MeetingApi.MaxLinks, (await LinksAsync(meeting)).Count);
+        Assert.Equal(MeetingApi.MaxLinks, (await ListLinksAsync(meeting)).Count);
     }
 
     [Theory]
@@ -329,15 +329,15 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     [InlineData("""{"id":"a","name":"b","user":{"a":{"b":{"c":{"d":1}}}}}""")]
     [InlineData("""{"id":"a","id":"b","name":"c"}""")]
     [InlineData("""{"id":"a","name":"b"}{"id":"c","name":"d"}""")]
-    public async Task Add_WithNonsense_SaysWhatIsWrong(string body)
+    public async Task Add_WithAnInvalidBody_IsRejected(string body)
     {
         var meeting = await api.CreateAsync();
         using var content = new StringContent(body, System.Text.Encoding.UTF8, "application/json");
 
-        using var answer = await api.Admin.PostAsync($"{meeting["url"]}links/".ToUri(), content, Cancel);
+        using var response = await api.Admin.PostAsync($"{meeting["url"]}links/".ToUri(), content, Cancel);
 
-        await MeetingApi.IsErrorAsync(answer, HttpStatusCode.OK, "Invalid");
-        Assert.Empty(await LinksAsync(meeting));
+        await MeetingApi.AssertErrorAsync(response, HttpStatusCode.OK, "Invalid");
+        Assert.Empty(await ListLinksAsync(meeting));
     }
 
     [Fact]
@@ -355,14 +355,14 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
             }
         );
 
-        await MeetingApi.IsErrorAsync(longName, HttpStatusCode.OK, "Invalid");
+        await MeetingApi.AssertErrorAsync(longName, HttpStatusCode.OK, "Invalid");
         Assert.Equal(HttpStatusCode.RequestEntityTooLarge, longBody.StatusCode);
     }
 
     [Theory]
     [InlineData("1", null, "TooEarly")]
     [InlineData(null, "-1", "TooLate")]
-    public async Task Link_OutsideOfItsWindow_IsTold(string? opens, string? closes, string kind)
+    public async Task Link_OutsideItsTimeWindow_DoesNotJoin(string? opens, string? closes, string kind)
     {
         var meeting = await api.CreateAsync();
         var link = await AddAsync(
@@ -372,15 +372,15 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
                 id = "m",
                 name = "Marie",
                 role = "agent",
-                not_before = In(opens),
-                not_after = In(closes),
+                not_before = HoursFromNow(opens),
+                not_after = HoursFromNow(closes),
             }
         );
 
-        using var program = await api.OpenAsync(link["url"]!, "*/*");
+        using var jsonResponse = await api.OpenAsync(link["url"]!, "*/*");
         using var browser = await api.OpenAsync(link["url"]!);
 
-        await MeetingApi.IsErrorAsync(program, HttpStatusCode.Forbidden, kind);
+        await MeetingApi.AssertErrorAsync(jsonResponse, HttpStatusCode.Forbidden, kind);
         if (kind == "TooEarly")
         {
             Assert.Equal(HttpStatusCode.Redirect, browser.StatusCode);
@@ -400,22 +400,24 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     }
 
     [Fact]
-    public async Task Links_AreForOrganisersAlone()
+    public async Task LinkRoutes_WithoutAToken_ReturnUnauthorized()
     {
         var meeting = await api.CreateAsync();
         var link = await AddAsync(meeting, new { id = "m", name = "Marie" });
         var anonymous = (await api.ReadAsync(meeting["url"]!)).ToJsonString();
-        using var list = await api.Anyone.GetAsync($"{meeting["url"]}links/", Cancel);
-        using var add = await api.Anyone.PostAsJsonAsync(
+        using var list = await api.Anonymous.GetAsync($"{meeting["url"]}links/", Cancel);
+        using var add = await api.Anonymous.PostAsJsonAsync(
             $"{meeting["url"]}links/",
             new { id = "n", name = "n" },
             Cancel
         );
-        using var revoke = await api.Anyone.DeleteAsync($"{meeting["url"]}links/m/", Cancel);
-        using var invite = await api.Anyone.PostAsync($"{meeting["url"]}links/m/invitation/", content: null, Cancel);
+        using var revoke = await api.Anonymous.DeleteAsync($"{meeting["url"]}links/m/", Cancel);
+        using var invite = await api.Anonymous.PostAsync($"{meeting["url"]}links/m/invitation/", content: null, Cancel);
 
         Assert.DoesNotContain((string)link["url"]!, anonymous, StringComparison.Ordinal);
-        Assert.All([list, add, revoke, invite], answer => Assert.Equal(HttpStatusCode.Unauthorized, answer.StatusCode));
+        Assert.All([list, add, revoke, invite], response =>
+            Assert.Equal(HttpStatusCode.Unauthorized, response.StatusCode)
+        );
     }
 
     [Theory]
@@ -425,31 +427,31 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     [InlineData("-1")]
     [InlineData("99999999999-a")]
     [InlineData("nonsense")]
-    public async Task Link_WithAnotherKey_IsUnknown(string key)
+    public async Task Link_WithAWrongKey_ReturnsNotFound(string key)
     {
         var meeting = await api.CreateAsync();
         await AddAsync(meeting, new { id = "m", name = "Marie" });
 
-        using var answer = await api.OpenAsync($"{meeting["url"]}join/link/{key}/", "*/*");
+        using var response = await api.OpenAsync($"{meeting["url"]}join/link/{key}/", "*/*");
 
-        await MeetingApi.IsErrorAsync(answer, HttpStatusCode.NotFound, "UnknownMeeting");
+        await MeetingApi.AssertErrorAsync(response, HttpStatusCode.NotFound, "UnknownMeeting");
     }
 
     [Fact]
-    public async Task Links_OfWhatIsNotThere_AreUnknown()
+    public async Task LinkRoutes_ForAnUnknownMeetingOrLink_ReturnNotFound()
     {
         var meeting = await api.CreateAsync();
-        var nowhere = ((string)meeting["url"]!).Replace(
+        var unknownMeetingUrl = ((string)meeting["url"]!).Replace(
             (string)meeting["guid"]!,
             Guid.NewGuid().ToString("D"),
             StringComparison.Ordinal
         );
         using var add = await api.Admin.PostAsJsonAsync(
-            $"{nowhere}links/".ToUri(),
+            $"{unknownMeetingUrl}links/".ToUri(),
             new { id = "m", name = "M" },
             Cancel
         );
-        using var list = await api.Admin.GetAsync($"{nowhere}links/".ToUri(), Cancel);
+        using var list = await api.Admin.GetAsync($"{unknownMeetingUrl}links/".ToUri(), Cancel);
         using var revoke = await api.Admin.DeleteAsync($"{meeting["url"]}links/m/".ToUri(), Cancel);
         using var invite = await api.Admin.PostAsync(
             $"{meeting["url"]}links/m/invitation/".ToUri(),
@@ -457,41 +459,41 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
             Cancel
         );
 
-        await MeetingApi.IsErrorAsync(add, HttpStatusCode.NotFound, "UnknownMeeting");
-        await MeetingApi.IsErrorAsync(list, HttpStatusCode.NotFound, "UnknownMeeting");
-        await MeetingApi.IsErrorAsync(revoke, HttpStatusCode.NotFound, "UnknownLink");
-        await MeetingApi.IsErrorAsync(invite, HttpStatusCode.NotFound, "UnknownLink");
+        await MeetingApi.AssertErrorAsync(add, HttpStatusCode.NotFound, "UnknownMeeting");
+        await MeetingApi.AssertErrorAsync(list, HttpStatusCode.NotFound, "UnknownMeeting");
+        await MeetingApi.AssertErrorAsync(revoke, HttpStatusCode.NotFound, "UnknownLink");
+        await MeetingApi.AssertErrorAsync(invite, HttpStatusCode.NotFound, "UnknownLink");
     }
 
     private async Task<JsonNode> AddAsync(JsonNode meeting, object body)
     {
-        using var answer = await PostAsync(meeting, body);
-        var json = await answer.ReadJsonAsync();
-        Assert.Equal((HttpStatusCode.OK, 0), (answer.StatusCode, (int)json["err"]!));
+        using var response = await PostAsync(meeting, body);
+        var json = await response.ReadJsonAsync();
+        Assert.Equal((HttpStatusCode.OK, 0), (response.StatusCode, (int)json["err"]!));
         return json["data"]!;
     }
 
     private Task<HttpResponseMessage> PostAsync(JsonNode meeting, object body) =>
         api.Admin.PostAsJsonAsync($"{meeting["url"]}links/".ToUri(), body, Cancel);
 
-    private async Task<JsonArray> LinksAsync(JsonNode meeting)
+    private async Task<JsonArray> ListLinksAsync(JsonNode meeting)
     {
-        using var answer = await api.Admin.GetAsync($"{meeting["url"]}links/".ToUri(), Cancel);
-        return (await answer.ReadJsonAsync())["data"]!.AsArray();
+        using var response = await api.Admin.GetAsync($"{meeting["url"]}links/".ToUri(), Cancel);
+        return (await response.ReadJsonAsync())["data"]!.AsArray();
     }
 
     /// <summary>Returns the lobby data that the holder of a personal link sees.</summary>
-    private async Task<JsonNode> LobbyAsync(JsonNode meeting, JsonNode link)
+    private async Task<JsonNode> GetLobbyAsync(JsonNode meeting, JsonNode link)
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, $"/api/meetings/{meeting["guid"]}");
         request.Headers.Add("X-Meeting-Link", new Uri((string)link["url"]!).Segments[^1].TrimEnd('/'));
-        using var answer = await api.Anyone.SendAsync(request, Cancel);
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-        return await answer.ReadJsonAsync();
+        using var response = await api.Anonymous.SendAsync(request, Cancel);
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        return await response.ReadJsonAsync();
     }
 
     /// <summary>Submits the confirmation button of a single-use link.</summary>
-    private Task<HttpResponseMessage> PressAsync(JsonNode link, string? cookie, string accept = "*/*")
+    private Task<HttpResponseMessage> ConfirmJoinAsync(JsonNode link, string? cookie, string accept = "*/*")
     {
         var request = new HttpRequestMessage(HttpMethod.Post, (string)link["url"]!);
         request.Headers.Add("Accept", accept);
@@ -500,14 +502,15 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
             request.Headers.Add("Cookie", cookie);
         }
 
-        return api.Anyone.SendAsync(request, Cancel);
+        return api.Anonymous.SendAsync(request, Cancel);
     }
 
-    private (string, string)[] People(JsonNode meeting) => [.. api.Alone.Conferences[(string)meeting["guid"]!].People];
+    private (string, string)[] GetParticipants(JsonNode meeting) =>
+        [.. api.Standalone.Conferences[(string)meeting["guid"]!].People];
 
-    private static string UserOf(Uri join) => System.Web.HttpUtility.ParseQueryString(join.Query)["userID"]!;
+    private static string GetUserId(Uri join) => System.Web.HttpUtility.ParseQueryString(join.Query)["userID"]!;
 
-    private static string? In(string? hours) =>
+    private static string? HoursFromNow(string? hours) =>
         hours is null
             ? null
             : TimeProvider

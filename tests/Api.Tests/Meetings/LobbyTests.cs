@@ -4,17 +4,17 @@ namespace Actors.Api.Tests.Meetings;
 [Collection(MeetingCollection.Name)]
 public sealed class LobbyTests(MeetingApi api) : IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan s_eventTimeout = TimeSpan.FromMinutes(2);
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     /// <summary>Each poll lists all conferences, so those of earlier tests would slow down the later ones.</summary>
-    public void Dispose() => api.Alone.ExpireEmpty();
+    public void Dispose() => api.Standalone.ExpireEmpty();
 
     [Theory]
     [InlineData("2031-05-06T10:00:00+02:00")]
     [InlineData("2031-05-06 10:00:00 +0200")]
-    public async Task Lobby_HasWhatItsMetadataSay(string start)
+    public async Task Lobby_ShowsTheMeetingMetadata(string start)
     {
         var meeting = await api.CreateAsync(
             new
@@ -32,7 +32,7 @@ public sealed class LobbyTests(MeetingApi api) : IDisposable
             }
         );
 
-        var lobby = await LobbyAsync(meeting);
+        var lobby = await GetLobbyAsync(meeting);
 
         Assert.Equal(
             ("RDV", "2031-05-06T08:00:00+00:00", 45.0, "Bureau 4", "2031-05-06T07:50:00+00:00", false, false, true),
@@ -55,7 +55,7 @@ public sealed class LobbyTests(MeetingApi api) : IDisposable
     [InlineData("""{"start":"soon","duration":-1,"place":7,"prepare":{"a":1}}""", "7")]
     [InlineData("""{"start":[],"duration":"1e9","place":[],"prepare":"x"}""", null)]
     [InlineData("{}", null)]
-    public async Task Lobby_OfMetadataThatMeanOtherThings_IsShownWithoutThem(string metadata, string? place)
+    public async Task Lobby_WithUnusableMetadata_OmitsIt(string metadata, string? place)
     {
         var meeting = await api.CreateAsync(
             new
@@ -66,7 +66,7 @@ public sealed class LobbyTests(MeetingApi api) : IDisposable
             }
         );
 
-        var lobby = await LobbyAsync(meeting);
+        var lobby = await GetLobbyAsync(meeting);
 
         Assert.Equal(
             (null, null, place),
@@ -77,35 +77,35 @@ public sealed class LobbyTests(MeetingApi api) : IDisposable
     [Theory]
     [InlineData("1999")]
     [InlineData("3f2504e0-4f89-11d3-9a0c-0305e82c3301")]
-    public async Task Lobby_OfNoMeeting_IsNotFound(string id)
+    public async Task Lobby_ForAnUnknownMeeting_ReturnsNotFound(string id)
     {
-        using var answer = await api.Anyone.GetAsync($"/api/meetings/{id}".ToUri(), Cancel);
-        await answer.ShouldBeProblemAsync(HttpStatusCode.NotFound, "meeting_unknown");
+        using var response = await api.Anonymous.GetAsync($"/api/meetings/{id}".ToUri(), Cancel);
+        await response.ShouldBeProblemAsync(HttpStatusCode.NotFound, "meeting_unknown");
     }
 
     [Fact]
-    public async Task Page_IsToldWhenSomebodyComesAndWhenTheyHaveGone()
+    public async Task Hub_WhenTheConferenceStartsAndEnds_NotifiesThePage()
     {
         var meeting = await api.CreateAsync();
         await using var page = await HubClient.ConnectAsync(
             new Uri(api.Server.BaseAddress, $"/hubs/meetings?guid={meeting["guid"]}"),
             Cancel
         );
-        Assert.False((await StateAsync(page, _ => true)).GetProperty("running").GetBoolean());
+        Assert.False((await WaitForStateAsync(page, _ => true)).GetProperty("running").GetBoolean());
 
         await api.EnterAsync(meeting["join_agent_url"]!);
-        var running = await StateAsync(page, state => state.GetProperty("running").GetBoolean());
+        var running = await WaitForStateAsync(page, state => state.GetProperty("running").GetBoolean());
         Assert.Equal(
             (1, false),
             (running.GetProperty("participants").GetInt32(), running.GetProperty("over").GetBoolean())
         );
 
-        await api.Alone.EndAsync((string)meeting["guid"]!);
-        await StateAsync(page, state => !state.GetProperty("running").GetBoolean());
+        await api.Standalone.EndAsync((string)meeting["guid"]!);
+        await WaitForStateAsync(page, state => !state.GetProperty("running").GetBoolean());
     }
 
     [Fact]
-    public async Task User_BeforeTheWindow_ComesInOnceTheAgentIsThere()
+    public async Task Join_BeforeTheTimeWindow_SucceedsOnceTheAgentHasJoined()
     {
         var opens = TimeProvider
             .System.GetUtcNow()
@@ -120,31 +120,31 @@ public sealed class LobbyTests(MeetingApi api) : IDisposable
             }
         );
         using var early = await api.OpenAsync(meeting["join_user_url"]!, "*/*");
-        await MeetingApi.IsErrorAsync(early, HttpStatusCode.Forbidden, "TooEarly");
+        await MeetingApi.AssertErrorAsync(early, HttpStatusCode.Forbidden, "TooEarly");
 
         await api.EnterAsync(meeting["join_agent_url"]!);
-        await api.UntilRunningAsync(meeting, running: true);
+        await api.WaitForRunningAsync(meeting, running: true);
 
         await api.EnterAsync(meeting["join_user_url"]!);
     }
 
-    private async Task<JsonNode> LobbyAsync(JsonNode meeting)
+    private async Task<JsonNode> GetLobbyAsync(JsonNode meeting)
     {
-        using var answer = await api.Anyone.GetAsync($"/api/meetings/{meeting["guid"]}".ToUri(), Cancel);
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-        return await answer.ReadJsonAsync();
+        using var response = await api.Anonymous.GetAsync($"/api/meetings/{meeting["guid"]}".ToUri(), Cancel);
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        return await response.ReadJsonAsync();
     }
 
-    private static async Task<JsonElement> StateAsync(HubClient page, Func<JsonElement, bool> isIt)
+    private static async Task<JsonElement> WaitForStateAsync(HubClient page, Func<JsonElement, bool> predicate)
     {
-        using var late = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
-        late.CancelAfter(Patience);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
+        timeout.CancelAfter(s_eventTimeout);
         while (true)
         {
-            var told = await page.Events.ReadAsync(late.Token);
-            if (told.Method == "State" && isIt(told.Argument))
+            var hubEvent = await page.Events.ReadAsync(timeout.Token);
+            if (hubEvent.Method == "State" && predicate(hubEvent.Argument))
             {
-                return told.Argument;
+                return hubEvent.Argument;
             }
         }
     }

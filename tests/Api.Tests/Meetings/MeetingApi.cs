@@ -17,21 +17,21 @@ public sealed class MeetingApi : IAsyncLifetime
 
     public BbbTimeouts Timeouts { get; } = new();
 
-    public BbbDouble Alone { get; private set; } = null!;
+    public BbbDouble Standalone { get; private set; } = null!;
 
     public IReadOnlyList<BbbDouble> Pool { get; private set; } = [];
 
     /// <summary>A client that has no token and does not follow redirects.</summary>
-    public HttpClient Anyone { get; private set; } = null!;
+    public HttpClient Anonymous { get; private set; } = null!;
 
     public HttpClient Admin { get; private set; } = null!;
 
     public async ValueTask InitializeAsync()
     {
-        Alone = await BbbDouble.StartAsync();
+        Standalone = await BbbDouble.StartAsync();
         Pool = [await BbbDouble.StartAsync(), await BbbDouble.StartAsync()];
         Server = await ApiServer.StartAsync(Timeouts.Configure, [.. Settings()]);
-        Anyone = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false })
+        Anonymous = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false })
         {
             BaseAddress = Server.BaseAddress,
         };
@@ -40,10 +40,10 @@ public sealed class MeetingApi : IAsyncLifetime
 
     public async ValueTask DisposeAsync()
     {
-        Anyone.Dispose();
+        Anonymous.Dispose();
         Admin.Dispose();
         await Server.DisposeAsync();
-        await Alone.DisposeAsync();
+        await Standalone.DisposeAsync();
         foreach (var server in Pool)
         {
             await server.DisposeAsync();
@@ -58,9 +58,9 @@ public sealed class MeetingApi : IAsyncLifetime
     /// <summary>Creates a meeting and returns the <c>data</c> property of the response.</summary>
     public async Task<JsonNode> CreateAsync(object body, string slug = "sha256")
     {
-        using var answer = await PostAsync(body, slug);
-        var json = await answer.ReadJsonAsync();
-        Assert.Equal((HttpStatusCode.OK, 0), (answer.StatusCode, (int)json["err"]!));
+        using var response = await PostAsync(body, slug);
+        var json = await response.ReadJsonAsync();
+        Assert.Equal((HttpStatusCode.OK, 0), (response.StatusCode, (int)json["err"]!));
         return json["data"]!;
     }
 
@@ -72,7 +72,7 @@ public sealed class MeetingApi : IAsyncLifetime
     {
         var request = new HttpRequestMessage(HttpMethod.Get, (string)link! + query);
         request.Headers.Add("Accept", accept);
-        return Anyone.SendAsync(request, Cancel);
+        return Anonymous.SendAsync(request, Cancel);
     }
 
     /// <summary>Follows a link into the conference and returns the BigBlueButton join URL.</summary>
@@ -80,26 +80,26 @@ public sealed class MeetingApi : IAsyncLifetime
     {
         using var redirect = await OpenAsync(link, query: query);
         Assert.Equal(HttpStatusCode.Redirect, redirect.StatusCode);
-        using var page = await Anyone.GetAsync(redirect.Headers.Location, Cancel);
+        using var page = await Anonymous.GetAsync(redirect.Headers.Location, Cancel);
         Assert.Contains("id=\"person\"", await page.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
         return redirect.Headers.Location!;
     }
 
     public async Task<JsonNode> ReadAsync(JsonNode url)
     {
-        using var answer = await Anyone.GetAsync((string)url!, Cancel);
-        return (await answer.ReadJsonAsync())["data"]!;
+        using var response = await Anonymous.GetAsync((string)url!, Cancel);
+        return (await response.ReadJsonAsync())["data"]!;
     }
 
-    public Task UntilRunningAsync(JsonNode meeting, bool running) =>
-        Anyone.GetUntilAsync((string)meeting["is_running_url"]!, answer => (bool)answer["data"]! == running);
+    public Task WaitForRunningAsync(JsonNode meeting, bool running) =>
+        Anonymous.GetUntilAsync((string)meeting["is_running_url"]!, response => (bool)response["data"]! == running);
 
-    public static async Task IsErrorAsync(HttpResponseMessage answer, HttpStatusCode status, string kind)
+    public static async Task AssertErrorAsync(HttpResponseMessage response, HttpStatusCode status, string kind)
     {
-        var json = await answer.ReadJsonAsync();
+        var json = await response.ReadJsonAsync();
         Assert.Equal(
             (status, 1, kind, (JsonNode?)null),
-            (answer.StatusCode, (int)json["err"]!, (string)json["err_class"]!, json["data"])
+            (response.StatusCode, (int)json["err"]!, (string)json["err_class"]!, json["data"])
         );
         Assert.NotEqual("", (string)json["err_desc"]!);
     }
@@ -108,8 +108,8 @@ public sealed class MeetingApi : IAsyncLifetime
     {
         foreach (var algorithm in (string[])["sha1", "sha256", "sha384", "sha512"])
         {
-            yield return $"--Bbb:Servers:{algorithm}:Url={Alone.Address}";
-            yield return $"--Bbb:Servers:{algorithm}:Secret={Alone.Secret}";
+            yield return $"--Bbb:Servers:{algorithm}:Url={Standalone.Address}";
+            yield return $"--Bbb:Servers:{algorithm}:Secret={Standalone.Secret}";
             yield return $"--Bbb:Servers:{algorithm}:Algorithm={algorithm}";
         }
 
@@ -120,11 +120,11 @@ public sealed class MeetingApi : IAsyncLifetime
         }
 
         yield return "--Bbb:Pools:pool=p0,p1";
-        yield return $"--Bbb:Servers:wrong:Url={Alone.Address}";
+        yield return $"--Bbb:Servers:wrong:Url={Standalone.Address}";
         yield return "--Bbb:Servers:wrong:Secret=another";
-        yield return $"--Bbb:Servers:rolling:Url={Alone.Address}";
+        yield return $"--Bbb:Servers:rolling:Url={Standalone.Address}";
         yield return "--Bbb:Servers:rolling:Secret=the-next-one";
-        yield return $"--Bbb:Servers:rolling:PreviousSecret={Alone.Secret}";
+        yield return $"--Bbb:Servers:rolling:PreviousSecret={Standalone.Secret}";
         yield return $"--Bbb:MaxLinks={MaxLinks}";
         // A request gives up after its first failed call.
         yield return "--Bbb:Patience=00:00:00.1";

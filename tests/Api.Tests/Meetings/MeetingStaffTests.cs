@@ -11,7 +11,7 @@ public sealed class MeetingStaffTests(MeetingApi api)
     {
         var meeting = await api.CreateAsync(new { name = "Réunion de clôture", idempotent_id = MeetingApi.NewId() });
         await api.EnterAsync(meeting["join_user_url"]!, "?fullName=Ada");
-        await api.UntilRunningAsync(meeting, running: true);
+        await api.WaitForRunningAsync(meeting, running: true);
         Assert.Equal(
             1,
             (int)(await GetAsync("/api/meetings?search=cloture&running=true"))["items"]![0]!["participants"]!
@@ -22,19 +22,19 @@ public sealed class MeetingStaffTests(MeetingApi api)
         );
 
         Assert.Equal(200, await SendAsync("POST", $"{meeting["url"]}end"));
-        Assert.False(api.Alone.Conferences.ContainsKey((string)meeting["guid"]!));
+        Assert.False(api.Standalone.Conferences.ContainsKey((string)meeting["guid"]!));
         await api.EnterAsync(meeting["join_user_url"]!);
         Assert.Equal(200, await SendAsync("POST", $"{meeting["url"]}end?close=true"));
         Assert.Equal(200, await SendAsync("POST", $"{meeting["url"]}end?close=true"));
 
         using var join = await api.OpenAsync(meeting["join_agent_url"]!, "application/json");
-        await MeetingApi.IsErrorAsync(join, HttpStatusCode.Forbidden, "TooLate");
+        await MeetingApi.AssertErrorAsync(join, HttpStatusCode.Forbidden, "TooLate");
         using var link = await api.Admin.PostAsJsonAsync(
             $"{meeting["url"]}links",
             new { id = "late", name = "Late" },
             Cancel
         );
-        await MeetingApi.IsErrorAsync(link, HttpStatusCode.OK, "Closed");
+        await MeetingApi.AssertErrorAsync(link, HttpStatusCode.OK, "Closed");
         Assert.Equal("400", (string?)(await api.Admin.WaitForAuditAsync("links+late"))["items"]![0]!["outcome"]);
         Assert.True((bool)(await GetAsync($"/api/meetings/{meeting["guid"]}"))["over"]!);
         Assert.NotNull((await GetAsync("/api/meetings?search=cloture"))["items"]![0]!["closed"]);
@@ -63,7 +63,7 @@ public sealed class MeetingStaffTests(MeetingApi api)
         );
         var meeting = await api.CreateAsync("added");
         Assert.Equal(old.Address.Port, (await api.EnterAsync(meeting["join_user_url"]!)).Port);
-        await api.UntilRunningAsync(meeting, running: true);
+        await api.WaitForRunningAsync(meeting, running: true);
 
         Assert.Equal(
             204,
@@ -115,7 +115,7 @@ public sealed class MeetingStaffTests(MeetingApi api)
         {
             Content = body is null ? null : JsonContent.Create(body),
         };
-        using var answer = await api.Admin.SendAsync(request, Cancel);
-        return (int)answer.StatusCode;
+        using var response = await api.Admin.SendAsync(request, Cancel);
+        return (int)response.StatusCode;
     }
 }

@@ -9,10 +9,10 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     /// <summary>Each poll lists all conferences, so those of earlier tests would slow down the later ones.</summary>
-    public void Dispose() => api.Alone.ExpireEmpty();
+    public void Dispose() => api.Standalone.ExpireEmpty();
 
     [Fact]
-    public async Task Create_AnswersWithTheSeedsBody()
+    public async Task Create_ReturnsTheBodyThatTheSeedSpecifies()
     {
         var id = MeetingApi.NewId();
         var data = await api.CreateAsync(
@@ -58,7 +58,7 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
         Assert.Matches($"^{Regex.Escape(url)}join/user/[0-9a-f]{{32}}/$", (string)data["join_user_url"]!);
         Assert.Matches($"^{Regex.Escape(url)}join/agent/[0-9a-f]{{32}}/$", (string)data["join_agent_url"]!);
         Assert.Equal("""{"place":{"room":"B"},"start":"2026-11-23T10:00:00Z"}""", data["metadata"]!.ToJsonString());
-        var conference = api.Alone.Conferences[(string)data["guid"]!];
+        var conference = api.Standalone.Conferences[(string)data["guid"]!];
         var info = data["bbb_meeting_info"]!;
         Assert.Equal(
             (conference.CreateTime, "https://portal/", conference.InternalId),
@@ -75,7 +75,7 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     [InlineData("sha256", 64)]
     [InlineData("sha384", 96)]
     [InlineData("sha512", 128)]
-    public async Task Create_ByEachAlgorithm_IsTaken(string slug, int length)
+    public async Task Create_WithEachChecksumAlgorithm_Succeeds(string slug, int length)
     {
         var meeting = await api.CreateAsync(slug);
 
@@ -84,7 +84,7 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     }
 
     [Fact]
-    public async Task Create_AgainNestedOrFlattened_IsTheSameMeetingAndAsksNobody()
+    public async Task Create_RepeatedWithFlattenedKeys_ReturnsTheSameMeetingWithoutCallingBigBlueButton()
     {
         var id = MeetingApi.NewId();
         var first = await api.CreateAsync(
@@ -96,7 +96,7 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
                 user_full_name = "Ada",
             }
         );
-        var calls = api.Alone.CallsOf("create");
+        var calls = api.Standalone.GetCallCount("create");
 
         var second = await api.CreateAsync(
             new Dictionary<string, string>(StringComparer.Ordinal)
@@ -110,11 +110,11 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
         );
 
         Assert.Equal(first.ToJsonString(), second.ToJsonString());
-        Assert.Equal(calls, api.Alone.CallsOf("create"));
+        Assert.Equal(calls, api.Standalone.GetCallCount("create"));
     }
 
     [Fact]
-    public async Task Create_WithAnotherContent_IsRefused()
+    public async Task Create_WithTheSameIdAndDifferentContent_IsRejected()
     {
         var id = MeetingApi.NewId();
         await api.CreateAsync(new { name = "RDV", idempotent_id = id });
@@ -129,26 +129,26 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
             }
         );
 
-        await MeetingApi.IsErrorAsync(name, HttpStatusCode.OK, "IdNotUnique");
-        await MeetingApi.IsErrorAsync(parameters, HttpStatusCode.OK, "IdNotUnique");
+        await MeetingApi.AssertErrorAsync(name, HttpStatusCode.OK, "IdNotUnique");
+        await MeetingApi.AssertErrorAsync(parameters, HttpStatusCode.OK, "IdNotUnique");
     }
 
     [Fact]
-    public async Task Create_ByFiftyAtOnce_IsOneMeeting()
+    public async Task Create_FiftyTimesConcurrently_CreatesOneMeeting()
     {
         var id = MeetingApi.NewId();
-        var calls = api.Alone.CallsOf("create");
+        var calls = api.Standalone.GetCallCount("create");
 
         var meetings = await Task.WhenAll(
             Enumerable.Range(0, 50).Select(_ => api.CreateAsync(new { name = "RDV", idempotent_id = id }))
         );
 
         Assert.Single(meetings.Select(meeting => meeting.ToJsonString()).Distinct());
-        Assert.Equal(1, api.Alone.CallsOf("create") - calls);
+        Assert.Equal(1, api.Standalone.GetCallCount("create") - calls);
     }
 
     [Fact]
-    public async Task Create_WithParametersThatAreOurs_KeepsOurs()
+    public async Task Create_WithReservedParameters_IgnoresThem()
     {
         var data = await api.CreateAsync(
             new
@@ -174,7 +174,7 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
             }
         );
 
-        var conference = api.Alone.Conferences[(string)data["guid"]!];
+        var conference = api.Standalone.Conferences[(string)data["guid"]!];
         Assert.DoesNotContain("mine", conference.Parameters.Values);
         var joined = await api.EnterAsync(data["join_user_url"]!);
         Assert.Contains("role=VIEWER", joined.Query, StringComparison.Ordinal);
@@ -183,34 +183,38 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     }
 
     [Fact]
-    public async Task Create_WithASecretThatTheServerDoesNotKnow_SaysSoAtOnce()
+    public async Task Create_WithAWrongSecret_ReturnsChecksumError()
     {
-        using var answer = await api.PostAsync(new { name = "RDV", idempotent_id = MeetingApi.NewId() }, "wrong");
+        using var response = await api.PostAsync(new { name = "RDV", idempotent_id = MeetingApi.NewId() }, "wrong");
 
-        await MeetingApi.IsErrorAsync(answer, HttpStatusCode.OK, "ChecksumError");
+        await MeetingApi.AssertErrorAsync(response, HttpStatusCode.OK, "ChecksumError");
     }
 
     [Theory]
     [InlineData(BbbFault.RedirectToHttps, "Redirected")]
     [InlineData(BbbFault.Status414, "RequestTooLong")]
-    public async Task Create_ThatAProxyWillAlwaysRefuse_SaysSoAtOnce(BbbFault fault, string kind)
+    public async Task Create_WhenAProxyRejectsItPermanently_ReturnsAPermanentError(BbbFault fault, string kind)
     {
-        api.Alone.Fault = fault;
+        api.Standalone.Fault = fault;
         try
         {
-            using var answer = await api.PostAsync(new { name = "RDV", idempotent_id = MeetingApi.NewId() });
+            using var response = await api.PostAsync(new { name = "RDV", idempotent_id = MeetingApi.NewId() });
 
-            Assert.DoesNotContain("checksum", await answer.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
-            await MeetingApi.IsErrorAsync(answer, HttpStatusCode.OK, kind);
+            Assert.DoesNotContain(
+                "checksum",
+                await response.Content.ReadAsStringAsync(Cancel),
+                StringComparison.Ordinal
+            );
+            await MeetingApi.AssertErrorAsync(response, HttpStatusCode.OK, kind);
         }
         finally
         {
-            api.Alone.Fault = BbbFault.None;
+            api.Standalone.Fault = BbbFault.None;
         }
     }
 
     [Fact]
-    public async Task Create_WhileTheSecretIsBeingChanged_IsTaken()
+    public async Task Create_DuringSecretRotation_Succeeds()
     {
         var meeting = await api.CreateAsync("rolling");
 
@@ -235,18 +239,18 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     [InlineData("[]")]
     [InlineData("{")]
     [InlineData("")]
-    public async Task Create_OfWhatIsHopeless_SaysSoWithoutAnHttpError(string body)
+    public async Task Create_WithAnInvalidBody_ReturnsAnErrorWithStatus200(string body)
     {
         using var content = new StringContent(body, Encoding.UTF8, "application/json");
-        using var answer = await api.Admin.PostAsync("/bbb/sha256/meeting/".ToUri(), content, Cancel);
+        using var response = await api.Admin.PostAsync("/bbb/sha256/meeting/".ToUri(), content, Cancel);
 
-        await MeetingApi.IsErrorAsync(answer, HttpStatusCode.OK, "Invalid");
+        await MeetingApi.AssertErrorAsync(response, HttpStatusCode.OK, "Invalid");
     }
 
     [Theory]
     [InlineData("Bonjour,\r\n\tbienvenue.\n", 1)]
     [InlineData("é", 1_165)]
-    public async Task Create_WithAWelcomeThatFitsAnAddress_PassesItOn(string text, int times)
+    public async Task Create_WithAWelcomeMessageThatFitsInAUrl_ForwardsIt(string text, int times)
     {
         var welcome = string.Concat(Enumerable.Repeat(text, times));
 
@@ -261,7 +265,7 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
             "sha512"
         );
 
-        Assert.Equal(welcome, api.Alone.Conferences[(string)meeting["guid"]!].Parameters["welcome"]);
+        Assert.Equal(welcome, api.Standalone.Conferences[(string)meeting["guid"]!].Parameters["welcome"]);
         await api.EnterAsync(meeting["join_user_url"]!);
     }
 
@@ -272,14 +276,14 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     [InlineData("create_parameters/meta/a", 'a', 1, "create_parameters.meta must be a string")]
     [InlineData("create_parameters/", 'a', 1, "a name that is empty")]
     [InlineData("idempotent_id", '\n', 1, "on a single line")]
-    public async Task Create_WithAWrongMember_NamesItAndTheReason(
+    public async Task Create_WithAnInvalidProperty_NamesItAndTheReason(
         string member,
         char character,
         int times,
         string reason
     )
     {
-        using var answer = await api.PostAsync(
+        using var response = await api.PostAsync(
             new JsonObject
             {
                 ["name"] = "RDV",
@@ -288,12 +292,12 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
             }
         );
 
-        Assert.Contains(reason, await answer.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
-        await MeetingApi.IsErrorAsync(answer, HttpStatusCode.OK, "Invalid");
+        Assert.Contains(reason, await response.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
+        await MeetingApi.AssertErrorAsync(response, HttpStatusCode.OK, "Invalid");
     }
 
     [Fact]
-    public async Task Create_WithTheDeepestMetadataThatIsTaken_IsAnswered()
+    public async Task Create_WithMetadataAtTheMaximumDepth_Succeeds()
     {
         var body = new Dictionary<string, object>
         {
@@ -316,30 +320,30 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
             new { name = new string('é', 300), idempotent_id = MeetingApi.NewId() }
         );
 
-        Assert.Equal("<b>RDV</b> & \"co\"", api.Alone.Conferences[(string)markup["guid"]!].Name);
+        Assert.Equal("<b>RDV</b> & \"co\"", api.Standalone.Conferences[(string)markup["guid"]!].Name);
         Assert.Equal(
             (250, 64),
-            (((string)@long["name"]!).Length, api.Alone.Conferences[(string)@long["guid"]!].Name.Length)
+            (((string)@long["name"]!).Length, api.Standalone.Conferences[(string)@long["guid"]!].Name.Length)
         );
-        await MeetingApi.IsErrorAsync(tooLong, HttpStatusCode.OK, "Invalid");
+        await MeetingApi.AssertErrorAsync(tooLong, HttpStatusCode.OK, "Invalid");
     }
 
     [Fact]
-    public async Task Create_WithoutAToken_IsRefusedInTheSameForm()
+    public async Task Create_WithoutAToken_ReturnsUnauthorizedInTheErrorEnvelope()
     {
         using var body = new StringContent("{}", Encoding.UTF8, "application/json");
-        using var answer = await api.Anyone.PostAsync("/bbb/sha256/meeting/".ToUri(), body, Cancel);
+        using var response = await api.Anonymous.PostAsync("/bbb/sha256/meeting/".ToUri(), body, Cancel);
 
-        await MeetingApi.IsErrorAsync(answer, HttpStatusCode.Unauthorized, "Unauthenticated");
+        await MeetingApi.AssertErrorAsync(response, HttpStatusCode.Unauthorized, "Unauthenticated");
     }
 
     [Fact]
-    public async Task Unknown_SlugGuidOrKey_Is404InTheSameForm()
+    public async Task Request_WithAnUnknownSlugGuidOrKey_ReturnsNotFoundInTheErrorEnvelope()
     {
         var meeting = await api.CreateAsync();
         var url = (string)meeting["url"]!;
         using var slug = await api.PostAsync(new { name = "RDV", idempotent_id = "1" }, "nowhere");
-        await MeetingApi.IsErrorAsync(slug, HttpStatusCode.NotFound, "UnknownServer");
+        await MeetingApi.AssertErrorAsync(slug, HttpStatusCode.NotFound, "UnknownServer");
         foreach (
             var path in (string[])
                 [
@@ -354,13 +358,13 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
                 ]
         )
         {
-            using var answer = await api.Anyone.GetAsync(path.ToUri(), Cancel);
-            await MeetingApi.IsErrorAsync(answer, HttpStatusCode.NotFound, "UnknownMeeting");
+            using var response = await api.Anonymous.GetAsync(path.ToUri(), Cancel);
+            await MeetingApi.AssertErrorAsync(response, HttpStatusCode.NotFound, "UnknownMeeting");
         }
     }
 
     [Fact]
-    public async Task Get_WithoutAToken_LeavesOutWhatParticipantsMayNotKnow()
+    public async Task Get_WithoutAToken_OmitsSecrets()
     {
         var meeting = await api.CreateAsync(
             new
@@ -370,10 +374,10 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
                 create_parameters = new { logoutURL = "https://portal/secret" },
             }
         );
-        var conference = api.Alone.Conferences[(string)meeting["guid"]!];
+        var conference = api.Standalone.Conferences[(string)meeting["guid"]!];
 
-        using var anyone = await api.Anyone.GetAsync((string)meeting["url"]!, Cancel);
-        var body = await anyone.Content.ReadAsStringAsync(Cancel);
+        using var anonymous = await api.Anonymous.GetAsync((string)meeting["url"]!, Cancel);
+        var body = await anonymous.Content.ReadAsStringAsync(Cancel);
         using var admin = await api.Admin.GetAsync((string)meeting["url"]!, Cancel);
 
         Assert.Equal(meeting.ToJsonString(), (await admin.ReadJsonAsync())["data"]!.ToJsonString());

@@ -48,7 +48,7 @@ public sealed class PoolTests
     }
 
     [Fact]
-    public async Task Meetings_GoWhereTheFewestPeopleAreForTheWeight()
+    public async Task Create_ChoosesTheServerWithTheLowestWeightedLoad()
     {
         await using var one = await BbbDouble.StartAsync();
         await using var other = await BbbDouble.StartAsync();
@@ -92,19 +92,19 @@ public sealed class PoolTests
     private static async Task<JsonNode> CreateAsync(ApiServer api, string id)
     {
         using var admin = api.CreateClient();
-        using var made = await admin.PostAsJsonAsync(
+        using var created = await admin.PostAsJsonAsync(
             "/bbb/pool/meeting/".ToUri(),
             new { name = "RDV", idempotent_id = id },
             Cancel
         );
-        return (await made.ReadJsonAsync())["data"]!;
+        return (await created.ReadJsonAsync())["data"]!;
     }
 
     private static async Task<JsonNode> ReadAsync(ApiServer api, JsonNode meeting)
     {
         using var admin = api.CreateClient();
-        using var answer = await admin.GetAsync($"/bbb/pool/meeting/{meeting["guid"]}/".ToUri(), Cancel);
-        return (await answer.ReadJsonAsync())["data"]!;
+        using var response = await admin.GetAsync($"/bbb/pool/meeting/{meeting["guid"]}/".ToUri(), Cancel);
+        return (await response.ReadJsonAsync())["data"]!;
     }
 
     private static async Task EnterAsync(HttpClient visitor, JsonNode meeting)

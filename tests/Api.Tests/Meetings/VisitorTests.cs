@@ -8,11 +8,11 @@ public sealed class VisitorTests
     [Theory]
     [InlineData("https", "__Host-actors-visitor=")]
     [InlineData("http", "actors-visitor=")]
-    public void Cookie_OverHttps_CanBeSetByNoNeighbour(string scheme, string name)
+    public void Cookie_OverHttps_CannotBeSetByASiblingDomain(string scheme, string name)
     {
         var http = new DefaultHttpContext { Request = { Scheme = scheme, Path = "/bbb/x/meeting/1/join/link/a" } };
 
-        var visitor = Visitor.Of(http);
+        var visitor = Visitor.GetHash(http);
 
         var cookie = http.Response.Headers.SetCookie.ToString();
         Assert.StartsWith(name, cookie, StringComparison.Ordinal);
@@ -21,10 +21,10 @@ public sealed class VisitorTests
         Assert.Equal(scheme == "https", cookie.Contains("secure", StringComparison.Ordinal));
 
         // The cookie yields the same visitor ID for the same link, and a different ID for another link.
-        Assert.Equal(visitor, Visitor.Of(Again("/bbb/x/meeting/1/join/link/a")));
-        Assert.NotEqual(visitor, Visitor.Of(Again("/bbb/x/meeting/1/join/link/b")));
+        Assert.Equal(visitor, Visitor.GetHash(CreateRequestWithCookie("/bbb/x/meeting/1/join/link/a")));
+        Assert.NotEqual(visitor, Visitor.GetHash(CreateRequestWithCookie("/bbb/x/meeting/1/join/link/b")));
 
-        DefaultHttpContext Again(string path) =>
+        DefaultHttpContext CreateRequestWithCookie(string path) =>
             new()
             {
                 Request =

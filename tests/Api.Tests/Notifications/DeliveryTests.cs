@@ -7,11 +7,11 @@ namespace Actors.Api.Tests.Notifications;
 public sealed class DeliveryTests(PushApi api)
 {
     [Fact]
-    public async Task Notification_IsReadByTheBrowser_AndByNobodyElse()
+    public async Task Notification_IsDeliveredEncryptedForTheBrowser()
     {
         await using var service = await PushServiceDouble.StartAsync();
         var user = PushApi.NewUser();
-        using var page = await api.PageOfAsync(user);
+        using var page = await api.CreateUserClientAsync(user);
         var device = await api.SubscribeAsync(page, service);
 
         var id = await api.SendAsync(
@@ -37,12 +37,12 @@ public sealed class DeliveryTests(PushApi api)
         Assert.Equal((device.Device.Endpoint.AbsolutePath, "high"), (message.Endpoint, message.Headers["urgency"]));
         Assert.InRange(int.Parse(message.Headers["ttl"], CultureInfo.InvariantCulture), 3_500, 3_600);
         Assert.Equal(32, message.Headers["topic"].Length);
-        var delivery = await api.DeliveredAsync(id, "sent");
+        var delivery = await api.WaitForDeliveryAsync(id, "sent");
         Assert.Equal(
             (device.Id, 1, 201),
             ((string?)delivery["device"], (int)delivery["attempts"]!, (int)delivery["lastStatus"]!)
         );
-        Assert.Empty(service.Wrong);
+        Assert.Empty(service.Rejections);
     }
 
     [Fact]
@@ -50,7 +50,7 @@ public sealed class DeliveryTests(PushApi api)
     {
         await using var service = await PushServiceDouble.StartAsync();
         var user = PushApi.NewUser();
-        using var page = await api.PageOfAsync(user);
+        using var page = await api.CreateUserClientAsync(user);
         await api.SubscribeAsync(page, service);
         var sent = new List<string>();
 
@@ -79,23 +79,23 @@ public sealed class DeliveryTests(PushApi api)
     [InlineData(500)]
     [InlineData(502)]
     [InlineData(503)]
-    public async Task Service_ThatCannotNow_IsAskedAgain(int status)
+    public async Task Delivery_AfterATransientStatus_IsRetried(int status)
     {
         await using var service = await PushServiceDouble.StartAsync();
-        var problems = 2;
-        service.Answer = (_, response) =>
+        var failuresLeft = 2;
+        service.OnRequest = (_, response) =>
         {
-            response.StatusCode = problems-- > 0 ? status : 201;
+            response.StatusCode = failuresLeft-- > 0 ? status : 201;
             return Task.CompletedTask;
         };
         var user = PushApi.NewUser();
-        using var page = await api.PageOfAsync(user);
+        using var page = await api.CreateUserClientAsync(user);
         await api.SubscribeAsync(page, service);
 
         var id = await api.SendAsync(user);
 
         await api.NextAsync(service);
-        Assert.Equal(3, (int)(await api.DeliveredAsync(id, "sent"))["attempts"]!);
+        Assert.Equal(3, (int)(await api.WaitForDeliveryAsync(id, "sent"))["attempts"]!);
     }
 
     [Theory]
@@ -104,20 +104,20 @@ public sealed class DeliveryTests(PushApi api)
     public async Task Subscription_ThatHasEnded_IsRemoved(int status)
     {
         await using var service = await PushServiceDouble.StartAsync();
-        service.Answer = (_, response) =>
+        service.OnRequest = (_, response) =>
         {
             response.StatusCode = status;
             return Task.CompletedTask;
         };
         var user = PushApi.NewUser();
-        using var page = await api.PageOfAsync(user);
+        using var page = await api.CreateUserClientAsync(user);
         await api.SubscribeAsync(page, service);
 
         var id = await api.SendAsync(user);
 
-        Assert.Equal(status, (int)(await api.DeliveredAsync(id, "gone"))["lastStatus"]!);
-        await api.UntilAsync(page, "/push/subscriptions", body => body["items"]!.AsArray().Count == 0);
-        var later = await api.UntilAsync(await api.SendAsync(user), body => (bool)body["done"]!);
+        Assert.Equal(status, (int)(await api.WaitForDeliveryAsync(id, "gone"))["lastStatus"]!);
+        await api.WaitUntilAsync(page, "/push/subscriptions", body => body["items"]!.AsArray().Count == 0);
+        var later = await api.WaitUntilAsync(await api.SendAsync(user), body => (bool)body["done"]!);
         Assert.Empty(later["deliveries"]!.AsArray());
         Assert.Equal(1, service.Requests);
     }
@@ -125,22 +125,22 @@ public sealed class DeliveryTests(PushApi api)
     [Theory]
     [InlineData(401)]
     [InlineData(403)]
-    public async Task Keys_ThatAreRefused_KeepTheDeviceAndTheNotification(int status)
+    public async Task Delivery_WhenTheVapidKeyIsRejected_KeepsTheDeviceAndRetries(int status)
     {
         await using var service = await PushServiceDouble.StartAsync();
-        service.Answer = (_, response) =>
+        service.OnRequest = (_, response) =>
         {
             response.StatusCode = status;
             return Task.CompletedTask;
         };
         var user = PushApi.NewUser();
-        using var page = await api.PageOfAsync(user);
+        using var page = await api.CreateUserClientAsync(user);
         await api.SubscribeAsync(page, service);
 
         var id = await api.SendAsync(user);
 
-        Assert.Equal(status, (int)(await api.DeliveredAsync(id, "retrying"))["lastStatus"]!);
-        var devices = await api.UntilAsync(page, "/push/subscriptions", body =>
+        Assert.Equal(status, (int)(await api.WaitForDeliveryAsync(id, "retrying"))["lastStatus"]!);
+        var devices = await api.WaitUntilAsync(page, "/push/subscriptions", body =>
             (int?)body["items"]?[0]?["strikes"] >= 1
         );
         Assert.Equal(status, (int)devices["items"]![0]!["lastStatus"]!);
@@ -149,21 +149,21 @@ public sealed class DeliveryTests(PushApi api)
     [Theory]
     [InlineData(400)]
     [InlineData(413)]
-    public async Task Message_ThatIsRefused_IsNotSentAgain(int status)
+    public async Task Delivery_AfterAPermanentRejection_IsNotRetried(int status)
     {
         await using var service = await PushServiceDouble.StartAsync();
-        service.Answer = (_, response) =>
+        service.OnRequest = (_, response) =>
         {
             response.StatusCode = status;
             return Task.CompletedTask;
         };
         var user = PushApi.NewUser();
-        using var page = await api.PageOfAsync(user);
+        using var page = await api.CreateUserClientAsync(user);
         await api.SubscribeAsync(page, service);
 
         var id = await api.SendAsync(user);
 
-        Assert.Equal(1, (int)(await api.DeliveredAsync(id, "failed"))["attempts"]!);
+        Assert.Equal(1, (int)(await api.WaitForDeliveryAsync(id, "failed"))["attempts"]!);
         Assert.Single((await api.GetAsync(page, "/push/subscriptions"))["items"]!.AsArray());
     }
 
@@ -173,30 +173,30 @@ public sealed class DeliveryTests(PushApi api)
         await using var service = await PushServiceDouble.StartAsync();
         await using var inside = await PushServiceDouble.StartAsync();
         var secret = inside.Subscribe();
-        service.Answer = (_, response) =>
+        service.OnRequest = (_, response) =>
         {
             response.StatusCode = StatusCodes.Status307TemporaryRedirect;
             response.Headers.Location = secret.Endpoint.AbsoluteUri;
             return Task.CompletedTask;
         };
         var user = PushApi.NewUser();
-        using var page = await api.PageOfAsync(user);
+        using var page = await api.CreateUserClientAsync(user);
         await api.SubscribeAsync(page, service);
 
         var id = await api.SendAsync(user);
 
-        Assert.Equal(307, (int)(await api.DeliveredAsync(id, "failed"))["lastStatus"]!);
+        Assert.Equal(307, (int)(await api.WaitForDeliveryAsync(id, "failed"))["lastStatus"]!);
         Assert.Equal(0, inside.Requests);
     }
 
     [Fact]
-    public async Task Service_ThatClosesConnections_IsAskedAgain()
+    public async Task Delivery_AfterAConnectionReset_IsRetried()
     {
         await using var service = await PushServiceDouble.StartAsync();
-        var cuts = 2;
-        service.Answer = (_, response) =>
+        var abortsLeft = 2;
+        service.OnRequest = (_, response) =>
         {
-            if (cuts-- > 0)
+            if (abortsLeft-- > 0)
             {
                 response.HttpContext.Abort();
             }
@@ -204,22 +204,22 @@ public sealed class DeliveryTests(PushApi api)
             return Task.CompletedTask;
         };
         var user = PushApi.NewUser();
-        using var page = await api.PageOfAsync(user);
+        using var page = await api.CreateUserClientAsync(user);
         await api.SubscribeAsync(page, service);
 
         var id = await api.SendAsync(user);
 
-        Assert.Equal(3, (int)(await api.DeliveredAsync(id, "sent"))["attempts"]!);
+        Assert.Equal(3, (int)(await api.WaitForDeliveryAsync(id, "sent"))["attempts"]!);
     }
 
     [Fact]
-    public async Task Service_ThatWasDown_GetsEverythingAfterwards()
+    public async Task Delivery_AfterAPushServiceOutage_SendsAllPendingMessages()
     {
         await using var service = await PushServiceDouble.StartAsync();
         var users = Enumerable.Range(0, 40).Select(_ => PushApi.NewUser()).ToList();
         foreach (var user in users)
         {
-            using var page = await api.PageOfAsync(user);
+            using var page = await api.CreateUserClientAsync(user);
             await api.SubscribeAsync(page, service);
         }
 
@@ -232,10 +232,10 @@ public sealed class DeliveryTests(PushApi api)
                 summary = "Closed on Monday",
             }
         );
-        await api.UntilAsync(id, body => (long?)body["counts"]!["retrying"] > 0);
+        await api.WaitUntilAsync(id, body => (long?)body["counts"]!["retrying"] > 0);
         await service.StartAgainAsync();
 
-        var message = await api.UntilAsync(id, body => (long?)body["counts"]!["sent"] == users.Count);
+        var message = await api.WaitUntilAsync(id, body => (long?)body["counts"]!["sent"] == users.Count);
         Assert.Equal(
             (users.Count, users.Count, true),
             ((int)message["total"]!, (int)message["told"]!, (bool)message["done"]!)
@@ -243,53 +243,53 @@ public sealed class DeliveryTests(PushApi api)
     }
 
     [Fact]
-    public async Task RetryAfter_IsKept()
+    public async Task RetryAfter_IsHonoured()
     {
         await using var service = await PushServiceDouble.StartAsync();
-        service.Answer = (_, response) =>
+        service.OnRequest = (_, response) =>
         {
             response.StatusCode = StatusCodes.Status429TooManyRequests;
             response.Headers.RetryAfter = "3600";
             return Task.CompletedTask;
         };
         var (one, other) = (PushApi.NewUser(), PushApi.NewUser());
-        using var page = await api.PageOfAsync(one);
+        using var page = await api.CreateUserClientAsync(one);
         await api.SubscribeAsync(page, service);
-        using var otherPage = await api.PageOfAsync(other);
+        using var otherPage = await api.CreateUserClientAsync(other);
         await api.SubscribeAsync(otherPage, service);
         var id = await api.SendAsync(one);
-        await api.DeliveredAsync(id, "retrying");
+        await api.WaitForDeliveryAsync(id, "retrying");
 
         // Retry-After also holds back later messages to the same push service.
         var before = service.Requests;
         var second = await api.SendAsync(one);
-        await api.UntilAsync(second, body => (bool)body["done"]!);
+        await api.WaitUntilAsync(second, body => (bool)body["done"]!);
         await using var quick = await PushServiceDouble.StartAsync();
         await api.SubscribeAsync(page, quick);
         var third = await api.SendAsync(one);
         await api.NextAsync(quick);
-        await api.UntilAsync(third, body =>
+        await api.WaitUntilAsync(third, body =>
             body["deliveries"]!.AsArray().Any(delivery => (string?)delivery!["state"] == "sent")
         );
         Assert.Equal(before, service.Requests);
     }
 
     [Fact]
-    public async Task Services_AreToldToOperators_WithWhatTheyAnswered()
+    public async Task ServiceStatistics_ReportTheResponsesByStatus()
     {
         await using var service = await PushServiceDouble.StartAsync();
-        var problems = 1;
-        service.Answer = (_, response) =>
+        var failuresLeft = 1;
+        service.OnRequest = (_, response) =>
         {
-            response.StatusCode = problems-- > 0 ? 503 : 201;
+            response.StatusCode = failuresLeft-- > 0 ? 503 : 201;
             return Task.CompletedTask;
         };
         var user = PushApi.NewUser();
-        using var page = await api.PageOfAsync(user);
+        using var page = await api.CreateUserClientAsync(user);
         await api.SubscribeAsync(page, service);
-        await api.DeliveredAsync(await api.SendAsync(user), "sent");
+        await api.WaitForDeliveryAsync(await api.SendAsync(user), "sent");
 
-        var services = await api.UntilAsync(api.Portal, "/api/push/services?hours=1", body =>
+        var services = await api.WaitUntilAsync(api.Portal, "/api/push/services?hours=1", body =>
             (long?)Find(body)?["sent"] == 1 && (long?)Find(body)?["waiting"] == 0
         );
 
@@ -297,10 +297,10 @@ public sealed class DeliveryTests(PushApi api)
         Assert.Equal((1, null), ((long)found["failed"]!, (string?)found["oldest"]));
         Assert.Equal(
             [(201, 1), (503, 1)],
-            found["answers"]!.AsArray().Select(answer => ((int)answer!["status"]!, (int)answer["count"]!))
+            found["answers"]!.AsArray().Select(response => ((int)response!["status"]!, (int)response["count"]!))
         );
-        Assert.All(found["answers"]!.AsArray(), answer =>
-            Assert.True((double)answer!["average"]! <= (double)answer["longest"]!)
+        Assert.All(found["answers"]!.AsArray(), response =>
+            Assert.True((double)response!["average"]! <= (double)response["longest"]!)
         );
         using var refused = await api.Portal.GetAsync(
             "/api/push/services?hours=25".ToUri(),

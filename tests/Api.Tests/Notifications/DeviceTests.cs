@@ -4,15 +4,15 @@ namespace Actors.Api.Tests.Notifications;
 [Collection(PushCollection.Name)]
 public sealed class DeviceTests(PushApi api)
 {
-    private const string Point =
+    private const string PublicKey =
         "BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4";
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Subscribe_Twice_IsOneDevice()
+    public async Task Subscribe_Twice_CreatesOneDevice()
     {
-        using var page = await api.PageOfAsync(PushApi.NewUser());
+        using var page = await api.CreateUserClientAsync(PushApi.NewUser());
         page.DefaultRequestHeaders.UserAgent.ParseAdd(
             "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0"
         );
@@ -30,12 +30,12 @@ public sealed class DeviceTests(PushApi api)
     }
 
     [Fact]
-    public async Task Subscribe_WithTheEndpointOfAnother_TakesItOverOnlyWithItsSecret()
+    public async Task Subscribe_WithAnotherUsersEndpoint_TakesItOverOnlyWithItsSecret()
     {
-        using var ann = await api.PageOfAsync(PushApi.NewUser());
-        using var bob = await api.PageOfAsync(PushApi.NewUser());
+        using var ann = await api.CreateUserClientAsync(PushApi.NewUser());
+        using var bob = await api.CreateUserClientAsync(PushApi.NewUser());
         var browser = await api.SubscribeAsync(ann);
-        using var worker = api.ClientWith(browser.Token);
+        using var worker = api.CreateClient(browser.Token);
 
         var forged = JsonSerializer.SerializeToNode(browser.Device.ToJson())!;
         forged["keys"]!["auth"] = "BTBZMqHH6r4Tts7J_aSIgg";
@@ -54,19 +54,19 @@ public sealed class DeviceTests(PushApi api)
 
         async Task<HttpStatusCode> SubscribeAsync(HttpClient page)
         {
-            using var answer = await page.PostAsJsonAsync(
+            using var response = await page.PostAsJsonAsync(
                 "/push/subscriptions".ToUri(),
                 browser.Device.ToJson(),
                 Cancel
             );
-            return answer.StatusCode;
+            return response.StatusCode;
         }
     }
 
     [Fact]
     public async Task Subscribe_BeyondTheLimit_RemovesTheOldest()
     {
-        using var page = await api.PageOfAsync(PushApi.NewUser());
+        using var page = await api.CreateUserClientAsync(PushApi.NewUser());
         var devices = new List<string>();
         for (var i = 0; i < 12; i++)
         {
@@ -80,18 +80,18 @@ public sealed class DeviceTests(PushApi api)
     }
 
     [Fact]
-    public async Task Device_WithItsOwnToken_RenewsItsSubscriptionAndNothingElse()
+    public async Task DeviceToken_CanRenewItsSubscription_ButNotUseUserRoutes()
     {
         await using var service = await PushServiceDouble.StartAsync();
         var user = PushApi.NewUser();
-        using var page = await api.PageOfAsync(user);
+        using var page = await api.CreateUserClientAsync(user);
         var device = await api.SubscribeAsync(page, service);
-        using var worker = api.ClientWith(device.Token);
+        using var worker = api.CreateClient(device.Token);
         var renewed = service.Subscribe();
 
-        using (var answer = await worker.PostAsJsonAsync("/push/subscriptions".ToUri(), renewed.ToJson(), Cancel))
+        using (var response = await worker.PostAsJsonAsync("/push/subscriptions".ToUri(), renewed.ToJson(), Cancel))
         {
-            Assert.Equal(device.Id, (string?)(await answer.ReadJsonAsync())["device"]!["id"]);
+            Assert.Equal(device.Id, (string?)(await response.ReadJsonAsync())["device"]!["id"]);
         }
 
         await api.SendAsync(user);
@@ -115,11 +115,11 @@ public sealed class DeviceTests(PushApi api)
     }
 
     [Fact]
-    public async Task Device_ThatIsOffOrMuted_IsToldNothing_ExceptWhatIsUrgent()
+    public async Task Device_WhenMuted_ReceivesOnlyUrgentNotifications()
     {
         await using var service = await PushServiceDouble.StartAsync();
         var user = PushApi.NewUser();
-        using var page = await api.PageOfAsync(user);
+        using var page = await api.CreateUserClientAsync(user);
         var (muted, off) = (await api.SubscribeAsync(page, service), await api.SubscribeAsync(page, service));
         await ChangeAsync(page, muted.Id, """{"name":"Phone","mutedOrigins":["library"]}""");
         var changed = await ChangeAsync(page, off.Id, """{"on":false}""");
@@ -144,14 +144,14 @@ public sealed class DeviceTests(PushApi api)
         );
 
         Assert.Equal(urgent, (string?)(await api.NextAsync(service)).Json["id"]);
-        Assert.Empty((await api.UntilAsync(quiet, body => (bool)body["done"]!))["deliveries"]!.AsArray());
+        Assert.Empty((await api.WaitUntilAsync(quiet, body => (bool)body["done"]!))["deliveries"]!.AsArray());
         Assert.Equal(2, (int)(await api.GetAsync(page, "/push/notifications"))["unread"]!);
     }
 
     [Fact]
-    public async Task Change_OfOneWish_LeavesTheOthers()
+    public async Task Change_OnePreference_KeepsTheOthers()
     {
-        using var page = await api.PageOfAsync(PushApi.NewUser());
+        using var page = await api.CreateUserClientAsync(PushApi.NewUser());
         var device = await api.SubscribeAsync(page);
         await ChangeAsync(
             page,
@@ -159,8 +159,8 @@ public sealed class DeviceTests(PushApi api)
             """{"mutedOrigins":["library"],"quiet":{"from":"22:00","to":"07:00","timeZone":"Europe/Paris"}}"""
         );
 
-        var louder = await ChangeAsync(page, device.Id, """{"quiet":null,"name":"Phone"}""");
-        Assert.Equal(("library", null), ((string?)louder["mutedOrigins"]![0], louder["quiet"]));
+        var withoutQuietHours = await ChangeAsync(page, device.Id, """{"quiet":null,"name":"Phone"}""");
+        Assert.Equal(("library", null), ((string?)withoutQuietHours["mutedOrigins"]![0], withoutQuietHours["quiet"]));
         await ChangeAsync(page, device.Id, """{"quiet":{"from":"12:00","to":"13:00","timeZone":"Europe/Paris"}}""");
         var open = await ChangeAsync(page, device.Id, """{"mutedOrigins":[]}""");
 
@@ -171,11 +171,11 @@ public sealed class DeviceTests(PushApi api)
     }
 
     [Fact]
-    public async Task Device_InQuietHours_IsToldAfterThem()
+    public async Task Device_DuringQuietHours_DefersNonUrgentNotifications()
     {
         await using var service = await PushServiceDouble.StartAsync();
         var user = PushApi.NewUser();
-        using var page = await api.PageOfAsync(user);
+        using var page = await api.CreateUserClientAsync(user);
         await api.SubscribeAsync(page, service);
         var now = TimeProvider.System.GetUtcNow();
         var hours = new
@@ -195,7 +195,7 @@ public sealed class DeviceTests(PushApi api)
             Assert.Equal(HttpStatusCode.OK, set.StatusCode);
         }
 
-        var calm = await api.SendAsync(user);
+        var deferred = await api.SendAsync(user);
         var urgent = await api.SendAsync(
             new
             {
@@ -207,32 +207,32 @@ public sealed class DeviceTests(PushApi api)
         );
 
         Assert.Equal(urgent, (string?)(await api.NextAsync(service)).Json["id"]);
-        Assert.Equal(0, (int)(await api.DeliveredAsync(calm, "pending"))["attempts"]!);
+        Assert.Equal(0, (int)(await api.WaitForDeliveryAsync(deferred, "pending"))["attempts"]!);
         Assert.Equal(hours.to, (string?)(await api.GetAsync(page, "/push/preferences"))["quiet"]!["to"]);
     }
 
     [Fact]
-    public async Task Test_ReachesThatDeviceAlone_FiveTimesAMinute()
+    public async Task TestNotification_ReachesOnlyThatDevice_AndIsLimitedToFiveAMinute()
     {
         await using var service = await PushServiceDouble.StartAsync();
-        using var page = await api.PageOfAsync(PushApi.NewUser());
+        using var page = await api.CreateUserClientAsync(PushApi.NewUser());
         page.DefaultRequestHeaders.AcceptLanguage.Add(new StringWithQualityHeaderValue("fr"));
         var (one, other) = (await api.SubscribeAsync(page, service), await api.SubscribeAsync(page, service));
         for (var i = 0; i < 5; i++)
         {
-            using var answer = await page.PostAsync(
+            using var response = await page.PostAsync(
                 $"/push/subscriptions/{one.Id}/test".ToUri(),
                 content: null,
                 Cancel
             );
-            Assert.Equal(HttpStatusCode.Accepted, answer.StatusCode);
+            Assert.Equal(HttpStatusCode.Accepted, response.StatusCode);
             var message = await api.NextAsync(service);
             Assert.Equal(
                 (one.Device.Endpoint.AbsolutePath, "Essai"),
                 (message.Endpoint, (string?)message.Json["summary"])
             );
-            var path = answer.Headers.Location!.OriginalString;
-            await api.UntilAsync(page, path, body => (string?)body["items"]?[0]?["state"] == "sent");
+            var path = response.Headers.Location!.OriginalString;
+            await api.WaitUntilAsync(page, path, body => (string?)body["items"]?[0]?["state"] == "sent");
         }
 
         using var tooMany = await page.PostAsync($"/push/subscriptions/{other.Id}/test".ToUri(), content: null, Cancel);
@@ -240,18 +240,18 @@ public sealed class DeviceTests(PushApi api)
     }
 
     [Fact]
-    public async Task Devices_AllRemoved_AreToldNothingMore()
+    public async Task Send_AfterAllDevicesWereRemoved_CreatesNoDeliveries()
     {
         var user = PushApi.NewUser();
-        using var page = await api.PageOfAsync(user);
+        using var page = await api.CreateUserClientAsync(user);
         await api.SubscribeAsync(page);
         await api.SubscribeAsync(page);
 
-        using var answer = await page.DeleteAsync("/push/subscriptions".ToUri(), Cancel);
+        using var response = await page.DeleteAsync("/push/subscriptions".ToUri(), Cancel);
 
-        Assert.Equal(2, (int)(await answer.ReadJsonAsync())["removed"]!);
+        Assert.Equal(2, (int)(await response.ReadJsonAsync())["removed"]!);
         var id = await api.SendAsync(user);
-        Assert.Empty((await api.UntilAsync(id, body => (bool)body["done"]!))["deliveries"]!.AsArray());
+        Assert.Empty((await api.WaitUntilAsync(id, body => (bool)body["done"]!))["deliveries"]!.AsArray());
     }
 
     [Theory]
@@ -276,21 +276,21 @@ public sealed class DeviceTests(PushApi api)
     [InlineData(
         """{"endpoint":"https://push.example.org/x","replaces":7,"keys":{"p256dh":"P","auth":"BTBZMqHH6r4Tts7J_aSIgg"}}"""
     )]
-    public async Task Subscribe_WithNonsense_IsRefused(string body)
+    public async Task Subscribe_WithAnInvalidBody_IsRejected(string body)
     {
-        using var page = await api.PageOfAsync(PushApi.NewUser());
+        using var page = await api.CreateUserClientAsync(PushApi.NewUser());
 
-        using var answer = await page.PostAsync(
+        using var response = await page.PostAsync(
             "/push/subscriptions".ToUri(),
             new StringContent(
-                body.Replace("\"P\"", $"\"{Point}\"", StringComparison.Ordinal),
+                body.Replace("\"P\"", $"\"{PublicKey}\"", StringComparison.Ordinal),
                 Encoding.UTF8,
                 "application/json"
             ),
             Cancel
         );
 
-        await answer.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
+        await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
     }
 
     [Theory]
@@ -303,26 +303,26 @@ public sealed class DeviceTests(PushApi api)
     [InlineData("""{"quiet":{"from":"","to":"07:00","timeZone":"Europe/Paris"}}""")]
     [InlineData("""{"quiet":{"from":"22:00","to":"24:00","timeZone":"Europe/Paris"}}""")]
     [InlineData("""{"quiet":{"from":"22:00","to":"07:00","timeZone":"Europe/Atlantis"}}""")]
-    public async Task Change_ToNonsense_IsRefused(string body)
+    public async Task Change_WithAnInvalidBody_IsRejected(string body)
     {
-        using var page = await api.PageOfAsync(PushApi.NewUser());
+        using var page = await api.CreateUserClientAsync(PushApi.NewUser());
         var device = await api.SubscribeAsync(page);
 
-        using var answer = await page.PatchAsync(
+        using var response = await page.PatchAsync(
             $"/push/subscriptions/{device.Id}".ToUri(),
             new StringContent(body, Encoding.UTF8, "application/json"),
             Cancel
         );
 
-        await answer.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
+        await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
     }
 
     [Fact]
-    public async Task Device_OfSomebodyElse_IsUnknown()
+    public async Task Device_OfAnotherUser_ReturnsNotFound()
     {
-        using var page = await api.PageOfAsync(PushApi.NewUser());
+        using var page = await api.CreateUserClientAsync(PushApi.NewUser());
         var device = await api.SubscribeAsync(page);
-        using var stranger = await api.PageOfAsync(PushApi.NewUser());
+        using var stranger = await api.CreateUserClientAsync(PushApi.NewUser());
 
         using var changed = await stranger.PatchAsJsonAsync(
             $"/push/subscriptions/{device.Id}".ToUri(),
@@ -347,12 +347,12 @@ public sealed class DeviceTests(PushApi api)
         string change
     )
     {
-        using var answer = await page.PatchAsync(
+        using var response = await page.PatchAsync(
             $"/push/subscriptions/{device}".ToUri(),
             new StringContent(change, Encoding.UTF8, "application/json"),
             Cancel
         );
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-        return await answer.ReadJsonAsync();
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        return await response.ReadJsonAsync();
     }
 }

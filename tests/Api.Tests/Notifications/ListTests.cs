@@ -4,7 +4,7 @@ namespace Actors.Api.Tests.Notifications;
 [Collection(PushCollection.Name)]
 public sealed class ListTests(PushApi api)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan s_eventTimeout = TimeSpan.FromMinutes(2);
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -13,17 +13,17 @@ public sealed class ListTests(PushApi api)
     {
         await using var service = await PushServiceDouble.StartAsync();
         var user = PushApi.NewUser();
-        using var page = await api.PageOfAsync(user);
+        using var page = await api.CreateUserClientAsync(user);
         var (phone, desk) = (await api.SubscribeAsync(page, service), await api.SubscribeAsync(page, service));
-        await using var open = await OpenAsync(page);
-        Assert.Equal(0, (await NextAsync(open, "Unread")).GetInt32());
+        await using var hub = await OpenAsync(page);
+        Assert.Equal(0, (await NextAsync(hub, "Unread")).GetInt32());
         var id = await api.SendAsync(user);
-        Assert.Equal(id, (await NextAsync(open, "Notification")).GetProperty("id").GetString());
-        Assert.Equal(1, (await NextAsync(open, "Unread")).GetInt32());
-        await api.UntilAsync(id, body => (long?)body["counts"]!["sent"] == 2);
+        Assert.Equal(id, (await NextAsync(hub, "Notification")).GetProperty("id").GetString());
+        Assert.Equal(1, (await NextAsync(hub, "Unread")).GetInt32());
+        await api.WaitUntilAsync(id, body => (long?)body["counts"]!["sent"] == 2);
         await api.NextAsync(service);
         await api.NextAsync(service);
-        using var worker = api.ClientWith(phone.Token);
+        using var worker = api.CreateClient(phone.Token);
 
         using (var shown = await worker.PostAsync($"/push/notifications/{id}/shown".ToUri(), content: null, Cancel))
         {
@@ -40,8 +40,8 @@ public sealed class ListTests(PushApi api)
             (desk.Device.Endpoint.AbsolutePath, id, true),
             (removal.Endpoint, (string?)removal.Json["id"], (bool)removal.Json["remove"]!)
         );
-        Assert.Equal(id, (await NextAsync(open, "Removed")).GetString());
-        Assert.Equal(0, (await NextAsync(open, "Unread")).GetInt32());
+        Assert.Equal(id, (await NextAsync(hub, "Removed")).GetString());
+        Assert.Equal(0, (await NextAsync(hub, "Unread")).GetInt32());
         Assert.Empty((await api.GetAsync(page, "/push/notifications?new=true"))["items"]!.AsArray());
         var listed = Assert.Single((await api.GetAsync(page, "/push/notifications"))["items"]!.AsArray())!;
         Assert.Equal((true, false), ((bool)listed["acked"]!, (bool)listed["forgotten"]!));
@@ -52,18 +52,18 @@ public sealed class ListTests(PushApi api)
     }
 
     [Fact]
-    public async Task Forgotten_OnAPage_IsOnNoList()
+    public async Task Forget_ThroughTheHub_RemovesTheNotificationFromTheList()
     {
         var user = PushApi.NewUser();
-        using var page = await api.PageOfAsync(user);
+        using var page = await api.CreateUserClientAsync(user);
         var id = await api.SendAsync(user);
-        await api.UntilAsync(page, "/push/notifications", body => (int)body["unread"]! == 1);
-        await using var open = await OpenAsync(page);
+        await api.WaitUntilAsync(page, "/push/notifications", body => (int)body["unread"]! == 1);
+        await using var hub = await OpenAsync(page);
 
-        await open.InvokeAsync("Forget", Cancel, id);
+        await hub.InvokeAsync("Forget", Cancel, id);
 
         Assert.Empty((await api.GetAsync(page, "/push/notifications"))["items"]!.AsArray());
-        var problem = await Assert.ThrowsAnyAsync<Exception>(() => open.InvokeAsync("Acknowledge", Cancel, "nothing"));
+        var problem = await Assert.ThrowsAnyAsync<Exception>(() => hub.InvokeAsync("Acknowledge", Cancel, "nothing"));
         Assert.StartsWith("notification_unknown: ", problem.Message, StringComparison.Ordinal);
     }
 
@@ -71,33 +71,33 @@ public sealed class ListTests(PushApi api)
     public async Task Acknowledged_BeforeItWasSent_IsNotSent()
     {
         await using var service = await PushServiceDouble.StartAsync();
-        service.Answer = (_, response) =>
+        service.OnRequest = (_, response) =>
         {
             response.StatusCode = 503;
             response.Headers.RetryAfter = "3600";
             return Task.CompletedTask;
         };
         var user = PushApi.NewUser();
-        using var page = await api.PageOfAsync(user);
+        using var page = await api.CreateUserClientAsync(user);
         await api.SubscribeAsync(page, service);
         var id = await api.SendAsync(user);
-        await api.DeliveredAsync(id, "retrying");
+        await api.WaitForDeliveryAsync(id, "retrying");
 
         using var acked = await page.PostAsync($"/push/notifications/{id}/ack".ToUri(), content: null, Cancel);
 
-        await api.DeliveredAsync(id, "expired");
+        await api.WaitForDeliveryAsync(id, "expired");
     }
 
     [Fact]
-    public async Task List_InParts_IsWholeAndInOrder()
+    public async Task List_Paged_IsCompleteAndNewestFirst()
     {
         var user = PushApi.NewUser();
-        using var page = await api.PageOfAsync(user);
+        using var page = await api.CreateUserClientAsync(user);
         var sent = new List<string>();
         for (var i = 0; i < 7; i++)
         {
             sent.Add(await api.SendAsync(user));
-            await api.UntilAsync(page, "/push/notifications", body => (int)body["unread"]! == sent.Count);
+            await api.WaitUntilAsync(page, "/push/notifications", body => (int)body["unread"]! == sent.Count);
         }
 
         var listed = new List<string>();
@@ -126,22 +126,22 @@ public sealed class ListTests(PushApi api)
     }
 
     [Fact]
-    public async Task Notification_OfSomebodyElse_IsUnknown()
+    public async Task Notification_OfAnotherUser_ReturnsNotFound()
     {
         var user = PushApi.NewUser();
-        using var page = await api.PageOfAsync(user);
+        using var page = await api.CreateUserClientAsync(user);
         var id = await api.SendAsync(user);
-        await api.UntilAsync(page, "/push/notifications", body => (int)body["unread"]! == 1);
-        using var stranger = await api.PageOfAsync(PushApi.NewUser());
+        await api.WaitUntilAsync(page, "/push/notifications", body => (int)body["unread"]! == 1);
+        using var stranger = await api.CreateUserClientAsync(PushApi.NewUser());
 
         foreach (var verb in (string[])["ack", "forget", "shown"])
         {
-            using var answer = await stranger.PostAsync(
+            using var response = await stranger.PostAsync(
                 $"/push/notifications/{id}/{verb}".ToUri(),
                 content: null,
                 Cancel
             );
-            await answer.ShouldBeProblemAsync(HttpStatusCode.NotFound, "notification_unknown");
+            await response.ShouldBeProblemAsync(HttpStatusCode.NotFound, "notification_unknown");
         }
 
         Assert.Empty((await api.GetAsync(stranger, $"/push/notifications/{id}/deliveries"))["items"]!.AsArray());
@@ -159,12 +159,12 @@ public sealed class ListTests(PushApi api)
             Cancel
         );
 
-    private static async Task<JsonElement> NextAsync(HubClient open, string method)
+    private static async Task<JsonElement> NextAsync(HubClient hub, string method)
     {
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
-        patience.CancelAfter(Patience);
-        var told = await open.Events.ReadAsync(patience.Token);
-        Assert.Equal(method, told.Method);
-        return told.Argument;
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
+        timeout.CancelAfter(s_eventTimeout);
+        var hubEvent = await hub.Events.ReadAsync(timeout.Token);
+        Assert.Equal(method, hubEvent.Method);
+        return hubEvent.Argument;
     }
 }

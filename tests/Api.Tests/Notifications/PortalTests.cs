@@ -7,10 +7,10 @@ public sealed class PortalTests(PushApi api)
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Send_TheSameAgain_IsTheSame_AndAnotherIsRefused()
+    public async Task Send_Repeated_IsIdempotent_AndRejectsDifferentContent()
     {
         var user = PushApi.NewUser();
-        using var page = await api.PageOfAsync(user);
+        using var page = await api.CreateUserClientAsync(user);
         var message = new
         {
             id = $"ready-{user}",
@@ -22,7 +22,7 @@ public sealed class PortalTests(PushApi api)
         var ids = await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => api.SendAsync(message)));
 
         Assert.Equal([message.id], ids.Distinct());
-        await api.UntilAsync(page, "/push/notifications", body => (int)body["unread"]! == 1);
+        await api.WaitUntilAsync(page, "/push/notifications", body => (int)body["unread"]! == 1);
         Assert.Single((await api.GetAsync(page, "/push/notifications"))["items"]!.AsArray());
         using var other = await api.Portal.PostAsJsonAsync(
             "/api/notifications".ToUri(),
@@ -57,9 +57,9 @@ public sealed class PortalTests(PushApi api)
                 ),
             };
             request.Headers.Add("Idempotency-Key", $"{user}-{key}");
-            using var answer = await api.Portal.SendAsync(request, Cancel);
-            Assert.Equal(HttpStatusCode.Accepted, answer.StatusCode);
-            ids.Add((string)(await answer.ReadJsonAsync())["id"]!);
+            using var response = await api.Portal.SendAsync(request, Cancel);
+            Assert.Equal(HttpStatusCode.Accepted, response.StatusCode);
+            ids.Add((string)(await response.ReadJsonAsync())["id"]!);
         }
 
         Assert.Equal(ids[0], ids[1]);
@@ -67,10 +67,10 @@ public sealed class PortalTests(PushApi api)
     }
 
     [Fact]
-    public async Task Send_ToAList_NamesEachNotification()
+    public async Task Send_ToAListOfUsers_ReturnsAnIdForEach()
     {
         string[] users = [PushApi.NewUser(), PushApi.NewUser(), "Žofie / 漢字"];
-        using var answer = await api.Portal.PostAsJsonAsync(
+        using var response = await api.Portal.PostAsJsonAsync(
             "/api/notifications".ToUri(),
             new
             {
@@ -81,22 +81,22 @@ public sealed class PortalTests(PushApi api)
             Cancel
         );
 
-        var body = await answer.ReadJsonAsync();
+        var body = await response.ReadJsonAsync();
 
         var ids = body["ids"]!.AsArray().Select(id => (string)id!).ToList();
         Assert.Equal(users.Length, ids.Distinct().Count());
-        await api.UntilAsync((string)body["id"]!, message =>
+        await api.WaitUntilAsync((string)body["id"]!, message =>
             (bool)message["done"]! && (int)message["told"]! == users.Length
         );
         for (var i = 0; i < users.Length; i++)
         {
-            using var page = await api.PageOfAsync(users[i]);
+            using var page = await api.CreateUserClientAsync(users[i]);
             Assert.Equal(ids[i], (string?)(await api.GetAsync(page, "/push/notifications"))["items"]![0]!["id"]);
         }
     }
 
     [Fact]
-    public async Task Send_ToAGroup_ReachesThoseWhoBelongToItThen()
+    public async Task Send_ToAGroup_ReachesItsMembersAtTheTimeOfSending()
     {
         string[] users = [PushApi.NewUser(), PushApi.NewUser(), PushApi.NewUser()];
         var group = $"/api/groups/staff-{users[0]}/members".ToUri();
@@ -136,17 +136,17 @@ public sealed class PortalTests(PushApi api)
                 summary = "Meeting",
             }
         );
-        await api.UntilAsync(id, message => (bool)message["done"]!);
+        await api.WaitUntilAsync(id, message => (bool)message["done"]!);
         await api.Portal.PostAsJsonAsync(group, new { users = new[] { users[2] } }, Cancel);
 
-        var told = new List<int>();
+        var unreadCounts = new List<int>();
         foreach (var user in users)
         {
-            using var page = await api.PageOfAsync(user);
-            told.Add((int)(await api.GetAsync(page, "/push/notifications"))["unread"]!);
+            using var page = await api.CreateUserClientAsync(user);
+            unreadCounts.Add((int)(await api.GetAsync(page, "/push/notifications"))["unread"]!);
         }
 
-        Assert.Equal([1, 0, 0], told);
+        Assert.Equal([1, 0, 0], unreadCounts);
         var listed = await api.GetAsync(api.Portal, group.OriginalString);
         Assert.Equal(
             users.Where((_, i) => i != 1).Order(StringComparer.Ordinal),
@@ -156,11 +156,11 @@ public sealed class PortalTests(PushApi api)
     }
 
     [Fact]
-    public async Task Send_ForLater_IsSaidThen()
+    public async Task Send_WithValidFrom_IsDeliveredAtThatTime()
     {
         await using var service = await PushServiceDouble.StartAsync();
         var user = PushApi.NewUser();
-        using var page = await api.PageOfAsync(user);
+        using var page = await api.CreateUserClientAsync(user);
         await api.SubscribeAsync(page, service);
         var from = TimeProvider.System.GetUtcNow().AddSeconds(0.5);
 
@@ -189,11 +189,11 @@ public sealed class PortalTests(PushApi api)
     }
 
     [Fact]
-    public async Task Send_LongTexts_ArriveCut_AndAreWholeOnTheList()
+    public async Task Send_LongText_IsTruncatedInThePush_ButCompleteInTheList()
     {
         await using var service = await PushServiceDouble.StartAsync();
         var user = PushApi.NewUser();
-        using var page = await api.PageOfAsync(user);
+        using var page = await api.CreateUserClientAsync(user);
         await api.SubscribeAsync(page, service);
         var body = string.Concat(Enumerable.Repeat("😀 Привет\n", 180));
 
@@ -218,7 +218,7 @@ public sealed class PortalTests(PushApi api)
         Assert.EndsWith("…", text, StringComparison.Ordinal);
         Assert.StartsWith(text[..^1], body, StringComparison.Ordinal);
         Assert.Equal(body, (string?)(await api.GetAsync(page, "/push/notifications"))["items"]![0]!["body"]);
-        Assert.Empty(service.Wrong);
+        Assert.Empty(service.Rejections);
     }
 
     [Theory]
@@ -245,15 +245,15 @@ public sealed class PortalTests(PushApi api)
     [InlineData("""{"user":"a","origin":"o","summary":"s","validFrom":"soon"}""")]
     [InlineData("""{"id":"a b","user":"a","origin":"o","summary":"s"}""")]
     [InlineData("7")]
-    public async Task Send_Nonsense_IsRefused(string body)
+    public async Task Send_WithAnInvalidBody_IsRejected(string body)
     {
-        using var answer = await api.Portal.PostAsync(
+        using var response = await api.Portal.PostAsync(
             "/api/notifications".ToUri(),
             new StringContent(body, Encoding.UTF8, "application/json"),
             Cancel
         );
 
-        var problem = await answer.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
+        var problem = await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
         Assert.NotNull((string?)problem["detail"]);
     }
 
@@ -262,19 +262,19 @@ public sealed class PortalTests(PushApi api)
     [InlineData("GET", "/push/notifications")]
     [InlineData("POST", "/push/notifications/x/ack")]
     [InlineData("GET", "/hubs/notifications?access_token=usr_AAAA.AAAA")]
-    public async Task Users_WithoutAToken_AreTurnedAway(string method, string path)
+    public async Task UserRoutes_WithoutAToken_ReturnUnauthorized(string method, string path)
     {
-        using var anybody = new HttpClient { BaseAddress = api.BaseAddress };
-        using var answer = await anybody.SendAsync(new HttpRequestMessage(new HttpMethod(method), path), Cancel);
+        using var anonymous = new HttpClient { BaseAddress = api.BaseAddress };
+        using var response = await anonymous.SendAsync(new HttpRequestMessage(new HttpMethod(method), path), Cancel);
 
-        await answer.ShouldBeProblemAsync(HttpStatusCode.Unauthorized, "user_token_needed");
+        await response.ShouldBeProblemAsync(HttpStatusCode.Unauthorized, "user_token_needed");
     }
 
     [Fact]
-    public async Task Token_OfAUser_OpensNothingOfThePortals_AndAForgedOneNothing()
+    public async Task UserToken_OnAPortalRouteOrForged_IsRejected()
     {
         var user = PushApi.NewUser();
-        using var page = await api.PageOfAsync(user);
+        using var page = await api.CreateUserClientAsync(user);
         using var refused = await page.PostAsJsonAsync(
             "/api/notifications".ToUri(),
             new
@@ -288,16 +288,16 @@ public sealed class PortalTests(PushApi api)
         await refused.ShouldBeProblemAsync(HttpStatusCode.Unauthorized, "unauthenticated");
 
         var token = page.DefaultRequestHeaders.Authorization!.Parameter!;
-        using var forged = api.ClientWith(token[..^2] + (token[^2] == 'A' ? 'B' : 'A') + token[^1]);
-        using var answer = await forged.GetAsync("/push/notifications".ToUri(), Cancel);
-        await answer.ShouldBeProblemAsync(HttpStatusCode.Unauthorized, "user_token_needed");
+        using var forged = api.CreateClient(token[..^2] + (token[^2] == 'A' ? 'B' : 'A') + token[^1]);
+        using var response = await forged.GetAsync("/push/notifications".ToUri(), Cancel);
+        await response.ShouldBeProblemAsync(HttpStatusCode.Unauthorized, "user_token_needed");
     }
 
     [Fact]
-    public async Task Unknown_Notification_IsNotFound()
+    public async Task Get_UnknownNotification_ReturnsNotFound()
     {
-        using var answer = await api.Portal.GetAsync("/api/notifications/nothing".ToUri(), Cancel);
+        using var response = await api.Portal.GetAsync("/api/notifications/nothing".ToUri(), Cancel);
 
-        await answer.ShouldBeProblemAsync(HttpStatusCode.NotFound, "notification_unknown");
+        await response.ShouldBeProblemAsync(HttpStatusCode.NotFound, "notification_unknown");
     }
 }

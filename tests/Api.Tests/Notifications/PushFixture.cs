@@ -20,7 +20,7 @@ public abstract class PushFixture : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         BaseAddress = await StartApiAsync();
-        Portal = ClientWith(ApiFactory.AdminToken);
+        Portal = CreateClient(ApiFactory.AdminToken);
         Service = await PushServiceDouble.StartAsync();
     }
 
@@ -35,18 +35,18 @@ public abstract class PushFixture : IAsyncLifetime
     public static string NewUser() => $"ada-{Interlocked.Increment(ref s_users)}";
 
     /// <summary>Creates a client with a user token, as the user's page would have.</summary>
-    public async Task<HttpClient> PageOfAsync(string user)
+    public async Task<HttpClient> CreateUserClientAsync(string user)
     {
-        using var answer = await Portal.PostAsync(
+        using var response = await Portal.PostAsync(
             $"/api/users/{Uri.EscapeDataString(user)}/tokens".ToUri(),
             content: null,
             Cancel
         );
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-        return ClientWith((string)(await answer.ReadJsonAsync())["token"]!);
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        return CreateClient((string)(await response.ReadJsonAsync())["token"]!);
     }
 
-    public HttpClient ClientWith(string token)
+    public HttpClient CreateClient(string token)
     {
         var client = new HttpClient { BaseAddress = BaseAddress };
         client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", token);
@@ -57,18 +57,18 @@ public abstract class PushFixture : IAsyncLifetime
     public async Task<SubscribedDevice> SubscribeAsync(HttpClient page, PushServiceDouble? service = null)
     {
         var device = (service ?? Service).Subscribe();
-        using var answer = await page.PostAsJsonAsync("/push/subscriptions".ToUri(), device.ToJson(), Cancel);
-        Assert.Equal(HttpStatusCode.Created, answer.StatusCode);
-        var body = await answer.ReadJsonAsync();
+        using var response = await page.PostAsJsonAsync("/push/subscriptions".ToUri(), device.ToJson(), Cancel);
+        Assert.Equal(HttpStatusCode.Created, response.StatusCode);
+        var body = await response.ReadJsonAsync();
         return new SubscribedDevice((string)body["device"]!["id"]!, (string)body["token"]!, device);
     }
 
     /// <summary>Sends a notification and returns its ID.</summary>
     public async Task<string> SendAsync(object message)
     {
-        using var answer = await Portal.PostAsJsonAsync("/api/notifications".ToUri(), message, Cancel);
-        Assert.Equal(HttpStatusCode.Accepted, answer.StatusCode);
-        return (string)(await answer.ReadJsonAsync())["id"]!;
+        using var response = await Portal.PostAsJsonAsync("/api/notifications".ToUri(), message, Cancel);
+        Assert.Equal(HttpStatusCode.Accepted, response.StatusCode);
+        return (string)(await response.ReadJsonAsync())["id"]!;
     }
 
     public Task<string> SendAsync(string user) =>
@@ -83,22 +83,22 @@ public abstract class PushFixture : IAsyncLifetime
 
     public async Task<JsonNode> GetAsync(HttpClient client, string path)
     {
-        using var answer = await client.GetAsync(path.ToUri(), Cancel);
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-        return await answer.ReadJsonAsync();
+        using var response = await client.GetAsync(path.ToUri(), Cancel);
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        return await response.ReadJsonAsync();
     }
 
     /// <summary>Polls the status of a notification until it meets the condition, and returns it.</summary>
-    public Task<JsonNode> UntilAsync(string notification, Func<JsonNode, bool> holds) =>
-        UntilAsync(Portal, $"/api/notifications/{notification}", holds);
+    public Task<JsonNode> WaitUntilAsync(string notification, Func<JsonNode, bool> condition) =>
+        WaitUntilAsync(Portal, $"/api/notifications/{notification}", condition);
 
-    public Task<JsonNode> UntilAsync(HttpClient client, string path, Func<JsonNode, bool> holds) =>
-        client.GetUntilAsync(path, holds);
+    public Task<JsonNode> WaitUntilAsync(HttpClient client, string path, Func<JsonNode, bool> condition) =>
+        client.GetUntilAsync(path, condition);
 
     /// <summary>Waits until the only delivery of a notification has the given state, and returns it.</summary>
-    public async Task<JsonNode> DeliveredAsync(string notification, string state)
+    public async Task<JsonNode> WaitForDeliveryAsync(string notification, string state)
     {
-        var status = await UntilAsync(notification, body =>
+        var status = await WaitUntilAsync(notification, body =>
             body["deliveries"]!.AsArray() is [var delivery] && (string?)delivery!["state"] == state
         );
         return status["deliveries"]![0]!;

@@ -5,7 +5,7 @@ namespace Actors.Api.Tests.Notifications;
 public sealed class PushHistoryTests(PushApi api)
 {
     [Fact]
-    public async Task Message_ShowsItsFate_ButNeitherItsIdNorItsLink()
+    public async Task Message_ShowsItsOutcome_ButNeitherItsIdNorItsLink()
     {
         await api.SendAsync(
             new
@@ -18,7 +18,7 @@ public sealed class PushHistoryTests(PushApi api)
             }
         );
 
-        var received = await api.UntilAsync(api.Portal, "/api/push/users/town%2Fzoe/messages", page =>
+        var received = await api.WaitUntilAsync(api.Portal, "/api/push/users/town%2Fzoe/messages", page =>
             (int)page["total"]! == 1
         );
 
@@ -43,11 +43,11 @@ public sealed class PushHistoryTests(PushApi api)
     [InlineData(400, "groups/a?sort=none")]
     public async Task BadRequest_IsRefused(int status, string path)
     {
-        using var answer = await api.Portal.GetAsync(
+        using var response = await api.Portal.GetAsync(
             $"/api/push/{path}".ToUri(),
             TestContext.Current.CancellationToken
         );
 
-        Assert.Equal(status, (int)answer.StatusCode);
+        Assert.Equal(status, (int)response.StatusCode);
     }
 }

@@ -19,10 +19,10 @@ public sealed partial class RequestTargetTests(PushApi api)
     [InlineData("/api/users/a%252Fb/tokens", "a%2Fb")]
     [InlineData("http://portal/api/users/ada/tokens", "ada")]
     [InlineData("http://users/api/users/a%252Fb/tokens", "a%2Fb")]
-    public async Task Token_HoweverThePathIsWritten_IsTheUsersOfThePath(string target, string user)
+    public async Task Token_ForAnyFormOfRequestTarget_BelongsToTheUserInThePath(string target, string user)
     {
-        var answer = await SendAsync(target);
-        Assert.Equal(user, UserOf(answer));
+        var response = await SendAsync(target);
+        Assert.Equal(user, ParseUser(response));
     }
 
     [Theory]
@@ -31,7 +31,7 @@ public sealed partial class RequestTargetTests(PushApi api)
     [InlineData("/api/users/eve/.%2E/ada/tokens")]
     [InlineData("/api/users/./ada/tokens")]
     [InlineData("http://portal/api/users/eve/../ada/tokens")]
-    public async Task Token_OfAPathThatIsReadAsAnother_IsRefused(string target) =>
+    public async Task Token_ForAPathWithDotSegments_IsRejected(string target) =>
         Assert.StartsWith("HTTP/1.1 400 ", await SendAsync(target), StringComparison.Ordinal);
 
     /// <summary>Sends the request over a raw socket, because <see cref="HttpClient"/> normalises the target.</summary>
@@ -54,10 +54,10 @@ public sealed partial class RequestTargetTests(PushApi api)
         return await reader.ReadToEndAsync(Stop);
     }
 
-    private static string UserOf(string answer)
+    private static string ParseUser(string response)
     {
-        var claims = Claims().Match(answer);
-        Assert.True(claims.Success, answer);
+        var claims = Claims().Match(response);
+        Assert.True(claims.Success, response);
         return Encoding.UTF8.GetString(Base64Url.DecodeFromChars(claims.Groups["claims"].ValueSpan)).Split('\n')[2];
     }
 

@@ -34,7 +34,7 @@ public sealed class BadItemTests
     public async Task Sync_WhenOneDossierFails_ReadsTheLaterPages()
     {
         await using var kinto = await KintoDouble.StartAsync();
-        var dossiers = Enumerable.Range(100_000, 501).Select(number => new SampleDossier().Numbered(number)).ToList();
+        var dossiers = Enumerable.Range(100_000, 501).Select(number => new SampleDossier().WithNumber(number)).ToList();
         dossiers.ForEach(dossier => kinto.Put(dossier, TimeProvider.System.GetUtcNow()));
         await using var api = new ApiFactory();
         api.Settings["DS_API"] = $"{kinto.Address}";

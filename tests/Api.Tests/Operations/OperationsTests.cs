@@ -61,7 +61,7 @@ public sealed class OperationsTests
             services
         );
 
-        var shown = services.Find<SettingsInForce>().All.ToList();
+        var shown = services.Find<EffectiveSettings>().All.ToList();
 
         Assert.DoesNotContain("hush", JsonSerializer.Serialize(shown), StringComparison.Ordinal);
         Assert.Equal(
@@ -71,7 +71,7 @@ public sealed class OperationsTests
     }
 
     [Fact]
-    public void Status_NamesWhatIsWrong_WithARemedy()
+    public void Status_ForEachProblem_ReportsAFindingWithARemedy()
     {
         var stored = new StoredStatus(
             1_000,
@@ -81,47 +81,51 @@ public sealed class OperationsTests
             [],
             new(s_now.AddDays(-1), "ada")
         );
-        var well = new StatusReport(s_now, [s_process], GrainsAnswer: true, WriteProblem: null, stored);
+        var healthy = new StatusReport(s_now, [s_process], GrainsAnswer: true, WriteProblem: null, stored);
         (string Words, StatusReport Status)[] cases =
         [
-            ("silo does not answer", well with { GrainsAnswer = false }),
+            ("silo does not answer", healthy with { GrainsAnswer = false }),
             (
                 "gone silent",
-                well with
+                healthy with
                 {
                     Processes = [s_process, s_process with { SeenAt = s_now.AddMinutes(-1), FreeBytes = 0 }],
                 }
             ),
             (
                 "9 s ahead of",
-                well with
+                healthy with
                 {
                     Processes = [s_process with { ClockAheadSeconds = 9 }, s_process with { ClockAheadSeconds = 1 }],
                 }
             ),
-            ("9 s behind", well with { Processes = [s_process with { ClockAheadSeconds = -9 }] }),
-            ("different versions", well with { Processes = [s_process, s_process with { Version = "1.1" }] }),
-            ("no process sends", well with { Processes = [s_process with { SendsMail = false }] }),
-            ("takes no writes", well with { WriteProblem = "full" }),
-            ("database does not answer", well with { Stored = null }),
-            ("nearly full", well with { Stored = stored with { DatabaseBytes = 3_000_000_000 } }),
-            ("mails are late", well with { Stored = stored with { Mail = new(1, 0, 1, 0) } }),
-            ("notifications are late", well with { Stored = stored with { Push = new(1, 1, 0, null) } }),
-            ("webhook cannot deliver", well with { Stored = stored with { Webhooks = new(1, 1, 1, null) } }),
-            ("events are late", well with { Stored = stored with { Webhooks = new(1, 0, 1, null) } }),
-            ("schedule has failed", well with { Stored = stored with { FailedSchedules = [PermitJobs.Checks] } }),
-            ("No backup", well with { Stored = stored with { LastBackup = new(s_now.AddDays(-3), "ada") } }),
+            ("9 s behind", healthy with { Processes = [s_process with { ClockAheadSeconds = -9 }] }),
+            ("different versions", healthy with { Processes = [s_process, s_process with { Version = "1.1" }] }),
+            ("no process sends", healthy with { Processes = [s_process with { SendsMail = false }] }),
+            ("takes no writes", healthy with { WriteProblem = "full" }),
+            ("database does not answer", healthy with { Stored = null }),
+            ("nearly full", healthy with { Stored = stored with { DatabaseBytes = 3_000_000_000 } }),
+            ("mails are late", healthy with { Stored = stored with { Mail = new(1, 0, 1, 0) } }),
+            ("notifications are late", healthy with { Stored = stored with { Push = new(1, 1, 0, null) } }),
+            ("webhook cannot deliver", healthy with { Stored = stored with { Webhooks = new(1, 1, 1, null) } }),
+            ("events are late", healthy with { Stored = stored with { Webhooks = new(1, 0, 1, null) } }),
+            ("schedule has failed", healthy with { Stored = stored with { FailedSchedules = [PermitJobs.Checks] } }),
+            ("No backup", healthy with { Stored = stored with { LastBackup = new(s_now.AddDays(-3), "ada") } }),
         ];
 
-        Assert.Empty(well.Findings);
-        Assert.All(cases, wrong =>
-            Assert.Contains(wrong.Words, Assert.Single(wrong.Status.Findings).Message.En, StringComparison.Ordinal)
+        Assert.Empty(healthy.Findings);
+        Assert.All(cases, testCase =>
+            Assert.Contains(
+                testCase.Words,
+                Assert.Single(testCase.Status.Findings).Message.En,
+                StringComparison.Ordinal
+            )
         );
-        Assert.All(cases, wrong => Assert.NotNull(wrong.Status.Findings[0].Remedy));
+        Assert.All(cases, testCase => Assert.NotNull(testCase.Status.Findings[0].Remedy));
     }
 
     [Fact]
-    public void Process_ReplacesOnlyItsOwnPredecessor()
+    public void Process_AfterARestart_ReplacesOnlyItsOwnPredecessor()
     {
         var before = s_process with { Name = "a-0", SeenAt = s_now.AddMinutes(-1) };
 

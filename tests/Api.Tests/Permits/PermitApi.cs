@@ -20,16 +20,16 @@ public sealed class PermitApi : ClockedApi
     /// <summary>Creates or replaces a dossier.</summary>
     public async Task<JsonNode> PutAsync(SampleDossier dossier)
     {
-        using var answer = await SendAsync(HttpMethod.Put, $"/api/dossiers/{dossier.Key}", dossier.ToString());
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-        return await answer.ReadJsonAsync();
+        using var response = await SendAsync(HttpMethod.Put, $"/api/dossiers/{dossier.Key}", dossier.ToString());
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        return await response.ReadJsonAsync();
     }
 
     public async Task<JsonNode> GetAsync(string path)
     {
-        using var answer = await Staff.GetAsync(path.ToUri(), TestContext.Current.CancellationToken);
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-        return await answer.ReadJsonAsync();
+        using var response = await Staff.GetAsync(path.ToUri(), TestContext.Current.CancellationToken);
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        return await response.ReadJsonAsync();
     }
 
     public async Task<HttpResponseMessage> SendAsync(

@@ -10,7 +10,7 @@ public sealed class StaffTests(PermitApi api)
     [Fact]
     public async Task Dossier_WithFaults_IsKeptAndListed()
     {
-        var dossier = new SampleDossier().Numbered(400_001).In("closed", s_decided);
+        var dossier = new SampleDossier().WithNumber(400_001).WithState("closed", s_decided);
         dossier.Json["ds_data"]!["champs_private"]![0]!["value"] = "2026-02-31";
 
         var saved = await api.PutAsync(dossier);
@@ -32,14 +32,14 @@ public sealed class StaffTests(PermitApi api)
     }
 
     [Fact]
-    public async Task Alerts_AreListedPageByPage_AndNoted()
+    public async Task Alerts_ArePaged_AndCanBeMarkedHandled()
     {
         foreach (var number in Enumerable.Range(400_100, 5))
         {
             var dossier = new SampleDossier()
-                .Numbered(number)
-                .In("closed", s_decided)
-                .Lasting(s_first, s_first.AddDays(-1));
+                .WithNumber(number)
+                .WithState("closed", s_decided)
+                .WithDates(s_first, s_first.AddDays(-1));
             dossier.Json["metadata"]!["group"]!["id"] = "13";
             await api.PutAsync(dossier);
         }
@@ -56,7 +56,7 @@ public sealed class StaffTests(PermitApi api)
             ["123-400100", "123-400101", "123-400102", "123-400103", "123-400104"],
             found.Order(StringComparer.Ordinal)
         );
-        using var noted = await api.SendAsync(
+        using var handled = await api.SendAsync(
             HttpMethod.Patch,
             "/api/alerts/123-400100/102",
             """{"handled":true,"comment":"Relancé"}"""
@@ -64,7 +64,7 @@ public sealed class StaffTests(PermitApi api)
         Assert.Equal(
             ("Relancé", true),
             (
-                (string?)(await noted.ReadJsonAsync())["comment"],
+                (string?)(await handled.ReadJsonAsync())["comment"],
                 (await api.GetAsync("/api/dossiers/123-400100"))["alerts"]![0]!["handledAt"] is not null
             )
         );
@@ -80,26 +80,31 @@ public sealed class StaffTests(PermitApi api)
     [InlineData("/api/dossiers/problems?limit=0")]
     public async Task Search_WithAWrongValue_IsRefused(string path)
     {
-        using var answer = await api.SendAsync(HttpMethod.Get, path);
-        await answer.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
+        using var response = await api.SendAsync(HttpMethod.Get, path);
+        await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
     }
 
     [Fact]
-    public async Task Import_TellsWhatBecameOfEachLine()
+    public async Task Import_ReportsTheOutcomeOfEachLine()
     {
         var lines = string.Join(
             '\n',
-            new SampleDossier().Numbered(400_201),
+            new SampleDossier().WithNumber(400_201),
             "",
             "{",
             """{"ds_key":7}""",
-            new SampleDossier().Numbered(400_202),
-            new SampleDossier().Numbered(400_201)
+            new SampleDossier().WithNumber(400_202),
+            new SampleDossier().WithNumber(400_201)
         );
 
-        using var answer = await api.SendAsync(HttpMethod.Post, "/api/dossiers/import", lines, "application/x-ndjson");
+        using var response = await api.SendAsync(
+            HttpMethod.Post,
+            "/api/dossiers/import",
+            lines,
+            "application/x-ndjson"
+        );
 
-        var report = await answer.ReadJsonAsync();
+        var report = await response.ReadJsonAsync();
         Assert.Equal((2, 1, 2), ((int)report["saved"]!, (int)report["unchanged"]!, (int)report["refusedCount"]!));
         Assert.Equal("""[{"line":6,"key":"123-400201","firstLine":1}]""", report["repeated"]!.ToJsonString());
         Assert.Equal([3, 4], report["refused"]!.AsArray().Select(line => (int)line!["line"]!).Order());
@@ -117,27 +122,27 @@ public sealed class StaffTests(PermitApi api)
     )
     {
         using var request = new HttpRequestMessage(HttpMethod.Parse(method), $"/api/dossiers/{path}");
-        request.Content = Answers.Encode(
-            System.Text.RegularExpressions.Regex.Unescape(new SampleDossier().Numbered(number).ToString()),
+        request.Content = HttpTestExtensions.Encode(
+            System.Text.RegularExpressions.Regex.Unescape(new SampleDossier().WithNumber(number).ToString()),
             "application/json",
             charset
         );
 
-        using var answer = await api.Staff.SendAsync(request, TestContext.Current.CancellationToken);
+        using var response = await api.Staff.SendAsync(request, TestContext.Current.CancellationToken);
 
         Assert.Equal("Ada", (string?)(await api.GetAsync($"/api/dossiers/123-{number}"))["record"]!["firstName"]);
     }
 
     [Fact]
-    public async Task Downloads_TakeTheTokenAsAPassword_AndNobodyWithoutOne()
+    public async Task Download_RequiresAToken_AndAcceptsItAsABasicPassword()
     {
         using var browser = api.CreateClient();
-        using var asked = await browser.GetAsync(
+        using var challenged = await browser.GetAsync(
             $"{PermitApi.Prefix}/alerts/download".ToUri(),
             TestContext.Current.CancellationToken
         );
-        Assert.Equal(HttpStatusCode.Unauthorized, asked.StatusCode);
-        Assert.Contains(asked.Headers.WwwAuthenticate, challenge => challenge.Scheme == "Basic");
+        Assert.Equal(HttpStatusCode.Unauthorized, challenged.StatusCode);
+        Assert.Contains(challenged.Headers.WwwAuthenticate, challenge => challenge.Scheme == "Basic");
 
         browser.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue(
             "Basic",
@@ -161,9 +166,9 @@ public sealed class StaffTests(PermitApi api)
     }
 
     [Fact]
-    public async Task Report_OfAMonthWithoutData_IsEmpty_AndOthersAreNone()
+    public async Task MonthlyReport_WithoutData_IsDownloaded_AndInvalidPathsReturnNotFound()
     {
-        await api.PutAsync(new SampleDossier().Numbered(400_301).In("closed", s_decided));
+        await api.PutAsync(new SampleDossier().WithNumber(400_301).WithState("closed", s_decided));
 
         using var empty = await api.SendAsync(HttpMethod.Get, $"{PermitApi.Prefix}/monthly-reports/2020/2/75/download");
         Assert.Equal("WIF_2020-02_ud75.xlsx", empty.Content.Headers.ContentDisposition?.FileNameStar);
@@ -177,7 +182,7 @@ public sealed class StaffTests(PermitApi api)
     }
 
     [Fact]
-    public async Task Schedules_RunWhenAsked()
+    public async Task Schedule_CanBeRunOnDemand()
     {
         using var unknown = await api.SendAsync(HttpMethod.Post, "/api/schedules/nothing/run");
         await unknown.ShouldBeProblemAsync(HttpStatusCode.NotFound, "schedule_unknown");
@@ -220,7 +225,7 @@ public sealed class StaffTests(PermitApi api)
     [InlineData("PATCH", "/api/alerts/123-999999/7", """{"handled":true}""", HttpStatusCode.NotFound, "alert_unknown")]
     [InlineData("GET", "/api/permits/reports?from=2026-13", null, HttpStatusCode.BadRequest, "invalid")]
     [InlineData("GET", "/api/permits/reports?from=2000-01&until=2026-01", null, HttpStatusCode.BadRequest, "invalid")]
-    public async Task WhatCannotBe_IsRefusedWithAReason(
+    public async Task InvalidRequest_ReturnsAProblemCode(
         string method,
         string path,
         string? body,
@@ -228,8 +233,8 @@ public sealed class StaffTests(PermitApi api)
         string code
     )
     {
-        using var answer = await api.SendAsync(new HttpMethod(method), path, body);
+        using var response = await api.SendAsync(new HttpMethod(method), path, body);
 
-        await answer.ShouldBeProblemAsync(status, code);
+        await response.ShouldBeProblemAsync(status, code);
     }
 }

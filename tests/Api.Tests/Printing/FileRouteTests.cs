@@ -9,7 +9,7 @@ public sealed partial class FileRouteTests(PrintApi api)
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task File_RegisteredUploadedAndLookedAt_IsAsItWasSent()
+    public async Task File_RegisteredAndUploaded_IsDownloadedUnchanged()
     {
         var pin = await api.RegisterAsync(
             new
@@ -19,9 +19,13 @@ public sealed partial class FileRouteTests(PrintApi api)
                 two_sided = true,
             }
         );
-        using (var early = await api.Anyone.GetAsync($"/print/file/{pin}".ToUri(), Cancel))
+        using (var early = await api.Anonymous.GetAsync($"/print/file/{pin}".ToUri(), Cancel))
         {
-            await PrintApi.IsErrorAsync(early, HttpStatusCode.UnsupportedMediaType, "File has not been uploaded yet");
+            await PrintApi.AssertErrorAsync(
+                early,
+                HttpStatusCode.UnsupportedMediaType,
+                "File has not been uploaded yet"
+            );
         }
 
         var content = PdfBuilder.Pages(2);
@@ -31,17 +35,17 @@ public sealed partial class FileRouteTests(PrintApi api)
             await uploaded.Content.ReadAsStringAsync(Cancel)
         );
 
-        var file = (await api.Anyone.GetFromJsonAsync<JsonNode>($"/print/file/{pin}".ToUri(), Cancel))!;
+        var file = (await api.Anonymous.GetFromJsonAsync<JsonNode>($"/print/file/{pin}".ToUri(), Cancel))!;
         var name = (string)file["filename"]!;
         Assert.Matches(StoredName(), name);
-        using var stored = await api.Anyone.GetAsync($"/print/static/{name}".ToUri(), Cancel);
+        using var stored = await api.Anonymous.GetAsync($"/print/static/{name}".ToUri(), Cancel);
         Assert.Equal("no-store", stored.Headers.CacheControl?.ToString());
         Assert.Equal("application/pdf", stored.Content.Headers.ContentType!.ToString());
         Assert.Equal("nosniff", stored.Headers.GetValues("X-Content-Type-Options").Single());
         Assert.NotNull(stored.Content.Headers.ContentDisposition);
         Assert.Equal(content, await stored.Content.ReadAsByteArrayAsync(Cancel));
         using var again = await api.UploadAsync(pin, content);
-        await PrintApi.IsErrorAsync(again, HttpStatusCode.UnsupportedMediaType, "File has been already uploaded");
+        await PrintApi.AssertErrorAsync(again, HttpStatusCode.UnsupportedMediaType, "File has been already uploaded");
     }
 
     [Theory]
@@ -49,9 +53,9 @@ public sealed partial class FileRouteTests(PrintApi api)
     [InlineData(PrintClient.Surname, "1")]
     [InlineData("Student", "S-2")]
     [InlineData(null, PrintClient.Number)]
-    public async Task Register_NobodysFile_IsRefused(string? surname, string? number)
+    public async Task Register_ForANonMember_IsForbidden(string? surname, string? number)
     {
-        using var answer = await api.Anyone.PostAsJsonAsync(
+        using var response = await api.Anonymous.PostAsJsonAsync(
             "/print/file".ToUri(),
             new
             {
@@ -62,15 +66,15 @@ public sealed partial class FileRouteTests(PrintApi api)
             Cancel
         );
 
-        await PrintApi.IsErrorAsync(answer, HttpStatusCode.Forbidden, "User is not found in trade union list");
+        await PrintApi.AssertErrorAsync(response, HttpStatusCode.Forbidden, "User is not found in trade union list");
     }
 
     [Fact]
-    public async Task Register_WithoutAnOwnerButTheScope_IsTaken()
+    public async Task Register_WithTheScopeAndNoOwner_Succeeds()
     {
-        using var answer = await api.Admin.PostAsJsonAsync("/print/file".ToUri(), new { filename = "a.pdf" }, Cancel);
+        using var response = await api.Admin.PostAsJsonAsync("/print/file".ToUri(), new { filename = "a.pdf" }, Cancel);
 
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
     }
 
     [Theory]
@@ -79,12 +83,12 @@ public sealed partial class FileRouteTests(PrintApi api)
     [InlineData("/etc/pass'wd\"<script>.PDF ", "PDF")]
     [InlineData("..\\..\\boot.p-d-f", "p")]
     [InlineData("отчёт.пдф", "pdf")]
-    public async Task Register_AnyName_IsStoredUnderAPlainOne(string filename, string extension)
+    public async Task Register_AnyFileName_IsStoredUnderASafeName(string filename, string extension)
     {
         var pin = await api.RegisterAsync(filename: filename);
         using var uploaded = await api.UploadAsync(pin, PdfBuilder.Pages(1));
 
-        var file = (await api.Anyone.GetFromJsonAsync<JsonNode>($"/print/file/{pin}".ToUri(), Cancel))!;
+        var file = (await api.Anonymous.GetFromJsonAsync<JsonNode>($"/print/file/{pin}".ToUri(), Cancel))!;
         Assert.EndsWith($".{extension}", (string)file["filename"]!, StringComparison.Ordinal);
     }
 
@@ -92,9 +96,9 @@ public sealed partial class FileRouteTests(PrintApi api)
     [InlineData("a.")]
     [InlineData("a. - !")]
     [InlineData("")]
-    public async Task Register_ANameWithoutAnEnd_IsUnprocessable(string filename)
+    public async Task Register_WithoutAFileExtension_IsUnprocessable(string filename)
     {
-        using var answer = await api.Anyone.PostAsJsonAsync(
+        using var response = await api.Anonymous.PostAsJsonAsync(
             "/print/file".ToUri(),
             new
             {
@@ -105,11 +109,11 @@ public sealed partial class FileRouteTests(PrintApi api)
             Cancel
         );
 
-        await PrintApi.IsErrorAsync(answer, HttpStatusCode.UnprocessableEntity, "Unprocessable file instance");
+        await PrintApi.AssertErrorAsync(response, HttpStatusCode.UnprocessableEntity, "Unprocessable file instance");
     }
 
     [Fact]
-    public async Task Register_FourKilobytesOfUnicode_AreCutAndTaken() =>
+    public async Task Register_WithAVeryLongUnicodeName_Succeeds() =>
         await api.RegisterAsync(filename: string.Concat(Enumerable.Repeat("😀", 1_100)) + ".pdf");
 
     [Theory]
@@ -126,16 +130,16 @@ public sealed partial class FileRouteTests(PrintApi api)
     [InlineData("""{"filename":"a.pdf","options":{"two_sided":"perhaps"}}""", "body.options.two_sided")]
     [InlineData("""{"filename":"a\uD800.pdf"}""", "body.filename")]
     [InlineData("not json", "body")]
-    public async Task Register_AWrongBody_IsToldWhere(string body, string at)
+    public async Task Register_WithAnInvalidBody_ReportsTheErrorLocation(string body, string at)
     {
         using var content = new StringContent(body, Encoding.UTF8, "application/json");
-        using var answer = await api.Admin.PostAsync("/print/file".ToUri(), content, Cancel);
+        using var response = await api.Admin.PostAsync("/print/file".ToUri(), content, Cancel);
 
-        await PrintApi.IsInvalidAsync(answer, at);
+        await PrintApi.AssertValidationErrorAsync(response, at);
     }
 
     [Fact]
-    public async Task Change_WhatMayBe_IsChangedAndTheRestStays()
+    public async Task Change_SomeOptions_KeepsTheOthers()
     {
         var pin = await api.NewFileAsync(
             new
@@ -146,13 +150,13 @@ public sealed partial class FileRouteTests(PrintApi api)
             }
         );
 
-        await ChangesAsync(pin, new { copies = 3 }, """{"pages":"1","copies":3,"two_sided":true}""");
-        await ChangesAsync(pin, new { two_sided = false }, """{"pages":"1","copies":3,"two_sided":false}""");
-        await ChangesAsync(pin, new { pages = "" }, """{"pages":"","copies":3,"two_sided":false}""");
+        await AssertChangeAsync(pin, new { copies = 3 }, """{"pages":"1","copies":3,"two_sided":true}""");
+        await AssertChangeAsync(pin, new { two_sided = false }, """{"pages":"1","copies":3,"two_sided":false}""");
+        await AssertChangeAsync(pin, new { pages = "" }, """{"pages":"","copies":3,"two_sided":false}""");
     }
 
     [Fact]
-    public async Task Change_WhatMayNotBe_ChangesNothing()
+    public async Task Change_WithInvalidOptions_ChangesNothing()
     {
         var pin = await api.NewFileAsync(new { pages = "1" });
 
@@ -160,27 +164,27 @@ public sealed partial class FileRouteTests(PrintApi api)
         using var tooMany = await ChangeAsync(pin, new { copies = 50, pages = "" });
         using var unknown = await ChangeAsync("NOSUCH", new { copies = 1 });
 
-        await PrintApi.IsErrorAsync(beyond, HttpStatusCode.RequestedRangeNotSatisfiable, "Invalid format");
-        await PrintApi.IsErrorAsync(
+        await PrintApi.AssertErrorAsync(beyond, HttpStatusCode.RequestedRangeNotSatisfiable, "Invalid format");
+        await PrintApi.AssertErrorAsync(
             tooMany,
             HttpStatusCode.RequestEntityTooLarge,
             "Content too large, count of page: 50 is allowed"
         );
-        await PrintApi.IsErrorAsync(unknown, HttpStatusCode.NotFound, "Pin NOSUCH not found");
-        await ChangesAsync(pin, new { }, """{"pages":"1","copies":1,"two_sided":false}""");
+        await PrintApi.AssertErrorAsync(unknown, HttpStatusCode.NotFound, "Pin NOSUCH not found");
+        await AssertChangeAsync(pin, new { }, """{"pages":"1","copies":1,"two_sided":false}""");
     }
 
     [Fact]
-    public async Task Change_BeforeTheUpload_IsJudgedWithIt()
+    public async Task Change_BeforeTheUpload_IsValidatedOnUpload()
     {
         var pin = await api.RegisterAsync();
-        await ChangesAsync(pin, new { pages = "9-10" }, """{"pages":"9-10","copies":1,"two_sided":false}""");
+        await AssertChangeAsync(pin, new { pages = "9-10" }, """{"pages":"9-10","copies":1,"two_sided":false}""");
 
         using var refused = await api.UploadAsync(pin, PdfBuilder.Pages(2));
-        await PrintApi.IsErrorAsync(refused, HttpStatusCode.RequestedRangeNotSatisfiable);
-        await ChangesAsync(pin, new { pages = "" }, """{"pages":"","copies":1,"two_sided":false}""");
-        using var taken = await api.UploadAsync(pin, PdfBuilder.Pages(2));
-        Assert.Equal(HttpStatusCode.OK, taken.StatusCode);
+        await PrintApi.AssertErrorAsync(refused, HttpStatusCode.RequestedRangeNotSatisfiable);
+        await AssertChangeAsync(pin, new { pages = "" }, """{"pages":"","copies":1,"two_sided":false}""");
+        using var accepted = await api.UploadAsync(pin, PdfBuilder.Pages(2));
+        Assert.Equal(HttpStatusCode.OK, accepted.StatusCode);
     }
 
     [Fact]
@@ -188,22 +192,22 @@ public sealed partial class FileRouteTests(PrintApi api)
     {
         var pin = await api.NewFileAsync();
         var name = (string)
-            (await api.Anyone.GetFromJsonAsync<JsonNode>($"/print/file/{pin}".ToUri(), Cancel))!["filename"]!;
+            (await api.Anonymous.GetFromJsonAsync<JsonNode>($"/print/file/{pin}".ToUri(), Cancel))!["filename"]!;
 
-        using var stranger = await api.Anyone.DeleteAsync($"/print/file/{pin}".ToUri(), Cancel);
-        await PrintApi.IsErrorAsync(stranger, HttpStatusCode.Forbidden);
-        using var owner = await api.Anyone.DeleteAsync(
+        using var stranger = await api.Anonymous.DeleteAsync($"/print/file/{pin}".ToUri(), Cancel);
+        await PrintApi.AssertErrorAsync(stranger, HttpStatusCode.Forbidden);
+        using var owner = await api.Anonymous.DeleteAsync(
             $"/print/file/{pin}?surname={PrintClient.Surname}&number={PrintClient.Number}".ToUri(),
             Cancel
         );
         Assert.Equal("""{"status":"ok"}""", await owner.Content.ReadAsStringAsync(Cancel));
 
-        using var gone = await api.Anyone.GetAsync($"/print/file/{pin}".ToUri(), Cancel);
-        using var content = await api.Anyone.GetAsync($"/print/static/{name}".ToUri(), Cancel);
-        using var again = await api.Anyone.DeleteAsync($"/print/file/{pin}".ToUri(), Cancel);
-        await PrintApi.IsErrorAsync(gone, HttpStatusCode.NotFound, "1 file(s) not found");
-        await PrintApi.IsErrorAsync(content, HttpStatusCode.NotFound);
-        await PrintApi.IsErrorAsync(again, HttpStatusCode.NotFound, $"Pin {pin} not found");
+        using var gone = await api.Anonymous.GetAsync($"/print/file/{pin}".ToUri(), Cancel);
+        using var content = await api.Anonymous.GetAsync($"/print/static/{name}".ToUri(), Cancel);
+        using var again = await api.Anonymous.DeleteAsync($"/print/file/{pin}".ToUri(), Cancel);
+        await PrintApi.AssertErrorAsync(gone, HttpStatusCode.NotFound, "1 file(s) not found");
+        await PrintApi.AssertErrorAsync(content, HttpStatusCode.NotFound);
+        await PrintApi.AssertErrorAsync(again, HttpStatusCode.NotFound, $"Pin {pin} not found");
     }
 
     [Theory]
@@ -211,36 +215,36 @@ public sealed partial class FileRouteTests(PrintApi api)
     [InlineData("..%5cactors.db")]
     [InlineData("%2e%2e%2f.spool")]
     [InlineData(".spool")]
-    public async Task Content_OfANameThatLeadsElsewhere_IsNotFound(string name)
+    public async Task Content_WithPathTraversal_ReturnsNotFound(string name)
     {
-        using var answer = await api.Anyone.GetAsync($"/print/static/{name}".ToUri(), Cancel);
+        using var response = await api.Anonymous.GetAsync($"/print/static/{name}".ToUri(), Cancel);
 
-        Assert.Equal(HttpStatusCode.NotFound, answer.StatusCode);
+        Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
     }
 
     [Theory]
     [InlineData("%20")]
     [InlineData("%D0%90%D0%91")]
     [InlineData("..%2f..")]
-    public async Task File_OfWhatCanBeNoPin_IsNotFound(string pin)
+    public async Task File_WithAMalformedPin_ReturnsNotFound(string pin)
     {
-        using var looked = await api.Anyone.GetAsync($"/print/file/{pin}".ToUri(), Cancel);
+        using var fetched = await api.Anonymous.GetAsync($"/print/file/{pin}".ToUri(), Cancel);
         using var changed = await ChangeAsync(pin, new { copies = 1 });
 
-        await PrintApi.IsErrorAsync(looked, HttpStatusCode.NotFound);
-        await PrintApi.IsErrorAsync(changed, HttpStatusCode.NotFound);
+        await PrintApi.AssertErrorAsync(fetched, HttpStatusCode.NotFound);
+        await PrintApi.AssertErrorAsync(changed, HttpStatusCode.NotFound);
     }
 
     [Fact]
-    public async Task Me_WithAToken_IsAFlatObjectOfTextsWithItsId()
+    public async Task Me_WithAToken_ReturnsAnIdAndOnlyStringProperties()
     {
         using var mine = await api.Admin.GetAsync("/auth/me".ToUri(), Cancel);
-        using var nobodys = await api.Anyone.GetAsync("/auth/me".ToUri(), Cancel);
+        using var anonymous = await api.Anonymous.GetAsync("/auth/me".ToUri(), Cancel);
 
         var me = (await mine.ReadJsonAsync()).AsObject();
         Assert.NotEqual("", (string)me["id"]!);
         Assert.All(me, member => Assert.Equal(System.Text.Json.JsonValueKind.String, member.Value!.GetValueKind()));
-        await PrintApi.IsErrorAsync(nobodys, HttpStatusCode.Unauthorized);
+        await PrintApi.AssertErrorAsync(anonymous, HttpStatusCode.Unauthorized);
     }
 
     [Fact]
@@ -251,23 +255,26 @@ public sealed partial class FileRouteTests(PrintApi api)
         request.Headers.Add("Access-Control-Request-Method", "PATCH");
         request.Headers.Add("Access-Control-Request-Headers", "content-type");
 
-        using var answer = await api.Anyone.SendAsync(request, Cancel);
+        using var response = await api.Anonymous.SendAsync(request, Cancel);
 
-        Assert.Equal("*", answer.Headers.GetValues("Access-Control-Allow-Origin").Single());
+        Assert.Equal("*", response.Headers.GetValues("Access-Control-Allow-Origin").Single());
         Assert.Contains(
             "PATCH",
-            answer.Headers.GetValues("Access-Control-Allow-Methods").Single(),
+            response.Headers.GetValues("Access-Control-Allow-Methods").Single(),
             StringComparison.Ordinal
         );
     }
 
     private Task<HttpResponseMessage> ChangeAsync(string pin, object options) =>
-        api.Anyone.PatchAsJsonAsync($"/print/file/{pin}".ToUri(), new { options }, Cancel);
+        api.Anonymous.PatchAsJsonAsync($"/print/file/{pin}".ToUri(), new { options }, Cancel);
 
-    private async Task ChangesAsync(string pin, object options, string expected)
+    private async Task AssertChangeAsync(string pin, object options, string expected)
     {
-        using var answer = await ChangeAsync(pin, options);
-        Assert.Equal($$"""{"pin":"{{pin}}","options":{{expected}}}""", await answer.Content.ReadAsStringAsync(Cancel));
+        using var response = await ChangeAsync(pin, options);
+        Assert.Equal(
+            $$"""{"pin":"{{pin}}","options":{{expected}}}""",
+            await response.Content.ReadAsStringAsync(Cancel)
+        );
     }
 
     [GeneratedRegex("^[0-9]{4}-[0-9]{2}-[0-9]{2}-[A-Z0-9]{128}\\.pdf$", RegexOptions.NonBacktracking)]

@@ -20,7 +20,7 @@ public sealed class HelpDeskTests(PrintApi api)
             (await api.NewTerminalAsync()).Token,
             Cancel
         );
-        using var taken = await terminal.AskAsync(pin, Cancel);
+        using var taken = await terminal.SubmitPinAsync(pin, Cancel);
         var print = (await FindAsync("desk/files?stage=printed&search=refunded"))["charges"]![0]!["id"];
         var grant = new { sheets = -2, id = Guid.NewGuid() };
         await SendAsync(Conflict, "POST", $"{member}/grants", grant);
@@ -43,15 +43,15 @@ public sealed class HelpDeskTests(PrintApi api)
             (await api.NewTerminalAsync()).Token,
             Cancel
         );
-        using var refused = await other.AskAsync(pin, Cancel);
-        await PrintApi.IsErrorAsync(refused, Forbidden, "3 sheets a month are allowed");
+        using var refused = await other.SubmitPinAsync(pin, Cancel);
+        await PrintApi.AssertErrorAsync(refused, Forbidden, "3 sheets a month are allowed");
         await SendAsync(NoContent, "PUT", $"{member}/limit", new { monthlySheets = (int?)null });
-        using var allowed = await other.AskAsync(pin, Cancel);
+        using var allowed = await other.SubmitPinAsync(pin, Cancel);
         Assert.Equal(OK, allowed.StatusCode);
     }
 
     [Fact]
-    public async Task Job_CancelledWhileItStands_OrWhoseTerminalIsRemoved_FreesItsSheets()
+    public async Task Job_CancelledWhileStoppedOrByRemovingItsTerminal_ReleasesItsSheets()
     {
         var (member, file, pin) = await NewMemberWithFileAsync("Stuck");
         await SendAsync(NoContent, "PUT", $"{member}/limit", new { monthlySheets = 2 });
@@ -63,9 +63,9 @@ public sealed class HelpDeskTests(PrintApi api)
         await Assert.ThrowsAsync<HubException>(() => kiosk.PrintAsync(pin));
 
         await SendAsync(NoContent, "DELETE", $"{file}/job");
-        Assert.Equal("paper-out", (string?)(await api.SeeAsync(id))["printer"]!["problem"]);
+        Assert.Equal("paper-out", (string?)(await api.GetTerminalAsync(id))["printer"]!["problem"]);
         await kiosk.ProgressAsync(job, "done");
-        Assert.Null((await api.SeeAsync(id))["printer"]!["problem"]);
+        Assert.Null((await api.GetTerminalAsync(id))["printer"]!["problem"]);
         await kiosk.PrintAsync(pin);
         Assert.Equal(0, (int)(await FindAsync("members/search?search=stuck"))["left"]!);
         await SendAsync(NoContent, "DELETE", $"terminals/{id}");
@@ -88,7 +88,7 @@ public sealed class HelpDeskTests(PrintApi api)
             (await api.NewTerminalAsync()).Token,
             Cancel
         );
-        using var taken = await other.AskAsync(pin, Cancel);
+        using var taken = await other.SubmitPinAsync(pin, Cancel);
         Assert.True((bool)(await SendAsync(OK, "GET", $"terminals/{id}"))["jobs"]![0]!["isOpen"]!);
 
         await SendAsync(NoContent, "DELETE", $"terminals/{id}/jobs/{job}");
@@ -114,7 +114,7 @@ public sealed class HelpDeskTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Token_ThatIsMoreThanATerminal_IsNotRemovedByTheTerminalsStaff()
+    public async Task DeleteTerminal_WhoseTokenHasOtherScopes_IsForbiddenForTerminalStaff()
     {
         var staff = await SendAsync(
             Created,
@@ -189,8 +189,8 @@ public sealed class HelpDeskTests(PrintApi api)
             path.StartsWith('/') ? path : $"/api/print/{path}"
         );
         request.Content = body is null ? null : JsonContent.Create(body);
-        using var answer = await (client ?? api.Admin).SendAsync(request, Cancel);
-        Assert.Equal(status, answer.StatusCode);
-        return status is NoContent ? new JsonObject() : await answer.ReadJsonAsync();
+        using var response = await (client ?? api.Admin).SendAsync(request, Cancel);
+        Assert.Equal(status, response.StatusCode);
+        return status is NoContent ? new JsonObject() : await response.ReadJsonAsync();
     }
 }

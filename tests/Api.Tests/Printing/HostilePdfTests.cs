@@ -13,9 +13,9 @@ public sealed class HostilePdfTests(PrintApi api)
     [InlineData(10, 3, 1_000)]
     [InlineData(10, 5, 100_000)]
     [InlineData(100, 12, null)]
-    public async Task BranchNamedManyTimes_CountsAsOftenAsItIsPrinted(int times, int levels, int? pages)
+    public async Task CountPages_WithARepeatedPageTreeNode_CountsEveryReference(int times, int levels, int? pages)
     {
-        var checkers = api.Server.Services.GetRequiredService<PdfCheckers>();
+        var checkers = api.Server.Services.GetRequiredService<PdfCheckerPool>();
         var path = Path.GetTempFileName();
         await File.WriteAllBytesAsync(path, PdfBuilder.Branches(times, levels, declared: 1), Cancel);
         Assert.Equal(pages, (await checkers.CountPagesAsync(path, "ada", Cancel)).Pages);

@@ -10,7 +10,7 @@ internal sealed class IppClient(PrintClient api)
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    public static byte[] Request(TestPrinter printer, IppPrinter.Operation operation, IppValues[] attributes)
+    public static byte[] BuildRequest(TestPrinter printer, IppPrinter.Operation operation, IppValues[] attributes)
     {
         List<IppValues> all =
         [
@@ -36,7 +36,7 @@ internal sealed class IppClient(PrintClient api)
             member = ((long)(await added.ReadJsonAsync())["id"]!, number);
         }
 
-        using var made = await api.Anyone.PostAsJsonAsync(
+        using var created = await api.Anonymous.PostAsJsonAsync(
             "/api/print/printers",
             new
             {
@@ -46,35 +46,39 @@ internal sealed class IppClient(PrintClient api)
             },
             Cancel
         );
-        var page = $"/api/print/printers/{(await made.ReadJsonAsync())["secret"]}";
+        var page = $"/api/print/printers/{(await created.ReadJsonAsync())["secret"]}";
         return new(
             page,
-            (string)(await api.Anyone.GetFromJsonAsync<JsonNode>(page, Cancel))!["address"]!,
+            (string)(await api.Anonymous.GetFromJsonAsync<JsonNode>(page, Cancel))!["address"]!,
             member.Value
         );
     }
 
-    public async Task<JsonArray> JobsAsync(TestPrinter printer) =>
-        (await api.Anyone.GetFromJsonAsync<JsonNode>(printer.Page, Cancel))!["jobs"]!.AsArray();
+    public async Task<JsonArray> ListJobsAsync(TestPrinter printer) =>
+        (await api.Anonymous.GetFromJsonAsync<JsonNode>(printer.Page, Cancel))!["jobs"]!.AsArray();
 
     public async Task<IppMessage> PrintAsync(TestPrinter printer, byte[] document, params IppValues[] attributes)
     {
-        var answer = await AskAsync(printer, IppPrinter.Operation.PrintJob, document, attributes);
-        Assert.Equal(0, answer.Code);
-        return answer;
+        var response = await SendAsync(printer, IppPrinter.Operation.PrintJob, document, attributes);
+        Assert.Equal(0, response.Code);
+        return response;
     }
 
-    public async Task<IppMessage> AskAsync(
+    public async Task<IppMessage> SendAsync(
         TestPrinter printer,
         IppPrinter.Operation operation,
         byte[] document,
         params IppValues[] attributes
     )
     {
-        using var request = new ByteArrayContent([.. Request(printer, operation, attributes), .. document]);
-        using var answer = await api.Anyone.PostAsync(new Uri(printer.Address).AbsolutePath.ToUri(), request, Cancel);
+        using var request = new ByteArrayContent([.. BuildRequest(printer, operation, attributes), .. document]);
+        using var response = await api.Anonymous.PostAsync(
+            new Uri(printer.Address).AbsolutePath.ToUri(),
+            request,
+            Cancel
+        );
         return await IppMessage.ReadAsync(
-            await answer.EnsureSuccessStatusCode().Content.ReadAsStreamAsync(Cancel),
+            await response.EnsureSuccessStatusCode().Content.ReadAsStreamAsync(Cancel),
             Cancel
         );
     }

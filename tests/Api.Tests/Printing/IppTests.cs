@@ -20,21 +20,21 @@ public sealed class IppTests(PrintApi api)
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Job_WithRangesBeyondItsEnd_KeepsThePagesItHas_AndNotifiesOfItsPin()
+    public async Task Job_WithRangesBeyondTheLastPage_ClampsThem_AndNotifiesTheMemberOfThePin()
     {
         var printer = await _ipp.NewPrinterAsync("fr");
 
-        var answer = await _ipp.PrintAsync(
+        var response = await _ipp.PrintAsync(
             printer,
             PdfBuilder.Pages(5),
             new(IppTag.Name, "job-name", "Bail"),
             new(IppTag.Range, "page-ranges", (1, 1), (4, int.MaxValue))
         );
 
-        var pin = (string)Assert.Single(await _ipp.JobsAsync(printer))!["pin"]!;
+        var pin = (string)Assert.Single(await _ipp.ListJobsAsync(printer))!["pin"]!;
         Assert.Equal("1,4-5", (string?)(await api.FetchAsync(pin)).File["options"]!["pages"]);
-        Assert.DoesNotContain(pin, Encoding.UTF8.GetString(answer.Write()), StringComparison.Ordinal);
-        using var minted = await api.Anyone.PostAsync($"{printer.Page}/tokens".ToUri(), content: null, Cancel);
+        Assert.DoesNotContain(pin, Encoding.UTF8.GetString(response.Write()), StringComparison.Ordinal);
+        using var minted = await api.Anonymous.PostAsync($"{printer.Page}/tokens".ToUri(), content: null, Cancel);
         using var member = api.Server.CreateClient(admin: false);
         member.DefaultRequestHeaders.Authorization = new("Bearer", (string?)(await minted.ReadJsonAsync())["token"]);
         var inbox = await member.GetUntilAsync("/push/notifications", page => page["items"]!.AsArray().Count > 0);
@@ -54,13 +54,13 @@ public sealed class IppTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Job_OfOneAddress_IsNeitherSeenNorCancelledNorFilledByAnother()
+    public async Task Job_OfOnePrinter_CannotBeReadCancelledOrCompletedThroughAnother()
     {
         var ann = await _ipp.NewPrinterAsync();
         var waiting = new IppValues(
             IppTag.Integer,
             "job-id",
-            (await _ipp.AskAsync(ann, IppPrinter.Operation.CreateJob, [])).Number("job-id")!.Value
+            (await _ipp.SendAsync(ann, IppPrinter.Operation.CreateJob, [])).GetNumber("job-id")!.Value
         );
         await _ipp.PrintAsync(ann, PdfBuilder.Pages(1));
 
@@ -79,7 +79,7 @@ public sealed class IppTests(PrintApi api)
                     ]
             )
             {
-                var result = await _ipp.AskAsync(
+                var result = await _ipp.SendAsync(
                     other,
                     operation,
                     PdfBuilder.Pages(1),
@@ -89,23 +89,23 @@ public sealed class IppTests(PrintApi api)
                 Assert.Equal(ClientErrorNotFound, result.Code);
             }
 
-            await _ipp.AskAsync(other, IppPrinter.Operation.CancelMyJobs, [], waiting with { Name = "job-ids" });
-            var jobs = await _ipp.AskAsync(
+            await _ipp.SendAsync(other, IppPrinter.Operation.CancelMyJobs, [], waiting with { Name = "job-ids" });
+            var jobs = await _ipp.SendAsync(
                 other,
                 IppPrinter.Operation.GetJobs,
                 [],
                 new IppValues(IppTag.Keyword, "which-jobs", "all")
             );
-            Assert.Null(jobs.Number("job-id"));
-            Assert.Empty(await _ipp.JobsAsync(other));
+            Assert.Null(jobs.GetNumber("job-id"));
+            Assert.Empty(await _ipp.ListJobsAsync(other));
         }
 
         Assert.Equal(
             JobStatePending,
-            (await _ipp.AskAsync(ann, IppPrinter.Operation.GetJobAttributes, [], waiting)).Number("job-state")
+            (await _ipp.SendAsync(ann, IppPrinter.Operation.GetJobAttributes, [], waiting)).GetNumber("job-state")
         );
-        Assert.Equal(0, (await _ipp.AskAsync(ann, IppPrinter.Operation.CancelJob, [], waiting)).Code);
-        var sentAfterCancel = await _ipp.AskAsync(
+        Assert.Equal(0, (await _ipp.SendAsync(ann, IppPrinter.Operation.CancelJob, [], waiting)).Code);
+        var sentAfterCancel = await _ipp.SendAsync(
             ann,
             IppPrinter.Operation.SendDocument,
             PdfBuilder.Pages(1),
@@ -113,7 +113,7 @@ public sealed class IppTests(PrintApi api)
             new(IppTag.Boolean, "last-document", true)
         );
         Assert.Equal(ClientErrorNotPossible, sentAfterCancel.Code);
-        using var byKey = await api.Anyone.GetAsync(
+        using var byKey = await api.Anonymous.GetAsync(
             $"/api/print/printers/{ann.Address.Split('/')[^1]}".ToUri(),
             Cancel
         );
@@ -143,11 +143,11 @@ public sealed class IppTests(PrintApi api)
                 ]
         )
         {
-            Assert.Equal(JobStateAborted, (await _ipp.PrintAsync(printer, document, attribute)).Number("job-state"));
-            Assert.Equal(problem, (string?)(await _ipp.JobsAsync(printer))[0]!["problem"]);
+            Assert.Equal(JobStateAborted, (await _ipp.PrintAsync(printer, document, attribute)).GetNumber("job-state"));
+            Assert.Equal(problem, (string?)(await _ipp.ListJobsAsync(printer))[0]!["problem"]);
         }
 
-        var invalidRange = await _ipp.AskAsync(
+        var invalidRange = await _ipp.SendAsync(
             printer,
             IppPrinter.Operation.PrintJob,
             [],
@@ -163,31 +163,31 @@ public sealed class IppTests(PrintApi api)
                 ]
         )
         {
-            using var answer = await api.Anyone.PostAsync(
+            using var response = await api.Anonymous.PostAsync(
                 new Uri(printer.Address).AbsolutePath.ToUri(),
                 new ByteArrayContent(garbage),
                 Cancel
             );
-            Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
+            Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
         }
     }
 
     [Fact]
-    public async Task Page_AfterAFileWasDeleted_ShowsItsPinNoMore()
+    public async Task Page_AfterAFileIsDeleted_NoLongerShowsItsPin()
     {
         var printer = await _ipp.NewPrinterAsync();
         await _ipp.PrintAsync(printer, PdfBuilder.Pages(1));
 
         using var deleted = await api.Admin.DeleteAsync(
-            $"/print/file/{(await _ipp.JobsAsync(printer))[0]!["pin"]}".ToUri(),
+            $"/print/file/{(await _ipp.ListJobsAsync(printer))[0]!["pin"]}".ToUri(),
             Cancel
         );
 
-        Assert.Empty(await _ipp.JobsAsync(printer));
+        Assert.Empty(await _ipp.ListJobsAsync(printer));
     }
 
     [Fact]
-    public async Task Address_EndedByItsMemberOrTheStaff_OrWhoseNumberWentToAnother_OpensNothing()
+    public async Task Printer_RevokedOrWithAReassignedMemberNumber_ReturnsNotFound()
     {
         TestPrinter[] printers =
         [
@@ -197,11 +197,11 @@ public sealed class IppTests(PrintApi api)
         ];
         Assert.Contains(
             new Uri(printers[0].Address).AbsolutePath,
-            await api.Anyone.GetStringAsync($"{printers[0].Page}/printer.mobileconfig", Cancel),
+            await api.Anonymous.GetStringAsync($"{printers[0].Page}/printer.mobileconfig", Cancel),
             StringComparison.Ordinal
         );
 
-        (await api.Anyone.DeleteAsync(printers[0].Page.ToUri(), Cancel)).EnsureSuccessStatusCode();
+        (await api.Anonymous.DeleteAsync(printers[0].Page.ToUri(), Cancel)).EnsureSuccessStatusCode();
         (
             await api.Admin.DeleteAsync($"/api/print/members/by-id/{printers[1].Member.Id}/printers".ToUri(), Cancel)
         ).EnsureSuccessStatusCode();
@@ -210,18 +210,21 @@ public sealed class IppTests(PrintApi api)
 
         foreach (var printer in printers)
         {
-            Assert.Equal(HttpStatusCode.NotFound, (await api.Anyone.GetAsync(printer.Page.ToUri(), Cancel)).StatusCode);
+            Assert.Equal(
+                HttpStatusCode.NotFound,
+                (await api.Anonymous.GetAsync(printer.Page.ToUri(), Cancel)).StatusCode
+            );
             Assert.Equal(
                 HttpStatusCode.NotFound,
                 (
-                    await api.Anyone.PostAsync(new Uri(printer.Address).AbsolutePath.ToUri(), content: null, Cancel)
+                    await api.Anonymous.PostAsync(new Uri(printer.Address).AbsolutePath.ToUri(), content: null, Cancel)
                 ).StatusCode
             );
         }
     }
 
     [Fact]
-    public async Task Addresses_CreatedWithAMembersNumber_DisplaceNoExistingOne()
+    public async Task CreatePrinter_BeyondTheLimit_DoesNotEvictExistingPrinters()
     {
         var unused = await _ipp.NewPrinterAsync();
         var owner = new { surname = IppClient.Surname, number = unused.Member.Number };
@@ -231,11 +234,11 @@ public sealed class IppTests(PrintApi api)
             await _ipp.NewPrinterAsync(member: unused.Member);
         }
 
-        using var excess = await api.Anyone.PostAsJsonAsync("/api/print/printers", owner, Cancel);
+        using var excess = await api.Anonymous.PostAsJsonAsync("/api/print/printers", owner, Cancel);
 
         await _ipp.PrintAsync(unused, PdfBuilder.Pages(1));
         await excess.ShouldBeProblemAsync(HttpStatusCode.Conflict, "printers_too_many");
-        using var stranger = await api.Anyone.PostAsJsonAsync(
+        using var stranger = await api.Anonymous.PostAsJsonAsync(
             "/api/print/printers",
             new { surname = IppClient.Surname, number = "0" },
             Cancel
@@ -244,31 +247,31 @@ public sealed class IppTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Documents_OfOnePrinterThatNeverEnd_AreSpooledTwoAtATime()
+    public async Task Uploads_StalledOnOnePrinter_AreLimitedToTwo()
     {
         var printer = await _ipp.NewPrinterAsync();
         var address = new Uri(printer.Address);
         using System.Net.Sockets.TcpClient one = new(address.Host, address.Port),
             two = new(address.Host, address.Port),
             three = new(address.Host, address.Port);
-        byte[] begun =
+        byte[] partialRequest =
         [
             .. Encoding.ASCII.GetBytes(
                 $"POST {address.AbsolutePath} HTTP/1.1\r\nHost: {address.Authority}\r\nContent-Length: 900000\r\n\r\n"
             ),
-            .. IppClient.Request(printer, IppPrinter.Operation.PrintJob, []),
+            .. IppClient.BuildRequest(printer, IppPrinter.Operation.PrintJob, []),
             .. new byte[50_000],
         ];
 
         await await Task.WhenAny(
             ((System.Net.Sockets.TcpClient[])[one, two, three]).Select(async client =>
             {
-                await client.GetStream().WriteAsync(begun, Cancel);
+                await client.GetStream().WriteAsync(partialRequest, Cancel);
                 await client.GetStream().ReadExactlyAsync(new byte[1], Cancel);
             })
         );
 
-        var third = await _ipp.AskAsync(printer, IppPrinter.Operation.PrintJob, PdfBuilder.Pages(1));
+        var third = await _ipp.SendAsync(printer, IppPrinter.Operation.PrintJob, PdfBuilder.Pages(1));
         Assert.Equal(ServerErrorBusy, third.Code);
         await _ipp.PrintAsync(await _ipp.NewPrinterAsync(), PdfBuilder.Pages(1));
     }

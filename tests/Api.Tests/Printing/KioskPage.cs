@@ -15,20 +15,20 @@ internal sealed class KioskPage : IAsyncDisposable
     /// <summary>Returns the next message of the given kind and discards other messages.</summary>
     public async Task<JsonNode> NextAsync(string kind)
     {
-        using var late = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
-        late.CancelAfter(Poll.Timeout);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
+        timeout.CancelAfter(Poll.Timeout);
         while (true)
         {
-            var heard = await _hub.Events.ReadAsync(late.Token);
-            if (heard.Method == kind)
+            var hubEvent = await _hub.Events.ReadAsync(timeout.Token);
+            if (hubEvent.Method == kind)
             {
-                return JsonNode.Parse(heard.Argument.GetRawText())!;
+                return JsonNode.Parse(hubEvent.Argument.GetRawText())!;
             }
         }
     }
 
     /// <summary>Waits until the API closes the connection, and returns the reason.</summary>
-    public async Task<string?> ClosedAsync()
+    public async Task<string?> WaitForCloseAsync()
     {
         while (await _hub.Events.WaitToReadAsync(Cancel).AsTask().WaitAsync(Poll.Timeout, Cancel))
         {

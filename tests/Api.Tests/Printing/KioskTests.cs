@@ -32,12 +32,12 @@ public sealed class KioskTests(PrintApi api)
             ("1,2,1", 2, true),
             ((string)file["options"]!["pages"]!, (int)file["options"]!["copies"]!, (bool)file["options"]!["twoSided"]!)
         );
-        Assert.Equal("queued", (string)(await FileAsync(pin))["job"]!["state"]!);
+        Assert.Equal("queued", (string)(await GetFileAsync(pin))["job"]!["state"]!);
         Assert.True(await kiosk.AcknowledgeAsync((string)job["id"]!));
-        Assert.Equal("taken", (string)(await FileAsync(pin))["job"]!["state"]!);
+        Assert.Equal("taken", (string)(await GetFileAsync(pin))["job"]!["state"]!);
         await kiosk.ProgressAsync((string)job["id"]!, "printing", 3, 4);
         await kiosk.ProgressAsync((string)job["id"]!, "stopped", 3, 4, "paper-out");
-        var stopped = (await FileAsync(pin))["job"]!;
+        var stopped = (await GetFileAsync(pin))["job"]!;
         Assert.Equal(
             ("stopped", 3, 4, "paper-out", "Corridor"),
             (
@@ -51,13 +51,13 @@ public sealed class KioskTests(PrintApi api)
         await kiosk.ProgressAsync((string)job["id"]!, "done", 4, 4);
         await kiosk.ProgressAsync((string)job["id"]!, "done", 4, 4);
 
-        Assert.Equal("done", (string)(await FileAsync(pin))["job"]!["state"]!);
-        var sums = await StatisticsAsync("terminal");
+        Assert.Equal("done", (string)(await GetFileAsync(pin))["job"]!["state"]!);
+        var sums = await GetStatisticsAsync("terminal");
         var row = sums["rows"]!.AsArray().Single(part => (string)part!["key"]! == id)!;
         Assert.Equal(("Corridor", 1, 4), ((string)row["label"]!, (int)row["prints"]!, (int)row["sheets"]!));
         Assert.Contains(
             $"{PrintClient.Surname.ToUpperInvariant()} …00",
-            (await StatisticsAsync("member"))["rows"]!.AsArray().Select(part => (string)part!["label"]!)
+            (await GetStatisticsAsync("member"))["rows"]!.AsArray().Select(part => (string)part!["label"]!)
         );
     }
 
@@ -83,7 +83,7 @@ public sealed class KioskTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Connection_Again_GetsWhatWasNotAcknowledgedAndNothingElse()
+    public async Task Reconnect_RedeliversOnlyUnacknowledgedJobs()
     {
         var (id, token) = await api.NewTerminalAsync();
         var pin = await api.NewFileAsync();
@@ -106,26 +106,26 @@ public sealed class KioskTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Cancel_BeforeTheKioskHasIt_IsToldToItAndAfterwardsRefused()
+    public async Task Cancel_NotifiesTheKioskBeforeAcknowledgement_AndIsRejectedAfterIt()
     {
         var (_, token) = await api.NewTerminalAsync();
         await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token);
         var pin = await api.NewFileAsync();
-        using var nothing = await api.Anyone.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
+        using var nothing = await api.Anonymous.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
         Assert.Equal("job_unknown", (string)(await nothing.ReadJsonAsync())["code"]!);
         var job = (string)(await kiosk.PrintAsync(pin))["id"]!;
         // Wait for the delivery: a job that is cancelled earlier is dropped without notifying the kiosk.
         await kiosk.NextAsync("Job");
 
-        using var cancelled = await api.Anyone.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
+        using var cancelled = await api.Anonymous.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
         Assert.Equal(HttpStatusCode.NoContent, cancelled.StatusCode);
         Assert.Equal(job, (string)(await kiosk.NextAsync("Cancelled"))!);
         Assert.False(await kiosk.AcknowledgeAsync(job));
-        Assert.Equal("cancelled", (string)(await FileAsync(pin))["job"]!["state"]!);
+        Assert.Equal("cancelled", (string)(await GetFileAsync(pin))["job"]!["state"]!);
 
         var next = (string)(await kiosk.PrintAsync(pin))["id"]!;
         Assert.True(await kiosk.AcknowledgeAsync(next));
-        using var late = await api.Anyone.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
+        using var late = await api.Anonymous.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
         Assert.Equal(
             (HttpStatusCode.Conflict, "job_taken"),
             (late.StatusCode, (string)(await late.ReadJsonAsync())["code"]!)
@@ -133,7 +133,7 @@ public sealed class KioskTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Delete_OfAFileThatWaits_TakesItsJobBack()
+    public async Task Delete_AQueuedFile_CancelsItsJob()
     {
         var (_, token) = await api.NewTerminalAsync();
         await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token);
@@ -142,7 +142,7 @@ public sealed class KioskTests(PrintApi api)
         // Wait for the delivery: a job that is cancelled earlier is dropped without notifying the kiosk.
         await kiosk.NextAsync("Job");
 
-        using var deleted = await api.Anyone.DeleteAsync(
+        using var deleted = await api.Anonymous.DeleteAsync(
             $"/print/file/{pin}?surname={PrintClient.Surname}&number={PrintClient.Number}".ToUri(),
             Cancel
         );
@@ -153,7 +153,7 @@ public sealed class KioskTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Command_ToAKiosk_ComesUntilItIsAcknowledged()
+    public async Task Command_IsRedeliveredUntilAcknowledged()
     {
         var (id, token) = await api.NewTerminalAsync();
         using var sent = await api.Admin.PostAsJsonAsync(
@@ -171,11 +171,11 @@ public sealed class KioskTests(PrintApi api)
         await api.WaitForDisconnectAsync(id);
         await using var again = await KioskPage.OpenAsync(api.BaseAddress, token);
         Assert.True(await again.AcknowledgeAsync((string)(await again.NextAsync("Command"))["id"]!));
-        Assert.Equal(0, (int)(await api.SeeAsync(id))["waiting"]!);
+        Assert.Equal(0, (int)(await api.GetTerminalAsync(id))["waiting"]!);
     }
 
     [Fact]
-    public async Task Connection_WhileAnotherLives_IsRefused()
+    public async Task Connect_WhileAnotherConnectionIsAlive_IsRejected()
     {
         var (id, token) = await api.NewTerminalAsync();
         await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token);
@@ -185,7 +185,7 @@ public sealed class KioskTests(PrintApi api)
         await api.WaitForProbeAnswerAsync(id);
         await api.EndProbeAsync();
 
-        Assert.StartsWith("token_used: ", await other.ClosedAsync(), StringComparison.Ordinal);
+        Assert.StartsWith("token_used: ", await other.WaitForCloseAsync(), StringComparison.Ordinal);
         await api.RotateCodesAsync();
         await kiosk.NextAsync("Token");
     }
@@ -193,42 +193,42 @@ public sealed class KioskTests(PrintApi api)
     [Theory]
     [InlineData("nonsense", HttpStatusCode.Unauthorized)]
     [InlineData("", HttpStatusCode.Unauthorized)]
-    public async Task Connection_OfAStranger_IsRefused(string token, HttpStatusCode expected)
+    public async Task Connect_WithAnInvalidToken_IsRejected(string token, HttpStatusCode expected)
     {
-        using var answer = await api.Anyone.GetAsync($"/hubs/terminals?access_token={token}".ToUri(), Cancel);
-        Assert.Equal(expected, answer.StatusCode);
+        using var response = await api.Anonymous.GetAsync($"/hubs/terminals?access_token={token}".ToUri(), Cancel);
+        Assert.Equal(expected, response.StatusCode);
     }
 
     [Fact]
     public async Task Pairing_ConfirmedByTheStaff_GivesTheTokenOnce()
     {
-        using var opened = await api.Anyone.PostAsync("/api/print/pairings".ToUri(), content: null, Cancel);
+        using var opened = await api.Anonymous.PostAsync("/api/print/pairings".ToUri(), content: null, Cancel);
         var pairing = await opened.ReadJsonAsync();
         var claim = $"/api/print/pairings/{(string)pairing["id"]!}".ToUri();
-        Assert.Equal("waiting", (string)(await api.Anyone.GetFromJsonAsync<JsonNode>(claim, Cancel))!["state"]!);
+        Assert.Equal("waiting", (string)(await api.Anonymous.GetFromJsonAsync<JsonNode>(claim, Cancel))!["state"]!);
 
-        using var anyone = await api.Anyone.PostAsJsonAsync(
+        using var anonymous = await api.Anonymous.PostAsJsonAsync(
             "/api/print/terminals/pair".ToUri(),
             new { code = pairing["code"], name = "Hall" },
             Cancel
         );
-        Assert.Equal(HttpStatusCode.Unauthorized, anyone.StatusCode);
+        Assert.Equal(HttpStatusCode.Unauthorized, anonymous.StatusCode);
         using var confirmed = await api.Admin.PostAsJsonAsync(
             "/api/print/terminals/pair".ToUri(),
             new { code = ((string)pairing["code"]!).ToLowerInvariant(), name = "Hall" },
             Cancel
         );
         Assert.Equal(HttpStatusCode.Accepted, confirmed.StatusCode);
-        var given = await api.Anyone.GetFromJsonAsync<JsonNode>(claim, Cancel);
+        var given = await api.Anonymous.GetFromJsonAsync<JsonNode>(claim, Cancel);
 
         Assert.Equal("Hall", (string)given!["name"]!);
         using var me = new HttpRequestMessage(HttpMethod.Get, "/auth/me".ToUri())
         {
             Headers = { Authorization = new AuthenticationHeaderValue("Bearer", (string)given["token"]!) },
         };
-        using var known = await api.Anyone.SendAsync(me, Cancel);
+        using var known = await api.Anonymous.SendAsync(me, Cancel);
         Assert.Equal((string)given["terminal"]!, (string)(await known.ReadJsonAsync())["id"]!);
-        using var again = await api.Anyone.GetAsync(claim, Cancel);
+        using var again = await api.Anonymous.GetAsync(claim, Cancel);
         Assert.Equal(HttpStatusCode.NotFound, again.StatusCode);
     }
 
@@ -239,17 +239,17 @@ public sealed class KioskTests(PrintApi api)
     [InlineData("{\"code\":\"AAAA-AAAA\",\"name\":\"two\\nlines\"}", HttpStatusCode.BadRequest)]
     [InlineData("{\"name\":\"Hall\"}", HttpStatusCode.BadRequest)]
     [InlineData("[", HttpStatusCode.BadRequest)]
-    public async Task Pairing_OfNoKiosk_IsRefused(string body, HttpStatusCode expected)
+    public async Task Pairing_WithAnUnknownCodeOrInvalidBody_IsRejected(string body, HttpStatusCode expected)
     {
         using var content = new StringContent(body, MediaTypeHeaderValue.Parse("application/json"));
-        using var answer = await api.Admin.PostAsync("/api/print/terminals/pair".ToUri(), content, Cancel);
-        Assert.Equal(expected, answer.StatusCode);
-        using var claim = await api.Anyone.GetAsync("/api/print/pairings/AAAAAAAAnonsense".ToUri(), Cancel);
+        using var response = await api.Admin.PostAsync("/api/print/terminals/pair".ToUri(), content, Cancel);
+        Assert.Equal(expected, response.StatusCode);
+        using var claim = await api.Anonymous.GetAsync("/api/print/pairings/AAAAAAAAnonsense".ToUri(), Cancel);
         Assert.Equal(HttpStatusCode.NotFound, claim.StatusCode);
     }
 
     [Fact]
-    public async Task Statistics_AsCsv_HasARowPerPart()
+    public async Task Statistics_AsCsv_HasAHeaderRow_AndRequiresAToken()
     {
         using var csv = await api.Admin.GetAsync("/api/print/statistics?by=member&format=csv".ToUri(), Cancel);
         Assert.Equal("text/csv", csv.Content.Headers.ContentType!.MediaType);
@@ -258,7 +258,7 @@ public sealed class KioskTests(PrintApi api)
             await csv.Content.ReadAsStringAsync(Cancel),
             StringComparison.Ordinal
         );
-        using var stranger = await api.Anyone.GetAsync("/api/print/statistics".ToUri(), Cancel);
+        using var stranger = await api.Anonymous.GetAsync("/api/print/statistics".ToUri(), Cancel);
         Assert.Equal(HttpStatusCode.Unauthorized, stranger.StatusCode);
     }
 
@@ -269,16 +269,16 @@ public sealed class KioskTests(PrintApi api)
     [InlineData("from=2026-02-03&to=2026-02-03", "to")]
     [InlineData("from=1970-01-01&to=2026-01-01", "to")]
     [InlineData("format=xlsx", "format")]
-    public async Task Statistics_OfWhatIsNone_SaysWhere(string query, string at)
+    public async Task Statistics_WithAnInvalidQuery_NamesTheParameter(string query, string at)
     {
-        using var answer = await api.Admin.GetAsync($"/api/print/statistics?{query}".ToUri(), Cancel);
-        Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
-        Assert.NotNull((await answer.ReadJsonAsync())["errors"]![at]);
+        using var response = await api.Admin.GetAsync($"/api/print/statistics?{query}".ToUri(), Cancel);
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
+        Assert.NotNull((await response.ReadJsonAsync())["errors"]![at]);
     }
 
-    private async Task<JsonNode> FileAsync(string pin) =>
-        (await api.Anyone.GetFromJsonAsync<JsonNode>($"/api/print/files/{pin}".ToUri(), Cancel))!;
+    private async Task<JsonNode> GetFileAsync(string pin) =>
+        (await api.Anonymous.GetFromJsonAsync<JsonNode>($"/api/print/files/{pin}".ToUri(), Cancel))!;
 
-    private async Task<JsonNode> StatisticsAsync(string by) =>
+    private async Task<JsonNode> GetStatisticsAsync(string by) =>
         (await api.Admin.GetFromJsonAsync<JsonNode>($"/api/print/statistics?by={by}".ToUri(), Cancel))!;
 }

@@ -7,7 +7,7 @@ public sealed class MemberRouteTests(PrintApi api)
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Put_AList_IsFoundByEitherNumberWhateverTheCase()
+    public async Task Put_Member_IsFoundByEitherNumberIgnoringCase()
     {
         using var put = await PutAsync(
             new
@@ -23,10 +23,10 @@ public sealed class MemberRouteTests(PrintApi api)
                 },
             }
         );
-        var answer = await put.ReadJsonAsync();
-        Assert.Equal(("ok", 1), ((string)answer["status"]!, (int)answer["count"]!));
+        var response = await put.ReadJsonAsync();
+        Assert.Equal(("ok", 1), ((string)response["status"]!, (int)response["count"]!));
 
-        using var found = await api.Anyone.GetAsync(
+        using var found = await api.Anonymous.GetAsync(
             "/print/is_union_member?surname=сидоРОВ&number=U-9".ToUri(),
             Cancel
         );
@@ -37,23 +37,26 @@ public sealed class MemberRouteTests(PrintApi api)
         );
         Assert.Equal(
             "true",
-            await api.Anyone.GetStringAsync("/print/is_union_member?surname=СИДОРОВ&number=st-9&v=1".ToUri(), Cancel)
+            await api.Anonymous.GetStringAsync("/print/is_union_member?surname=СИДОРОВ&number=st-9&v=1".ToUri(), Cancel)
         );
     }
 
     [Fact]
-    public async Task Find_NobodyOrAStudent_IsNotFound()
+    public async Task Find_UnknownPersonOrNonUnionStudent_ReturnsNotFound()
     {
-        using var nobody = await api.Anyone.GetAsync("/print/is_union_member?surname=Nobody&number=1".ToUri(), Cancel);
-        await PrintApi.IsErrorAsync(nobody, HttpStatusCode.NotFound, "User not found");
+        using var nobody = await api.Anonymous.GetAsync(
+            "/print/is_union_member?surname=Nobody&number=1".ToUri(),
+            Cancel
+        );
+        await PrintApi.AssertErrorAsync(nobody, HttpStatusCode.NotFound, "User not found");
         Assert.Equal(
             "false",
-            await api.Anyone.GetStringAsync("/print/is_union_member?surname=Student&number=S-2&v=1".ToUri(), Cancel)
+            await api.Anonymous.GetStringAsync("/print/is_union_member?surname=Student&number=S-2&v=1".ToUri(), Cancel)
         );
-        using var nul = await api.Anyone.GetAsync("/print/is_union_member?surname=%00x&number=%00".ToUri(), Cancel);
+        using var nul = await api.Anonymous.GetAsync("/print/is_union_member?surname=%00x&number=%00".ToUri(), Cancel);
         Assert.Equal(HttpStatusCode.NotFound, nul.StatusCode);
-        using var without = await api.Anyone.GetAsync("/print/is_union_member?surname=Nobody".ToUri(), Cancel);
-        await PrintApi.IsInvalidAsync(without, "query.number");
+        using var without = await api.Anonymous.GetAsync("/print/is_union_member?surname=Nobody".ToUri(), Cancel);
+        await PrintApi.AssertValidationErrorAsync(without, "query.number");
     }
 
     [Theory]
@@ -61,13 +64,18 @@ public sealed class MemberRouteTests(PrintApi api)
     [InlineData("Толстой", "005102", "Толстои\u0306", "5102")]
     [InlineData("Д'Арк-Ли", "A-5103", "д’арк – ли", "a–5103")]
     [InlineData("Ван Дейк", "51\u00a004", "Ван  Дейк", "5104")]
-    public async Task Find_AsPeopleWriteIt_IsFound(string username, string number, string typedName, string typedNumber)
+    public async Task Find_WithASpellingVariant_FindsTheMember(
+        string username,
+        string number,
+        string typedName,
+        string typedNumber
+    )
     {
         using var put = await PutAsync(new { users = new[] { new { username, union_number = number } } });
 
         Assert.Equal(
             "true",
-            await api.Anyone.GetStringAsync(
+            await api.Anonymous.GetStringAsync(
                 $"/print/is_union_member?surname={typedName}&number={typedNumber}&v=1".ToUri(),
                 Cancel
             )
@@ -85,27 +93,27 @@ public sealed class MemberRouteTests(PrintApi api)
             var (number, status) in ((string, int)[])[("5301", 404), ("05301", 204), ("53 01", 204), ("0053-01", 404)]
         )
         {
-            using var answer = await api.Admin.DeleteAsync($"/api/print/members/{number}".ToUri(), Cancel);
-            Assert.Equal((number, status), (number, (int)answer.StatusCode));
+            using var response = await api.Admin.DeleteAsync($"/api/print/members/{number}".ToUri(), Cancel);
+            Assert.Equal((number, status), (number, (int)response.StatusCode));
         }
     }
 
     [Fact]
-    public async Task Put_AgainWithoutLeadingZeros_ReplacesTheNamesakeAlone()
+    public async Task Put_AgainWithoutLeadingZeros_ReplacesOnlyTheMemberWithTheSameSurname()
     {
         using var first = await PutTextAsync(
             """{"users":[{"username":"Ёлкин","union_number":"05201"},{"username":"Other","union_number":"005201","student_number":"5201"}]}"""
         );
         using var again = await PutTextAsync("""{"users":[{"username":"Елкин","union_number":"5201"}]}""");
 
-        var found = await api.Anyone.GetFromJsonAsync<JsonNode>(
+        var found = await api.Anonymous.GetFromJsonAsync<JsonNode>(
             "/print/is_union_member?surname=Ёлкин&number=05201".ToUri(),
             Cancel
         );
         Assert.Equal("5201", (string?)found!["union_number"]);
         Assert.Equal(
             "true",
-            await api.Anyone.GetStringAsync("/print/is_union_member?surname=Other&number=005201&v=1".ToUri(), Cancel)
+            await api.Anonymous.GetStringAsync("/print/is_union_member?surname=Other&number=005201&v=1".ToUri(), Cancel)
         );
     }
 
@@ -116,14 +124,18 @@ public sealed class MemberRouteTests(PrintApi api)
     [InlineData(
         """{"users":[{"username":"A","union_number":"77","student_number":"x"},{"username":"B","union_number":"78","student_number":"X"}]}"""
     )]
-    public async Task Put_ANumberTwice_ChangesNothing(string body)
+    public async Task Put_WithDuplicateNumbers_ChangesNothing(string body)
     {
         using var put = await PutTextAsync(body);
 
-        await PrintApi.IsErrorAsync(put, HttpStatusCode.BadRequest, "Duplicates by union_numbers or student_numbers");
+        await PrintApi.AssertErrorAsync(
+            put,
+            HttpStatusCode.BadRequest,
+            "Duplicates by union_numbers or student_numbers"
+        );
         Assert.Equal(
             "false",
-            await api.Anyone.GetStringAsync("/print/is_union_member?surname=A&number=77&v=1".ToUri(), Cancel)
+            await api.Anonymous.GetStringAsync("/print/is_union_member?surname=A&number=77&v=1".ToUri(), Cancel)
         );
     }
 
@@ -139,17 +151,17 @@ public sealed class MemberRouteTests(PrintApi api)
     [InlineData("""{"users":[{"username":"  ","union_number":"1"}]}""", "body.users.0.username")]
     [InlineData("""{"users":[{"username":"A","union_number":7}]}""", "body.users.0.union_number")]
     [InlineData("""{"users":[{"username":"A","student_number":""}]}""", "body.users.0.student_number")]
-    public async Task Put_AWrongBody_IsToldWhere(string body, string at)
+    public async Task Put_WithAnInvalidBody_ReportsTheErrorLocation(string body, string at)
     {
         using var put = await PutTextAsync(body);
 
-        await PrintApi.IsInvalidAsync(put, at);
+        await PrintApi.AssertValidationErrorAsync(put, at);
     }
 
     [Fact]
     public async Task Put_WithoutItsScopes_IsRefused()
     {
-        using var made = await api.Admin.PostAsJsonAsync(
+        using var created = await api.Admin.PostAsJsonAsync(
             "/api/tokens".ToUri(),
             new { name = "half", scopes = new[] { "print.user.create", "print.user.update" } },
             Cancel
@@ -157,7 +169,7 @@ public sealed class MemberRouteTests(PrintApi api)
         using var half = new HttpClient { BaseAddress = api.BaseAddress };
         half.DefaultRequestHeaders.TryAddWithoutValidation(
             "Authorization",
-            $"token {(string)(await made.ReadJsonAsync())["token"]!}"
+            $"token {(string)(await created.ReadJsonAsync())["token"]!}"
         );
 
         using var refused = await half.PostAsJsonAsync(
@@ -165,18 +177,18 @@ public sealed class MemberRouteTests(PrintApi api)
             new { users = Array.Empty<object>() },
             Cancel
         );
-        using var nobody = await api.Anyone.PostAsJsonAsync(
+        using var nobody = await api.Anonymous.PostAsJsonAsync(
             "/print/is_union_member".ToUri(),
             new { users = Array.Empty<object>() },
             Cancel
         );
 
-        await PrintApi.IsErrorAsync(refused, HttpStatusCode.Forbidden);
-        await PrintApi.IsErrorAsync(nobody, HttpStatusCode.Unauthorized);
+        await PrintApi.AssertErrorAsync(refused, HttpStatusCode.Forbidden);
+        await PrintApi.AssertErrorAsync(nobody, HttpStatusCode.Unauthorized);
     }
 
     [Fact]
-    public async Task Members_ListedInPagesAndDeleted_AreGone()
+    public async Task Members_CanBePagedAndDeleted()
     {
         using var put = await PutAsync(
             new

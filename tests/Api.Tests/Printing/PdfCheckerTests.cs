@@ -5,7 +5,7 @@ namespace Actors.Api.Tests.Printing;
 /// <summary>Checks that a busy machine does not make the PDF checker reject a cheap file.</summary>
 public sealed class PdfCheckerTests : IDisposable
 {
-    private static readonly TimeSpan Allowed = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_allowed = TimeSpan.FromSeconds(5);
 
     private readonly string _path = Path.Combine(Path.GetTempPath(), $"actors-pdf-{Guid.NewGuid():N}");
     private readonly FakeTimeProvider _clock = new();
@@ -18,13 +18,13 @@ public sealed class PdfCheckerTests : IDisposable
     }
 
     [Fact]
-    public async Task CountPages_OnABusyMachine_TakesItsTime()
+    public async Task CountPages_OnABusyMachine_DoesNotTimeOut()
     {
         await File.WriteAllBytesAsync(_path, PdfBuilder.Pages(3), TestContext.Current.CancellationToken);
 
-        var counting = _checker.CountPagesAsync(_path, Allowed, _clock, TestContext.Current.CancellationToken);
-        _clock.Advance(2 * Allowed);
+        var counting = _checker.CountPagesAsync(_path, s_allowed, _clock, TestContext.Current.CancellationToken);
+        _clock.Advance(2 * s_allowed);
 
-        Assert.Equal(new PdfCheck(3), await counting);
+        Assert.Equal(new PdfCheckResult(3), await counting);
     }
 }

@@ -18,7 +18,7 @@ public sealed class PinLimiterTests
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public void Defaults_HaveNoSymbolsThatLookAlike_AndOneAskerCannotReachATotal()
+    public void Defaults_HaveNoLookAlikeSymbols_AndOneClientCannotReachTheGlobalLimit()
     {
         Assert.Equal("ABCDEFGHJKLMNPQRSTUVWXYZ23456789", _options.PinSymbols);
         Assert.Equal(_options.PinSymbols, _options.QrTokenSymbols);
@@ -31,23 +31,26 @@ public sealed class PinLimiterTests
     [InlineData(2, 365)]
     [InlineData(12, 365)]
     [InlineData(25, 225)]
-    public async Task Guesses_FromAnyNumberOfAddressesAndFromTerminals_NeedSoManyDaysForAPin(int terminals, int days)
+    public async Task BruteForce_FromManyAddressesAndTerminals_TakesTheExpectedDaysToFindAPin(int terminals, int days)
     {
-        using var guesses = NewLimiter();
-        var limiter = NewPins(guesses);
+        using var guesses = NewGuessLimiter();
+        var limiter = NewPinLimiter(guesses);
         var time = TimeSpan.FromDays(1);
-        var answered = 0L;
+        var allowedGuesses = 0L;
         for (var passed = TimeSpan.Zero; passed < time; passed += TimeSpan.FromSeconds(30))
         {
             // Guess more often than the limits allow, from a new address each time and from every terminal.
             for (var i = 0; i < 20; i++)
             {
-                answered += await GuessAsync(limiter, Stranger(Guid.NewGuid().ToString(), _options.PinMisses));
+                allowedGuesses += await GuessAsync(
+                    limiter,
+                    AnonymousClient(Guid.NewGuid().ToString(), _options.PinMisses)
+                );
             }
 
             for (var i = 0; i < terminals; i++)
             {
-                answered += await GuessAsync(limiter, limiter.TerminalOf($"t{i}"));
+                allowedGuesses += await GuessAsync(limiter, limiter.GetTerminalClient($"t{i}"));
             }
 
             _clock.Advance(TimeSpan.FromSeconds(30));
@@ -55,26 +58,26 @@ public sealed class PinLimiterTests
 
         var pins = Math.Pow(_options.PinSymbols.Length, _options.PinLength);
         var guessesUntilOneIsRight = pins / LivePins;
-        var expected = time * (guessesUntilOneIsRight / answered);
+        var expected = time * (guessesUntilOneIsRight / allowedGuesses);
         Assert.True(
             expected > TimeSpan.FromDays(days),
-            $"{answered} guesses a day are allowed, so one succeeds after {expected.TotalDays:F0} days."
+            $"{allowedGuesses} guesses a day are allowed, so one succeeds after {expected.TotalDays:F0} days."
         );
-        Assert.True(answered > 1_000, "The limits must leave room for occasional typing mistakes.");
+        Assert.True(allowedGuesses > 1_000, "The limits must leave room for occasional typing mistakes.");
     }
 
     [Fact]
-    public async Task Address_WithTooManyMisses_GetsNoAnswerThoughItIsRight()
+    public async Task Address_WithTooManyMisses_IsThrottledEvenForACorrectPin()
     {
-        using var guesses = NewLimiter();
-        var limiter = NewPins(guesses);
-        var client = Stranger("1.2.3.4", 3);
+        using var guesses = NewGuessLimiter();
+        var limiter = NewPinLimiter(guesses);
+        var client = AnonymousClient("1.2.3.4", 3);
         for (var i = 0; i < 3; i++)
         {
             Assert.Equal(1, await GuessAsync(limiter, client));
         }
 
-        var right = await limiter.JudgeAsync(
+        var right = await limiter.AttemptAsync(
             client,
             surname: null,
             _ => Task.FromResult(true),
@@ -83,7 +86,7 @@ public sealed class PinLimiterTests
         );
         Assert.InRange(right.Wait!.Value, TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(20));
         _clock.Advance(right.Wait.Value);
-        var afterWaiting = await limiter.JudgeAsync(
+        var afterWaiting = await limiter.AttemptAsync(
             client,
             surname: null,
             _ => Task.FromResult(true),
@@ -94,31 +97,33 @@ public sealed class PinLimiterTests
     }
 
     [Fact]
-    public void RecentPins_OfMoreThanAreKept_AreTheLast()
+    public void RecentPins_BeyondCapacity_KeepsTheNewest()
     {
         var pins = new RecentPins();
-        for (var i = 0; i < 3 * RecentPins.Kept; i++)
+        for (var i = 0; i < 3 * RecentPins.GenerationSize; i++)
         {
             pins.Add($"{i}");
         }
 
-        Assert.All(Enumerable.Range(2 * RecentPins.Kept, RecentPins.Kept), i => Assert.True(pins.Contains($"{i}")));
+        Assert.All(Enumerable.Range(2 * RecentPins.GenerationSize, RecentPins.GenerationSize), i =>
+            Assert.True(pins.Contains($"{i}"))
+        );
         Assert.False(pins.Contains("0"));
     }
 
     [Fact]
-    public async Task Owner_WhileAllStrangersTogetherGuessTooMuch_IsAnsweredWithHisSurname()
+    public async Task Owner_WhenTheGlobalLimitIsReached_IsAdmittedWithTheSurname()
     {
-        using var guesses = NewLimiter();
-        var limiter = NewPins(guesses);
+        using var guesses = NewGuessLimiter();
+        var limiter = NewPinLimiter(guesses);
         for (var i = 0; i < _options.TotalPinMisses; i++)
         {
-            Assert.Equal(1, await GuessAsync(limiter, Stranger($"stranger {i}", _options.PinMisses)));
+            Assert.Equal(1, await GuessAsync(limiter, AnonymousClient($"stranger {i}", _options.PinMisses)));
         }
 
-        var owner = Stranger("owner", _options.PinMisses);
+        var owner = AnonymousClient("owner", _options.PinMisses);
         Assert.Equal(0, await GuessAsync(limiter, owner));
-        var rightSurname = await limiter.JudgeAsync(
+        var rightSurname = await limiter.AttemptAsync(
             owner,
             " lovelace ",
             surname => Task.FromResult(surname == "LOVELACE"),
@@ -126,7 +131,7 @@ public sealed class PinLimiterTests
             Cancel
         );
         Assert.True(rightSurname.Value);
-        var wrongSurname = await limiter.JudgeAsync(
+        var wrongSurname = await limiter.AttemptAsync(
             owner,
             "byron",
             surname => Task.FromResult(surname == "LOVELACE"),
@@ -134,16 +139,16 @@ public sealed class PinLimiterTests
             Cancel
         );
         Assert.NotNull(wrongSurname.Wait);
-        Assert.Equal(1, await GuessAsync(limiter, limiter.TerminalOf("hall")));
+        Assert.Equal(1, await GuessAsync(limiter, limiter.GetTerminalClient("hall")));
     }
 
-    private static (GuessKind, Asker) Stranger(string address, int limit) =>
-        (GuessKind.Pins, new Asker(address, limit));
+    private static (GuessKind, Requester) AnonymousClient(string address, int limit) =>
+        (GuessKind.Pins, new Requester(address, limit));
 
     /// <summary>Makes a wrong guess. Returns 1 if it was allowed and 0 if it was throttled.</summary>
-    private static async Task<long> GuessAsync(PinLimiter limiter, (GuessKind, Asker) client)
+    private static async Task<long> GuessAsync(PinLimiter limiter, (GuessKind, Requester) client)
     {
-        var result = await limiter.JudgeAsync(
+        var result = await limiter.AttemptAsync(
             client,
             surname: null,
             _ => Task.FromResult(false),
@@ -153,7 +158,7 @@ public sealed class PinLimiterTests
         return result.Wait is null ? 1 : 0;
     }
 
-    private GuessLimiter NewLimiter() => new(_counter, new LimitsOptions(), _clock);
+    private GuessLimiter NewGuessLimiter() => new(_counter, new LimitsOptions(), _clock);
 
-    private PinLimiter NewPins(GuessLimiter limiter) => new(limiter, _counter, Options.Create(_options));
+    private PinLimiter NewPinLimiter(GuessLimiter limiter) => new(limiter, _counter, Options.Create(_options));
 }

@@ -39,10 +39,14 @@ public class PrintApi : PrintClient, IAsyncLifetime
     }
 
     /// <summary>Asserts that the response is an error in print-api's format.</summary>
-    public static async Task IsErrorAsync(HttpResponseMessage answer, HttpStatusCode status, string? message = null)
+    public static async Task AssertErrorAsync(
+        HttpResponseMessage response,
+        HttpStatusCode status,
+        string? message = null
+    )
     {
-        Assert.Equal(status, answer.StatusCode);
-        var body = await answer.ReadJsonAsync();
+        Assert.Equal(status, response.StatusCode);
+        var body = await response.ReadJsonAsync();
         Assert.Equal("Error", (string)body["status"]!);
         Assert.NotEqual("", (string)body["ru"]!);
         if (message is not null)
@@ -54,10 +58,10 @@ public class PrintApi : PrintClient, IAsyncLifetime
     /// <summary>
     /// Asserts that the response is a validation error for the given location, in print-api's format.
     /// </summary>
-    public static async Task IsInvalidAsync(HttpResponseMessage answer, string at)
+    public static async Task AssertValidationErrorAsync(HttpResponseMessage response, string at)
     {
-        Assert.Equal(HttpStatusCode.UnprocessableEntity, answer.StatusCode);
-        var fault = (await answer.ReadJsonAsync())["detail"]![0]!;
+        Assert.Equal(HttpStatusCode.UnprocessableEntity, response.StatusCode);
+        var fault = (await response.ReadJsonAsync())["detail"]![0]!;
         Assert.Equal(at, string.Join('.', fault["loc"]!.AsArray().Select(step => step!.ToString())));
         Assert.All(fault["loc"]!.AsArray(), step =>
             Assert.Equal(
@@ -91,7 +95,7 @@ public class PrintApi : PrintClient, IAsyncLifetime
         await ConnectAsync(Server.BaseAddress, ApiFactory.AdminToken);
 
         // Printer descriptions wait only two seconds for the converter's first list of formats.
-        await Server.Services.GetRequiredService<DocumentConverter>().TakesAsync("jpeg", CancellationToken.None);
+        await Server.Services.GetRequiredService<DocumentConverter>().SupportsAsync("jpeg", CancellationToken.None);
     }
 
     public async ValueTask DisposeAsync()

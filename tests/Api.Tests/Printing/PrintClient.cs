@@ -6,10 +6,10 @@ public abstract class PrintClient
     public const string Surname = "Иванов";
     public const string Number = "1015000";
 
-    public Uri BaseAddress => Anyone.BaseAddress!;
+    public Uri BaseAddress => Anonymous.BaseAddress!;
 
     /// <summary>A client without a token.</summary>
-    public HttpClient Anyone { get; private set; } = null!;
+    public HttpClient Anonymous { get; private set; } = null!;
 
     /// <summary>A client with the admin token.</summary>
     public HttpClient Admin { get; private set; } = null!;
@@ -39,7 +39,7 @@ public abstract class PrintClient
         string number = Number
     )
     {
-        using var answer = await Anyone.PostAsJsonAsync(
+        using var response = await Anonymous.PostAsJsonAsync(
             "/print/file".ToUri(),
             new
             {
@@ -50,8 +50,8 @@ public abstract class PrintClient
             },
             Cancel
         );
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-        return (string)(await answer.ReadJsonAsync())["pin"]!;
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        return (string)(await response.ReadJsonAsync())["pin"]!;
     }
 
     /// <summary>Uploads the content of a registered file.</summary>
@@ -59,7 +59,7 @@ public abstract class PrintClient
     {
         using var part = new ByteArrayContent(content) { Headers = { ContentType = MediaTypeHeaderValue.Parse(type) } };
         using var body = new MultipartFormDataContent { { part, "file", "file.pdf" } };
-        return await Anyone.PostAsync($"/print/file/{pin}".ToUri(), body, Cancel);
+        return await Anonymous.PostAsync($"/print/file/{pin}".ToUri(), body, Cancel);
     }
 
     /// <summary>Registers and uploads a PDF, and returns its PIN.</summary>
@@ -74,22 +74,26 @@ public abstract class PrintClient
     /// <summary>Returns a file's details and the content that terminals download.</summary>
     public async Task<(JsonNode File, byte[] Content)> FetchAsync(string pin)
     {
-        var file = (await Anyone.GetFromJsonAsync<JsonNode>($"/api/print/files/{pin}", Cancel))!;
+        var file = (await Anonymous.GetFromJsonAsync<JsonNode>($"/api/print/files/{pin}", Cancel))!;
         Assert.EndsWith(".pdf", (string?)file["storedName"], StringComparison.Ordinal);
-        return (file, await Anyone.GetByteArrayAsync($"/print/static/{file["storedName"]}", Cancel));
+        return (file, await Anonymous.GetByteArrayAsync($"/print/static/{file["storedName"]}", Cancel));
     }
 
     /// <summary>Creates a terminal and returns its ID and token.</summary>
     public async Task<(string Id, string Token)> NewTerminalAsync()
     {
-        using var made = await Admin.PostAsJsonAsync("/api/print/terminals".ToUri(), new { name = "Corridor" }, Cancel);
-        Assert.Equal(HttpStatusCode.Created, made.StatusCode);
-        var terminal = await made.ReadJsonAsync();
+        using var created = await Admin.PostAsJsonAsync(
+            "/api/print/terminals".ToUri(),
+            new { name = "Corridor" },
+            Cancel
+        );
+        Assert.Equal(HttpStatusCode.Created, created.StatusCode);
+        var terminal = await created.ReadJsonAsync();
         return ((string)terminal["id"]!, (string)terminal["token"]!);
     }
 
     /// <summary>Returns a terminal's entry in the staff list.</summary>
-    public async Task<JsonNode> SeeAsync(string id)
+    public async Task<JsonNode> GetTerminalAsync(string id)
     {
         var list = await Admin.GetFromJsonAsync<JsonNode>("/api/print/terminals".ToUri(), Cancel);
         return list!["terminals"]!.AsArray().Single(terminal => (string)terminal!["id"]! == id)!;
@@ -97,7 +101,7 @@ public abstract class PrintClient
 
     /// <summary>Prints at the terminal that shows a QR token.</summary>
     public Task<HttpResponseMessage> PrintAsync(string qrToken, params string[] pins) =>
-        Anyone.PostAsJsonAsync("/print/qr".ToUri(), new { qr_token = qrToken, files = pins }, Cancel);
+        Anonymous.PostAsJsonAsync("/print/qr".ToUri(), new { qr_token = qrToken, files = pins }, Cancel);
 
     /// <summary>Sends a document to the route that also takes photos and office files.</summary>
     public async Task<HttpResponseMessage> PutDocumentAsync(
@@ -107,7 +111,7 @@ public abstract class PrintClient
     )
     {
         using var content = new ByteArrayContent(document);
-        return await Anyone.PutAsync($"/api/print/files/{pin}/document", content, cancellationToken);
+        return await Anonymous.PutAsync($"/api/print/files/{pin}/document", content, cancellationToken);
     }
 
     /// <summary>Requests a file as a terminal does when its PIN is typed.</summary>
@@ -115,13 +119,13 @@ public abstract class PrintClient
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, $"/print/file/{pin}");
         request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", terminalToken);
-        return await Anyone.SendAsync(request, Cancel);
+        return await Anonymous.SendAsync(request, Cancel);
     }
 
     /// <summary>Creates the clients, and adds one union member and one student.</summary>
     protected async Task ConnectAsync(Uri address, string adminToken)
     {
-        Anyone = new HttpClient { BaseAddress = address };
+        Anonymous = new HttpClient { BaseAddress = address };
         Admin = new HttpClient { BaseAddress = address };
         Admin.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", adminToken);
         var member = new
@@ -146,7 +150,7 @@ public abstract class PrintClient
 
     protected void Disconnect()
     {
-        Anyone?.Dispose();
+        Anonymous?.Dispose();
         Admin?.Dispose();
     }
 }

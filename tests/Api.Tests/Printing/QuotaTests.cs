@@ -11,7 +11,7 @@ public sealed class QuotaTests(QuotaTests.QuotaApi api) : IClassFixture<QuotaTes
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Jobs_BeyondTheSheetsOfAMonth_AreRefusedUntilSomeAreGivenBack()
+    public async Task Jobs_BeyondTheMonthlyQuota_AreRejectedUntilSheetsAreReleased()
     {
         var number = await api.NewMemberAsync();
         var (_, token) = await api.NewTerminalAsync();
@@ -28,7 +28,7 @@ public sealed class QuotaTests(QuotaTests.QuotaApi api) : IClassFixture<QuotaTes
         var second = (string)(await kiosk.PrintAsync(pin))["id"]!;
 
         // A cancelled job releases its sheets.
-        using var cancelled = await api.Anyone.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
+        using var cancelled = await api.Anonymous.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
         Assert.Equal(HttpStatusCode.NoContent, cancelled.StatusCode);
         Assert.False(await kiosk.AcknowledgeAsync(second));
         var third = (string)(await kiosk.PrintAsync(pin))["id"]!;
@@ -37,7 +37,7 @@ public sealed class QuotaTests(QuotaTests.QuotaApi api) : IClassFixture<QuotaTes
         Assert.True(await kiosk.AcknowledgeAsync(third));
         await kiosk.ProgressAsync(third, "done", 4, 4);
         using var again = await api.TypePinAsync(token, pin);
-        await PrintApi.IsErrorAsync(again, HttpStatusCode.Forbidden, "5 sheets a month are allowed");
+        await PrintApi.AssertErrorAsync(again, HttpStatusCode.Forbidden, "5 sheets a month are allowed");
 
         using var one = await api.TypePinAsync(token, await api.NewFileAsync(pages: 1, number: number));
         Assert.Equal(HttpStatusCode.OK, one.StatusCode);
@@ -46,7 +46,7 @@ public sealed class QuotaTests(QuotaTests.QuotaApi api) : IClassFixture<QuotaTes
     }
 
     [Fact]
-    public async Task Files_BeyondWhatAMemberMayHave_AreRefusedUntilOneIsDeleted()
+    public async Task Files_BeyondTheMembersLimit_AreRejectedUntilOneIsDeleted()
     {
         var number = await api.NewMemberAsync();
         var pins = new List<string>();
@@ -61,7 +61,7 @@ public sealed class QuotaTests(QuotaTests.QuotaApi api) : IClassFixture<QuotaTes
             number,
             filename = "a.pdf",
         };
-        using var refused = await api.Anyone.PostAsJsonAsync("/print/file", file, Cancel);
+        using var refused = await api.Anonymous.PostAsJsonAsync("/print/file", file, Cancel);
         Assert.Equal(HttpStatusCode.RequestEntityTooLarge, refused.StatusCode);
         Assert.StartsWith(
             "You have too many stored files",
@@ -69,7 +69,7 @@ public sealed class QuotaTests(QuotaTests.QuotaApi api) : IClassFixture<QuotaTes
             StringComparison.Ordinal
         );
 
-        using var deleted = await api.Anyone.DeleteAsync(
+        using var deleted = await api.Anonymous.DeleteAsync(
             $"/print/file/{pins[0]}?surname={PrintClient.Surname}&number={number}".ToUri(),
             Cancel
         );

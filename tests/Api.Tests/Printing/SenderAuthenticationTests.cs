@@ -15,8 +15,10 @@ public sealed class SenderAuthenticationTests
     [InlineData(Received + Passed + Ann, false)]
     [InlineData(Received + Passed + Received + Ann, false)]
     [InlineData(Passed + Ann, false)]
-    public void Sender_WithTrustAboveReceived_NeedsTheHeaderWhereNoSenderCanWrite(string headers, bool isAccepted) =>
-        Assert.Equal(isAccepted, SenderOf(headers, MailboxTrust.AboveReceived) is not null);
+    public void Sender_WithTrustAboveReceived_RequiresTheResultsAboveTheFirstReceivedHeader(
+        string headers,
+        bool isAccepted
+    ) => Assert.Equal(isAccepted, SenderOf(headers, MailboxTrust.AboveReceived) is not null);
 
     [Theory]
     [InlineData(Received + Passed + Ann)]
@@ -73,14 +75,14 @@ public sealed class SenderAuthenticationTests
             AuthServId = "mx.test",
         };
 
-        Assert.Contains("set Mailbox:Trust", Assert.Single(mailbox.Problems()), StringComparison.Ordinal);
+        Assert.Contains("set Mailbox:Trust", Assert.Single(mailbox.Validate()), StringComparison.Ordinal);
     }
 
     private static string? SenderOf(string text, MailboxTrust trust = MailboxTrust.AlwaysAdded)
     {
         using var stream = new MemoryStream(Encoding.UTF8.GetBytes(text + "\n"));
         var headers = HeaderList.Load(stream, TestContext.Current.CancellationToken);
-        var results = SenderAuthentication.ProviderResults(headers, new() { AuthServId = "mx.test", Trust = trust });
-        return results is null ? null : SenderAuthentication.SenderOf(headers, results);
+        var results = SenderAuthentication.GetProviderResults(headers, new() { AuthServId = "mx.test", Trust = trust });
+        return results is null ? null : SenderAuthentication.GetSender(headers, results);
     }
 }

@@ -37,7 +37,7 @@ internal sealed class StalledUploads(Uri server, string dataPath, int sentBytes)
     public Task BeginPrintJobAsync(TestPrinter printer) =>
         BeginAsync(
             $"POST {new Uri(printer.Address).AbsolutePath}",
-            IppClient.Request(printer, IppPrinter.Operation.PrintJob, [])
+            IppClient.BuildRequest(printer, IppPrinter.Operation.PrintJob, [])
         );
 
     public List<long> SpoolSizes() =>

@@ -14,14 +14,14 @@ internal sealed class TerminalCalls : IIncomingGrainCallFilter
         await context.Invoke();
         if (context.Grain is ITerminalGrain)
         {
-            SignalOf(context.TargetId, context.MethodName).TrySetResult();
+            GetSignal(context.TargetId, context.MethodName).TrySetResult();
         }
     }
 
     /// <summary>Waits until the method has completed at least once.</summary>
     public Task WaitAsync(ITerminalGrain grain, string method) =>
-        SignalOf(grain.GetGrainId(), method).Task.WaitAsync(Poll.Timeout, TestContext.Current.CancellationToken);
+        GetSignal(grain.GetGrainId(), method).Task.WaitAsync(Poll.Timeout, TestContext.Current.CancellationToken);
 
-    private TaskCompletionSource SignalOf(GrainId grain, string method) =>
+    private TaskCompletionSource GetSignal(GrainId grain, string method) =>
         _calls.GetOrAdd((grain, method), static _ => new(TaskCreationOptions.RunContinuationsAsynchronously));
 }

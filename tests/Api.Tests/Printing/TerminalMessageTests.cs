@@ -9,7 +9,7 @@ public sealed class TerminalMessageTests
     private static readonly Guid s_id = Guid.Parse("0a1b2c3d-0000-4000-8000-00000000000f");
 
     [Fact]
-    public void Parse_WhatIsKnown_IsRead()
+    public void Parse_KnownMessages_ReturnsTheirFields()
     {
         Assert.Equal(
             new TerminalAbilities(Acknowledges: true, Reports: false),

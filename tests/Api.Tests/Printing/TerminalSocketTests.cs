@@ -11,7 +11,7 @@ public sealed class TerminalSocketTests
     private const string Hello = """{"hello":{"ack":true}}""";
 
     [Fact]
-    public async Task Receive_AMessageInPartsWithAPingBetween_TakesItWhole()
+    public async Task Receive_FragmentsWithAPingBetween_ReassemblesTheMessage()
     {
         var (taken, _) = await ReceiveAsync([
             .. Frame(0x01, Hello[..9]),
@@ -24,7 +24,7 @@ public sealed class TerminalSocketTests
     }
 
     [Fact]
-    public async Task Receive_ManyFrames_EndsTheConnectionOrTakesWhatTheySay()
+    public async Task Receive_FuzzedFrames_DeliversMessagesOrClosesTheConnection()
     {
         byte[][] seeds =
         [
@@ -74,7 +74,7 @@ public sealed class TerminalSocketTests
         using var socket = new TerminalSocket(
             "hall",
             grain: null!,
-            new LastSeenStream(new Wire(bytes), TimeProvider.System),
+            new LastSeenStream(new ReplayStream(bytes), TimeProvider.System),
             prefix: "",
             TimeProvider.System
         );
@@ -106,7 +106,7 @@ public sealed class TerminalSocketTests
     }
 
     /// <summary>A stream that replays the given bytes and discards writes.</summary>
-    private sealed class Wire(byte[] bytes) : MemoryStream(bytes, writable: false)
+    private sealed class ReplayStream(byte[] bytes) : MemoryStream(bytes, writable: false)
     {
         public override bool CanWrite => true;
 

@@ -17,7 +17,7 @@ public sealed class TerminalTests(PrintApi api)
         string shown;
         await using (var terminal = await ConnectAsync(scheme + token))
         {
-            shown = await ShownAsync(terminal);
+            shown = await ReadQrTokenAsync(terminal);
             using (var printed = await api.PrintAsync(shown, pins[0], pins[1].ToLowerInvariant(), pins[0]))
             {
                 Assert.Equal("""{"status":"ok"}""", await printed.Content.ReadAsStringAsync(Cancel));
@@ -32,11 +32,11 @@ public sealed class TerminalTests(PrintApi api)
             );
             Assert.Equal([PdfBuilder.Pages(2), PdfBuilder.Pages(3)], await terminal.FetchAsync(job, Cancel));
             using var again = await api.PrintAsync(shown, pins[0]);
-            await PrintApi.IsErrorAsync(again, HttpStatusCode.BadRequest, "Terminal not found by QR");
+            await PrintApi.AssertErrorAsync(again, HttpStatusCode.BadRequest, "Terminal not found by QR");
         }
 
-        await ReconnectsToNothingAsync(id, token);
-        var seen = await api.SeeAsync(id);
+        await AssertNothingPendingAsync(id, token);
+        var seen = await api.GetTerminalAsync(id);
         Assert.Equal((2, 7), ((int)seen["jobs"]![0]!["files"]!, (int)seen["jobs"]![0]!["sheets"]!));
         Assert.Equal("taken", (string)seen["jobs"]![0]!["state"]!);
     }
@@ -47,12 +47,12 @@ public sealed class TerminalTests(PrintApi api)
         var (_, token) = await api.NewTerminalAsync();
         var pin = await api.NewFileAsync();
         await using var terminal = await ConnectAsync(token);
-        List<string> codes = [await ShownAsync(terminal)];
+        List<string> codes = [await ReadQrTokenAsync(terminal)];
         for (var i = 0; i < 10; i++)
         {
             using var printed = await api.PrintAsync(codes[^1], pin);
             await ReadCodesUntilAsync("files");
-            await CommandAsync("update", token);
+            await SendCommandAsync("update", token);
             await ReadCodesUntilAsync("manual_update");
         }
 
@@ -72,13 +72,13 @@ public sealed class TerminalTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Job_NotFetchedBeforeTheConnectionBroke_ComesAgainAndWhatWasFetchedDoesNot()
+    public async Task Job_AfterAReconnect_RedeliversOnlyUnfetchedFiles()
     {
         var (id, token) = await api.NewTerminalAsync();
         var (first, second) = (await api.NewFileAsync(), await api.NewFileAsync(pages: 4));
         await using (var terminal = await ConnectAsync(token))
         {
-            using var printed = await api.PrintAsync(await ShownAsync(terminal), first, second);
+            using var printed = await api.PrintAsync(await ReadQrTokenAsync(terminal), first, second);
             var job = await terminal.ReadUntilAsync("files", Cancel);
             job["files"]!.AsArray().RemoveAt(1);
             await terminal.FetchAsync(job, Cancel);
@@ -93,19 +93,19 @@ public sealed class TerminalTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Job_OfWhichOnlyTheHeadersWereAsked_ComesAgain()
+    public async Task Job_AfterOnlyAHeadRequest_IsRedelivered()
     {
         var (id, token) = await api.NewTerminalAsync();
         var pin = await api.NewFileAsync();
         await using (var terminal = await ConnectAsync(token))
         {
-            using var printed = await api.PrintAsync(await ShownAsync(terminal), pin);
+            using var printed = await api.PrintAsync(await ReadQrTokenAsync(terminal), pin);
             var name = (string)(await terminal.ReadUntilAsync("files", Cancel))["files"]![0]!["filename"]!;
-            using var look = new HttpRequestMessage(HttpMethod.Head, $"/print/static/{name}".ToUri())
+            using var headRequest = new HttpRequestMessage(HttpMethod.Head, $"/print/static/{name}".ToUri())
             {
                 Headers = { Authorization = new AuthenticationHeaderValue("Bearer", token) },
             };
-            using var headers = await api.Anyone.SendAsync(look, Cancel);
+            using var headers = await api.Anonymous.SendAsync(headRequest, Cancel);
             Assert.Equal(
                 (HttpStatusCode.OK, PdfBuilder.Pages(2).Length),
                 (headers.StatusCode, (int)headers.Content.Headers.ContentLength!)
@@ -120,12 +120,12 @@ public sealed class TerminalTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Token_OnTheScreenOrJustBefore_IsGood()
+    public async Task QrToken_CurrentOrPrevious_IsAccepted()
     {
         var (_, token) = await api.NewTerminalAsync();
         var pin = await api.NewFileAsync();
         await using var terminal = await ConnectAsync(token);
-        var before = await ShownAsync(terminal);
+        var before = await ReadQrTokenAsync(terminal);
         var current = await NextCodeAsync(terminal);
 
         using var good = await api.PrintAsync(current, pin);
@@ -143,12 +143,12 @@ public sealed class TerminalTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Code_IsTheAddressOfTheUploadPage_AndIsTakenBareOrWithAnyHostOrAsAClaim()
+    public async Task QrCode_IsTheUploadPageUrl_AndIsAcceptedBareWithAnyHostOrAsAClaim()
     {
         var (_, token) = await api.NewTerminalAsync();
         var pin = await api.NewFileAsync();
         await using var terminal = await ConnectAsync(token);
-        var shown = await ShownAsync(terminal);
+        var shown = await ReadQrTokenAsync(terminal);
         Assert.Equal($"{api.BaseAddress}print#qr=", shown[..^6]);
         foreach (var prefix in (string[])["", "https://print.example/print#qr="])
         {
@@ -157,7 +157,7 @@ public sealed class TerminalTests(PrintApi api)
             shown = (string)(await terminal.ReadUntilAsync("files", Cancel))["qr_token"]!;
         }
 
-        using var claimed = await api.Anyone.PostAsJsonAsync(
+        using var claimed = await api.Anonymous.PostAsJsonAsync(
             "/api/print/claims".ToUri(),
             new { qrToken = shown },
             Cancel
@@ -170,12 +170,12 @@ public sealed class TerminalTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Print_WhatCannotBe_IsRefusedAndLeavesTheTokenGood()
+    public async Task Print_InvalidRequest_IsRejectedWithoutConsumingTheQrToken()
     {
         var (_, token) = await api.NewTerminalAsync();
         var (pin, empty) = (await api.NewFileAsync(), await api.RegisterAsync());
         await using var terminal = await ConnectAsync(token);
-        var shown = await ShownAsync(terminal);
+        var shown = await ReadQrTokenAsync(terminal);
 
         using var unknown = await api.PrintAsync("NOSUCH", pin);
         using var missing = await api.PrintAsync(shown, pin, "NOSUCH", "NORTHIS");
@@ -184,18 +184,18 @@ public sealed class TerminalTests(PrintApi api)
         using var eleven = await api.PrintAsync(shown, [.. Enumerable.Range(0, 11).Select(i => $"PIN{i}")]);
         using var good = await api.PrintAsync(shown, pin);
 
-        await PrintApi.IsErrorAsync(unknown, HttpStatusCode.BadRequest, "Terminal not found by QR");
-        await PrintApi.IsErrorAsync(missing, HttpStatusCode.NotFound, "2 file(s) not found");
-        await PrintApi.IsErrorAsync(absent, HttpStatusCode.UnsupportedMediaType, "File has not been uploaded yet");
-        await PrintApi.IsInvalidAsync(none, "body.files");
-        await PrintApi.IsInvalidAsync(eleven, "body.files");
+        await PrintApi.AssertErrorAsync(unknown, HttpStatusCode.BadRequest, "Terminal not found by QR");
+        await PrintApi.AssertErrorAsync(missing, HttpStatusCode.NotFound, "2 file(s) not found");
+        await PrintApi.AssertErrorAsync(absent, HttpStatusCode.UnsupportedMediaType, "File has not been uploaded yet");
+        await PrintApi.AssertValidationErrorAsync(none, "body.files");
+        await PrintApi.AssertValidationErrorAsync(eleven, "body.files");
         Assert.Equal(HttpStatusCode.OK, good.StatusCode);
     }
 
     [Fact]
-    public async Task Connect_WithoutTheScopeOrAToken_IsToldSoAndClosed()
+    public async Task Connect_WithoutTheScopeOrAToken_ReceivesAnErrorAndIsClosed()
     {
-        using var made = await api.Admin.PostAsJsonAsync(
+        using var created = await api.Admin.PostAsJsonAsync(
             "/api/tokens".ToUri(),
             new { name = "other", scopes = new[] { "print.file.send" } },
             Cancel
@@ -205,7 +205,7 @@ public sealed class TerminalTests(PrintApi api)
                 [
                     (null, "Not authenticated"),
                     ("act_unknown", "Not authenticated"),
-                    ((string)(await made.ReadJsonAsync())["token"]!, "Unauthorized"),
+                    ((string)(await created.ReadJsonAsync())["token"]!, "Unauthorized"),
                 ]
         )
         {
@@ -217,11 +217,11 @@ public sealed class TerminalTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Connect_WhileAnotherLives_IsRefusedAndTheOtherStays()
+    public async Task Connect_WhileAnotherConnectionIsAlive_IsRejected()
     {
         var (id, token) = await api.NewTerminalAsync();
         await using var first = await ConnectAsync(token);
-        await ShownAsync(first);
+        await ReadQrTokenAsync(first);
         var reading = first.ReadUntilAsync("reboot", Cancel);
 
         await using var second = await ConnectAsync(token);
@@ -237,16 +237,16 @@ public sealed class TerminalTests(PrintApi api)
             Cancel
         );
         Assert.True((bool)(await reading)["reboot"]!);
-        Assert.True((bool)(await api.SeeAsync(id))["connected"]!);
+        Assert.True((bool)(await api.GetTerminalAsync(id))["connected"]!);
     }
 
     [Fact]
-    public async Task Connect_AfterTheOldOneWentSilent_HasItsPlaceAndItsJobs()
+    public async Task Connect_WhenTheOldConnectionIsUnresponsive_ReplacesItAndReceivesItsJobs()
     {
         var (_, token) = await api.NewTerminalAsync();
         var pin = await api.NewFileAsync();
         await using var silent = await ConnectAsync(token);
-        using var printed = await api.PrintAsync(await ShownAsync(silent), pin);
+        using var printed = await api.PrintAsync(await ReadQrTokenAsync(silent), pin);
 
         // The first connection is no longer read, so it does not respond to pings.
         await using var next = await ConnectAsync(token);
@@ -257,11 +257,11 @@ public sealed class TerminalTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Commands_ComeInOrderOnceEachAndWaitForTheTerminal()
+    public async Task Commands_AreQueuedWhileOffline_AndDeliveredOnceInOrder()
     {
         var (id, token) = await api.NewTerminalAsync();
-        await CommandAsync("update", token);
-        await CommandAsync("reboot", token);
+        await SendCommandAsync("update", token);
+        await SendCommandAsync("reboot", token);
         await using (var terminal = await ConnectAsync(token))
         {
             Assert.True((bool)(await terminal.ReadUntilAsync("manual_update", Cancel))["manual_update"]!);
@@ -270,19 +270,19 @@ public sealed class TerminalTests(PrintApi api)
             await NextCodeAsync(terminal);
         }
 
-        await ReconnectsToNothingAsync(id, token);
+        await AssertNothingPendingAsync(id, token);
         using var unknown = await api.Admin.PostAsJsonAsync(
             "/admin/reboot".ToUri(),
             new { terminal_token = "act_nobody" },
             Cancel
         );
-        await PrintApi.IsErrorAsync(unknown, HttpStatusCode.BadRequest, "Terminal not found by token");
-        using var stranger = await api.Anyone.PostAsJsonAsync(
+        await PrintApi.AssertErrorAsync(unknown, HttpStatusCode.BadRequest, "Terminal not found by token");
+        using var stranger = await api.Anonymous.PostAsJsonAsync(
             "/print/admin/update".ToUri(),
             new { terminal_token = token },
             Cancel
         );
-        await PrintApi.IsErrorAsync(stranger, HttpStatusCode.Unauthorized);
+        await PrintApi.AssertErrorAsync(stranger, HttpStatusCode.Unauthorized);
     }
 
     [Fact]
@@ -296,52 +296,52 @@ public sealed class TerminalTests(PrintApi api)
         {
             await terminal.SendAsync("""{"hello":{"ack":true,"progress":true}}""", Cancel);
             await api.WaitForHelloAsync(id);
-            using var one = await api.PrintAsync(await ShownAsync(terminal), first);
+            using var one = await api.PrintAsync(await ReadQrTokenAsync(terminal), first);
             var job = await terminal.ReadUntilAsync("files", Cancel);
             taken = (string)job["id"]!;
             using var two = await api.PrintAsync((string)job["qr_token"]!, second);
-            other = ContentOf(await terminal.ReadUntilAsync("id", Cancel));
+            other = GetFileName(await terminal.ReadUntilAsync("id", Cancel));
             await terminal.SendAsync($$"""{"ack":"{{taken}}"}""", Cancel);
             await terminal.SendAsync(
                 $$"""{"id":"{{taken}}","state":"stopped","sheet":1,"of":2,"reason":"paper-out"}""",
                 Cancel
             );
-            await Eventually.TrueAsync(async () => (string?)(await JobAsync(id, taken))?["reason"] == "paper-out");
+            await Eventually.TrueAsync(async () => (string?)(await FindJobAsync(id, taken))?["reason"] == "paper-out");
             terminal.Abort();
         }
 
         await api.WaitForDisconnectAsync(id);
-        Assert.Equal("unknown", (string?)(await JobAsync(id, taken))?["state"]);
+        Assert.Equal("unknown", (string?)(await FindJobAsync(id, taken))?["state"]);
         await using var later = await ConnectAsync(token);
         await later.SendAsync("""{"hello":{"ack":true}}""", Cancel);
-        Assert.Equal(other, ContentOf(await later.ReadUntilAsync("files", Cancel)));
+        Assert.Equal(other, GetFileName(await later.ReadUntilAsync("files", Cancel)));
 
         // The terminal reports that it printed the first job while it was disconnected.
         await later.SendAsync($$"""{"id":"{{taken}}","state":"done"}""", Cancel);
-        await Eventually.TrueAsync(async () => (string?)(await JobAsync(id, taken))?["state"] == "done");
+        await Eventually.TrueAsync(async () => (string?)(await FindJobAsync(id, taken))?["state"] == "done");
     }
 
     [Fact]
-    public async Task Job_SentBeforeTheTerminalSaidHello_IsTakenByFetchingIt()
+    public async Task Job_SentBeforeTheHelloMessage_IsAcknowledgedByFetchingIt()
     {
         var (id, token) = await api.NewTerminalAsync();
         await using (var terminal = await ConnectAsync(token))
         {
-            using var early = await api.PrintAsync(await ShownAsync(terminal), await api.NewFileAsync());
+            using var early = await api.PrintAsync(await ReadQrTokenAsync(terminal), await api.NewFileAsync());
             var plain = await terminal.ReadUntilAsync("files", Cancel);
-            var earlyId = (string)(await api.SeeAsync(id))["jobs"]![0]!["id"]!;
+            var earlyId = (string)(await api.GetTerminalAsync(id))["jobs"]![0]!["id"]!;
             await terminal.SendAsync("""{"hello":{"ack":true}}""", Cancel);
             using var late = await api.PrintAsync((string)plain["qr_token"]!, await api.NewFileAsync());
-            var lateId = (string)(await api.SeeAsync(id))["jobs"]![0]!["id"]!;
+            var lateId = (string)(await api.GetTerminalAsync(id))["jobs"]![0]!["id"]!;
             await terminal.SendAsync($$"""{"ack":"{{lateId}}"}""", Cancel);
-            await Eventually.TrueAsync(async () => (string?)(await JobAsync(id, lateId))?["state"] == "taken");
+            await Eventually.TrueAsync(async () => (string?)(await FindJobAsync(id, lateId))?["state"] == "taken");
 
             await terminal.FetchAsync(plain, Cancel);
 
-            await Eventually.TrueAsync(async () => (string?)(await JobAsync(id, earlyId))?["state"] == "taken");
+            await Eventually.TrueAsync(async () => (string?)(await FindJobAsync(id, earlyId))?["state"] == "taken");
         }
 
-        await ReconnectsToNothingAsync(id, token);
+        await AssertNothingPendingAsync(id, token);
     }
 
     [Theory]
@@ -350,11 +350,11 @@ public sealed class TerminalTests(PrintApi api)
     [InlineData("""{"ack":7}""")]
     [InlineData("""{"id":"x","state":"done"}""")]
     [InlineData("""{"hello":true}""")]
-    public async Task Terminal_ThatSaysWhatNobodyKnows_StaysConnected(string text)
+    public async Task Terminal_ThatSendsAnUnknownMessage_StaysConnected(string text)
     {
         var (id, token) = await api.NewTerminalAsync();
         await using var terminal = await ConnectAsync(token);
-        await ShownAsync(terminal);
+        await ReadQrTokenAsync(terminal);
 
         await terminal.SendAsync(text, Cancel);
 
@@ -365,11 +365,11 @@ public sealed class TerminalTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Terminal_ThatSaysTooMuch_IsClosed()
+    public async Task Terminal_ThatSendsAnOversizedMessage_IsDisconnected()
     {
         var (_, token) = await api.NewTerminalAsync();
         await using var terminal = await ConnectAsync(token);
-        await ShownAsync(terminal);
+        await ReadQrTokenAsync(terminal);
 
         await terminal.SendAsync(new string('x', 100_000), Cancel);
 
@@ -387,14 +387,14 @@ public sealed class TerminalTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Pin_TypedAtTheTerminal_CountsOnceForAMinuteAndABotsLookDoesNot()
+    public async Task Pin_TypedTwiceAtATerminal_CountsOnePrint_AndAnonymousLookupsCountNone()
     {
         var (id, token) = await api.NewTerminalAsync();
         var pin = await api.NewFileAsync();
         await using var terminal = await ConnectAsync(token);
-        using var bot = await api.Anyone.GetAsync($"/print/file/{pin}".ToUri(), Cancel);
-        using var typed = await terminal.AskAsync(pin.ToLowerInvariant(), Cancel);
-        using var retried = await terminal.AskAsync(pin, Cancel);
+        using var bot = await api.Anonymous.GetAsync($"/print/file/{pin}".ToUri(), Cancel);
+        using var typed = await terminal.SubmitPinAsync(pin.ToLowerInvariant(), Cancel);
+        using var retried = await terminal.SubmitPinAsync(pin, Cancel);
 
         // A terminal receives an explicit page range, so that it cannot print more pages than were counted.
         var expected = (await bot.Content.ReadAsStringAsync(Cancel)).Replace(
@@ -410,14 +410,14 @@ public sealed class TerminalTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Qr_WithoutAWebsocket_IsToldHow()
+    public async Task Qr_WithoutAWebSocket_ReturnsUpgradeRequired()
     {
-        using var answer = await api.Anyone.GetAsync("/print/qr".ToUri(), Cancel);
+        using var response = await api.Anonymous.GetAsync("/print/qr".ToUri(), Cancel);
 
-        await PrintApi.IsErrorAsync(answer, HttpStatusCode.UpgradeRequired);
+        await PrintApi.AssertErrorAsync(response, HttpStatusCode.UpgradeRequired);
     }
 
-    private static async Task<string> ShownAsync(WindowsTerminal terminal) =>
+    private static async Task<string> ReadQrTokenAsync(WindowsTerminal terminal) =>
         (string)(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"]!;
 
     private static async Task<string> ReadCodeOnlyAsync(WindowsTerminal terminal)
@@ -427,7 +427,7 @@ public sealed class TerminalTests(PrintApi api)
         return (string)frame["qr_token"]!;
     }
 
-    private static string ContentOf(JsonNode job) => (string)job["files"]![0]!["filename"]!;
+    private static string GetFileName(JsonNode job) => (string)job["files"]![0]!["filename"]!;
 
     /// <summary>Makes the code change, and checks that no job or command arrives before the new code.</summary>
     private async Task<string> NextCodeAsync(WindowsTerminal terminal)
@@ -437,7 +437,7 @@ public sealed class TerminalTests(PrintApi api)
     }
 
     /// <summary>Asserts that a disconnected terminal receives only QR codes when it reconnects.</summary>
-    private async Task ReconnectsToNothingAsync(string id, string token)
+    private async Task AssertNothingPendingAsync(string id, string token)
     {
         await api.WaitForDisconnectAsync(id);
         await using var terminal = await ConnectAsync(token);
@@ -448,18 +448,18 @@ public sealed class TerminalTests(PrintApi api)
     private Task<WindowsTerminal> ConnectAsync(string? token) =>
         WindowsTerminal.ConnectAsync(api.BaseAddress, token, Cancel);
 
-    private async Task CommandAsync(string command, string token)
+    private async Task SendCommandAsync(string command, string token)
     {
-        using var answer = await api.Admin.PostAsJsonAsync(
+        using var response = await api.Admin.PostAsJsonAsync(
             $"/admin/{command}".ToUri(),
             new { terminal_token = token },
             Cancel
         );
-        Assert.Equal("""{"status":"ok"}""", await answer.Content.ReadAsStringAsync(Cancel));
+        Assert.Equal("""{"status":"ok"}""", await response.Content.ReadAsStringAsync(Cancel));
     }
 
-    private async Task<JsonNode?> JobAsync(string terminal, string job) =>
-        (await api.SeeAsync(terminal))["jobs"]!
+    private async Task<JsonNode?> FindJobAsync(string terminal, string job) =>
+        (await api.GetTerminalAsync(terminal))["jobs"]!
             .AsArray()
             .FirstOrDefault(known => Guid.Parse((string)known!["id"]!) == Guid.Parse(job));
 }

@@ -14,7 +14,8 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
     [InlineData("many PINs")]
     [InlineData("deleted PINs")]
     [InlineData("printers")]
-    public Task Uploads_ThatNeverEnd_StayWithinTheMembersQuota(string target) => StaysWithinQuotaAsync(api, target);
+    public Task Uploads_ThatNeverEnd_StayWithinTheMembersQuota(string target) =>
+        AssertStaysWithinQuotaAsync(api, target);
 
     [Theory]
     [InlineData("AddressBytes", "many PINs")]
@@ -23,7 +24,7 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
     {
         await using var limited = await PrintApi.StartAsync($"--Print:{setting}={Quota}");
 
-        await StaysWithinQuotaAsync(limited, target);
+        await AssertStaysWithinQuotaAsync(limited, target);
     }
 
     [Fact]
@@ -83,9 +84,9 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
         Assert.Equal(2, uploads.SpoolSizes().Count);
         var own = await ipp.NewPrinterAsync(member: strangers.Member);
 
-        var answer = await ipp.PrintAsync(own, PdfBuilder.Pages(1));
+        var response = await ipp.PrintAsync(own, PdfBuilder.Pages(1));
 
-        Assert.Equal((int)PrinterJobState.Completed, answer.Number("job-state"));
+        Assert.Equal((int)PrinterJobState.Completed, response.GetNumber("job-state"));
         await uploads.AbortAsync();
     }
 
@@ -123,7 +124,7 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
     private static StalledUploads UploadsTo(PrintApi server, int sentBytes = SentBytes) =>
         new(server.BaseAddress, server.Server.DataPath, sentBytes);
 
-    private static async Task StaysWithinQuotaAsync(PrintApi server, string target)
+    private static async Task AssertStaysWithinQuotaAsync(PrintApi server, string target)
     {
         var ipp = new IppClient(server);
         var member = (await ipp.NewPrinterAsync()).Member;
@@ -145,7 +146,7 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
             Assert.InRange(uploads.SpoolSizes().Sum(), uploads.StoredBytes, Quota);
             if (target is "deleted PINs")
             {
-                using var deleted = await server.Anyone.DeleteAsync(
+                using var deleted = await server.Anonymous.DeleteAsync(
                     $"/print/file/{pin}?surname={IppClient.Surname}&number={member.Number}",
                     Cancel
                 );

@@ -17,19 +17,19 @@ public sealed class UploadReaderTests
     private readonly PrintingOptions _options = new() { MaxSize = 60 };
 
     [Fact]
-    public async Task Receive_AFileAmongOthers_TakesItAsItIs()
+    public async Task Receive_AFileAmongOtherParts_StoresItUnchanged()
     {
-        var (length, isTaken, written) = await ReceiveAsync(Encoding.ASCII.GetBytes(Note + Part + End), Type);
-        Assert.True(isTaken);
+        var (length, isAccepted, written) = await ReceiveAsync(Encoding.ASCII.GetBytes(Note + Part + End), Type);
+        Assert.True(isAccepted);
         Assert.Equal("%PDF-1.4 \r\n--cu it", Encoding.ASCII.GetString(written));
         Assert.Equal(written.Length, length);
     }
 
     [Fact]
-    public async Task Receive_ManyInputs_TakesWhatItSaysOrRefuses()
+    public async Task Receive_FuzzedBodies_ReportsTheStoredLengthOrRejects()
     {
         string[] seeds = [Note + Part + End, Part + End, Part + Part + End, Part, Note + End, Part + Note + End];
-        var taken = 0;
+        var accepted = 0;
         await Parallel.ForAsync(
             0,
             Environment.ProcessorCount,
@@ -47,17 +47,17 @@ public sealed class UploadReaderTests
 
                     var cut = random.Next(4) == 0 ? random.Next(body.Length) : body.Length;
                     var type = random.Next(100) == 0 ? Type[..random.Next(Type.Length)] : Type;
-                    var (length, isTaken, written) = await ReceiveAsync(body[..cut], type);
-                    if (isTaken)
+                    var (length, isAccepted, written) = await ReceiveAsync(body[..cut], type);
+                    if (isAccepted)
                     {
                         Assert.Equal(written.Length, length);
-                        Interlocked.Increment(ref taken);
+                        Interlocked.Increment(ref accepted);
                     }
                 }
             }
         );
 
-        Assert.InRange(taken, Inputs / 100, Inputs);
+        Assert.InRange(accepted, Inputs / 100, Inputs);
     }
 
     private async Task<(long Length, bool IsTaken, byte[] Written)> ReceiveAsync(byte[] body, string type)

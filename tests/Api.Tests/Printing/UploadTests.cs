@@ -54,7 +54,7 @@ public sealed class UploadTests(PrintApi api)
 
     [Theory]
     [MemberData(nameof(Printable))]
-    public async Task Upload_WhatAViewerOpens_IsTakenWithItsPages(string what, byte[] content, int pages)
+    public async Task Upload_PdfThatViewersOpen_IsAcceptedWithItsPageCount(string what, byte[] content, int pages)
     {
         using var last = await api.UploadAsync(await api.RegisterAsync(new { pages = $"{pages}" }), content);
         using var beyond = await api.UploadAsync(await api.RegisterAsync(new { pages = $"{pages + 1}" }), content);
@@ -65,11 +65,11 @@ public sealed class UploadTests(PrintApi api)
 
     [Theory]
     [MemberData(nameof(Truncated))]
-    public async Task Upload_ADownloadThatWasCutOff_IsRefusedAsSuch(byte[] content)
+    public async Task Upload_TruncatedPdf_IsRejectedAsTruncated(byte[] content)
     {
         using var refused = await api.UploadAsync(await api.RegisterAsync(), content);
 
-        await PrintApi.IsErrorAsync(
+        await PrintApi.AssertErrorAsync(
             refused,
             HttpStatusCode.UnsupportedMediaType,
             "File is corrupted: its end is missing, download it again"
@@ -78,17 +78,17 @@ public sealed class UploadTests(PrintApi api)
 
     [Theory]
     [MemberData(nameof(Hostile))]
-    public async Task Upload_WhatIsNoGoodPdf_IsRefusedAndThePinStaysGood(string what)
+    public async Task Upload_InvalidPdf_IsRejectedAndThePinStaysUsable(string what)
     {
         var content = s_hostile[what]();
         Assert.True(content.Length < 1_000_000, what);
         var pin = await api.RegisterAsync();
 
         using var refused = await api.UploadAsync(pin, content);
-        await PrintApi.IsErrorAsync(refused, HttpStatusCode.UnsupportedMediaType, "File is corrupted");
+        await PrintApi.AssertErrorAsync(refused, HttpStatusCode.UnsupportedMediaType, "File is corrupted");
 
-        using var taken = await api.UploadAsync(pin, PdfBuilder.Pages(1));
-        Assert.Equal(HttpStatusCode.OK, taken.StatusCode);
+        using var accepted = await api.UploadAsync(pin, PdfBuilder.Pages(1));
+        Assert.Equal(HttpStatusCode.OK, accepted.StatusCode);
     }
 
     [Fact]
@@ -101,44 +101,44 @@ public sealed class UploadTests(PrintApi api)
         using var manyBytes = await api.UploadAsync(pin, PdfBuilder.OfLength(20_000_000));
         using var type = await api.UploadAsync(pin, PdfBuilder.Pages(1), "image/png");
 
-        await PrintApi.IsErrorAsync(
+        await PrintApi.AssertErrorAsync(
             pages,
             HttpStatusCode.RequestEntityTooLarge,
             "Content too large, count of page: 50 is allowed"
         );
-        await PrintApi.IsErrorAsync(
+        await PrintApi.AssertErrorAsync(
             bytes,
             HttpStatusCode.RequestEntityTooLarge,
             "Content too large, 1000000 bytes allowed"
         );
-        await PrintApi.IsErrorAsync(
+        await PrintApi.AssertErrorAsync(
             manyBytes,
             HttpStatusCode.RequestEntityTooLarge,
             "Content too large, 1000000 bytes allowed"
         );
-        await PrintApi.IsErrorAsync(
+        await PrintApi.AssertErrorAsync(
             type,
             HttpStatusCode.UnsupportedMediaType,
             "Only application/pdf files allowed, but image/png was recieved"
         );
-        using var taken = await api.UploadAsync(pin, PdfBuilder.Pages(1), "Application/PDF; name=x");
-        Assert.Equal(HttpStatusCode.OK, taken.StatusCode);
+        using var accepted = await api.UploadAsync(pin, PdfBuilder.Pages(1), "Application/PDF; name=x");
+        Assert.Equal(HttpStatusCode.OK, accepted.StatusCode);
     }
 
     [Fact]
-    public async Task ContractsUpload_OfAPhoto_IsRefusedAsBefore()
+    public async Task Upload_PhotoOnThePdfOnlyRoute_IsRejected()
     {
-        using var answer = await api.UploadAsync(await api.RegisterAsync(), Samples.Read("photo.jpg"));
+        using var response = await api.UploadAsync(await api.RegisterAsync(), Samples.Read("photo.jpg"));
 
-        await PrintApi.IsErrorAsync(answer, HttpStatusCode.UnsupportedMediaType, "File is corrupted");
+        await PrintApi.AssertErrorAsync(response, HttpStatusCode.UnsupportedMediaType, "File is corrupted");
     }
 
     [Fact]
     public async Task Upload_AnUnknownPin_IsNotFound()
     {
-        using var answer = await api.UploadAsync("NOSUCH", PdfBuilder.Pages(1));
+        using var response = await api.UploadAsync("NOSUCH", PdfBuilder.Pages(1));
 
-        await PrintApi.IsErrorAsync(answer, HttpStatusCode.NotFound, "Pin NOSUCH not found");
+        await PrintApi.AssertErrorAsync(response, HttpStatusCode.NotFound, "Pin NOSUCH not found");
     }
 
     [Theory]
@@ -157,7 +157,7 @@ public sealed class UploadTests(PrintApi api)
     [InlineData("multipart/form-data; boundary=x", "--x\r\nContent-Dispo")]
     [InlineData("multipart/form-data", "--x--\r\n")]
     [InlineData("application/pdf", "%PDF-1.4")]
-    public async Task Upload_WithoutAWholeFile_IsNothingReceived(string type, string body)
+    public async Task Upload_WithoutACompleteFile_ReportsNoFileReceived(string type, string body)
     {
         var pin = await api.RegisterAsync();
         using var content = new ByteArrayContent(Encoding.Latin1.GetBytes(body))
@@ -165,9 +165,9 @@ public sealed class UploadTests(PrintApi api)
             Headers = { ContentType = MediaTypeHeaderValue.Parse(type) },
         };
 
-        using var answer = await api.Anyone.PostAsync($"/print/file/{pin}".ToUri(), content, Cancel);
+        using var response = await api.Anonymous.PostAsync($"/print/file/{pin}".ToUri(), content, Cancel);
 
-        await PrintApi.IsErrorAsync(answer, HttpStatusCode.BadRequest, "No file was recieved");
+        await PrintApi.AssertErrorAsync(response, HttpStatusCode.BadRequest, "No file was recieved");
     }
 
     [Fact]
@@ -184,25 +184,25 @@ public sealed class UploadTests(PrintApi api)
         };
         using var body = new MultipartFormDataContent { { first, "file", "1.pdf" }, { second, "file", "2.pdf" } };
 
-        using var answer = await api.Anyone.PostAsync($"/print/file/{pin}".ToUri(), body, Cancel);
+        using var response = await api.Anonymous.PostAsync($"/print/file/{pin}".ToUri(), body, Cancel);
 
-        await PrintApi.IsErrorAsync(answer, HttpStatusCode.BadRequest, "Send one file.");
+        await PrintApi.AssertErrorAsync(response, HttpStatusCode.BadRequest, "Send one file.");
     }
 
     [Fact]
-    public async Task Upload_OfTwoAtOnce_OneIsTaken()
+    public async Task Upload_Concurrently_AcceptsOnlyOne()
     {
         var pin = await api.RegisterAsync();
 
-        var answers = await Task.WhenAll(
+        var responses = await Task.WhenAll(
             Enumerable.Range(1, 4).Select(pages => api.UploadAsync(pin, PdfBuilder.Pages(pages)))
         );
 
-        Assert.Single(answers, answer => answer.StatusCode == HttpStatusCode.OK);
-        Assert.All(answers.Where(answer => answer.StatusCode != HttpStatusCode.OK), answer =>
-            Assert.Equal(HttpStatusCode.UnsupportedMediaType, answer.StatusCode)
+        Assert.Single(responses, response => response.StatusCode == HttpStatusCode.OK);
+        Assert.All(responses.Where(response => response.StatusCode != HttpStatusCode.OK), response =>
+            Assert.Equal(HttpStatusCode.UnsupportedMediaType, response.StatusCode)
         );
-        Array.ForEach(answers, answer => answer.Dispose());
+        Array.ForEach(responses, response => response.Dispose());
     }
 
     [Fact]
@@ -223,7 +223,7 @@ public sealed class UploadTests(PrintApi api)
         }
 
         await Eventually.TrueAsync(() => Directory.GetFiles(api.SpoolPath).Length == 0);
-        using var taken = await api.UploadAsync(pin, PdfBuilder.Pages(1));
-        Assert.Equal(HttpStatusCode.OK, taken.StatusCode);
+        using var accepted = await api.UploadAsync(pin, PdfBuilder.Pages(1));
+        Assert.Equal(HttpStatusCode.OK, accepted.StatusCode);
     }
 }

@@ -10,38 +10,38 @@ public sealed class ProblemTests(SharedApiFactory api)
     [InlineData("application/json")]
     [InlineData("text/html, image/gif, image/jpeg, */*; q=0.2")]
     [InlineData("image/png")]
-    public async Task Get_UnknownRoute_IsNotFoundWhateverIsAccepted(string accept)
+    public async Task Get_UnknownRoute_ReturnsNotFoundForAnyAcceptHeader(string accept)
     {
         using var client = api.CreateClient();
         client.DefaultRequestHeaders.Accept.ParseAdd(accept);
-        using var answer = await client.GetAsync("/no/such/route".ToUri(), Stop);
+        using var response = await client.GetAsync("/no/such/route".ToUri(), Stop);
 
-        await answer.ShouldBeProblemAsync(HttpStatusCode.NotFound, "not_found");
+        await response.ShouldBeProblemAsync(HttpStatusCode.NotFound, "not_found");
     }
 
     [Fact]
-    public async Task Put_RouteThatOnlyReads_IsMethodNotAllowed()
+    public async Task Put_GetOnlyRoute_ReturnsMethodNotAllowed()
     {
         using var client = api.CreateClient();
-        using var answer = await client.PutAsync("/healthz".ToUri(), null, Stop);
+        using var response = await client.PutAsync("/healthz".ToUri(), null, Stop);
 
-        await answer.ShouldBeProblemAsync(HttpStatusCode.MethodNotAllowed, "method_not_allowed");
+        await response.ShouldBeProblemAsync(HttpStatusCode.MethodNotAllowed, "method_not_allowed");
     }
 
     [Theory]
     [InlineData("""{"name":"a","scopes":["admin"],"zz":1}""", "$.zz")]
     [InlineData("""{"name":"a","scopes":7}""", "$.scopes")]
     [InlineData("""{"name":"a","name":"b","scopes":["admin"]}""", "$.name")]
-    public async Task Post_WrongMember_IsMalformedAndSaysWhere(string body, string path)
+    public async Task Post_InvalidJsonProperty_ReturnsMalformedWithItsPath(string body, string path)
     {
         using var client = api.CreateClientWith();
-        using var answer = await client.PostAsync(
+        using var response = await client.PostAsync(
             "/api/tokens".ToUri(),
             new StringContent(body, null, "application/json"),
             Stop
         );
 
-        var problem = await answer.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "malformed");
+        var problem = await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "malformed");
         Assert.Contains(path, (string?)problem["detail"], StringComparison.Ordinal);
     }
 
@@ -52,16 +52,16 @@ public sealed class ProblemTests(SharedApiFactory api)
     [InlineData("[]")]
     [InlineData("""{"name":"a"}""")]
     [InlineData("\0\0\0")]
-    public async Task Post_NoJson_IsMalformed(string body)
+    public async Task Post_InvalidJsonBody_ReturnsMalformed(string body)
     {
         using var client = api.CreateClientWith();
-        using var answer = await client.PostAsync(
+        using var response = await client.PostAsync(
             "/api/tokens".ToUri(),
             new StringContent(body, null, "application/json"),
             Stop
         );
 
-        await answer.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "malformed");
+        await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "malformed");
     }
 
     [Fact]
@@ -70,9 +70,9 @@ public sealed class ProblemTests(SharedApiFactory api)
         using var client = api.CreateClientWith();
         using var body = new StringContent("""{"name":"a","scopes":["admin"]}""");
         body.Headers.ContentType = new MediaTypeHeaderValue("application/json", "bogus");
-        using var answer = await client.PostAsync("/api/tokens".ToUri(), body, Stop);
+        using var response = await client.PostAsync("/api/tokens".ToUri(), body, Stop);
 
-        await answer.ShouldBeProblemAsync(HttpStatusCode.UnsupportedMediaType, "unsupported_type");
+        await response.ShouldBeProblemAsync(HttpStatusCode.UnsupportedMediaType, "unsupported_type");
     }
 
     public static TheoryData<Exception, int> Failures =>
@@ -88,19 +88,19 @@ public sealed class ProblemTests(SharedApiFactory api)
 
     [Theory]
     [MemberData(nameof(Failures))]
-    public void Status_OfAnOutage_IsUnavailable(Exception failure, int status) =>
-        Assert.Equal(status, Api.Problems.ProblemServices.Status(failure));
+    public void Status_ForAnException_ReturnsTheMatchingStatusCode(Exception exception, int status) =>
+        Assert.Equal(status, Api.Problems.ProblemServices.GetStatusCode(exception));
 
     [Fact]
-    public async Task Post_OtherType_IsUnsupported()
+    public async Task Post_NonJsonMediaType_IsUnsupported()
     {
         using var client = api.CreateClientWith();
-        using var answer = await client.PostAsync(
+        using var response = await client.PostAsync(
             "/api/tokens".ToUri(),
             new StringContent("a=b", null, "text/plain"),
             Stop
         );
 
-        await answer.ShouldBeProblemAsync(HttpStatusCode.UnsupportedMediaType, "unsupported_type");
+        await response.ShouldBeProblemAsync(HttpStatusCode.UnsupportedMediaType, "unsupported_type");
     }
 }

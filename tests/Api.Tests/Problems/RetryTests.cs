@@ -6,11 +6,11 @@ public sealed class RetryTests
     private int _calls;
 
     [Fact]
-    public async Task UntilAnswered_LostAnswers_AsksAgain() =>
+    public async Task Retry_AfterTransientFailures_ReturnsTheResult() =>
         Assert.Equal(3, await RunAsync(() => ++_calls < 3 ? throw new SiloUnavailableException() : _calls));
 
     [Fact]
-    public async Task UntilAnswered_NoAnswerInTime_GivesTheLastFailure()
+    public async Task Retry_WhenTheTimeoutElapses_ThrowsTheLastException()
     {
         await Assert.ThrowsAsync<TimeoutException>(() =>
             RunAsync(() =>
@@ -23,7 +23,7 @@ public sealed class RetryTests
     }
 
     [Fact]
-    public async Task UntilAnswered_OtherFailure_IsNotRepeated()
+    public async Task Retry_AfterANonTransientFailure_DoesNotRetry()
     {
         await Assert.ThrowsAsync<InvalidOperationException>(() =>
             RunAsync(() =>
@@ -37,18 +37,18 @@ public sealed class RetryTests
 
     private async Task<int> RunAsync(Func<int> command)
     {
-        var answer = Retry.UntilAnsweredAsync(
+        var result = Retry.ExecuteAsync(
             _ => Task.FromResult(command()),
             TimeSpan.FromSeconds(5),
             _time,
             TestContext.Current.CancellationToken
         );
-        while (!answer.IsCompleted)
+        while (!result.IsCompleted)
         {
             _time.Advance(TimeSpan.FromMilliseconds(100));
             await Task.Yield();
         }
 
-        return await answer;
+        return await result;
     }
 }

@@ -16,7 +16,7 @@ public sealed class PushConnectionTests
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Tell_ASlowPageMoreThanItTakes_EndsWithAskingIt()
+    public async Task Notify_WhenASlowPagesQueueOverflows_SendsTheMissedMessageLast()
     {
         var messages = Enumerable.Range(0, 1_000).Select(Message).ToList();
         var page = Open(s_missed);
@@ -39,7 +39,7 @@ public sealed class PushConnectionTests
     }
 
     [Fact]
-    public async Task Tell_ASlowPageOfStates_EndsWithTheNewest()
+    public async Task Notify_ManyStatesToASlowPage_DropsSomeAndSendsTheNewestLast()
     {
         var states = Enumerable.Range(0, 1_000).Select(Message).ToList();
         var page = Open(missed: null);

@@ -6,7 +6,7 @@ namespace Actors.Api.Tests.Support;
 internal static class Routes
 {
     /// <summary>Returns the method and pattern of every route, except hubs, which accept any method.</summary>
-    public static IReadOnlyList<Route> Of(ApiFactory api)
+    public static IReadOnlyList<Route> GetAll(ApiFactory api)
     {
         using var started = api.CreateClient();
         return

@@ -93,7 +93,7 @@ public sealed class BatchTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task Csv_RepeatsAUuid_TheLastWins_AndTheReportSaysSo()
+    public async Task Csv_WithARepeatedUuid_KeepsTheLastRowAndReportsTheOthers()
     {
         using var campaign = await api.NewCampaignAsync();
         var id = Guid.NewGuid();
@@ -104,7 +104,7 @@ public sealed class BatchTests(SharedApiFactory api)
             "uuid,data.name\n" + string.Join('\n', Enumerable.Range(2, 99).Select(line => $"{id},Line {line}"))
         );
 
-        Assert.Equal((1, "Line 100"), ((int)report["saved"]!, await NameOfAsync(campaign, id)));
+        Assert.Equal((1, "Line 100"), ((int)report["saved"]!, await GetNameAsync(campaign, id)));
         Assert.Equal(
             Enumerable.Range(2, 98).Select(line => (line, 100)),
             report["replaced"]!.AsArray().Select(line => ((int)line!["line"]!, (int)line["byLine"]!))
@@ -140,7 +140,7 @@ public sealed class BatchTests(SharedApiFactory api)
             charset
         );
 
-        Assert.Equal(name, await NameOfAsync(campaign, id));
+        Assert.Equal(name, await GetNameAsync(campaign, id));
     }
 
     [Theory]
@@ -153,14 +153,14 @@ public sealed class BatchTests(SharedApiFactory api)
     [InlineData("text/csv", "windows-1250", "Michał")]
     [InlineData("text/csv", "ibm850", "René")]
     [InlineData("text/csv; charset=utf-8", "windows-1252", "René")]
-    public async Task Csv_ALineWhoseCharsetNobodyKnows_IsRefusedAlone(string type, string charset, string name)
+    public async Task Csv_WithAnUndecodableLine_RejectsOnlyThatLine(string type, string charset, string name)
     {
         using var campaign = await api.NewCampaignAsync();
 
         var report = await PostAsync(campaign, type, $"data.name\nAda\n{name}\nGrace", charset);
 
         Assert.Equal(
-            (2, 3, Charset.Unreadable),
+            (2, 3, Charset.UnreadableMessage),
             ((int)report["saved"]!, (int)report["refused"]![0]!["line"]!, (string?)report["refused"]![0]!["reason"])
         );
     }
@@ -173,30 +173,35 @@ public sealed class BatchTests(SharedApiFactory api)
     [InlineData("text/csv", "uuid,uuid\n", HttpStatusCode.BadRequest, "malformed")]
     [InlineData("text/csv", "uuid\n\"open", HttpStatusCode.BadRequest, "malformed")]
     [InlineData("text/plain", "uuid\n", HttpStatusCode.UnsupportedMediaType, "unsupported_type")]
-    public async Task Body_ThatIsNone_IsAProblem(string type, string body, HttpStatusCode status, string code)
+    public async Task Body_MalformedOrUnsupported_ReturnsAProblem(
+        string type,
+        string body,
+        HttpStatusCode status,
+        string code
+    )
     {
         using var campaign = await api.NewCampaignAsync();
-        using var answer = await SendAsync(campaign, type, body);
-        await answer.ShouldBeProblemAsync(status, code);
+        using var response = await SendAsync(campaign, type, body);
+        await response.ShouldBeProblemAsync(status, code);
     }
 
     [Fact]
-    public async Task UnknownCampaign_IsAProblem()
+    public async Task UnknownCampaign_ReturnsNotFound()
     {
         using var client = api.CreateClientWith();
-        using var answer = await client.PostAsync(
+        using var response = await client.PostAsync(
             "/api/campaigns/none/certificates".ToUri(),
             TallyCampaign.Json("[]"),
             TestContext.Current.CancellationToken
         );
-        await answer.ShouldBeProblemAsync(HttpStatusCode.NotFound, "campaign_unknown");
+        await response.ShouldBeProblemAsync(HttpStatusCode.NotFound, "campaign_unknown");
     }
 
     private static async Task<JsonNode> PostAsync(TallyCampaign campaign, string type, string body)
     {
-        using var answer = await SendAsync(campaign, type, body);
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-        return await answer.ReadJsonAsync();
+        using var response = await SendAsync(campaign, type, body);
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        return await response.ReadJsonAsync();
     }
 
     private static Task<HttpResponseMessage> SendAsync(TallyCampaign campaign, string type, string body) =>
@@ -208,16 +213,16 @@ public sealed class BatchTests(SharedApiFactory api)
 
     private static async Task<JsonNode> PostAsync(TallyCampaign campaign, string type, string body, string charset)
     {
-        using var content = Answers.Encode(body, type, charset);
-        using var answer = await campaign.Staff.PostAsync(
+        using var content = HttpTestExtensions.Encode(body, type, charset);
+        using var response = await campaign.Staff.PostAsync(
             $"/api/campaigns/{campaign.Slug}/certificates".ToUri(),
             content,
             TestContext.Current.CancellationToken
         );
-        return await answer.EnsureSuccessStatusCode().ReadJsonAsync();
+        return await response.EnsureSuccessStatusCode().ReadJsonAsync();
     }
 
-    private static async Task<string?> NameOfAsync(TallyCampaign campaign, Guid id)
+    private static async Task<string?> GetNameAsync(TallyCampaign campaign, Guid id)
     {
         using var saved = await campaign.Staff.GetAsync(
             $"/api/campaigns/{campaign.Slug}/certificates/{id}".ToUri(),

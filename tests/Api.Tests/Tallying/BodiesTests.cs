@@ -16,18 +16,18 @@ public sealed class BodiesTests
     private readonly DefaultHttpContext _http = new();
 
     [Fact]
-    public async Task Read_BodyThatNeverEnds_IsCutInTime()
+    public async Task Read_BodyThatNeverEnds_TimesOut()
     {
         var reading = ReadAsync();
         await _pipe.Writer.WriteAsync("{\"events\":["u8.ToArray(), TestContext.Current.CancellationToken);
 
-        _clock.Advance(BodyTimes.Least);
+        _clock.Advance(BodyTimeouts.MinTimeout);
 
         Assert.Equal(Problem.RequestTimeout, (await Assert.ThrowsAsync<ProblemException>(() => reading)).Problem);
     }
 
     [Fact]
-    public async Task Read_BodyThatGrowsForEver_IsCutAtItsLimit()
+    public async Task Read_BodyBeyondTheSizeLimit_IsRejected()
     {
         var reading = ReadAsync();
         for (var i = 0; i < 100 && !reading.IsCompleted; i++)
@@ -39,13 +39,13 @@ public sealed class BodiesTests
     }
 
     [Fact]
-    public async Task Read_BodyThatIsBrokenOff_IsRefused()
+    public async Task Read_TruncatedBody_IsRejected()
     {
         await _pipe.Writer.CompleteAsync(new BadHttpRequestException("Unexpected end of request content."));
 
         Assert.Equal(
             StatusCodes.Status400BadRequest,
-            ProblemServices.Status(await Assert.ThrowsAsync<BadHttpRequestException>(ReadAsync))
+            ProblemServices.GetStatusCode(await Assert.ThrowsAsync<BadHttpRequestException>(ReadAsync))
         );
     }
 
@@ -53,7 +53,7 @@ public sealed class BodiesTests
     {
         _http.RequestServices = new ServiceCollection().AddSingleton<TimeProvider>(_clock).BuildServiceProvider();
         _http.Features.Set<IRequestBodyPipeFeature>(new Body(_pipe.Reader));
-        return Bodies.ReadAsync(_http, maxBytes: 10_000, _ => "read");
+        return RequestBodies.ReadAsync(_http, maxBytes: 10_000, _ => "read");
     }
 
     private sealed class Body(PipeReader reader) : IRequestBodyPipeFeature

@@ -9,7 +9,7 @@ public sealed partial class CampaignRouteTests
     public async Task Create_ByName_IsListed_AndNeverTakesOverAnother()
     {
         using var staff = api.CreateClientWith();
-        using var made = await staff.PostAsJsonAsync("/api/campaigns", new { name = "Noël à l’école" }, Stop);
+        using var created = await staff.PostAsJsonAsync("/api/campaigns", new { name = "Noël à l’école" }, Stop);
         using var again = await staff.PostAsJsonAsync("/api/campaigns", new { name = "NOEL a l'ecole" }, Stop);
         using var nameless = await staff.PostAsJsonAsync("/api/campaigns", new { name = (string?)null }, Stop);
 
@@ -45,18 +45,18 @@ public sealed partial class CampaignRouteTests
         {
             Content = TallyCampaign.Json(body),
         };
-        using var answer = await campaign.Staff.SendAsync(request, Stop);
+        using var response = await campaign.Staff.SendAsync(request, Stop);
 
-        await answer.ShouldBeProblemAsync((HttpStatusCode)status, code);
+        await response.ShouldBeProblemAsync((HttpStatusCode)status, code);
     }
 
     [Fact]
-    public async Task Settings_LimitEveryReader_AndWidenNoneWithRightsOfItsOwn()
+    public async Task CampaignSettings_RestrictAllReaders_ButDoNotExtendExplicitReaderPermissions()
     {
         using var campaign = await api.NewCampaignAsync();
         var ada = await campaign.NewCertificateAsync();
         var own = await campaign.NewReaderAsync(new { readable_metadatas = "seat", offline_roster = true });
-        var following = KeyOf(await PostAsync(campaign, "readers", new { name = "Marie" }));
+        var following = GetReaderKey(await PostAsync(campaign, "readers", new { name = "Marie" }));
         var before = await AsReaderAsync($"/pointage/certificates?uuid={following}");
         Assert.Null(before["certificates"]![0]!["data"]);
 
@@ -76,7 +76,7 @@ public sealed partial class CampaignRouteTests
         );
 
         async Task<JsonNode> AsReaderAsync(string path) =>
-            await TallyCampaign.DataAsync(await campaign.Page.GetAsync(path.ToUri(), Stop));
+            await TallyCampaign.ReadDataAsync(await campaign.Page.GetAsync(path.ToUri(), Stop));
         async Task SetAsync(string json) =>
             (
                 await campaign.Staff.PutAsync($"/api/campaigns/{campaign.Slug}".ToUri(), TallyCampaign.Json(json), Stop)
@@ -84,7 +84,7 @@ public sealed partial class CampaignRouteTests
     }
 
     [Fact]
-    public async Task ReplaceCertificate_OfSomebodyInside_CountsThemOnce_AndCanBeRepeated()
+    public async Task ReplaceCertificate_OfACheckedInAttendee_CountsOnce_AndIsIdempotent()
     {
         using var campaign = await api.NewCampaignAsync();
         var (lost, reader) = (await campaign.NewCertificateAsync(), await campaign.NewReaderAsync());
@@ -99,7 +99,7 @@ public sealed partial class CampaignRouteTests
 
         Assert.Equal("12", (string?)third["metadata"]!["seat"]);
         Assert.Equal(entered, Column(await GetAsync(campaign, "certificates"), "firstEntry"));
-        var (code, _) = await campaign.LinksAsync(lost);
+        var (code, _) = await campaign.GetLinksAsync(lost);
         Assert.Equal(
             [$"{third["uuid"]}"],
             Column(await GetAsync(campaign, $"certificates?status=inside&search={code}"), "uuid")
@@ -118,8 +118,8 @@ public sealed partial class CampaignRouteTests
             ["moved", "revoked", "moved", "revoked", "seen"],
             Column(await GetAsync(campaign, $"certificates/{lost}/scans"), "type")
         );
-        using var onlooker = await api.CreateClientWithScopesAsync("tally.read");
-        var found = await onlooker.GetFromJsonAsync<JsonNode>(
+        using var readOnlyClient = await api.CreateClientWithScopesAsync("tally.read");
+        var found = await readOnlyClient.GetFromJsonAsync<JsonNode>(
             $"/api/campaigns/{campaign.Slug}/certificates?search={code}",
             Stop
         );
@@ -127,7 +127,7 @@ public sealed partial class CampaignRouteTests
     }
 
     [Fact]
-    public async Task UndoScan_GoesFromTheLastOneBack_AndLeavesTheGatesCounts()
+    public async Task UndoScan_WorksNewestFirst_AndIsSubtractedFromTheGateCounts()
     {
         using var campaign = await api.NewCampaignAsync();
         var certificate = await campaign.NewCertificateAsync();
@@ -155,12 +155,12 @@ public sealed partial class CampaignRouteTests
 
         foreach (var (scan, status) in new[] { ("x", 404), (entry, 409), (exit, 204), (exit, 204), (entry, 204) })
         {
-            using var answer = await campaign.Staff.PostAsync(
+            using var response = await campaign.Staff.PostAsync(
                 $"/api/campaigns/{campaign.Slug}/certificates/{certificate}/scans/{scan}/undo".ToUri(),
                 content: null,
                 Stop
             );
-            Assert.Equal(status, (int)answer.StatusCode);
+            Assert.Equal(status, (int)response.StatusCode);
         }
 
         Assert.Equal(
@@ -193,7 +193,7 @@ public sealed partial class CampaignRouteTests
         await campaign.SyncAsync(reader, new { events });
         var replacement = (string)(await PostAsync(campaign, $"certificates/{certificate}/replace"))["uuid"]!;
 
-        using var answer = await campaign.Staff.PostAsync(
+        using var response = await campaign.Staff.PostAsync(
             $"/api/campaigns/{campaign.Slug}/certificates/{replacement}/scans/{exit}/undo".ToUri(),
             content: null,
             Stop
@@ -205,32 +205,32 @@ public sealed partial class CampaignRouteTests
     }
 
     [Fact]
-    public async Task ReplaceReader_Twice_MakesOne_AndTheLostOneWorksOnlyWhenReopened()
+    public async Task ReplaceReader_Twice_CreatesOneReplacement_AndTheOldReaderWorksOnlyWhenReopened()
     {
         using var campaign = await api.NewCampaignAsync();
         var lost = await PostAsync(campaign, "readers", new { name = "Marie" });
 
-        var replacement = KeyOf(await PostAsync(campaign, $"readers/{lost["readerId"]}/replace"));
+        var replacement = GetReaderKey(await PostAsync(campaign, $"readers/{lost["readerId"]}/replace"));
 
-        Assert.Equal(replacement, KeyOf(await PostAsync(campaign, $"readers/{lost["readerId"]}/replace")));
+        Assert.Equal(replacement, GetReaderKey(await PostAsync(campaign, $"readers/{lost["readerId"]}/replace")));
         var listed = await GetAsync(campaign, "readers");
         Assert.Equal(["unused", "ended"], Column(listed, "status"));
         Assert.DoesNotContain(replacement, listed.ToJsonString(), StringComparison.Ordinal);
         await TallyCampaign.ShouldRefuseAsync(
-            await campaign.PostSyncAsync(KeyOf(lost), "{}"),
+            await campaign.PostSyncAsync(GetReaderKey(lost), "{}"),
             HttpStatusCode.Forbidden,
             "reader_expired"
         );
-        await PostAsync(campaign, $"readers/{KeyOf(lost)}/reopen");
-        await campaign.SyncAsync(KeyOf(lost), new { unsent = "many" });
+        await PostAsync(campaign, $"readers/{GetReaderKey(lost)}/reopen");
+        await campaign.SyncAsync(GetReaderKey(lost), new { unsent = "many" });
         using var admin = api.CreateClientWith();
         var log = (await admin.WaitForAuditAsync("reopen")).ToJsonString();
         Assert.Contains("Marie", log, StringComparison.Ordinal);
-        Assert.DoesNotContain(KeyOf(lost), log, StringComparison.Ordinal);
+        Assert.DoesNotContain(GetReaderKey(lost), log, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Attendance_AsFrenchCsv_HasAMarkAndSemicolons_AndNoFormula()
+    public async Task Attendance_AsFrenchCsv_HasABomAndSemicolons_AndNoFormula()
     {
         using var campaign = await api.NewCampaignAsync();
         var metadata = new Dictionary<string, string> { ["@note"] = " +1;\"é\"" };
@@ -252,7 +252,7 @@ public sealed partial class CampaignRouteTests
         Assert.EndsWith($"\"'+1;\"\"é\"\"\";\"{certificate}\"\r\n", csv, StringComparison.Ordinal);
     }
 
-    private static string KeyOf(JsonNode link) => ((string)link["url"]!).Split('/')[^1];
+    private static string GetReaderKey(JsonNode link) => ((string)link["url"]!).Split('/')[^1];
 
     private static string[] Column(JsonNode page, string name) =>
         [.. page["items"]!.AsArray().Select(item => (string)item![name]!)];
@@ -262,7 +262,7 @@ public sealed partial class CampaignRouteTests
 
     private static async Task<JsonNode> PostAsync(TallyCampaign campaign, string path, object? body = null)
     {
-        using var answer = await campaign.Staff.PostAsJsonAsync($"/api/campaigns/{campaign.Slug}/{path}", body, Stop);
-        return await answer.EnsureSuccessStatusCode().ReadJsonAsync();
+        using var response = await campaign.Staff.PostAsJsonAsync($"/api/campaigns/{campaign.Slug}/{path}", body, Stop);
+        return await response.EnsureSuccessStatusCode().ReadJsonAsync();
     }
 }

@@ -4,7 +4,7 @@ namespace Actors.Api.Tests.Tallying;
 public sealed partial class CampaignRouteTests(SharedApiFactory api)
 {
     [Fact]
-    public async Task Put_NewAndAgain_MakesAndRenames()
+    public async Task Put_ExistingCampaign_RenamesIt()
     {
         using var campaign = await api.NewCampaignAsync();
 
@@ -18,9 +18,9 @@ public sealed partial class CampaignRouteTests(SharedApiFactory api)
             TestContext.Current.CancellationToken
         );
 
-        var answer = await read.ReadJsonAsync();
-        Assert.Equal((campaign.Slug, "The market"), ((string)answer["slug"]!, (string)answer["name"]!));
-        Assert.Single(answer["keys"]!.AsArray());
+        var response = await read.ReadJsonAsync();
+        Assert.Equal((campaign.Slug, "The market"), ((string)response["slug"]!, (string)response["name"]!));
+        Assert.Single(response["keys"]!.AsArray());
     }
 
     [Theory]
@@ -30,19 +30,19 @@ public sealed partial class CampaignRouteTests(SharedApiFactory api)
     [InlineData("fair", """{"name":"a\u0001"}""", "invalid")]
     [InlineData("fair", """{"title":"x"}""", "malformed")]
     [InlineData("fair", "{", "malformed")]
-    public async Task Put_WrongValues_IsAProblem(string slug, string body, string code)
+    public async Task Put_InvalidValues_ReturnsBadRequest(string slug, string body, string code)
     {
         using var client = api.CreateClientWith();
-        using var answer = await client.PutAsync(
+        using var response = await client.PutAsync(
             $"/api/campaigns/{slug}".ToUri(),
             TallyCampaign.Json(body),
             TestContext.Current.CancellationToken
         );
-        await answer.ShouldBeProblemAsync(HttpStatusCode.BadRequest, code);
+        await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, code);
     }
 
     [Fact]
-    public async Task Events_OfACampaign_ComeInOrderOfReception()
+    public async Task Events_AreListedInTheOrderReceived()
     {
         using var campaign = await api.NewCampaignAsync();
         var (certificate, reader) = (await campaign.NewCertificateAsync(), await campaign.NewReaderAsync());
@@ -103,30 +103,30 @@ public sealed partial class CampaignRouteTests(SharedApiFactory api)
     [InlineData("events?limit=0")]
     [InlineData("events?limit=1001")]
     [InlineData("events?limit=many")]
-    public async Task Events_WrongQuery_IsAProblem(string query)
+    public async Task Events_InvalidQuery_ReturnsBadRequest(string query)
     {
         using var campaign = await api.NewCampaignAsync();
-        using var answer = await campaign.Staff.GetAsync(
+        using var response = await campaign.Staff.GetAsync(
             $"/api/campaigns/{campaign.Slug}/{query}".ToUri(),
             TestContext.Current.CancellationToken
         );
         Assert.Equal(
             (HttpStatusCode.BadRequest, "application/problem+json"),
-            (answer.StatusCode, answer.Content.Headers.ContentType?.MediaType)
+            (response.StatusCode, response.Content.Headers.ContentType?.MediaType)
         );
     }
 
     [Fact]
-    public async Task Events_LimitThatIsNoNumber_IsNamed()
+    public async Task Events_NonNumericLimit_NamesTheParameter()
     {
         using var campaign = await api.NewCampaignAsync();
-        using var answer = await campaign.Staff.GetAsync(
+        using var response = await campaign.Staff.GetAsync(
             $"/api/campaigns/{campaign.Slug}/events?limit=many".ToUri(),
             TestContext.Current.CancellationToken
         );
         Assert.Contains(
             "limit must be a whole number",
-            await answer.Content.ReadAsStringAsync(TestContext.Current.CancellationToken),
+            await response.Content.ReadAsStringAsync(TestContext.Current.CancellationToken),
             StringComparison.Ordinal
         );
     }
@@ -138,27 +138,27 @@ public sealed partial class CampaignRouteTests(SharedApiFactory api)
     [InlineData("GET", "none/events")]
     [InlineData("GET", "none/statistics")]
     [InlineData("GET", "NONE/events")]
-    public async Task AnyRoute_UnknownCampaign_IsAProblem(string method, string route)
+    public async Task AnyRoute_UnknownCampaign_ReturnsNotFound(string method, string route)
     {
         using var client = api.CreateClientWith();
         using var request = new HttpRequestMessage(new HttpMethod(method), $"/api/campaigns/{route}");
-        using var answer = await client.SendAsync(request, TestContext.Current.CancellationToken);
-        await answer.ShouldBeProblemAsync(HttpStatusCode.NotFound, "campaign_unknown");
+        using var response = await client.SendAsync(request, TestContext.Current.CancellationToken);
+        await response.ShouldBeProblemAsync(HttpStatusCode.NotFound, "campaign_unknown");
     }
 
     [Fact]
-    public async Task Revoke_UnknownOrForeign_IsAProblem()
+    public async Task Revoke_UnknownOrForeignCertificate_ReturnsNotFound()
     {
         using var campaign = await api.NewCampaignAsync();
         using var other = await api.NewCampaignAsync();
         foreach (var uuid in new[] { Guid.NewGuid().ToString(), "x", await other.NewCertificateAsync() })
         {
-            using var answer = await campaign.Staff.PostAsync(
+            using var response = await campaign.Staff.PostAsync(
                 $"/api/campaigns/{campaign.Slug}/certificates/{uuid}/revoke".ToUri(),
                 content: null,
                 TestContext.Current.CancellationToken
             );
-            await answer.ShouldBeProblemAsync(HttpStatusCode.NotFound, "certificate_unknown");
+            await response.ShouldBeProblemAsync(HttpStatusCode.NotFound, "certificate_unknown");
         }
     }
 
@@ -205,8 +205,8 @@ public sealed partial class CampaignRouteTests(SharedApiFactory api)
                 return;
             }
 
-            using var answer = await SendAsync(client);
-            await answer.ShouldBeProblemAsync(status, code);
+            using var response = await SendAsync(client);
+            await response.ShouldBeProblemAsync(status, code);
         }
 
         async Task<HttpResponseMessage> SendAsync(HttpClient client)

@@ -57,9 +57,9 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
     public async Task SaveCertificate_WrongBody_IsRefusedInTheEnvelope(string body)
     {
         using var campaign = await api.NewCampaignAsync();
-        using var answer = await PostAsync(campaign, "save-certificate", body);
-        Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
-        Assert.Equal(1, (int)(await answer.ReadJsonAsync())["err"]!);
+        using var response = await PostAsync(campaign, "save-certificate", body);
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
+        Assert.Equal(1, (int)(await response.ReadJsonAsync())["err"]!);
     }
 
     [Fact]
@@ -115,10 +115,10 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task GetQrCode_WithoutAToken_IsAPicture()
+    public async Task GetQrCode_WithTheKeyAndNoToken_ReturnsAnImage()
     {
         using var campaign = await api.NewCampaignAsync();
-        var (_, address) = await campaign.LinksAsync(await campaign.NewCertificateAsync());
+        var (_, address) = await campaign.GetLinksAsync(await campaign.NewCertificateAsync());
 
         var (type, png) = await GetAsync("");
         Assert.Equal("image/png", type);
@@ -139,14 +139,14 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
 
         async Task<(string?, byte[])> GetAsync(string query)
         {
-            using var answer = await campaign.Page.GetAsync(
+            using var response = await campaign.Page.GetAsync(
                 (address.PathAndQuery + query).ToUri(),
                 TestContext.Current.CancellationToken
             );
-            Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
+            Assert.Equal(HttpStatusCode.OK, response.StatusCode);
             return (
-                answer.Content.Headers.ContentType?.MediaType,
-                await answer.Content.ReadAsByteArrayAsync(TestContext.Current.CancellationToken)
+                response.Content.Headers.ContentType?.MediaType,
+                await response.Content.ReadAsByteArrayAsync(TestContext.Current.CancellationToken)
             );
         }
 
@@ -166,7 +166,7 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
                 validity_start = (string?)null,
             }
         );
-        var read = await TallyCampaign.DataAsync(
+        var read = await TallyCampaign.ReadDataAsync(
             await campaign.Staff.GetAsync(
                 $"/qrcode/{campaign.Slug}/get-reader/{reader}".ToUri(),
                 TestContext.Current.CancellationToken
@@ -178,10 +178,10 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
         );
         Assert.Equal($"http://localhost/qrcode/{campaign.Slug}/open-reader/{reader}", (string?)read["url"]);
 
-        await TallyCampaign.DataAsync(
+        await TallyCampaign.ReadDataAsync(
             await PostAsync(campaign, $"save-reader/{reader}", """{"name":"Gate","enable_tallying":false}""")
         );
-        read = await TallyCampaign.DataAsync(
+        read = await TallyCampaign.ReadDataAsync(
             await campaign.Staff.GetAsync(
                 $"/qrcode/{campaign.Slug}/get-reader/{reader}".ToUri(),
                 TestContext.Current.CancellationToken
@@ -215,7 +215,7 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task OpenReader_Known_IsThePage()
+    public async Task OpenReader_KnownReader_ReturnsThePageAndManifest()
     {
         using var campaign = await api.NewCampaignAsync();
         var reader = await campaign.NewReaderAsync();
@@ -255,11 +255,11 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
         );
         Assert.Equal(HttpStatusCode.Created, rotated.StatusCode);
 
-        using var answer = await campaign.Page.GetAsync(
+        using var response = await campaign.Page.GetAsync(
             $"/api/campaigns/{campaign.Slug}/keys".ToUri(),
             TestContext.Current.CancellationToken
         );
-        var keys = (await answer.ReadJsonAsync())["keys"]!.AsArray();
+        var keys = (await response.ReadJsonAsync())["keys"]!.AsArray();
 
         Assert.Equal(2, keys.Count);
         var known = (SigningKeyInfo[])
@@ -277,7 +277,7 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
     }
 
     private static async Task<JsonNode> GetAsync(TallyCampaign campaign, string uuid) =>
-        await TallyCampaign.DataAsync(
+        await TallyCampaign.ReadDataAsync(
             await campaign.Staff.GetAsync(
                 $"/qrcode/{campaign.Slug}/get-certificate/{uuid}".ToUri(),
                 TestContext.Current.CancellationToken
@@ -285,7 +285,7 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
         );
 
     private static async Task<JsonNode> SaveAsync(TallyCampaign campaign, string uuid, string body) =>
-        await TallyCampaign.DataAsync(await PostAsync(campaign, $"save-certificate/{uuid}", body));
+        await TallyCampaign.ReadDataAsync(await PostAsync(campaign, $"save-certificate/{uuid}", body));
 
     private static Task<HttpResponseMessage> PostAsync(TallyCampaign campaign, string route, string body) =>
         campaign.Staff.PostAsync(

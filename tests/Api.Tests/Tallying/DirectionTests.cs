@@ -11,7 +11,7 @@ public sealed class DirectionTests(SharedApiFactory api)
     [Theory]
     [InlineData("/pointage/?uuid=READER")]
     [InlineData("/qrcode/CAMPAIGN/tally/READER")]
-    public async Task Sync_ExitAtAnEntryReader_IsRefusedAloneAndFreesNothing(string route)
+    public async Task Sync_ExitAtAnEntryReader_RejectsOnlyThatScanAndKeepsTheAttendeeInside(string route)
     {
         using var campaign = await api.NewCampaignAsync();
         var reader = await NewReaderAsync(campaign, "entry");
@@ -21,13 +21,13 @@ public sealed class DirectionTests(SharedApiFactory api)
         var path = new StringBuilder(route).Replace("READER", reader).Replace("CAMPAIGN", campaign.Slug).ToString();
         ScanEvent[] events = [entry, exit, Event(ticket) with { Timestamp = exit.Timestamp + 1 }];
 
-        var answer = await TallyCampaign.DataAsync(
+        var response = await TallyCampaign.ReadDataAsync(
             await campaign.Page.PostAsJsonAsync(path.ToUri(), new { events }, Cancel)
         );
 
-        Assert.Equal(["first", "absent", "duplicate"], events.Select(scan => OutcomeOf(answer, scan)));
-        Assert.Equal("direction", (string?)answer["outcomes"]![exit.Event]!["reason"]);
-        var logged = answer["events"]!.AsArray().Single(row => (string?)row!["event"] == exit.Event)!;
+        Assert.Equal(["first", "absent", "duplicate"], events.Select(scan => GetOutcome(response, scan)));
+        Assert.Equal("direction", (string?)response["outcomes"]![exit.Event]!["reason"]);
+        var logged = response["events"]!.AsArray().Single(row => (string?)row!["event"] == exit.Event)!;
         Assert.Equal(("refused", "direction"), ((string?)logged["type"], (string?)logged["reason"]));
         var statistics = await campaign.Staff.GetFromJsonAsync<JsonNode>(
             $"/api/campaigns/{campaign.Slug}/statistics",
@@ -72,7 +72,7 @@ public sealed class DirectionTests(SharedApiFactory api)
     [Theory]
     [InlineData("both", "entry", "left", "absent")]
     [InlineData("entry", "both", "absent", "left")]
-    public async Task Sync_OfflineExitsAroundAChange_AreJudgedByTheDirectionAtTheirTime(
+    public async Task Sync_OfflineExitsAroundADirectionChange_UseTheDirectionAtScanTime(
         string before,
         string after,
         string earlierOutcome,
@@ -87,15 +87,15 @@ public sealed class DirectionTests(SharedApiFactory api)
         await SetDirectionAsync(campaign, reader, after);
         var later = Event(grace, "exit");
 
-        var answer = await campaign.SyncAsync(reader, new { events = new[] { earlier, later } });
+        var response = await campaign.SyncAsync(reader, new { events = new[] { earlier, later } });
         var retried = await campaign.SyncAsync(reader, new { events = new[] { earlier, later } });
 
-        Assert.Equal((earlierOutcome, laterOutcome), (OutcomeOf(answer, earlier), OutcomeOf(answer, later)));
-        Assert.Equal((earlierOutcome, laterOutcome), (OutcomeOf(retried, earlier), OutcomeOf(retried, later)));
+        Assert.Equal((earlierOutcome, laterOutcome), (GetOutcome(response, earlier), GetOutcome(response, later)));
+        Assert.Equal((earlierOutcome, laterOutcome), (GetOutcome(retried, earlier), GetOutcome(retried, later)));
     }
 
     [Fact]
-    public async Task Sync_StayBackdatedToBeforeTheChange_DoesNotEndALaterEntry()
+    public async Task Sync_EntryAndExitBackdatedToBeforeADirectionChange_DoNotEndALaterEntry()
     {
         using var campaign = await api.NewCampaignAsync();
         var (attacker, door) = (await NewReaderAsync(campaign, "both"), await NewReaderAsync(campaign, "entry"));
@@ -196,14 +196,14 @@ public sealed class DirectionTests(SharedApiFactory api)
         Assert.Equal("absent", await ScanAsync(withExits, "exit"));
 
         async Task<JsonNode> PostAsync(string route, object body) =>
-            await TallyCampaign.DataAsync(await staff.PostAsJsonAsync($"/qrcode/fair/{route}", body, Cancel));
+            await TallyCampaign.ReadDataAsync(await staff.PostAsJsonAsync($"/qrcode/fair/{route}", body, Cancel));
 
         async Task<string> SaveAsync(string route, object body) => (string)(await PostAsync(route, body))["uuid"]!;
 
         async Task<string?> ScanAsync(string reader, string type)
         {
             var scan = Event(ticket, type);
-            return OutcomeOf(await PostAsync($"tally/{reader}", new { events = new[] { scan } }), scan);
+            return GetOutcome(await PostAsync($"tally/{reader}", new { events = new[] { scan } }), scan);
         }
 
         async Task<IEnumerable<string?>> ListDirectionsAsync()
@@ -237,7 +237,7 @@ public sealed class DirectionTests(SharedApiFactory api)
         campaign.NewReaderAsync(new { enable_tallying = true, direction });
 
     private static async Task SetDirectionAsync(TallyCampaign campaign, string reader, string direction) =>
-        await TallyCampaign.DataAsync(
+        await TallyCampaign.ReadDataAsync(
             await campaign.Staff.PostAsJsonAsync(
                 $"/qrcode/{campaign.Slug}/save-reader/{reader}",
                 new { enable_tallying = true, direction },
@@ -250,11 +250,11 @@ public sealed class DirectionTests(SharedApiFactory api)
 
     private static ScanEvent Undo(ScanEvent scan) => Event(scan.Certificate, "undo") with { Related = scan.Event };
 
-    private static string? OutcomeOf(JsonNode answer, ScanEvent scan) =>
-        (string?)answer["outcomes"]![scan.Event]!["outcome"];
+    private static string? GetOutcome(JsonNode response, ScanEvent scan) =>
+        (string?)response["outcomes"]![scan.Event]!["outcome"];
 
     private static async Task<string?> SendAsync(TallyCampaign campaign, string reader, ScanEvent scan) =>
-        OutcomeOf(await campaign.SyncAsync(reader, new { events = new[] { scan } }), scan);
+        GetOutcome(await campaign.SyncAsync(reader, new { events = new[] { scan } }), scan);
 
     private sealed record ScanEvent(
         string Certificate,

@@ -4,7 +4,7 @@ namespace Actors.Api.Tests.Tallying;
 public sealed class ExitRouteTests(SharedApiFactory api)
 {
     [Fact]
-    public async Task Sync_AVisitWithAMistake_IsInTheLogAsItHappened()
+    public async Task Sync_VisitWithAnUndoneScan_LogsEveryEventInOrder()
     {
         using var campaign = await api.NewCampaignAsync();
         var certificate = await campaign.NewCertificateAsync();
@@ -221,21 +221,21 @@ public sealed class ExitRouteTests(SharedApiFactory api)
 
         async Task<HttpStatusCode> ResolveAsync(TallyCampaign of, string id)
         {
-            using var answer = await of.Staff.PostAsync(
+            using var response = await of.Staff.PostAsync(
                 $"/api/campaigns/{of.Slug}/conflicts/{id}/resolve".ToUri(),
                 content: null,
                 token
             );
-            return answer.StatusCode;
+            return response.StatusCode;
         }
 
         async Task<JsonNode> ConflictAsync()
         {
-            using var answer = await campaign.Staff.GetAsync(
+            using var response = await campaign.Staff.GetAsync(
                 $"/api/campaigns/{campaign.Slug}/conflicts".ToUri(),
                 token
             );
-            return Assert.Single((await answer.ReadJsonAsync())["conflicts"]!.AsArray())!;
+            return Assert.Single((await response.ReadJsonAsync())["conflicts"]!.AsArray())!;
         }
 
         async Task<IEnumerable<string>> TypesAsync(object since) =>
@@ -264,12 +264,12 @@ public sealed class ExitRouteTests(SharedApiFactory api)
         """{"event":"11111111-1111-4111-8111-111111111111","timestamp":1,"type":"refused","reason":"ugly"}""",
         "reason"
     )]
-    public async Task Sync_WithAWrongEvent_SaysWhichMember(string item, string member)
+    public async Task Sync_WithAnInvalidEvent_NamesTheProperty(string item, string member)
     {
         using var campaign = await api.NewCampaignAsync();
-        var answer = await campaign.PostSyncAsync(await campaign.NewReaderAsync(), $$"""{"events":[{{item}}]}""");
-        Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
-        Assert.Contains($"'{member}'", (string)(await answer.ReadJsonAsync())["err_desc"]!, StringComparison.Ordinal);
+        var response = await campaign.PostSyncAsync(await campaign.NewReaderAsync(), $$"""{"events":[{{item}}]}""");
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
+        Assert.Contains($"'{member}'", (string)(await response.ReadJsonAsync())["err_desc"]!, StringComparison.Ordinal);
     }
 
     private static async Task<string> SendAsync(TallyCampaign campaign, string reader, object scan)

@@ -7,10 +7,10 @@ namespace Actors.Api.Tests.Tallying;
 /// <summary>Tests the SignalR hub for readers.</summary>
 public sealed class HubTests(SharedApiFactory api)
 {
-    private const char End = '\u001e';
+    private const char RecordSeparator = '\u001e';
 
     [Fact]
-    public async Task Scan_OfOnePage_IsAnsweredAndPushedToTheOther()
+    public async Task Scan_ReturnsItsOutcome_AndIsPushedToOtherReaders()
     {
         using var campaign = await api.NewCampaignAsync();
         var certificate = await campaign.NewCertificateAsync();
@@ -49,7 +49,7 @@ public sealed class HubTests(SharedApiFactory api)
             }
         );
         Assert.Equal(
-            ("duplicate", await campaign.PublicIdAsync(north), "North"),
+            ("duplicate", await campaign.GetPublicIdAsync(north), "North"),
             ((string)again!["outcome"]!, (string)again["first"]!["reader"]!, (string)again["first"]!["readerName"]!)
         );
         Assert.Equal(TallyCampaign.Now, (double)again["first"]!["time"]!, tolerance: 60);
@@ -58,7 +58,7 @@ public sealed class HubTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task Sync_FromACursor_BringsWhatWasMissed()
+    public async Task Sync_FromACursor_ReturnsMissedEvents()
     {
         using var campaign = await api.NewCampaignAsync();
         var (certificate, reader, other) = (
@@ -70,7 +70,7 @@ public sealed class HubTests(SharedApiFactory api)
         await campaign.SyncAsync(other, new { events = new[] { TallyCampaign.Scan(certificate, id) } });
         await using var page = await ReaderPage.OpenAsync(api, reader);
 
-        var (answer, _) = await page.CallAsync(
+        var (response, _) = await page.CallAsync(
             "Sync",
             new
             {
@@ -79,14 +79,14 @@ public sealed class HubTests(SharedApiFactory api)
                 now = TallyCampaign.Now,
             }
         );
-        Assert.Equal(id, (string?)Assert.Single(answer!["events"]!.AsArray())!["event"]);
-        var (empty, _) = await page.CallAsync("Sync", new { cursor = (string)answer["cursor"]! });
+        Assert.Equal(id, (string?)Assert.Single(response!["events"]!.AsArray())!["event"]);
+        var (empty, _) = await page.CallAsync("Sync", new { cursor = (string)response["cursor"]! });
         Assert.Empty(empty!["events"]!.AsArray());
         Assert.Equal(JsonValueKind.Object, empty["outcomes"]!.GetValueKind());
     }
 
     [Fact]
-    public async Task Conflict_FoundOffline_IsToldToBoth()
+    public async Task Conflict_FromAnOfflineScan_IsPushedToBothReaders()
     {
         using var campaign = await api.NewCampaignAsync();
         var (certificate, online, offline) = (
@@ -114,7 +114,7 @@ public sealed class HubTests(SharedApiFactory api)
 
         // Check in a second ticket for the offline flag case below.
         var again = await campaign.NewCertificateAsync();
-        var sure = Guid.NewGuid().ToString();
+        var offlineEventId = Guid.NewGuid().ToString();
         await pageOnline.CallAsync(
             "Scan",
             new
@@ -128,7 +128,7 @@ public sealed class HubTests(SharedApiFactory api)
         foreach (
             var (page, own, firstReader) in new[]
             {
-                (pageOnline, late, await campaign.PublicIdAsync(offline)),
+                (pageOnline, late, await campaign.GetPublicIdAsync(offline)),
                 (pageOffline, early, offline),
             }
         )
@@ -146,7 +146,7 @@ public sealed class HubTests(SharedApiFactory api)
         }
 
         // A scan flagged as offline causes a conflict even if it arrives without delay.
-        var told = await campaign.SyncAsync(
+        var syncResult = await campaign.SyncAsync(
             offline,
             new
             {
@@ -155,15 +155,17 @@ public sealed class HubTests(SharedApiFactory api)
                     new
                     {
                         certificate = again,
-                        @event = sure,
+                        @event = offlineEventId,
                         timestamp = TallyCampaign.Now,
                         offline = true,
                     },
                 },
             }
         );
-        Assert.Equal(sure, (string)(await pageOffline.NextAsync("Conflict"))["event"]!);
-        Assert.True((bool)told["events"]!.AsArray().Single(row => (string)row!["event"]! == sure)!["offline"]!);
+        Assert.Equal(offlineEventId, (string)(await pageOffline.NextAsync("Conflict"))["event"]!);
+        Assert.True(
+            (bool)syncResult["events"]!.AsArray().Single(row => (string)row!["event"]! == offlineEventId)!["offline"]!
+        );
     }
 
     [Fact]
@@ -173,7 +175,7 @@ public sealed class HubTests(SharedApiFactory api)
         var reader = await campaign.NewReaderAsync();
         await using var page = await ReaderPage.OpenAsync(api, reader);
 
-        await TallyCampaign.DataAsync(
+        await TallyCampaign.ReadDataAsync(
             await campaign.Staff.PostAsync(
                 $"/qrcode/{campaign.Slug}/save-reader/{reader}".ToUri(),
                 TallyCampaign.Json("""{"name":"Renamed","enable_tallying":true}"""),
@@ -186,10 +188,10 @@ public sealed class HubTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task Call_ThatIsWrong_IsRefusedByItsCode()
+    public async Task Call_Invalid_FailsWithAnErrorCode()
     {
         using var campaign = await api.NewCampaignAsync();
-        await using var silent = await ReaderPage.OpenAsync(
+        await using var nonTallying = await ReaderPage.OpenAsync(
             api,
             await campaign.NewReaderAsync(new { name = "Silent" })
         );
@@ -197,12 +199,12 @@ public sealed class HubTests(SharedApiFactory api)
 
         Assert.StartsWith(
             "reader_not_tallying: ",
-            (await silent.CallAsync("Sync", new { })).Error,
+            (await nonTallying.CallAsync("Sync", new { })).Error,
             StringComparison.Ordinal
         );
         Assert.StartsWith(
             "reader_not_tallying: ",
-            (await silent.CallAsync("Scan", Scan())).Error,
+            (await nonTallying.CallAsync("Scan", Scan())).Error,
             StringComparison.Ordinal
         );
         Assert.StartsWith(
@@ -230,7 +232,7 @@ public sealed class HubTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task Message_TooLargeOrMalformed_EndsTheConnectionByItsCode()
+    public async Task Message_TooLargeOrMalformed_ClosesTheConnectionWithAnErrorCode()
     {
         using var campaign = await api.NewCampaignAsync();
         await using var other = await ReaderPage.OpenAsync(api, await campaign.NewReaderAsync());
@@ -242,11 +244,11 @@ public sealed class HubTests(SharedApiFactory api)
         );
         Assert.StartsWith("malformed: ", await SendUntilClosedAsync("nonsense"), StringComparison.Ordinal);
 
-        var (answer, _) = await other.CallAsync(
+        var (response, _) = await other.CallAsync(
             "Sync",
             new { events = Array.Empty<object>(), padding = new string('x', (1 << 20) - 1_000) }
         );
-        Assert.NotNull(answer);
+        Assert.NotNull(response);
 
         // Uses a raw WebSocket, because a SignalR client cannot send such records.
         async Task<string> SendUntilClosedAsync(string record)
@@ -256,7 +258,9 @@ public sealed class HubTests(SharedApiFactory api)
                 .Server.CreateWebSocketClient()
                 .ConnectAsync(new Uri($"ws://localhost/hubs/readers?reader={await campaign.NewReaderAsync()}"), stop);
             await socket.SendAsync(
-                Encoding.UTF8.GetBytes($$"""{"protocol":"json","version":1}{{End}}{{record}}{{End}}"""),
+                Encoding.UTF8.GetBytes(
+                    $$"""{"protocol":"json","version":1}{{RecordSeparator}}{{record}}{{RecordSeparator}}"""
+                ),
                 WebSocketMessageType.Text,
                 endOfMessage: true,
                 stop
@@ -272,7 +276,7 @@ public sealed class HubTests(SharedApiFactory api)
 
             return (string)
                 received
-                    .Split(End, StringSplitOptions.RemoveEmptyEntries)
+                    .Split(RecordSeparator, StringSplitOptions.RemoveEmptyEntries)
                     .Select(message => JsonNode.Parse(message)!)
                     .Single(message => (int?)message["type"] == 7)["error"]!;
         }
@@ -281,7 +285,7 @@ public sealed class HubTests(SharedApiFactory api)
     [Theory]
     [InlineData(true, -600)]
     [InlineData(false, 0)]
-    public async Task Scan_BeforeOlderOnes_SaysThatTheyFollow(bool more, int expected)
+    public async Task Scan_WithTheMoreFlag_PreservesTheTimesOfOlderScansSentLater(bool more, int expected)
     {
         using var campaign = await api.NewCampaignAsync();
         var (certificate, reader) = (await campaign.NewCertificateAsync(), await campaign.NewLegacyReaderAsync());
@@ -300,12 +304,12 @@ public sealed class HubTests(SharedApiFactory api)
                 more,
             }
         );
-        var (answer, _) = await page.CallAsync(
+        var (response, _) = await page.CallAsync(
             "Sync",
             new { events = new[] { TallyCampaign.Scan(certificate, older, now - 600) }, now = TallyCampaign.Now }
         );
 
-        var tallied = answer!["events"]!.AsArray().Single(e => (string?)e!["event"] == older);
+        var tallied = response!["events"]!.AsArray().Single(e => (string?)e!["event"] == older);
         Assert.Equal(now + expected, (double)tallied!["timestamp"]!, tolerance: 60);
     }
 
@@ -313,7 +317,7 @@ public sealed class HubTests(SharedApiFactory api)
     [Theory]
     [InlineData(HttpTransportType.ServerSentEvents)]
     [InlineData(HttpTransportType.LongPolling)]
-    public async Task Page_WithoutWebSockets_IsAnsweredToo(HttpTransportType transport)
+    public async Task Sync_OverAFallbackTransport_Succeeds(HttpTransportType transport)
     {
         using var campaign = await api.NewCampaignAsync();
         var reader = await campaign.NewReaderAsync();
@@ -324,17 +328,17 @@ public sealed class HubTests(SharedApiFactory api)
             .Build();
         await page.StartAsync(TestContext.Current.CancellationToken);
 
-        var answer = await page.InvokeAsync<JsonElement>(
+        var response = await page.InvokeAsync<JsonElement>(
             "Sync",
             new { events = Array.Empty<object>() },
             TestContext.Current.CancellationToken
         );
 
-        Assert.False(answer.GetProperty("more").GetBoolean());
+        Assert.False(response.GetProperty("more").GetBoolean());
     }
 
     [Fact]
-    public async Task Connect_AsAStranger_IsRefused()
+    public async Task Connect_WithAnUnknownOrExpiredReader_IsRejected()
     {
         using var campaign = await api.NewCampaignAsync();
         var expired = await campaign.NewReaderAsync(new { enable_tallying = true, validity_end = "2020-01-01" });
@@ -345,11 +349,11 @@ public sealed class HubTests(SharedApiFactory api)
 
         async Task ShouldRefuseAsync(string query, HttpStatusCode status, string code)
         {
-            using var answer = await campaign.Page.GetAsync(
+            using var response = await campaign.Page.GetAsync(
                 $"/hubs/readers{query}".ToUri(),
                 TestContext.Current.CancellationToken
             );
-            await answer.ShouldBeProblemAsync(status, code);
+            await response.ShouldBeProblemAsync(status, code);
         }
     }
 }

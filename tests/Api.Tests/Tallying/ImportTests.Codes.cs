@@ -12,8 +12,8 @@ public sealed partial class ImportTests
     [InlineData("5163", 313.2, 612)]
     public void LabelFormat_LastLabel_LiesWithinHalfAMillimetreOfTheTemplate(string name, double left, double top)
     {
-        var format = LabelFormat.Named(name);
-        var label = format.PlaceOf(format.PerSheet - 1);
+        var format = LabelFormat.GetByName(name);
+        var label = format.GetLabelBounds(format.PerSheet - 1);
         Assert.InRange(double.Hypot(label.X - left, label.Y - top) / LabelFormat.PointsPerMillimetre, 0, 0.5);
     }
 
@@ -27,27 +27,27 @@ public sealed partial class ImportTests
     public async Task PrintCodes_BadQuery_IsRefused(string query, HttpStatusCode status, string code)
     {
         await _campaign.NewCertificateAsync();
-        using var answer = await _campaign.Staff.GetAsync(Route($"codes.pdf?{query}"), Stop);
-        await answer.ShouldBeProblemAsync(status, code);
+        using var response = await _campaign.Staff.GetAsync(Route($"codes.pdf?{query}"), Stop);
+        await response.ShouldBeProblemAsync(status, code);
     }
 
     [Theory]
     [InlineData("Your code", HttpStatusCode.Conflict, "no_mail_server")]
     [InlineData("Your code\r\nBcc: eve@example.org", HttpStatusCode.BadRequest, "invalid")]
-    public async Task SendCodes_WithoutMailServerOrWithABadSubject_OrdersNothing(
+    public async Task SendCodes_WithoutMailServerOrWithABadSubject_QueuesNothing(
         string subject,
         HttpStatusCode status,
         string code
     )
     {
         await ImportAsync("Name;Email\nAda;ada@example.org");
-        using var answer = await _campaign.Staff.PostAsJsonAsync(
+        using var response = await _campaign.Staff.PostAsJsonAsync(
             Route("mailing"),
             new { subject, text = "Hello" },
             Stop
         );
 
-        await answer.ShouldBeProblemAsync(status, code);
+        await response.ShouldBeProblemAsync(status, code);
         Assert.Equal(
             1,
             (int)(await _campaign.Staff.GetFromJsonAsync<JsonNode>(Route("mailing"), Stop))!["counts"]!["unsent"]!
@@ -56,24 +56,24 @@ public sealed partial class ImportTests
     }
 
     [Fact]
-    public async Task ImportAndPrint_WhileTooManyWait_AreRefused()
+    public async Task ImportAndPrint_WhenTheQueueIsFull_ReturnBusy()
     {
-        var turns = Enumerable
+        var leases = Enumerable
             .Range(0, 13)
-            .Select(_ => api.Services.GetRequiredService<BulkLimiter>().EnterAsync(rows: 0, Stop))
+            .Select(_ => api.Services.GetRequiredService<BulkLimiter>().AcquireAsync(rows: 0, Stop))
             .ToList();
-        var answers = await Task.WhenAll(
+        var responses = await Task.WhenAll(
             PostAsync(new StringContent("Name\nAda"), ""),
             PostAsync(new StringContent("Name\nAda"), "preview=true"),
             _campaign.Staff.GetAsync(Route("codes.pdf"), Stop)
         );
-        foreach (var turn in turns)
+        foreach (var lease in leases)
         {
-            (await turn).Dispose();
+            (await lease).Dispose();
         }
 
         await Task.WhenAll(
-            answers.Select(answer => answer.ShouldBeProblemAsync(HttpStatusCode.ServiceUnavailable, "busy"))
+            responses.Select(response => response.ShouldBeProblemAsync(HttpStatusCode.ServiceUnavailable, "busy"))
         );
         Assert.Equal("1 new", await ImportAsync("Name\nAda"));
     }

@@ -16,18 +16,18 @@ public sealed partial class ImportTests
     [Fact]
     public async Task Import_OneCellInTheLastRow_IsRefusedAndSaysWhere()
     {
-        using var answer = await PostAsync(new ByteArrayContent(Samples.Read("import/far-cell.xlsx")), "");
+        using var response = await PostAsync(new ByteArrayContent(Samples.Read("import/far-cell.xlsx")), "");
 
-        var problem = await answer.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "too_large");
+        var problem = await response.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "too_large");
         Assert.Contains("row 1048576 and column AMJ", (string?)problem["detail"], StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task Import_FormattedOutToTheLastColumn_IsImported()
     {
-        using var answer = await PostAsync(new ByteArrayContent(Samples.Read("import/format-to-xfd.xlsx")), "");
+        using var response = await PostAsync(new ByteArrayContent(Samples.Read("import/format-to-xfd.xlsx")), "");
 
-        Assert.Equal("1 new", await SummaryAsync(answer));
+        Assert.Equal("1 new", await SummaryAsync(response));
     }
 
     [Fact]
@@ -35,9 +35,12 @@ public sealed partial class ImportTests
     {
         const string LastRow = """<row r="1048576"><c r="XFD1048576" s="0"/></row>""";
 
-        using var answer = await PostAsync(await WorkbookAsync(SheetPart, SheetOf(HeaderRow + AdaRow + LastRow)), "");
+        using var response = await PostAsync(
+            await WorkbookAsync(SheetPart, BuildSheet(HeaderRow + AdaRow + LastRow)),
+            ""
+        );
 
-        Assert.Equal("1 new", await SummaryAsync(answer));
+        Assert.Equal("1 new", await SummaryAsync(response));
     }
 
     [Theory]
@@ -63,9 +66,9 @@ public sealed partial class ImportTests
             end,
         ];
 
-        using var answer = await PostAsync(await WorkbookAsync(SheetPart, SheetOf(rows)), "");
+        using var response = await PostAsync(await WorkbookAsync(SheetPart, BuildSheet(rows)), "");
 
-        await answer.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "too_large");
+        await response.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "too_large");
     }
 
     [Fact]
@@ -74,9 +77,9 @@ public sealed partial class ImportTests
         var formats = new StringBuilder().Insert(0, "<xf/>", 2_000_000);
         var styles = $"<styleSheet {Namespace}><cellXfs>{formats}</cellXfs></styleSheet>";
 
-        using var answer = await PostAsync(await WorkbookAsync("xl/styles.xml", styles), "");
+        using var response = await PostAsync(await WorkbookAsync("xl/styles.xml", styles), "");
 
-        await answer.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "too_large");
+        await response.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "too_large");
     }
 
     [Fact]
@@ -85,9 +88,9 @@ public sealed partial class ImportTests
         var runs = new StringBuilder().Insert(0, $"<t>{new string('x', 60)}</t><si/>", 5_000);
         var strings = $"<sst {Namespace}><si><t>Name</t></si><si><t>Ada</t></si><si>{runs}</si></sst>";
 
-        using var answer = await PostAsync(await WorkbookAsync("xl/sharedStrings.xml", strings), "");
+        using var response = await PostAsync(await WorkbookAsync("xl/sharedStrings.xml", strings), "");
 
-        await answer.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "too_large");
+        await response.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "too_large");
     }
 
     [Fact]
@@ -101,13 +104,13 @@ public sealed partial class ImportTests
         using var file = new MemoryStream();
         book.SaveAs(file);
 
-        using var answer = await PostAsync(new ByteArrayContent(file.ToArray()), "");
+        using var response = await PostAsync(new ByteArrayContent(file.ToArray()), "");
 
-        Assert.Equal("1 new", await SummaryAsync(answer));
+        Assert.Equal("1 new", await SummaryAsync(response));
     }
 
     [Fact]
-    public async Task Read_CallerLeavesWhileTheFileIsParsed_Stops()
+    public async Task Read_CancelledDuringParsing_Stops()
     {
         using var caller = new CancellationTokenSource();
         var charset = new Charset(new SignallingEncoding(caller.Cancel));
@@ -117,7 +120,7 @@ public sealed partial class ImportTests
         );
     }
 
-    private static string[] SheetOf(params string[] rows) =>
+    private static string[] BuildSheet(params string[] rows) =>
         [$"<worksheet {Namespace}><sheetData>", .. rows, "</sheetData></worksheet>"];
 
     /// <summary>

@@ -68,7 +68,7 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         Assert.Equal("2 unchanged, 1 cancelled", await ImportAsync(file, charset: charset));
         Assert.Equal(
             ["Léo Müller|Plein|zoe@example.org|12", "Zoé Müller|Plein|zoe@example.org|11"],
-            (await PeopleAsync()).Select(TextOf)
+            (await PeopleAsync()).Select(JoinFields)
         );
     }
 
@@ -83,10 +83,10 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
     )]
     [InlineData("Nom adhérent;Prénom adhérent;Nom payeur;Prénom payeur\nRoy;Ada;Li;Bob", "Ada Roy")]
     [InlineData("Nom participant;Supprimé;Statut du billet\nAda;Non;Payé\nBob;Oui;Payé", "Ada")]
-    public async Task Import_ColumnsOfOtherShops_GiveACodeOnlyToWhoAttends(string file, string person)
+    public async Task Import_ColumnsOfOtherShops_CreatesTicketsOnlyForValidOrders(string file, string person)
     {
         await ImportAsync(file);
-        Assert.Equal([person], (await PeopleAsync()).Select(TextOf));
+        Assert.Equal([person], (await PeopleAsync()).Select(JoinFields));
     }
 
     [Fact]
@@ -118,11 +118,14 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         using var file = new MemoryStream();
         book.SaveAs(file);
 
-        using var answer = await PostAsync(new ByteArrayContent(file.ToArray()), "keep=5&format=xlsx");
+        using var response = await PostAsync(new ByteArrayContent(file.ToArray()), "keep=5&format=xlsx");
 
         var ada = Assert.Single(await PeopleAsync());
-        Assert.Equal(("Ada|123456789012345|007", "2036-04-04 00:00"), (TextOf(ada), Local(ada.ValidityEnd)));
-        using var refused = new XLWorkbook(await answer.Content.ReadAsStreamAsync(Stop));
+        Assert.Equal(
+            ("Ada|123456789012345|007", "2036-04-04 00:00"),
+            (JoinFields(ada), FormatLocalTime(ada.ValidityEnd))
+        );
+        using var refused = new XLWorkbook(await response.Content.ReadAsStreamAsync(Stop));
         Assert.Equal(
             "5|The name is missing.|||2||=1+1",
             string.Join('|', refused.Worksheet(1).Row(2).Cells(1, 7).Select(cell => cell.GetString()))
@@ -142,7 +145,7 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
             end is null ? "1 refused, line 2 date_invalid" : "1 new",
             await ImportAsync($"Name;Valid until\nAda;{date}", query)
         );
-        Assert.Equal(end, Local((await PeopleAsync()).SingleOrDefault()?.ValidityEnd));
+        Assert.Equal(end, FormatLocalTime((await PeopleAsync()).SingleOrDefault()?.ValidityEnd));
     }
 
     [Fact]
@@ -156,7 +159,7 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         );
 
     [Fact]
-    public async Task Import_AgainWithMoreColumns_KeepsTheCertificateAndWhatTheFileLacks()
+    public async Task Import_AgainWithOtherColumns_KeepsTheCertificateAndOmittedFields()
     {
         await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => ImportAsync("Zoé Roy;12", "columns=name:1&keep=2")));
         var id = Assert.Single(await PeopleAsync()).Id;
@@ -169,7 +172,10 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         Assert.Equal("1 updated, line 2 renamed", await ImportAsync("Name;Ticket #\nAda Roy;7"));
         Assert.Equal("1 new, line 2 namesake", await ImportAsync("Name;Email\nAda Roy;namesake@example.org"));
 
-        Assert.Equal("Ada Roy|12|zoe@example.org|7", TextOf((await PeopleAsync()).Single(person => person.Id == id)));
+        Assert.Equal(
+            "Ada Roy|12|zoe@example.org|7",
+            JoinFields((await PeopleAsync()).Single(person => person.Id == id))
+        );
     }
 
     [Theory]
@@ -184,7 +190,7 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
     }
 
     [Fact]
-    public async Task Import_AfterRevocations_UpdatesTheReplacementAndRevivesNobody()
+    public async Task Import_AfterRevocations_UpdatesTheReplacementAndKeepsRevokedTicketsRevoked()
     {
         await ImportAsync("Name;Ticket #\nAda;1\nBob;2\nCy;");
         var people = await PeopleAsync();
@@ -204,7 +210,7 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
     }
 
     [Fact]
-    public async Task Import_TicketCancelledSince_IsRevokedOnlyWhenAsked()
+    public async Task Import_TicketCancelledLater_IsRevokedOnlyOnRequest()
     {
         const string Later = "Name;Status\nAda;refunded\nBob;cancelled\nBob;paid";
         await ImportAsync("Name\nAda\nBob");
@@ -226,21 +232,21 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
     [InlineData("Name\nAda", "dates=7", "invalid")]
     public async Task Import_BadFileOrQuery_IsRefused(string file, string query, string code)
     {
-        using var answer = await PostAsync(Answers.Encode(file, "text/csv", "windows-1251"), query);
-        await answer.ShouldBeProblemAsync(HttpStatusCode.BadRequest, code);
+        using var response = await PostAsync(HttpTestExtensions.Encode(file, "text/csv", "windows-1251"), query);
+        await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, code);
     }
 
     [Fact]
     public async Task ImportMembers_GoodAndWrongRows_StoresTheGoodOnes()
     {
-        using var file = Answers.Encode(
+        using var file = HttpTestExtensions.Encode(
             "Nom;N° d’adhérent;N° étudiant\nLefèvre;1\u00a0001;\nRoy;1 001;5\nDurand;;\nPetit;;5",
             "text/csv",
             "windows-1252"
         );
-        using var answer = await _campaign.Staff.PostAsync("/api/print/members/import".ToUri(), file, Stop);
+        using var response = await _campaign.Staff.PostAsync("/api/print/members/import".ToUri(), file, Stop);
 
-        Assert.Equal("2 accepted, 2 refused, line 3 duplicate, line 4 number_missing", await SummaryAsync(answer));
+        Assert.Equal("2 accepted, 2 refused, line 3 duplicate, line 4 number_missing", await SummaryAsync(response));
 
         // The union number is kept, and a row-number column is not mistaken for it.
         foreach (
@@ -260,13 +266,13 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         );
     }
 
-    private static string TextOf(Holder person) =>
+    private static string JoinFields(Holder person) =>
         string.Join('|', person.Data.Concat(person.Metadata).Select(entry => entry.Value));
 
-    private static async Task<string> SummaryAsync(HttpResponseMessage answer)
+    private static async Task<string> SummaryAsync(HttpResponseMessage response)
     {
-        var report = await answer.ReadJsonAsync();
-        Assert.True(answer.IsSuccessStatusCode, report.ToJsonString());
+        var report = await response.ReadJsonAsync();
+        Assert.True(response.IsSuccessStatusCode, report.ToJsonString());
         var counts = report["counts"]!.AsObject().Select(count => $"{count.Value} {count.Key}");
         var rows = report["refused"]!
             .AsArray()
@@ -275,9 +281,9 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         return string.Join(", ", counts.Concat(rows));
     }
 
-    private string? Local(DateTimeOffset? time) =>
+    private string? FormatLocalTime(DateTimeOffset? time) =>
         time is { } known
-            ? $"{api.Services.GetRequiredService<PublicOptions>().Zone.LocalOf(known):yyyy-MM-dd HH:mm}"
+            ? $"{api.Services.GetRequiredService<PublicOptions>().Zone.ToLocalTime(known):yyyy-MM-dd HH:mm}"
             : null;
 
     private Uri Route(string path) => $"/api/campaigns/{_campaign.Slug}/{path}".ToUri();
@@ -287,8 +293,8 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
 
     private async Task<string> ImportAsync(string file, string query = "", string charset = "utf-8")
     {
-        using var answer = await PostAsync(Answers.Encode(file, "text/csv", charset), query);
-        return await SummaryAsync(answer);
+        using var response = await PostAsync(HttpTestExtensions.Encode(file, "text/csv", charset), query);
+        return await SummaryAsync(response);
     }
 
     private async Task<Holder[]> PeopleAsync() =>

@@ -10,7 +10,7 @@ public sealed class IndependentTests(SharedApiFactory api) : IDisposable
     [Theory]
     [InlineData("")]
     [InlineData("?label=1")]
-    public async Task QrCode_VerifiedWithTheKeySet_SaysWhatWasCertified(string query)
+    public async Task QrCode_VerifiedWithTheKeySet_ContainsTheCertificateClaims(string query)
     {
         using var campaign = await api.NewCampaignAsync();
         var certificate = await campaign.NewCertificateAsync(
@@ -52,7 +52,7 @@ public sealed class IndependentTests(SharedApiFactory api) : IDisposable
     }
 
     [Fact]
-    public async Task QrCode_VerifiedWithAnotherKeyOfItsId_IsRefused()
+    public async Task QrCode_VerifiedWithAWrongKeyOfTheSameId_IsRejected()
     {
         using var campaign = await api.NewCampaignAsync();
         using var other = await api.NewCampaignAsync();

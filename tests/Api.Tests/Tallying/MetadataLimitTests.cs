@@ -16,7 +16,7 @@ public sealed class MetadataLimitTests(SharedApiFactory api)
         await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.Scan(excess) } });
         foreach (var ticket in tickets.Prepend(tickets[0]).Append(tickets[0]))
         {
-            Assert.Equal("12", (string?)(await TallyCampaign.DataAsync(await ReadAsync(reader, ticket)))["seat"]);
+            Assert.Equal("12", (string?)(await TallyCampaign.ReadDataAsync(await ReadAsync(reader, ticket)))["seat"]);
         }
 
         var refused = await ReadAsync(reader.Replace("-", "", StringComparison.Ordinal), excess);
@@ -24,9 +24,9 @@ public sealed class MetadataLimitTests(SharedApiFactory api)
         Assert.Equal(HttpStatusCode.TooManyRequests, refused.StatusCode);
         Assert.InRange(refused.Headers.RetryAfter!.Delta!.Value.TotalSeconds, 1, 60);
         await TallyCampaign.ShouldRefuseAsync(refused, HttpStatusCode.TooManyRequests, "too_many_reads");
-        await TallyCampaign.DataAsync(await ReadAsync(otherReader, excess));
+        await TallyCampaign.ReadDataAsync(await ReadAsync(otherReader, excess));
         var audit = (await campaign.Staff.WaitForAuditAsync("metadata")).ToJsonString();
-        Assert.Contains(await campaign.PublicIdAsync(reader), audit, StringComparison.Ordinal);
+        Assert.Contains(await campaign.GetPublicIdAsync(reader), audit, StringComparison.Ordinal);
         Assert.DoesNotContain(reader, audit, StringComparison.Ordinal);
 
         Task<HttpResponseMessage> ReadAsync(string by, string ticket) =>

@@ -7,33 +7,33 @@ public sealed class PeerTests(SharedApiFactory api)
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Pass_OfAPhone_IsSignedForHoursAndTellsNoSecret()
+    public async Task Pass_IsSignedValidForTwelveHoursAndOmitsTheReaderSecret()
     {
         using var campaign = await api.NewCampaignAsync();
         using var phone = await Peer.OpenAsync(campaign, "Nord");
 
-        var news = await phone.ReportAsync();
+        var report = await phone.ReportAsync();
 
         using var key = ECDsa.Create();
-        key.ImportSubjectPublicKeyInfo(Convert.FromBase64String((string)news["passKey"]!), out _);
+        key.ImportSubjectPublicKeyInfo(Convert.FromBase64String((string)report["passKey"]!), out _);
         Assert.True(
             key.VerifyData(
-                Encoding.UTF8.GetBytes((string)news["pass"]!["text"]!),
-                Convert.FromBase64String((string)news["pass"]!["signature"]!),
+                Encoding.UTF8.GetBytes((string)report["pass"]!["text"]!),
+                Convert.FromBase64String((string)report["pass"]!["signature"]!),
                 HashAlgorithmName.SHA256
             )
         );
-        var pass = Said(news["pass"]!);
+        var pass = ParsePayload(report["pass"]!);
         Assert.Equal(
-            ("Nord", await campaign.PublicIdAsync(phone.Reader)),
+            ("Nord", await campaign.GetPublicIdAsync(phone.Reader)),
             ((string?)pass["name"], (string?)pass["reader"])
         );
         Assert.Equal(12 * 3600, (decimal)pass["expires"]! - (decimal)pass["issued"]!);
-        Assert.DoesNotContain(phone.Reader, news.ToJsonString(), StringComparison.Ordinal);
+        Assert.DoesNotContain(phone.Reader, report.ToJsonString(), StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Pass_ForAnothersKey_IsOfAnotherPhoneAndEndsWithItsReader()
+    public async Task Pass_ForAnotherPhonesKey_HasADifferentPhoneIdAndExpiresWithItsReader()
     {
         using var campaign = await api.NewCampaignAsync();
         using var phone = await Peer.OpenAsync(campaign, "Nord");
@@ -42,10 +42,10 @@ public sealed class PeerTests(SharedApiFactory api)
             new { enable_tallying = true, validity_end = DateTimeOffset.FromUnixTimeSeconds(end) }
         );
 
-        var issued = await TallyCampaign.DataAsync(
+        var issued = await TallyCampaign.ReadDataAsync(
             await PostAsync(campaign, "peers", thief, new { key = phone.PublicKey })
         );
-        var pass = Said(issued["pass"]!);
+        var pass = ParsePayload(issued["pass"]!);
 
         Assert.NotEqual(phone.Id, (string?)pass["phone"]);
         Assert.Equal(end, (decimal)pass["expires"]!);
@@ -61,7 +61,7 @@ public sealed class PeerTests(SharedApiFactory api)
         using var stranger = await Peer.OpenAsync(other, "Ailleurs");
 
         Assert.Empty((await stranger.ReportAsync(new { phone = south.Id, code = "strange" }))["phones"]!.AsArray());
-        var news = await north.ReportAsync(
+        var report = await north.ReportAsync(
             new
             {
                 phone = south.Id,
@@ -70,8 +70,8 @@ public sealed class PeerTests(SharedApiFactory api)
             }
         );
 
-        Assert.Equal(south.Id, (string?)Assert.Single(news["phones"]!.AsArray()));
-        var reader = await campaign.PublicIdAsync(north.Reader);
+        Assert.Equal(south.Id, (string?)Assert.Single(report["phones"]!.AsArray()));
+        var reader = await campaign.GetPublicIdAsync(north.Reader);
         Assert.Equal(
             $$"""[{"phone":"{{north.Id}}","code":"mine","answers":"yours","reader":"{{reader}}"}]""",
             (await south.ReportAsync())["calls"]!.ToJsonString()
@@ -80,7 +80,7 @@ public sealed class PeerTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task Directory_FloodedByOneReader_StillIntroducesTheOtherDoorsAndCarriesTheirCalls()
+    public async Task Directory_FloodedByOneReader_StillListsOtherPhonesAndDeliversTheirCalls()
     {
         using var campaign = await api.NewCampaignAsync();
         var doors = new List<Peer>();
@@ -96,10 +96,10 @@ public sealed class PeerTests(SharedApiFactory api)
             await invented.ReportAsync(new { phone = doors[0].Id, code = "noise" });
         }
 
-        var news = await doors[1].ReportAsync(new { phone = doors[0].Id, code = "honest" });
+        var report = await doors[1].ReportAsync(new { phone = doors[0].Id, code = "honest" });
         var calls = (await doors[0].ReportAsync())["calls"]!.AsArray();
 
-        var proposed = news["phones"]!.AsArray().Select(phone => (string?)phone).ToList();
+        var proposed = report["phones"]!.AsArray().Select(phone => (string?)phone).ToList();
         Assert.Multiple(
             () => Assert.Contains(calls, call => (string?)call!["code"] == "honest"),
             () => Assert.InRange(calls.Count, 1, 1 + 4),
@@ -120,7 +120,7 @@ public sealed class PeerTests(SharedApiFactory api)
     [InlineData("relay", """{"passes":[]}""")]
     [InlineData("relay", """{"passes":[{"text":null,"signature":""}],"scans":[]}""")]
     [InlineData("relay", """{"passes":[],"scans":[MANY null]}""")]
-    public async Task Body_ThatIsWrong_IsRefused(string route, string body)
+    public async Task Request_WithAnInvalidBody_IsRejected(string route, string body)
     {
         using var campaign = await api.NewCampaignAsync();
         using var p256 = ECDsa.Create(ECCurve.NamedCurves.nistP256);
@@ -131,17 +131,17 @@ public sealed class PeerTests(SharedApiFactory api)
             .Replace("P256", Convert.ToBase64String(p256.ExportSubjectPublicKeyInfo()))
             .Replace("P384", Convert.ToBase64String(p384.ExportSubjectPublicKeyInfo()));
 
-        var answer = await campaign.Page.PostAsync(
+        var response = await campaign.Page.PostAsync(
             $"/pointage/{route}?uuid={await campaign.NewReaderAsync()}".ToUri(),
             TallyCampaign.Json(json.ToString()),
             Cancel
         );
 
-        await TallyCampaign.ShouldRefuseAsync(answer, HttpStatusCode.BadRequest, "invalid");
+        await TallyCampaign.ShouldRefuseAsync(response, HttpStatusCode.BadRequest, "invalid");
     }
 
     [Fact]
-    public async Task Relay_ScansOfTwoDoors_CountOnceInTheirOrderAndTheirReadersNames()
+    public async Task Relay_ScansOfTwoReaders_CountOnceInTimeOrderUnderTheOriginalReaders()
     {
         using var campaign = await api.NewCampaignAsync();
         using var north = await Peer.OpenLegacyAsync(campaign, "Nord", ReaderDirection.Entry);
@@ -153,19 +153,19 @@ public sealed class PeerTests(SharedApiFactory api)
 
         var outcomes = await carrier.RelayAsync([south.Pass, north.Pass], scans);
 
-        Assert.Equal(["first", "left", "first"], scans.Select(scan => (string?)outcomes[EventOf(scan)]));
+        Assert.Equal(["first", "left", "first"], scans.Select(scan => (string?)outcomes[GetEventId(scan)]));
         Assert.Equal(outcomes.ToJsonString(), (await south.RelayAsync([south.Pass, north.Pass], scans)).ToJsonString());
         var log = (
             await campaign.SyncAsync(
                 north.Reader,
-                new { events = new[] { TallyCampaign.Scan(ada, EventOf(scans[0]), now - 10) } }
+                new { events = new[] { TallyCampaign.Scan(ada, GetEventId(scans[0]), now - 10) } }
             )
         )["events"]!.AsArray();
         Assert.Equal(["Nord", "Sud", "Nord"], log.Select(row => (string?)row!["reader_name"]));
         Assert.Equal(now - 30, (double)log[0]!["timestamp"]!, precision: 2);
 
         // A relayed scan does not count as contact with the reader that made it.
-        var contacts = await UntilAsync(
+        var contacts = await WaitForTextAsync(
             async () =>
                 (
                     await campaign.Page.GetFromJsonAsync<JsonNode>($"/pointage/readers?uuid={north.Reader}", Cancel)
@@ -187,12 +187,12 @@ public sealed class PeerTests(SharedApiFactory api)
 
         var outcomes = await carrier.RelayAsync([north.Pass], scans);
 
-        Assert.Equal(["first", "absent"], scans.Select(scan => (string?)outcomes[EventOf(scan)]));
-        Assert.Equal("entry", (string?)Said(north.Pass)["direction"]);
+        Assert.Equal(["first", "absent"], scans.Select(scan => (string?)outcomes[GetEventId(scan)]));
+        Assert.Equal("entry", (string?)ParsePayload(north.Pass)["direction"]);
     }
 
     [Fact]
-    public async Task Relay_WhatNoPassVouchesFor_IsLeftOutAndHoldsUpNothing()
+    public async Task Relay_ScansWithoutAValidPass_AreSkippedWithoutBlockingOthers()
     {
         using var campaign = await api.NewCampaignAsync();
         using var other = await api.NewCampaignAsync();
@@ -203,7 +203,7 @@ public sealed class PeerTests(SharedApiFactory api)
         var now = TallyCampaign.Now;
         var genuine = north.Sign(ada, now - 5);
         var changed = north.Sign(ada, now - 9);
-        var ownPass = Said(north.Pass);
+        var ownPass = ParsePayload(north.Pass);
         changed["text"] = ((string)changed["text"]!).Replace("seen", "exit", StringComparison.Ordinal);
         ownPass["key"] = forger.PublicKey;
         ownPass["expires"] = now + 1e6;
@@ -230,12 +230,12 @@ public sealed class PeerTests(SharedApiFactory api)
             ]
         );
 
-        Assert.Equal($$"""{"{{EventOf(genuine)}}":"first"}""", outcomes.ToJsonString());
+        Assert.Equal($$"""{"{{GetEventId(genuine)}}":"first"}""", outcomes.ToJsonString());
         Assert.Single((await campaign.SyncAsync(north.Reader, new { }))["events"]!.AsArray());
     }
 
     [Fact]
-    public async Task Relay_ScanFromBeforeItsReader_CountsAtTheReadersCreation()
+    public async Task Relay_ScanOlderThanItsReader_IsClampedToTheReadersCreationTime()
     {
         using var campaign = await api.NewCampaignAsync();
         var before = TallyCampaign.Now;
@@ -245,16 +245,16 @@ public sealed class PeerTests(SharedApiFactory api)
 
         var logged = Assert.Single((await campaign.SyncAsync(north.Reader, new { }))["events"]!.AsArray())!;
         Assert.InRange((double)logged["timestamp"]!, before, TallyCampaign.Now);
-        Assert.Equal((decimal)logged["timestamp"]!, (decimal?)Said(north.Pass)["notBefore"]);
+        Assert.Equal((decimal)logged["timestamp"]!, (decimal?)ParsePayload(north.Pass)["notBefore"]);
     }
 
     [Fact]
-    public async Task Reader_ThatWasEnded_GetsNoPassIsNamedToOthersAndItsScansWait()
+    public async Task Reader_WhenEnded_GetsNoPassIsListedAsRevokedAndItsScansWaitUntilReopened()
     {
         using var campaign = await api.NewCampaignAsync();
         using var lost = await Peer.OpenAsync(campaign, "Perdu");
         using var carrier = await Peer.OpenAsync(campaign, "Nord");
-        var id = await campaign.PublicIdAsync(lost.Reader);
+        var id = await campaign.GetPublicIdAsync(lost.Reader);
         var scan = lost.Sign(await campaign.NewCertificateAsync(), TallyCampaign.Now);
 
         using var ended = await campaign.Staff.PostAsync(
@@ -269,11 +269,11 @@ public sealed class PeerTests(SharedApiFactory api)
             HttpStatusCode.Forbidden,
             "reader_expired"
         );
-        Assert.Equal("reader_ended", (string?)(await carrier.RelayAsync([lost.Pass], [scan]))[EventOf(scan)]);
+        Assert.Equal("reader_ended", (string?)(await carrier.RelayAsync([lost.Pass], [scan]))[GetEventId(scan)]);
         Assert.Equal(
             $"[\"{id}\"]",
-            await UntilAsync(
-                async () => Said((await carrier.ReportAsync())["revocations"]!)["readers"]!.ToJsonString(),
+            await WaitForTextAsync(
+                async () => ParsePayload((await carrier.ReportAsync())["revocations"]!)["readers"]!.ToJsonString(),
                 id
             )
         );
@@ -284,13 +284,13 @@ public sealed class PeerTests(SharedApiFactory api)
             Cancel
         );
         reopened.EnsureSuccessStatusCode();
-        Assert.Equal("first", (string?)(await carrier.RelayAsync([lost.Pass], [scan]))[EventOf(scan)]);
+        Assert.Equal("first", (string?)(await carrier.RelayAsync([lost.Pass], [scan]))[GetEventId(scan)]);
     }
 
     [Theory]
     [InlineData("peers")]
     [InlineData("relay")]
-    public async Task Reader_ThatOnlyVerifies_TakesNoPart(string route)
+    public async Task Reader_WithoutTallying_IsForbidden(string route)
     {
         using var campaign = await api.NewCampaignAsync();
         var reader = await campaign.NewReaderAsync(new { enable_tallying = false });
@@ -302,23 +302,23 @@ public sealed class PeerTests(SharedApiFactory api)
         );
     }
 
-    private static async Task<string> UntilAsync(Func<Task<string>> ask, string part)
+    private static async Task<string> WaitForTextAsync(Func<Task<string>> fetch, string part)
     {
-        var answer = "";
+        var response = "";
         await Eventually.TrueAsync(
             async () =>
             {
-                answer = await ask();
-                return answer.Contains(part, StringComparison.Ordinal);
+                response = await fetch();
+                return response.Contains(part, StringComparison.Ordinal);
             },
-            () => $"{part} is not in {answer}"
+            () => $"{part} is not in {response}"
         );
-        return answer;
+        return response;
     }
 
-    private static JsonNode Said(JsonNode signed) => JsonNode.Parse((string)signed["text"]!)!;
+    private static JsonNode ParsePayload(JsonNode signed) => JsonNode.Parse((string)signed["text"]!)!;
 
-    private static string EventOf(JsonNode scan) => (string)Said(scan)["event"]!;
+    private static string GetEventId(JsonNode scan) => (string)ParsePayload(scan)["event"]!;
 
     private static Task<HttpResponseMessage> PostAsync(
         TallyCampaign campaign,
@@ -338,7 +338,7 @@ public sealed class PeerTests(SharedApiFactory api)
 
         public JsonNode Pass { get; private set; } = null!;
 
-        public string Id => (string)Said(Pass)["phone"]!;
+        public string Id => (string)ParsePayload(Pass)["phone"]!;
 
         public static async Task<Peer> OpenAsync(TallyCampaign campaign, string name, string direction = "entry")
         {
@@ -364,11 +364,15 @@ public sealed class PeerTests(SharedApiFactory api)
         }
 
         public async Task<JsonNode> ReportAsync(params object[] calls) =>
-            await TallyCampaign.DataAsync(await PostAsync(campaign, "peers", reader, new { key = PublicKey, calls }));
+            await TallyCampaign.ReadDataAsync(
+                await PostAsync(campaign, "peers", reader, new { key = PublicKey, calls })
+            );
 
         public async Task<JsonNode> RelayAsync(JsonNode?[] passes, JsonNode?[] scans)
         {
-            var data = await TallyCampaign.DataAsync(await PostAsync(campaign, "relay", reader, new { passes, scans }));
+            var data = await TallyCampaign.ReadDataAsync(
+                await PostAsync(campaign, "relay", reader, new { passes, scans })
+            );
             return data["outcomes"]!;
         }
 

@@ -4,7 +4,7 @@ namespace Actors.Api.Tests.Tallying;
 public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
 {
     [Fact]
-    public async Task Sync_TwoReaders_LearnWhatTheOtherSaw()
+    public async Task Sync_TwoReaders_ReceiveEachOthersScans()
     {
         using var campaign = await api.NewCampaignAsync();
         var certificate = await campaign.NewCertificateAsync();
@@ -25,7 +25,7 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
         var outcome = again["outcomes"]![second]!;
         Assert.Equal("duplicate", (string?)outcome["outcome"]);
         Assert.Equal(
-            (first, await campaign.PublicIdAsync(north), "North"),
+            (first, await campaign.GetPublicIdAsync(north), "North"),
             (
                 (string)outcome["first"]!["event"]!,
                 (string)outcome["first"]!["reader"]!,
@@ -41,15 +41,15 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
         Assert.False((bool)again["more"]!);
 
         // Syncing from a cursor returns only newer events, including those of the other reader.
-        var news = await campaign.SyncAsync(north, new { since = (string)seen["timestamp"]! });
-        Assert.Equal([second], news["events"]!.AsArray().Select(e => (string)e!["event"]!));
+        var delta = await campaign.SyncAsync(north, new { since = (string)seen["timestamp"]! });
+        Assert.Equal([second], delta["events"]!.AsArray().Select(e => (string)e!["event"]!));
         Assert.Empty(
-            (await campaign.SyncAsync(north, new { since = (string)news["timestamp"]! }))["events"]!.AsArray()
+            (await campaign.SyncAsync(north, new { since = (string)delta["timestamp"]! }))["events"]!.AsArray()
         );
     }
 
     [Fact]
-    public async Task Sync_OldClient_IsUnderstoodByItsNamesAndNumbers()
+    public async Task Sync_LegacyClient_CanUseOldFieldNamesAndNumericCursors()
     {
         using var campaign = await api.NewCampaignAsync();
         var (certificate, reader) = (await campaign.NewCertificateAsync(), await campaign.NewReaderAsync());
@@ -62,39 +62,39 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
             timestamp = (long)TallyCampaign.Now,
         };
 
-        var answer = await campaign.SyncAsync(reader, new { events = new[] { scan }, since = 0 });
+        var response = await campaign.SyncAsync(reader, new { events = new[] { scan }, since = 0 });
 
-        Assert.Equal(System.Text.Json.JsonValueKind.Number, answer["timestamp"]!.GetValueKind());
-        var cursor = answer["timestamp"]!.ToJsonString();
+        Assert.Equal(System.Text.Json.JsonValueKind.Number, response["timestamp"]!.GetValueKind());
+        var cursor = response["timestamp"]!.ToJsonString();
         Assert.Equal(TallyCampaign.Now, double.Parse(cursor, CultureInfo.InvariantCulture), tolerance: 60);
-        Assert.Equal(id, (string?)Assert.Single(answer["events"]!.AsArray())!["event"]);
+        Assert.Equal(id, (string?)Assert.Single(response["events"]!.AsArray())!["event"]);
         using var later = await campaign.PostSyncAsync(reader, $$"""{"events":[],"since":{{cursor}}}""");
-        Assert.Empty((await TallyCampaign.DataAsync(later))["events"]!.AsArray());
+        Assert.Empty((await TallyCampaign.ReadDataAsync(later))["events"]!.AsArray());
         using var earlier = await campaign.PostSyncAsync(
             reader,
             $$"""{"events":[],"since":{{(long)TallyCampaign.Now - 100}}}"""
         );
-        Assert.Single((await TallyCampaign.DataAsync(earlier))["events"]!.AsArray());
+        Assert.Single((await TallyCampaign.ReadDataAsync(earlier))["events"]!.AsArray());
     }
 
     [Fact]
-    public async Task Sync_OnTheOtherRoute_IsTheSame()
+    public async Task Sync_RepeatedOnTheOtherRoute_ReturnsTheSameOutcome()
     {
         using var campaign = await api.NewCampaignAsync();
         var (certificate, reader) = (await campaign.NewCertificateAsync(), await campaign.NewReaderAsync());
         var id = Guid.NewGuid();
         var body = $$"""{"events":[{"certificate":"{{certificate}}","event":"{{id}}","timestamp":1.5}]}""";
 
-        var answer = await TallyCampaign.DataAsync(
+        var response = await TallyCampaign.ReadDataAsync(
             await campaign.Page.PostAsync(
                 $"/qrcode/{campaign.Slug}/tally/{reader}".ToUri(),
                 TallyCampaign.Json(body),
                 TestContext.Current.CancellationToken
             )
         );
-        var repeated = await TallyCampaign.DataAsync(await campaign.PostSyncAsync(reader, body));
+        var repeated = await TallyCampaign.ReadDataAsync(await campaign.PostSyncAsync(reader, body));
 
-        Assert.Equal("first", (string?)answer["outcomes"]![id.ToString()]!["outcome"]);
+        Assert.Equal("first", (string?)response["outcomes"]![id.ToString()]!["outcome"]);
         Assert.Equal("first", (string?)repeated["outcomes"]![id.ToString()]!["outcome"]);
     }
 
@@ -119,24 +119,24 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
         };
         var scans = cases.Select(c => (Id: Guid.NewGuid().ToString(), c.Certificate, c.At, c.Outcome)).ToList();
 
-        var answer = await campaign.SyncAsync(
+        var response = await campaign.SyncAsync(
             reader,
             new { events = scans.Select(s => TallyCampaign.Scan(s.Certificate, s.Id, s.At)).ToArray() }
         );
 
-        Assert.All(scans, scan => Assert.Equal(scan.Outcome, (string?)answer["outcomes"]![scan.Id]!["outcome"]));
+        Assert.All(scans, scan => Assert.Equal(scan.Outcome, (string?)response["outcomes"]![scan.Id]!["outcome"]));
         Assert.Equal(
             scans.Select(s => s.Id).Order(StringComparer.Ordinal),
-            answer["events"]!.AsArray().Select(e => (string)e!["event"]!).Order(StringComparer.Ordinal)
+            response["events"]!.AsArray().Select(e => (string)e!["event"]!).Order(StringComparer.Ordinal)
         );
-        Assert.All(answer["events"]!.AsArray(), e => Assert.True((double)e!["timestamp"]! <= TallyCampaign.Now + 1));
+        Assert.All(response["events"]!.AsArray(), e => Assert.True((double)e!["timestamp"]! <= TallyCampaign.Now + 1));
     }
 
     [Theory]
     [InlineData(1, 100)]
     [InlineData(4, 400)]
     [InlineData(50, 1_000)]
-    public void FirstPart_OfManyScans_HasAHundredOfOneCertificateAtMost(int certificates, int expected)
+    public void FirstBatch_OfManyScans_HasAtMostAHundredPerCertificate(int certificates, int expected)
     {
         var ids = Enumerable.Range(0, certificates).Select(_ => Guid.NewGuid()).ToList();
         var scans = Enumerable
@@ -147,7 +147,7 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
                 ReaderTime: default
             ));
 
-        Assert.Equal(expected, Api.Tallying.TallySync.FirstPart([.. scans]).Length);
+        Assert.Equal(expected, Api.Tallying.TallySync.GetNextBatch([.. scans]).Length);
     }
 
     [Fact]
@@ -163,10 +163,10 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
             )
             .ToArray();
 
-        var answer = await campaign.SyncAsync(reader, new { events, limit = 1 });
-        Assert.Equal(10_000, answer["outcomes"]!.AsObject().Count);
-        Assert.True((bool)answer["more"]!);
-        Assert.Single(answer["events"]!.AsArray());
+        var response = await campaign.SyncAsync(reader, new { events, limit = 1 });
+        Assert.Equal(10_000, response["outcomes"]!.AsObject().Count);
+        Assert.True((bool)response["more"]!);
+        Assert.Single(response["events"]!.AsArray());
 
         var seen = new HashSet<string>(StringComparer.Ordinal);
         JsonNode? cursor = null;
@@ -221,7 +221,7 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
     [InlineData("{\"limit\":0}", "invalid")]
     [InlineData("{\"limit\":1001}", "invalid")]
     [InlineData("{\"a\":[[[[[[[[[[]]]]]]]]]]}", "invalid")]
-    public async Task Sync_BodyThatIsNone_IsRefusedInTheEnvelope(string body, string code)
+    public async Task Sync_InvalidBody_IsRefusedInTheEnvelope(string body, string code)
     {
         using var campaign = await api.NewCampaignAsync();
         await TallyCampaign.ShouldRefuseAsync(
@@ -256,10 +256,10 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
     }
 
     [Fact]
-    public async Task Sync_ReaderThatMayNot_IsRefusedInTheEnvelope()
+    public async Task Sync_UnauthorizedReader_IsRefusedInTheEnvelope()
     {
         using var campaign = await api.NewCampaignAsync();
-        var silent = await campaign.NewReaderAsync(new { name = "Silent" });
+        var nonTallying = await campaign.NewReaderAsync(new { name = "Silent" });
         var expired = await campaign.NewReaderAsync(
             new { enable_tallying = true, validity_end = "2020-01-01T00:00:00+02:00" }
         );
@@ -276,7 +276,7 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
             "reader_unknown"
         );
         await TallyCampaign.ShouldRefuseAsync(
-            await campaign.PostSyncAsync(silent, "{}"),
+            await campaign.PostSyncAsync(nonTallying, "{}"),
             HttpStatusCode.Forbidden,
             "reader_not_tallying"
         );
@@ -327,14 +327,14 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
             }
         );
 
-        using var answer = await campaign.Page.GetAsync(
+        using var response = await campaign.Page.GetAsync(
             $"/pointage/configuration?uuid={reader}".ToUri(),
             TestContext.Current.CancellationToken
         );
-        var configuration = await answer.ReadJsonAsync();
+        var configuration = await response.ReadJsonAsync();
 
         Assert.Equal(
-            $$"""{"uuid":"{{reader}}","id":"{{await campaign.PublicIdAsync(reader)}}","name":"Gate","tally":true,"readableMetadata":["seat"],"gate":null,"direction":"entry","validityStart":null,"validityEnd":"2199-12-31T23:00:00Z"}""",
+            $$"""{"uuid":"{{reader}}","id":"{{await campaign.GetPublicIdAsync(reader)}}","name":"Gate","tally":true,"readableMetadata":["seat"],"gate":null,"direction":"entry","validityStart":null,"validityEnd":"2199-12-31T23:00:00Z"}""",
             configuration["reader"]!.ToJsonString()
         );
         Assert.Equal($$"""{"slug":"{{campaign.Slug}}","name":"The fair"}""", configuration["campaign"]!.ToJsonString());
@@ -350,7 +350,7 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
     }
 
     [Fact]
-    public async Task Certificates_OfAReader_AreListedByTheirChanges()
+    public async Task Certificates_AreListedInOrderOfChange()
     {
         using var campaign = await api.NewCampaignAsync();
         var (one, two) = (
@@ -400,7 +400,7 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
         );
 
         async Task<JsonNode> GetAsync(string reader, string query) =>
-            await TallyCampaign.DataAsync(
+            await TallyCampaign.ReadDataAsync(
                 await campaign.Page.GetAsync(
                     $"/pointage/certificates?uuid={reader}{query}".ToUri(),
                     TestContext.Current.CancellationToken
@@ -413,9 +413,9 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
     {
         using var campaign = await api.NewCampaignAsync();
         var (certificate, reader) = (await campaign.NewCertificateAsync(), await campaign.NewReaderAsync());
-        var (code, _) = await campaign.LinksAsync(certificate);
+        var (code, _) = await campaign.GetLinksAsync(certificate);
 
-        var found = await TallyCampaign.DataAsync(
+        var found = await TallyCampaign.ReadDataAsync(
             await campaign.Page.GetAsync(
                 $"/pointage/code/{code.ToLowerInvariant()}?uuid={reader}".ToUri(),
                 TestContext.Current.CancellationToken
@@ -463,7 +463,7 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
             await other.NewCertificateAsync()
         );
 
-        var metadata = await TallyCampaign.DataAsync(await GetAsync(campaign.Slug, reader, certificate));
+        var metadata = await TallyCampaign.ReadDataAsync(await GetAsync(campaign.Slug, reader, certificate));
 
         Assert.Equal("""{"seat":"12"}""", metadata.ToJsonString());
         await TallyCampaign.ShouldRefuseAsync(

@@ -20,9 +20,9 @@ public sealed class ReaderCreationTests(SharedApiFactory api)
         var scan = TallyCampaign.Scan(ticket, backdated, byClockOffset ? TallyCampaign.Now : In2001);
         var now = byClockOffset ? TallyCampaign.Now + 8e8 : TallyCampaign.Now;
 
-        var answer = await campaign.SyncAsync(await campaign.NewReaderAsync(), new { events = new[] { scan }, now });
+        var response = await campaign.SyncAsync(await campaign.NewReaderAsync(), new { events = new[] { scan }, now });
 
-        Assert.Equal(honest, (string?)answer["outcomes"]![backdated]!["first"]!["event"]);
+        Assert.Equal(honest, (string?)response["outcomes"]![backdated]!["first"]!["event"]);
     }
 
     [Fact]
@@ -67,7 +67,7 @@ public sealed class ReaderCreationTests(SharedApiFactory api)
     }
 
     private static async Task SaveAgainAsync(TallyCampaign campaign, string reader) =>
-        await TallyCampaign.DataAsync(
+        await TallyCampaign.ReadDataAsync(
             await campaign.Staff.PostAsJsonAsync(
                 $"/qrcode/{campaign.Slug}/save-reader/{reader}",
                 new { enable_tallying = true },
@@ -78,7 +78,7 @@ public sealed class ReaderCreationTests(SharedApiFactory api)
     private static async Task<double> TimeOfBackdatedScanAsync(TallyCampaign campaign, string reader)
     {
         var scan = TallyCampaign.Scan(await campaign.NewCertificateAsync(), at: In2001);
-        var answer = await campaign.SyncAsync(reader, new { events = new[] { scan } });
-        return (double)Assert.Single(answer["events"]!.AsArray())!["timestamp"]!;
+        var response = await campaign.SyncAsync(reader, new { events = new[] { scan } });
+        return (double)Assert.Single(response["events"]!.AsArray())!["timestamp"]!;
     }
 }

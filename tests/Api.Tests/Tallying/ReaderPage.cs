@@ -6,7 +6,7 @@ namespace Actors.Api.Tests.Tallying;
 internal sealed class ReaderPage : IAsyncDisposable
 {
     private readonly HubClient _hub;
-    private readonly List<HubEvent> _passed = [];
+    private readonly List<HubEvent> _buffered = [];
 
     private ReaderPage(HubClient hub) => _hub = hub;
 
@@ -35,19 +35,19 @@ internal sealed class ReaderPage : IAsyncDisposable
         {
             return (ToNode(await _hub.InvokeAsync(method, Cancel, argument)), null);
         }
-        catch (HubException refused)
+        catch (HubException exception)
         {
-            return (null, refused.Message);
+            return (null, exception.Message);
         }
     }
 
     /// <summary>Returns the next push for the given method. Other pushes are buffered for later calls.</summary>
     public async Task<JsonNode> NextAsync(string method)
     {
-        if (_passed.Find(push => push.Method == method) is { } passed)
+        if (_buffered.Find(push => push.Method == method) is { } buffered)
         {
-            _passed.Remove(passed);
-            return ToNode(passed.Argument)!;
+            _buffered.Remove(buffered);
+            return ToNode(buffered.Argument)!;
         }
 
         while (true)
@@ -58,7 +58,7 @@ internal sealed class ReaderPage : IAsyncDisposable
                 return ToNode(push.Argument)!;
             }
 
-            _passed.Add(push);
+            _buffered.Add(push);
         }
     }
 

@@ -13,7 +13,7 @@ public sealed class SeedErrorTests(SharedApiFactory api)
     [InlineData("PATCH", "/qrcode/fair/save-certificate/", HttpStatusCode.MethodNotAllowed, "method_not_allowed")]
     [InlineData("GET", "/qrcode/fair/no-such-thing", HttpStatusCode.NotFound, "not_found")]
     [InlineData("POST", "/qrcode/fair/save-certificate/", HttpStatusCode.Unauthorized, "unauthenticated")]
-    public async Task Send_WhatNoRouteTakes_IsRefusedInTheEnvelope(
+    public async Task Request_RejectedByMiddleware_ReturnsTheErrorEnvelope(
         string method,
         string path,
         HttpStatusCode status,
@@ -45,9 +45,9 @@ public sealed class SeedErrorTests(SharedApiFactory api)
     public async Task Post_CompressedBodyElsewhere_IsUnsupportedAsAProblem()
     {
         using var client = api.CreateClientWith();
-        using var answer = await client.PostAsync("/api/tokens".ToUri(), Compressed(), Stop);
-        await answer.ShouldBeProblemAsync(HttpStatusCode.UnsupportedMediaType, "unsupported_type");
-        Assert.Equal(["identity"], answer.Headers.GetValues("Accept-Encoding"));
+        using var response = await client.PostAsync("/api/tokens".ToUri(), Compressed(), Stop);
+        await response.ShouldBeProblemAsync(HttpStatusCode.UnsupportedMediaType, "unsupported_type");
+        Assert.Equal(["identity"], response.Headers.GetValues("Accept-Encoding"));
     }
 
     private static ByteArrayContent Compressed() =>

@@ -8,7 +8,7 @@ public sealed class SlowCertificateTests
 
     /// <summary>A locked database simulates a silo that has just started.</summary>
     [Fact]
-    public async Task Scan_DecidedOnlyAfterItsReadersGrainGaveUp_IsAnsweredInTheSameRequest()
+    public async Task Scan_DecidedAfterTheReaderGrainTimesOut_StillReturnsItsOutcome()
     {
         var clock = new TriggerClock();
         await using var server = await ApiServer.StartAsync(
@@ -46,7 +46,7 @@ public sealed class SlowCertificateTests
         Assert.Equal("duplicate", await scanning);
 
         async Task<JsonNode> PostAsync(string path, object body) =>
-            await TallyCampaign.DataAsync(await client.PostAsJsonAsync(path, body, Cancel));
+            await TallyCampaign.ReadDataAsync(await client.PostAsJsonAsync(path, body, Cancel));
 
         async Task<string?> ScanAsync()
         {

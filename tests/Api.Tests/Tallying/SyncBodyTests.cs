@@ -15,7 +15,7 @@ public sealed class SyncBodyTests
         """;
 
     [Fact]
-    public void TryParse_BothKindsOfNames_AreRead()
+    public void TryParse_CurrentAndLegacyFieldNames_AreRead()
     {
         Assert.True(SyncBody.TryParse(Bytes(Encoding.UTF8.GetBytes(Good)), out var request, out _));
         Assert.Equal([1706137620.5m, 1_000_000_000m], request.Scans.Select(scan => Times.ToSeconds(scan.ReaderTime)));
@@ -24,7 +24,7 @@ public sealed class SyncBodyTests
     }
 
     [Fact]
-    public void TryParse_ManyDamagedBodies_EachGetsAnAnswer()
+    public void TryParse_FuzzedBodies_ReturnsARequestOrAnError()
     {
         var random = new Random(4);
         var good = Encoding.UTF8.GetBytes(Good);
@@ -71,7 +71,7 @@ public sealed class SyncBodyTests
     [InlineData("Infinity")]
     [InlineData("1,5")]
     [InlineData(" 1")]
-    public void TryParse_OtherCursors_AreRefused(string text) => Assert.False(Cursors.TryParse(text, out _));
+    public void TryParse_InvalidCursors_AreRejected(string text) => Assert.False(Cursors.TryParse(text, out _));
 
     [Fact]
     public void Format_AnyPosition_IsReadBack()
@@ -113,7 +113,7 @@ public sealed class SyncBodyTests
     [InlineData("2024-01-25T25:00:00Z")]
     [InlineData("1969-12-31")]
     [InlineData("now")]
-    public void TryParse_OtherTimes_AreRefused(string text) =>
+    public void TryParse_InvalidTimes_AreRejected(string text) =>
         Assert.False(Times.TryParse(text, TimeZoneInfo.Utc, out _));
 
     private static byte[] Damage(Random random, byte[] good)

@@ -10,12 +10,12 @@ public class TallyApi : ApiFactory
     public async Task<TallyCampaign> NewCampaignAsync()
     {
         var campaign = new TallyCampaign(this, $"c{Guid.NewGuid():N}");
-        using var answer = await campaign.Staff.PutAsJsonAsync(
+        using var response = await campaign.Staff.PutAsJsonAsync(
             $"/api/campaigns/{campaign.Slug}".ToUri(),
             new { name = "The fair" },
             TestContext.Current.CancellationToken
         );
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
         return campaign;
     }
 
@@ -23,12 +23,12 @@ public class TallyApi : ApiFactory
     public async Task<HttpClient> CreateClientWithScopesAsync(params string[] scopes)
     {
         using var admin = CreateClientWith();
-        using var answer = await admin.PostAsJsonAsync(
+        using var response = await admin.PostAsJsonAsync(
             "/api/tokens".ToUri(),
             new { name = "test", scopes },
             TestContext.Current.CancellationToken
         );
-        return CreateClientWith((string)(await answer.ReadJsonAsync())["token"]!);
+        return CreateClientWith((string)(await response.ReadJsonAsync())["token"]!);
     }
 }
 
@@ -47,12 +47,12 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
     public async Task<string> NewCertificateAsync(object? body = null)
     {
         body ??= new { data = new { name = "Ada" }, metadata = new { seat = "12", diet = "none" } };
-        var answer = await Staff.PostAsJsonAsync(
+        var response = await Staff.PostAsJsonAsync(
             $"/qrcode/{Slug}/save-certificate/".ToUri(),
             body,
             TestContext.Current.CancellationToken
         );
-        var data = await DataAsync(answer);
+        var data = await ReadDataAsync(response);
         return (string)data["uuid"]!;
     }
 
@@ -64,12 +64,12 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
             readable_metadatas = "seat, none",
             enable_tallying = true,
         };
-        var answer = await Staff.PostAsJsonAsync(
+        var response = await Staff.PostAsJsonAsync(
             $"/qrcode/{Slug}/save-reader/".ToUri(),
             body,
             TestContext.Current.CancellationToken
         );
-        var data = await DataAsync(answer);
+        var data = await ReadDataAsync(response);
         return (string)data["uuid"]!;
     }
 
@@ -87,41 +87,41 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
     }
 
     /// <summary>Returns a certificate's short code and the URL of its QR code, as staff see them.</summary>
-    public async Task<(string Code, Uri Picture)> LinksAsync(string certificate)
+    public async Task<(string Code, Uri Picture)> GetLinksAsync(string certificate)
     {
-        using var answer = await Staff.GetAsync(
+        using var response = await Staff.GetAsync(
             $"/api/campaigns/{Slug}/certificates/{certificate}".ToUri(),
             TestContext.Current.CancellationToken
         );
-        var view = await answer.ReadJsonAsync();
+        var view = await response.ReadJsonAsync();
         return ((string)view["code"]!, ((string)view["qrcodeUrl"]!).ToUri());
     }
 
     /// <summary>Returns the public ID by which other readers identify a reader.</summary>
-    public async Task<string> PublicIdAsync(string reader)
+    public async Task<string> GetPublicIdAsync(string reader)
     {
-        using var answer = await Page.GetAsync(
+        using var response = await Page.GetAsync(
             $"/pointage/configuration?uuid={reader}".ToUri(),
             TestContext.Current.CancellationToken
         );
-        return (string)(await answer.ReadJsonAsync())["reader"]!["id"]!;
+        return (string)(await response.ReadJsonAsync())["reader"]!["id"]!;
     }
 
     public async Task RevokeAsync(string certificate)
     {
-        using var answer = await Staff.PostAsync(
+        using var response = await Staff.PostAsync(
             $"/api/campaigns/{Slug}/certificates/{certificate}/revoke".ToUri(),
             content: null,
             TestContext.Current.CancellationToken
         );
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
     }
 
     public Task<HttpResponseMessage> PostSyncAsync(string reader, string json) =>
         Page.PostAsync($"/pointage/?uuid={reader}".ToUri(), Json(json), TestContext.Current.CancellationToken);
 
     public async Task<JsonNode> SyncAsync(string reader, object body) =>
-        await DataAsync(
+        await ReadDataAsync(
             await Page.PostAsJsonAsync($"/pointage/?uuid={reader}".ToUri(), body, TestContext.Current.CancellationToken)
         );
 
@@ -137,12 +137,12 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
         new(json, Encoding.UTF8, MediaTypeHeaderValue.Parse(type));
 
     /// <summary>Asserts that the response is a success envelope, and returns its <c>data</c> property.</summary>
-    public static async Task<JsonNode> DataAsync(HttpResponseMessage answer)
+    public static async Task<JsonNode> ReadDataAsync(HttpResponseMessage response)
     {
-        using (answer)
+        using (response)
         {
-            var text = await answer.Content.ReadAsStringAsync(TestContext.Current.CancellationToken);
-            Assert.True(answer.StatusCode == HttpStatusCode.OK, $"{answer.StatusCode}: {text}");
+            var text = await response.Content.ReadAsStringAsync(TestContext.Current.CancellationToken);
+            Assert.True(response.StatusCode == HttpStatusCode.OK, $"{response.StatusCode}: {text}");
             var body = JsonNode.Parse(text)!;
             Assert.Equal(0, (int)body["err"]!);
             return body["data"]!;
@@ -150,13 +150,13 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
     }
 
     /// <summary>Asserts that the response is an error envelope with the given status and code.</summary>
-    public static async Task ShouldRefuseAsync(HttpResponseMessage answer, HttpStatusCode status, string code)
+    public static async Task ShouldRefuseAsync(HttpResponseMessage response, HttpStatusCode status, string code)
     {
-        using (answer)
+        using (response)
         {
-            var text = await answer.Content.ReadAsStringAsync(TestContext.Current.CancellationToken);
-            Assert.True(answer.StatusCode == status, $"{answer.StatusCode}: {text}");
-            Assert.Equal("application/json", answer.Content.Headers.ContentType?.MediaType);
+            var text = await response.Content.ReadAsStringAsync(TestContext.Current.CancellationToken);
+            Assert.True(response.StatusCode == status, $"{response.StatusCode}: {text}");
+            Assert.Equal("application/json", response.Content.Headers.ContentType?.MediaType);
             var body = JsonNode.Parse(text)!.AsObject();
             Assert.Equal(["err", "err_class", "err_desc", "data"], body.Select(member => member.Key));
             Assert.Equal((1, code), ((int)body["err"]!, (string?)body["err_class"]));

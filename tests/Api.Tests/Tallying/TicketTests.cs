@@ -11,12 +11,12 @@ public sealed class TicketTests(SharedApiFactory api)
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task ReadersLink_WithTheUuidsThatItLists_GetsNobodysTicket()
+    public async Task ReaderLink_WithAListedUuid_CannotFetchTheTicket()
     {
         using var campaign = await api.NewCampaignAsync();
         var certificate = await campaign.NewCertificateAsync();
         var reader = await campaign.NewReaderAsync(new { enable_tallying = true, offline_roster = true });
-        var listed = await TallyCampaign.DataAsync(
+        var listed = await TallyCampaign.ReadDataAsync(
             await campaign.Page.GetAsync($"/pointage/certificates?uuid={reader}".ToUri(), Stop)
         );
         var uuid = (string)listed["certificates"]!.AsArray().Single()!["certificate"]!;
@@ -51,7 +51,7 @@ public sealed class TicketTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task ReadersLink_WithEverythingThatItIsTold_IsNoOtherReader()
+    public async Task ReaderLink_NeverReceivesAnotherReadersSecret()
     {
         using var campaign = await api.NewCampaignAsync();
         var (certificate, reader, other) = (
@@ -62,21 +62,21 @@ public sealed class TicketTests(SharedApiFactory api)
         await using var page = await ReaderPage.OpenAsync(api, reader);
         var scan = TallyCampaign.Scan(certificate, at: TallyCampaign.Now - 60);
         await campaign.SyncAsync(other, new { events = new[] { scan }, since = 0 });
-        var told = new StringBuilder();
-        told.AppendLine((await page.NextAsync("Events")).ToJsonString());
-        told.AppendLine(
+        var received = new StringBuilder();
+        received.AppendLine((await page.NextAsync("Events")).ToJsonString());
+        received.AppendLine(
             (
                 await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.Scan(certificate) }, since = "" })
             ).ToJsonString()
         );
-        told.AppendLine((await page.CallAsync("Scan", TallyCampaign.Scan(certificate))).Result!.ToJsonString());
+        received.AppendLine((await page.CallAsync("Scan", TallyCampaign.Scan(certificate))).Result!.ToJsonString());
         foreach (var path in (string[])["readers", "certificates", "configuration"])
         {
-            told.AppendLine(await campaign.Page.GetStringAsync($"/pointage/{path}?uuid={reader}".ToUri(), Stop));
+            received.AppendLine(await campaign.Page.GetStringAsync($"/pointage/{path}?uuid={reader}".ToUri(), Stop));
         }
 
-        Assert.Contains("\"first\"", told.ToString(), StringComparison.Ordinal);
-        Assert.DoesNotContain(other, told.ToString(), StringComparison.OrdinalIgnoreCase);
+        Assert.Contains("\"first\"", received.ToString(), StringComparison.Ordinal);
+        Assert.DoesNotContain(other, received.ToString(), StringComparison.OrdinalIgnoreCase);
 
         // A read-only token does not see the secret either.
         using var watcher = await api.CreateClientWithScopesAsync("tally.read");
@@ -91,7 +91,7 @@ public sealed class TicketTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task ReturnedAddress_IsTheSameAtEachSave_AndNeedsNoToken()
+    public async Task QrCodeUrl_IsStableAcrossSaves_AndNeedsNoToken()
     {
         using var campaign = await api.NewCampaignAsync();
         using var other = await api.NewCampaignAsync();
@@ -123,7 +123,7 @@ public sealed class TicketTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task Ticket_ForATokenThatMayOnlyRead_IsClosed()
+    public async Task Ticket_WithAReadOnlyToken_IsForbidden()
     {
         using var campaign = await api.NewCampaignAsync();
         var certificate = await campaign.NewCertificateAsync();
@@ -146,7 +146,7 @@ public sealed class TicketTests(SharedApiFactory api)
 
     private static async Task<JsonObject> SaveAsync(TallyCampaign campaign, Guid uuid, string name) =>
         (JsonObject)
-            await TallyCampaign.DataAsync(
+            await TallyCampaign.ReadDataAsync(
                 await campaign.Staff.PostAsync(
                     $"/qrcode/{campaign.Slug}/save-certificate/{uuid}".ToUri(),
                     TallyCampaign.Json($$$"""{"data":{"name":"{{{name}}}"}}"""),

@@ -11,10 +11,10 @@ public sealed class LogMaskingTests(SharedApiFactory api)
     [InlineData("json")]
     [InlineData("simple")]
     [InlineData("systemd")]
-    public void Write_InAnyFormat_HasNoWholeUuid(string format)
+    public void Write_InAnyFormat_MasksUuids(string format)
     {
         var reader = Guid.NewGuid();
-        var formatter = api.Services.GetServices<ConsoleFormatter>().Single(one => one.Name == format);
+        var formatter = api.Services.GetServices<ConsoleFormatter>().Single(candidate => candidate.Name == format);
         KeyValuePair<string, object?>[] values = [new("Grain", $"reader:{reader:N}"), new("Reader", reader)];
         var entry = new LogEntry<KeyValuePair<string, object?>[]>(
             LogLevel.Warning,
@@ -36,13 +36,13 @@ public sealed class LogMaskingTests(SharedApiFactory api)
     [Theory]
     [InlineData(LogLevel.Warning, false)]
     [InlineData(LogLevel.Error, true)]
-    public void Write_OfAFailure_HasItsReasons_AndItsStackWhenItIsAnError(LogLevel level, bool hasStack)
+    public void Write_WithAnException_IncludesItsMessagesAndTheStackTraceOnlyForErrors(LogLevel level, bool hasStack)
     {
-        var formatter = api.Services.GetServices<ConsoleFormatter>().Single(one => one.Name == "line");
-        var failure = Assert.Throws<InvalidOperationException>(
+        var formatter = api.Services.GetServices<ConsoleFormatter>().Single(candidate => candidate.Name == "line");
+        var exception = Assert.Throws<InvalidOperationException>(
             (Action)(() => throw new InvalidOperationException("it broke\nin two", new IOException("no disk")))
         );
-        var entry = new LogEntry<string>(level, "Actors.Tallying", default, "", failure, (_, _) =>
+        var entry = new LogEntry<string>(level, "Actors.Tallying", default, "", exception, (_, _) =>
             "Nothing was written"
         );
         using var line = new StringWriter();

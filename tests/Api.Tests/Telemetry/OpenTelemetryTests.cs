@@ -9,7 +9,7 @@ namespace Actors.Api.Tests.Telemetry;
 public sealed class OpenTelemetryTests(SharedApiFactory plain)
 {
     [Fact]
-    public void Span_OfAFailure_KeepsNoTextOfIt()
+    public void Span_WithAnException_HasItsMessageRemoved()
     {
         using var span = new Activity("call")
             .SetTag("exception.message", "Ada")
@@ -26,7 +26,7 @@ public sealed class OpenTelemetryTests(SharedApiFactory plain)
     }
 
     [Fact]
-    public void Server_WithoutACollector_HasNothingThatMeasures()
+    public void Api_WithoutACollector_RegistersNoTelemetry()
     {
         Assert.Null(plain.Services.GetService<TracerProvider>());
         Assert.Null(plain.Services.GetService<MeterProvider>());

@@ -10,25 +10,25 @@ public sealed class RepeatLimiterTests
     private readonly FakeTimeProvider _time = new();
 
     [Fact]
-    public void Warning_Repeated_IsCountedAndHidesNoOther()
+    public void Warning_Repeated_IsSuppressedAndCountedWithoutHidingOthers()
     {
         var limiter = new RepeatLimiter(_time);
 
-        Assert.Equal(3, Enumerable.Range(0, 100).Count(call => limiter.Admit(Warning("Polly", 1), out _)));
-        Assert.True(limiter.Admit(Warning("Polly", 2), out _));
+        Assert.Equal(3, Enumerable.Range(0, 100).Count(call => limiter.ShouldWrite(Warning("Polly", 1), out _)));
+        Assert.True(limiter.ShouldWrite(Warning("Polly", 2), out _));
         _time.Advance(TimeSpan.FromMinutes(1));
-        Assert.True(limiter.Admit(Warning("Polly", 1), out var note));
+        Assert.True(limiter.ShouldWrite(Warning("Polly", 1), out var note));
         Assert.Equal(" (97 similar entries were suppressed)", note);
     }
 
     [Fact]
-    public void Event_ThatTheSecurityLogLost_IsNeverLeftOut()
+    public void Warning_AboutALostAuditEvent_IsNeverSuppressed()
     {
         var limiter = new RepeatLimiter(_time);
 
         Assert.Equal(
             100,
-            Enumerable.Range(0, 100).Count(call => limiter.Admit(Warning(typeof(AuditTrail).FullName!, 1), out _))
+            Enumerable.Range(0, 100).Count(call => limiter.ShouldWrite(Warning(typeof(AuditTrail).FullName!, 1), out _))
         );
     }
 

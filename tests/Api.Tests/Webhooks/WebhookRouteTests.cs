@@ -29,7 +29,7 @@ public sealed class WebhookRouteTests(PushApi api)
     [InlineData("/etc/passwd")]
     [InlineData("example.org")]
     public Task Create_WithAnAddressThatIsNotPublicHttps_IsRefused(string url) =>
-        RefusedAsync(s_body with { Url = url }, HttpStatusCode.BadRequest, "address_refused");
+        AssertCreateRejectedAsync(s_body with { Url = url }, HttpStatusCode.BadRequest, "address_refused");
 
     [Fact]
     public async Task Create_WithWrongValues_IsRefused()
@@ -61,15 +61,15 @@ public sealed class WebhookRouteTests(PushApi api)
                 Events = [null!],
             },
         ];
-        await Assert.AllAsync(bodies, body => RefusedAsync(body, HttpStatusCode.BadRequest, "invalid"));
+        await Assert.AllAsync(bodies, body => AssertCreateRejectedAsync(body, HttpStatusCode.BadRequest, "invalid"));
     }
 
     [Fact]
-    public async Task Webhook_IsManagedOverHttp_AndTheSecurityLogHasNoSecret()
+    public async Task Webhook_IsManagedOverHttp_AndTheAuditLogHasNoSecret()
     {
         var created = await SendAsync(HttpMethod.Post, "/api/webhooks", s_body);
         var path = $"/api/webhooks/{created["id"]}";
-        await RefusedAsync(s_body, HttpStatusCode.Conflict, "webhook_exists");
+        await AssertCreateRejectedAsync(s_body, HttpStatusCode.Conflict, "webhook_exists");
         Assert.False((bool)(await SendAsync(HttpMethod.Post, $"{path}/disable"))["enabled"]!);
         var delivery = $"{path}/deliveries/{(await SendAsync(HttpMethod.Post, $"{path}/test"))["next"]!["id"]}";
         Assert.Equal(1, (int)(await SendAsync(HttpMethod.Post, $"{delivery}/resend"))["waiting"]!);
@@ -102,7 +102,7 @@ public sealed class WebhookRouteTests(PushApi api)
         Assert.Equal("webhook_unknown", (string?)(await SendAsync(HttpMethod.Get, path))["code"]);
     }
 
-    private async Task RefusedAsync(WebhookBody body, HttpStatusCode status, string code)
+    private async Task AssertCreateRejectedAsync(WebhookBody body, HttpStatusCode status, string code)
     {
         var problem = await SendAsync(HttpMethod.Post, "/api/webhooks", body);
         Assert.Equal($"{(int)status} {code}", $"{problem["status"]} {problem["code"]}");
@@ -114,7 +114,7 @@ public sealed class WebhookRouteTests(PushApi api)
         {
             Content = body is null ? null : JsonContent.Create(body),
         };
-        using var answer = await api.Portal.SendAsync(request, Stop);
-        return answer.StatusCode is HttpStatusCode.NoContent ? new JsonObject() : await answer.ReadJsonAsync();
+        using var response = await api.Portal.SendAsync(request, Stop);
+        return response.StatusCode is HttpStatusCode.NoContent ? new JsonObject() : await response.ReadJsonAsync();
     }
 }

@@ -5,7 +5,7 @@ namespace Actors.Browser.Tests.Administration;
 public sealed class AccessConsoleTests
 {
     [Fact]
-    public async Task Task16_Token_IsMadeAndShowsItsLastUse_AndRevokedEndsItsOpenPage()
+    public async Task Task16_Token_IsCreatedAndShowsItsLastUse_AndRevokingItSignsOutItsOpenPage()
     {
         await using var api = await TestApi.StartAsync();
         await using var desk = await Desk.OpenAsync(api.BaseAddress, "/console/tokens");

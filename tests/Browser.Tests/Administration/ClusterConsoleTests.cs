@@ -5,7 +5,7 @@ namespace Actors.Browser.Tests.Administration;
 public sealed class ClusterConsoleTests
 {
     [Fact]
-    public async Task Console_WhosePageAndSocketReachDifferentServers_OpensEveryPlace_UntilSignedOutAtTheOther()
+    public async Task Console_WithPageAndSocketOnDifferentApiProcesses_OpensEverySection_UntilSignedOutOnTheOther()
     {
         Prerequisites.Require(Prerequisite.PostgreSql);
         await using var cluster = await ProcessCluster.StartAsync(

@@ -12,14 +12,14 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site)
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Task17_Settings_ShowTheirSourcesButNoSecret_AndTheButtonsReallySend()
+    public async Task Task17_Settings_ShowSourcesButNoSecrets_AndTheConnectionTestsSend()
     {
         await using var desk = await Desk.OpenAsync(site.Api.BaseAddress, "/console/settings");
         await desk.Field("Search").FillAsync("mail:");
         await Expect(desk.Row("Mail:Host").Locator("td"))
             .ToContainTextAsync(["Mail:Host", "127.0.0.1", "command line --MAIL_HOST"]);
         await Expect(desk.Row("Mail:Timeout").Locator("td")).ToContainTextAsync(["00:00:30", "default"]);
-        await Expect(desk.Row("Mail:Password")).ToContainTextAsync(SettingsInForce.Mask);
+        await Expect(desk.Row("Mail:Password")).ToContainTextAsync(EffectiveSettings.Mask);
         await desk.Page.CheckAppearanceAsync("console-settings");
         await desk.Field("Search").FillAsync(Password);
         await Expect(desk.Main).ToContainTextAsync("Nothing matches");
@@ -48,7 +48,7 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site)
         subscribed.EnsureSuccessStatusCode();
         await PressAsync("Send a test notification", "The push service took the notification.");
         Assert.Contains("This device receives", (await push.NextAsync(Stop)).Text, StringComparison.Ordinal);
-        push.End(device);
+        push.Unsubscribe(device);
         await PressAsync("Send a test notification", "The subscription has ended");
         await desk.Page.CheckAppearanceAsync("console-settings-tests");
 
@@ -60,7 +60,7 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site)
     }
 
     [Fact]
-    public async Task Task19_Status_SaysWhatToDo_UntilAllIsWell()
+    public async Task Task19_Status_ShowsRemedies_UntilAllProblemsAreResolved()
     {
         // Seed the rows that a crashed process and a rejected mail leave in the database.
         await using var storage = new ServiceCollection()

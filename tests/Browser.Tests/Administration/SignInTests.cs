@@ -9,7 +9,7 @@ public sealed class SignInTests
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Task15_SignIn_AtTheProvider_GrantsWhatRolesSay()
+    public async Task Task15_SignIn_WithOidc_GrantsTheScopesOfTheMappedRoles()
     {
         await using var provider = new IdentityProvider();
         var authority = provider.Issuer;
@@ -108,7 +108,7 @@ public sealed class SignInTests
     }
 
     [Fact]
-    public async Task Task20_StartPage_LeadsStaffToEveryPlace_OnAPhone()
+    public async Task Task20_StartPage_OnAPhone_LeadsStaffToTheConsole()
     {
         await using var api = await TestApi.StartAsync();
         await using var desk = await Desk.OpenAsync(api.BaseAddress, "/", token: null);
@@ -130,7 +130,7 @@ public sealed class SignInTests
     }
 
     [Fact]
-    public async Task Form_HalfFilledByKeyboard_OutlivesALostNetworkAndAKilledServer()
+    public async Task Form_PartlyFilledByKeyboard_SurvivesANetworkOutageAndAnApiCrash()
     {
         await using var api = await ApiProcess.StartAsync(Stop);
         using var network = TcpRelay.Start(new IPEndPoint(IPAddress.Loopback, api.BaseAddress.Port));

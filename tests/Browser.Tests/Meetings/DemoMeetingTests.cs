@@ -25,21 +25,21 @@ public sealed class DemoMeetingTests
             )
         );
         await Expect(user.Page.Locator("#enter-button")).ToBeVisibleAsync();
-        await user.PictureAsync("demo-lobby");
+        await user.SaveScreenshotAsync("demo-lobby");
         await agent.Page.GotoAsync(links.Single(link => link.Contains("/join/agent/", StringComparison.Ordinal)));
         await Expect(agent.Page.Locator("#people li")).ToHaveCountAsync(1);
         await user.Page.Locator("#full-name").FillAsync("Zoé <b>");
         await user.Page.Locator("#enter-button").ClickAsync();
         await Expect(user.Page.Locator("#people li")).ToHaveCountAsync(2);
-        await user.PictureAsync("demo-room-user");
+        await user.SaveScreenshotAsync("demo-room-user");
 
         // The page refreshes automatically.
         await Expect(agent.Page.Locator("#people")).ToContainTextAsync("Zoé <b>");
-        await agent.PictureAsync("demo-room-agent");
+        await agent.SaveScreenshotAsync("demo-room-agent");
         await agent.Page.GetByRole(Microsoft.Playwright.AriaRole.Button, new() { Name = "End for all" }).ClickAsync();
         await Expect(agent.Page.Locator("h1")).ToHaveTextAsync("You are not in the room any more");
         await Expect(user.Page.Locator("h1")).ToHaveTextAsync("Vous n'êtes plus dans la salle");
-        await user.PictureAsync("demo-ended");
+        await user.SaveScreenshotAsync("demo-ended");
         await user
             .Page.GetByRole(Microsoft.Playwright.AriaRole.Link, new() { Name = "Revenir à la page du rendez-vous" })
             .ClickAsync();

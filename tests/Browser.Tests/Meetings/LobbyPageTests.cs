@@ -29,7 +29,7 @@ public sealed class LobbyPageTests
         await Expect(user.Page.Locator("#prepare-list > li"))
             .ToHaveTextAsync(["Une pièce d'identité", "Un justificatif"]);
         await Expect(user.Page.Locator("#enter")).ToBeHiddenAsync();
-        await user.PictureAsync("lobby-other-day");
+        await user.SaveScreenshotAsync("lobby-other-day");
 
         await using var agent = await Phone.CreateAsync();
         await agent.OpenAsync("fr-FR", cameras: 0);
@@ -49,7 +49,7 @@ public sealed class LobbyPageTests
     }
 
     [Fact]
-    public async Task Lobby_OfNoMeetingOrOfOneThatIsOver_SaysSo()
+    public async Task Lobby_ForAnUnknownOrEndedMeeting_ShowsTheReason()
     {
         await using var bbb = await BbbDouble.StartAsync();
         await using var api = await TestApi.StartAsync(
@@ -70,12 +70,12 @@ public sealed class LobbyPageTests
             @"^\w+,? \d+ \w+ \d{4} at \d+:\d\d (?![AaPp][Mm])",
             await user.Page.Locator("#when").InnerTextAsync()
         );
-        await user.PictureAsync("lobby-over");
+        await user.SaveScreenshotAsync("lobby-over");
         await Expect(user.Page.Locator("#enter")).ToBeHiddenAsync();
     }
 
     [Fact]
-    public async Task Person_WithALinkOfOneUse_PressesItsButton_AndNobodyElseCan()
+    public async Task SingleUseLink_AfterConfirmation_CannotBeUsedAgain()
     {
         await using var bbb = await BbbDouble.StartAsync();
         await using var api = await TestApi.StartAsync(
@@ -99,7 +99,7 @@ public sealed class LobbyPageTests
 
         await marie.Page.GotoAsync(link);
         await Expect(marie.Page.Locator("h1")).ToHaveTextAsync("Votre lien personnel");
-        await marie.PictureAsync("link-confirm");
+        await marie.SaveScreenshotAsync("link-confirm");
         await marie
             .Page.GetByRole(Microsoft.Playwright.AriaRole.Button, new() { Name = "Entrer en tant que Marie Dupont" })
             .ClickAsync();
@@ -109,12 +109,12 @@ public sealed class LobbyPageTests
         await other.OpenAsync("en-GB", cameras: 0);
         await other.Page.GotoAsync(link);
         await Expect(other.Page.Locator("h1")).ToHaveTextAsync("This link has been used");
-        await other.PictureAsync("link-used");
+        await other.SaveScreenshotAsync("link-used");
         Assert.Equal([("Marie Dupont", "VIEWER")], bbb.Conferences[meeting.GetProperty("guid").GetString()!].People);
     }
 
     [Fact]
-    public async Task Person_WhoComesBeforeTheTimeOfHisLink_WaitsInTheLobbyAsHimself()
+    public async Task PersonalLink_OpenedEarly_WaitsInTheLobbyAndJoinsUnderItsName()
     {
         await using var bbb = await BbbDouble.StartAsync();
         var clock = new ServerClock();
@@ -142,7 +142,7 @@ public sealed class LobbyPageTests
 
         await marie.Page.GotoAsync(link);
         await Expect(marie.Page.Locator("#countdown")).ToBeVisibleAsync();
-        await marie.PictureAsync("link-early");
+        await marie.SaveScreenshotAsync("link-early");
         await Expect(marie.Page.Locator("#enter-button")).ToBeHiddenAsync();
 
         // The button appears without a reload.

@@ -7,7 +7,7 @@ public sealed class MeetingConsoleTests
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Task11_FromNoServer_AMeetingIsMadeJoinedAndEnded()
+    public async Task Task11_Meeting_AfterAddingAServer_IsCreatedJoinedAndEnded()
     {
         await using var bbb = await BbbDouble.StartAsync();
         await using var smtp = await MailServer.StartAsync();

@@ -69,7 +69,7 @@ internal sealed class BrowserPush
     }
 
     /// <summary>Makes the phone's pages on this origin subscribe to the push service double.</summary>
-    public static async Task<BrowserPush> OnAsync(Phone phone, Uri server, PushDevice device)
+    public static async Task<BrowserPush> AttachAsync(Phone phone, Uri server, PushDevice device)
     {
         var origin = server.GetLeftPart(UriPartial.Authority);
         await phone.Browser.GrantPermissionsAsync(["notifications"], new() { Origin = origin });
@@ -106,7 +106,7 @@ internal sealed class BrowserPush
             .Reader.ReadAsync(TestContext.Current.CancellationToken)
             .AsTask()
             .WaitAsync(
-                TimeSpan.FromMilliseconds(Phone.PatienceMs),
+                TimeSpan.FromMilliseconds(Phone.TimeoutMs),
                 TimeProvider.System,
                 TestContext.Current.CancellationToken
             );
@@ -114,7 +114,7 @@ internal sealed class BrowserPush
     }
 
     /// <summary>Returns the displayed notifications as "title|body|tag".</summary>
-    public static Task<string[]> ShownAsync(Phone phone) =>
+    public static Task<string[]> GetShownAsync(Phone phone) =>
         phone.Page.EvaluateAsync<string[]>(
             "async () => (await (await navigator.serviceWorker.ready).getNotifications()).map((shown) => `${shown.title}|${shown.body}|${shown.tag}`)"
         );

@@ -55,10 +55,10 @@ public sealed class NotificationConsoleTests(NotificationConsoleTests.Server ser
     }
 
     [Fact]
-    public async Task Task13_APersonsMessages_SayWhyTheyDidNotArrive_InFrench()
+    public async Task Task13_UserMessages_ShowWhyTheyWereNotDelivered_InFrench()
     {
         await using var service = await PushServiceDouble.StartAsync();
-        service.Answer = static (_, response) => Task.FromResult(response.StatusCode = 400);
+        service.OnRequest = static (_, response) => Task.FromResult(response.StatusCode = 400);
         using var device = service.Subscribe();
         await SendAsync("Bienvenue", "mairie");
         await _portal.SubscribeAsync("lina", device.ToJson());
@@ -104,10 +104,10 @@ public sealed class NotificationConsoleTests(NotificationConsoleTests.Server ser
     }
 
     [Fact]
-    public async Task PushServices_AtTheFormerAddress_ShowWhatWaitsAndWhatWasAnswered()
+    public async Task PushServices_AtTheLegacyUrl_ShowTheQueueAndTheLastResponse()
     {
         await using var service = await PushServiceDouble.StartAsync();
-        service.Answer = static (_, response) => Task.FromResult(response.StatusCode = 503);
+        service.OnRequest = static (_, response) => Task.FromResult(response.StatusCode = 503);
         using var device = service.Subscribe();
         await _portal.SubscribeAsync("tom", device.ToJson());
         await _portal.SendAsync(

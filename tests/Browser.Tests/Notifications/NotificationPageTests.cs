@@ -5,26 +5,26 @@ namespace Actors.Browser.Tests.Notifications;
 /// <summary>Tests a user's notification page and its service worker on a phone.</summary>
 public sealed class NotificationPageTests
 {
-    private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan s_waitTimeout = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(100);
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task User_SubscribesByAClick_IsShownWhatIsPushed_AndItDisappearsOnceRead()
+    public async Task Push_AfterSubscribing_IsShownAndDisappearsOnceRead()
     {
         await using var portal = await Portal.StartAsync();
         await using var phone = await Phone.CreateAsync();
         phone.UsesFullBrowser = true;
         await phone.OpenAsync("fr-FR", cameras: 0);
         using var device = portal.Service.Subscribe();
-        var push = await BrowserPush.OnAsync(phone, portal.Api.BaseAddress, device);
+        var push = await BrowserPush.AttachAsync(phone, portal.Api.BaseAddress, device);
         var page = phone.Page;
-        await page.GotoAsync(await portal.PageOfAsync("ada"));
+        await page.GotoAsync(await portal.GetPageUrlAsync("ada"));
 
         await Expect(page.Locator("#push-words")).ToContainTextAsync("Recevez vos notifications");
         Assert.DoesNotContain("token", page.Url, StringComparison.Ordinal);
-        await phone.PictureAsync("notifications-before");
+        await phone.SaveScreenshotAsync("notifications-before");
         await page.GetByRole(AriaRole.Button, new() { Name = "Activer les notifications" }).ClickAsync();
         await Expect(page.Locator("#push-words")).ToHaveTextAsync("Cet appareil reçoit vos notifications.");
         await Expect(page.Locator("#device-items h3")).ToContainTextAsync(["(cet appareil)"]);
@@ -43,7 +43,7 @@ public sealed class NotificationPageTests
         await DeliverAsync(phone, push, await portal.Service.NextAsync(Token), shown => shown.Length > 0);
         Assert.Equal(
             [$"Votre permis est prêt|Apportez une pièce d’identité.|{id}"],
-            await BrowserPush.ShownAsync(phone)
+            await BrowserPush.GetShownAsync(phone)
         );
         await Expect(page.Locator("#list-title")).ToHaveTextAsync("1 notification nouvelle");
         await Expect(page.Locator("#items h3")).ToHaveTextAsync(["Votre permis est prêt"]);
@@ -69,20 +69,20 @@ public sealed class NotificationPageTests
     }
 
     [Fact]
-    public async Task Subscription_InASharedBrowser_ChangesHandsOnlyByAsking()
+    public async Task Subscription_InASharedBrowser_MovesToAnotherUserOnlyOnRequest()
     {
         await using var portal = await Portal.StartAsync();
         await using var phone = await Phone.CreateAsync();
         phone.UsesFullBrowser = true;
         await phone.OpenAsync("en-GB", cameras: 0);
         using var device = portal.Service.Subscribe();
-        await BrowserPush.OnAsync(phone, portal.Api.BaseAddress, device);
+        await BrowserPush.AttachAsync(phone, portal.Api.BaseAddress, device);
         var page = phone.Page;
-        await page.GotoAsync(await portal.PageOfAsync("ann"));
+        await page.GotoAsync(await portal.GetPageUrlAsync("ann"));
         await page.Locator("#push-on").ClickAsync();
         await ExpectAsync("#push-off", ann: 1, bob: 0);
 
-        await page.EvaluateAsync("(url) => location.assign(url)", await portal.PageOfAsync("bob"));
+        await page.EvaluateAsync("(url) => location.assign(url)", await portal.GetPageUrlAsync("bob"));
         await ExpectAsync("#push-on", ann: 1, bob: 0);
         await page.Locator("#push-on").ClickAsync();
         await ExpectAsync("#push-off", ann: 0, bob: 1);
@@ -96,7 +96,7 @@ public sealed class NotificationPageTests
         await ExpectAsync("#push-off", ann: 0, bob: 1);
 
         // It is also renewed when the push service dropped it without the browser noticing.
-        portal.Service.End(device);
+        portal.Service.Unsubscribe(device);
         await portal.SendAsync(
             new
             {
@@ -125,15 +125,15 @@ public sealed class NotificationPageTests
     }
 
     [Fact]
-    public async Task Pushed_WithoutANetwork_TellsTheServerLater()
+    public async Task Push_WhileTheApiIsDown_IsReportedAsShownLater()
     {
         await using var portal = await Portal.StartAsync();
         await using var phone = await Phone.CreateAsync();
         phone.UsesFullBrowser = true;
         await phone.OpenAsync("en-GB", cameras: 0);
         using var device = portal.Service.Subscribe();
-        var push = await BrowserPush.OnAsync(phone, portal.Api.BaseAddress, device);
-        await phone.Page.GotoAsync(await portal.PageOfAsync("ada"));
+        var push = await BrowserPush.AttachAsync(phone, portal.Api.BaseAddress, device);
+        await phone.Page.GotoAsync(await portal.GetPageUrlAsync("ada"));
         await phone.Page.Locator("#push-on").ClickAsync();
         await Expect(phone.Page.Locator("#device-items h3")).ToHaveCountAsync(1);
         var id = await portal.SendAsync(
@@ -168,14 +168,14 @@ public sealed class NotificationPageTests
     }
 
     [Fact]
-    public async Task Page_WithoutSiteData_OrAGoodToken_SaysWhatCannotWork()
+    public async Task Page_WithoutSiteDataOrAValidToken_ExplainsTheProblem()
     {
         await using var portal = await Portal.StartAsync();
         await using var phone = await Phone.CreateAsync();
         await phone.BlockSiteDataAsync();
         await phone.OpenAsync("en-GB", cameras: 0);
 
-        await phone.Page.GotoAsync(await portal.PageOfAsync("ada"));
+        await phone.Page.GotoAsync(await portal.GetPageUrlAsync("ada"));
         await Expect(phone.Page.Locator("#push-words")).ToContainTextAsync("blocks the site data");
         await Expect(phone.Page.Locator("#no-devices")).ToBeVisibleAsync();
         await portal.SendAsync(
@@ -198,7 +198,7 @@ public sealed class NotificationPageTests
         await phone.Page.GotoAsync("about:blank");
         await phone.Page.GotoAsync(new Uri(portal.Api.BaseAddress, "/notifications#token=usr_AAAA.AAAA").AbsoluteUri);
         await Expect(phone.Page.Locator("#problem")).ToContainTextAsync("Your session is over");
-        await phone.PictureAsync("notifications-over");
+        await phone.SaveScreenshotAsync("notifications-over");
     }
 
     /// <summary>Delivers the message once, and waits for the expected notifications.</summary>
@@ -210,16 +210,16 @@ public sealed class NotificationPageTests
     )
     {
         await push.DeliverAsync(message);
-        await UntilAsync(async () => condition(await BrowserPush.ShownAsync(phone)));
+        await UntilAsync(async () => condition(await BrowserPush.GetShownAsync(phone)));
     }
 
     private static async Task UntilAsync(Func<Task<bool>> condition)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Token);
-        timeout.CancelAfter(WaitTimeout);
+        timeout.CancelAfter(s_waitTimeout);
         while (!await condition())
         {
-            await Task.Delay(Pause, TimeProvider.System, timeout.Token);
+            await Task.Delay(s_pause, TimeProvider.System, timeout.Token);
         }
     }
 }

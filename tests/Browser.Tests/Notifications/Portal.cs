@@ -5,8 +5,8 @@ namespace Actors.Browser.Tests.Notifications;
 /// <summary>Runs the API and a push service double, and makes the calls of a portal's back end and its users.</summary>
 internal sealed class Portal : IAsyncDisposable
 {
-    private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(2);
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan s_waitTimeout = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(50);
 
     private readonly HttpClient _http;
 
@@ -30,7 +30,7 @@ internal sealed class Portal : IAsyncDisposable
     }
 
     /// <summary>Creates a token for a user.</summary>
-    public async Task<string> TokenOfAsync(string user)
+    public async Task<string> CreateTokenAsync(string user)
     {
         using var response = await _http.PostAsync(
             new Uri($"/api/users/{user}/tokens", UriKind.Relative),
@@ -41,8 +41,8 @@ internal sealed class Portal : IAsyncDisposable
     }
 
     /// <summary>Returns the URL of a user's notification page, with a new token.</summary>
-    public async Task<string> PageOfAsync(string user) =>
-        new Uri(Api.BaseAddress, $"/notifications#token={await TokenOfAsync(user)}").AbsoluteUri;
+    public async Task<string> GetPageUrlAsync(string user) =>
+        new Uri(Api.BaseAddress, $"/notifications#token={await CreateTokenAsync(user)}").AbsoluteUri;
 
     /// <summary>Sends a notification and returns its ID.</summary>
     public async Task<string> SendAsync(object message)
@@ -133,14 +133,14 @@ internal sealed class Portal : IAsyncDisposable
         await Service.DisposeAsync();
     }
 
-    private static async Task UntilAsync(Func<Task<JsonNode>> ask, Predicate<JsonNode> condition)
+    private static async Task UntilAsync(Func<Task<JsonNode>> fetch, Predicate<JsonNode> condition)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Token);
-        timeout.CancelAfter(WaitTimeout);
-        while (await ask() is var response && !condition(response))
+        timeout.CancelAfter(s_waitTimeout);
+        while (await fetch() is var response && !condition(response))
         {
             Assert.False(timeout.IsCancellationRequested, response.ToJsonString());
-            await Task.Delay(Pause, TimeProvider.System, Token);
+            await Task.Delay(s_pause, TimeProvider.System, Token);
         }
     }
 
@@ -152,7 +152,7 @@ internal sealed class Portal : IAsyncDisposable
     )
     {
         using var request = new HttpRequestMessage(method, new Uri(path, UriKind.Relative)) { Content = content };
-        request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", await TokenOfAsync(user));
+        request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", await CreateTokenAsync(user));
         return await _http.SendAsync(request, Token);
     }
 }

@@ -6,8 +6,8 @@ namespace Actors.Browser.Tests.Notifications;
 /// </summary>
 public sealed class RealPushTests
 {
-    private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(2);
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan s_waitTimeout = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(50);
     private static readonly object[] s_actions =
     [
         new { action = "ack", title = "OK" },
@@ -17,7 +17,7 @@ public sealed class RealPushTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Notification_IsShown_AndWhatItsUserDoesReachesTheServerAndHisOtherDevice()
+    public async Task Notification_IsShown_AndUserActionsReachTheApiAndOtherDevices()
     {
         await using var portal = await Portal.StartAsync();
         await using var service = await BrowserPushService.StartAsync();
@@ -59,7 +59,7 @@ public sealed class RealPushTests
         );
         await UntilShownAsync(firefox, "Print it|");
         await firefox.ClickNotificationAsync("Print it");
-        await UntilAsync(async () => (await firefox.TabsAsync()).Contains(page));
+        await UntilAsync(async () => (await firefox.GetTabUrlsAsync()).Contains(page));
         await portal.UntilAsync("ada", "/push/notifications", body =>
             (bool)body["items"]!.AsArray().Single(item => (string?)item!["id"] == open)!["acked"]!
         );
@@ -87,7 +87,7 @@ public sealed class RealPushTests
         );
         await UntilShownAsync(firefox, "Last|");
         await portal.UntilAsync($"/api/notifications/{last}", body => (int?)body["counts"]!["sent"] == 2);
-        Assert.Equal(4, service.Taken);
+        Assert.Equal(4, service.AcceptedCount);
 
         // A Firefox that the API does not recognise receives the removal push and shows a placeholder for it.
         var subscription = await firefox.RunAsync(
@@ -97,11 +97,11 @@ public sealed class RealPushTests
         await portal.SubscribeAsync("ada", JsonNode.Parse(subscription!)!);
         await portal.MarkAsync("ada", last, "ack");
         await UntilShownAsync(firefox, "Notification read|");
-        Assert.Empty(service.Wrong);
+        Assert.Empty(service.Errors);
     }
 
     [Fact]
-    public async Task Notification_ComesWithoutAPage_AfterTheNetwork_AndWhatIsDoneWithoutTheServerIsToldLater()
+    public async Task Notification_WithNoPageOpen_ArrivesAfterReconnecting_AndOfflineActionsAreSentLater()
     {
         await using var portal = await Portal.StartAsync();
         await using var service = await BrowserPushService.StartAsync();
@@ -119,8 +119,8 @@ public sealed class RealPushTests
                 actions = s_actions,
             }
         );
-        await UntilAsync(() => Task.FromResult(service.Taken == 1));
-        Assert.Empty(await firefox.NotificationsAsync());
+        await UntilAsync(() => Task.FromResult(service.AcceptedCount == 1));
+        Assert.Empty(await firefox.GetNotificationsAsync());
         service.Connect();
         await UntilShownAsync(firefox, "Late|");
 
@@ -144,11 +144,11 @@ public sealed class RealPushTests
         await portal.UntilAsync("ada", "/push/notifications", body =>
             body["items"]!.AsArray().All(item => (string?)item!["id"] != late)
         );
-        Assert.Empty(service.Wrong);
+        Assert.Empty(service.Errors);
     }
 
     [Fact]
-    public async Task Subscription_ThatThePushServiceForgot_IsRenewedByTheWorker_AndStaysOneDevice()
+    public async Task Subscription_DroppedByThePushService_IsRenewedByTheWorkerAsTheSameDevice()
     {
         await using var portal = await Portal.StartAsync();
         await using var service = await BrowserPushService.StartAsync();
@@ -172,17 +172,17 @@ public sealed class RealPushTests
             }
         );
         await UntilShownAsync(firefox, "Still here|");
-        Assert.Empty(service.Wrong);
+        Assert.Empty(service.Errors);
     }
 
     [Fact]
-    public async Task Portal_OnAnotherSite_NotifiesByItsOwnServiceWorker()
+    public async Task Portal_OnAnotherOrigin_NotifiesThroughItsOwnServiceWorker()
     {
         await using var site = new PortalSite();
         await using var portal = await Portal.StartAsync($"--Cors:Origins:0={site.Origin}");
         await using var service = await BrowserPushService.StartAsync();
         await using var firefox = await Firefox.StartAsync(service.Port, Token);
-        await site.OpenAsync(GetOrigin(portal), await portal.TokenOfAsync("ada"));
+        await site.OpenAsync(GetOrigin(portal), await portal.CreateTokenAsync("ada"));
         await firefox.AllowNotificationsAsync(site.Origin);
         await firefox.GoToAsync(site.Origin + "/");
         await firefox.UntilAsync("document.querySelector('#state').textContent", "off");
@@ -221,12 +221,12 @@ public sealed class RealPushTests
         );
         await UntilShownAsync(firefox, "Again|");
         await firefox.ClickNotificationAsync("Again");
-        await UntilAsync(async () => (await firefox.TabsAsync()).Contains(site.Origin + "/permits/4711"));
+        await UntilAsync(async () => (await firefox.GetTabUrlsAsync()).Contains(site.Origin + "/permits/4711"));
 
         await firefox.ClickAsync("#off");
         await firefox.UntilAsync("document.querySelector('#state').textContent", "off");
         await portal.UntilAsync("ada", "/push/subscriptions", body => body["items"]!.AsArray().Count == 0);
-        Assert.Empty(service.Wrong);
+        Assert.Empty(service.Errors);
     }
 
     /// <summary>Returns the API's origin on localhost, where service workers are allowed without HTTPS.</summary>
@@ -239,7 +239,7 @@ public sealed class RealPushTests
         try
         {
             await firefox.AllowNotificationsAsync(GetOrigin(portal));
-            await firefox.GoToAsync($"{GetOrigin(portal)}/notifications#token={await portal.TokenOfAsync("ada")}");
+            await firefox.GoToAsync($"{GetOrigin(portal)}/notifications#token={await portal.CreateTokenAsync("ada")}");
             await firefox.ClickAsync("#push-on");
             await firefox.UntilAsync("String(document.querySelectorAll('#device-items h3').length)", "1");
             return firefox;
@@ -253,14 +253,14 @@ public sealed class RealPushTests
 
     private static Task UntilShownAsync(Firefox firefox, params string[] expected) =>
         UntilAsync(
-            async () => (await firefox.NotificationsAsync()).SequenceEqual(expected, StringComparer.Ordinal),
-            async () => string.Join("; ", await firefox.NotificationsAsync())
+            async () => (await firefox.GetNotificationsAsync()).SequenceEqual(expected, StringComparer.Ordinal),
+            async () => string.Join("; ", await firefox.GetNotificationsAsync())
         );
 
     private static async Task UntilAsync(Func<Task<bool>> condition, Func<Task<string>>? describe = null)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Token);
-        timeout.CancelAfter(WaitTimeout);
+        timeout.CancelAfter(s_waitTimeout);
         while (!await condition())
         {
             if (timeout.IsCancellationRequested)
@@ -269,7 +269,7 @@ public sealed class RealPushTests
                 throw new TimeoutException($"The condition was not met in time. {state}");
             }
 
-            await Task.Delay(Pause, TimeProvider.System, Token);
+            await Task.Delay(s_pause, TimeProvider.System, Token);
         }
     }
 }

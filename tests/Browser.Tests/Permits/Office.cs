@@ -27,7 +27,7 @@ internal sealed class Office : IAsyncDisposable
         return new Office(await TestApi.StartAsync(clock, settings), clock);
     }
 
-    public string AddressOf(string page) => new Uri(Api.BaseAddress, page).AbsoluteUri;
+    public string GetUrl(string page) => new Uri(Api.BaseAddress, page).AbsoluteUri;
 
     /// <summary>Stores an accepted dossier.</summary>
     /// <param name="number">The dossier number.</param>
@@ -92,7 +92,7 @@ internal sealed class Office : IAsyncDisposable
     }
 
     /// <summary>Creates a token with only these scopes.</summary>
-    public async Task<string> TokenOfAsync(params string[] scopes)
+    public async Task<string> CreateTokenAsync(params string[] scopes)
     {
         using var response = await _http.PostAsJsonAsync("/api/tokens", new { name = "Guichet", scopes }, Token);
         response.EnsureSuccessStatusCode();

@@ -20,8 +20,8 @@ public sealed class PermitPageTests
         await phone.OpenAsync("fr-FR", cameras: 0);
         var page = phone.Page;
         await page.SetViewportSizeAsync(390, 844);
-        await page.GotoAsync(office.AddressOf("/permit"));
-        await phone.PictureAsync("permit-empty");
+        await page.GotoAsync(office.GetUrl("/permit"));
+        await phone.SaveScreenshotAsync("permit-empty");
 
         await CheckAsync(page, "12345", "31/02/1990");
         await Expect(page.Locator("#number")).ToBeFocusedAsync();
@@ -39,17 +39,17 @@ public sealed class PermitPageTests
         await Expect(page.Locator("#verdict")).ToHaveTextAsync("Valid");
         await phone.Browser.GrantPermissionsAsync(
             ["clipboard-read", "clipboard-write"],
-            new() { Origin = office.AddressOf("").TrimEnd('/') }
+            new() { Origin = office.GetUrl("").TrimEnd('/') }
         );
         await page.Locator("#share").ClickAsync();
         await Expect(page.Locator("#shared")).ToContainTextAsync("Link copied");
         var link = await page.EvaluateAsync<string>("() => navigator.clipboard.readText()");
-        Assert.Equal(office.AddressOf($"/permit#{Number}/1990-12-10"), link);
+        Assert.Equal(office.GetUrl($"/permit#{Number}/1990-12-10"), link);
 
         // An expired permit is not valid, and neither is a permit with the wrong date of birth.
         await CheckAsync(page, $"{Number + 1}", "10/12/1990");
         await Expect(page.Locator("#verdict")).ToHaveTextAsync("Not valid");
-        await phone.PictureAsync("permit-invalid");
+        await phone.SaveScreenshotAsync("permit-invalid");
         await CheckAsync(page, $"{Number}", "11/12/1990");
         await Expect(page.Locator("#meaning")).ToContainTextAsync("somebody born on 11 December 1990");
         await Expect(page.Locator("#verdict")).ToHaveTextAsync("Not valid");
@@ -59,12 +59,12 @@ public sealed class PermitPageTests
         await page.GotoAsync("about:blank");
         await page.GotoAsync(link);
         await Expect(page.Locator("#verdict")).ToHaveTextAsync("Valid");
-        Assert.Equal(office.AddressOf("/permit"), page.Url);
-        Assert.Contains(office.AddressOf("/permit"), asked.Select(url => url.Split('#')[0]));
+        Assert.Equal(office.GetUrl("/permit"), page.Url);
+        Assert.Contains(office.GetUrl("/permit"), asked.Select(url => url.Split('#')[0]));
     }
 
     [Fact]
-    public async Task WhatCannotBeAnswered_IsNeverSaidToBeInvalid()
+    public async Task Check_WhenRateLimitedOrOffline_DoesNotReportThePermitAsInvalid()
     {
         await using var office = await Office.OpenAsync("--Limits:Misses=2");
         await office.AcceptAsync(Number, s_paris, office.Today.AddDays(-30), office.Today.AddDays(60));
@@ -72,7 +72,7 @@ public sealed class PermitPageTests
         await phone.OpenAsync("en-GB", cameras: 0);
         var page = phone.Page;
         await page.SetViewportSizeAsync(390, 844);
-        await page.GotoAsync(office.AddressOf("/permit"));
+        await page.GotoAsync(office.GetUrl("/permit"));
 
         foreach (var guess in new[] { "01/01/1980", "02/01/1980" })
         {
@@ -84,12 +84,12 @@ public sealed class PermitPageTests
         await Expect(page.Locator("#verdict")).ToHaveTextAsync("Too many tries");
         await Expect(page.Locator("#meaning")).ToContainTextAsync("This says nothing about the permit.");
         await Expect(page.Locator("#steps")).ToContainTextAsync("Try again from");
-        await phone.PictureAsync("permit-limited");
+        await phone.SaveScreenshotAsync("permit-limited");
 
         await office.Api.StopAsync();
         await page.Locator("#again").ClickAsync();
         await Expect(page.Locator("#verdict")).ToHaveTextAsync("No network");
-        await phone.PictureAsync("permit-offline");
+        await phone.SaveScreenshotAsync("permit-offline");
     }
 
     private static async Task CheckAsync(IPage page, string number, string born)

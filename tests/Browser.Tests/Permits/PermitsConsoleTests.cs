@@ -31,7 +31,7 @@ public sealed class PermitsConsoleTests
         await using var reader = await Desk.OpenAsync(
             office.Api.BaseAddress,
             "/console/permits",
-            await office.TokenOfAsync("permits.read")
+            await office.CreateTokenAsync("permits.read")
         );
         await Expect(reader.Row()).ToContainTextAsync(["first day of the permit missing", "more than 12 months"]);
         await Expect(reader.Row().Locator("button")).ToHaveCountAsync(0);

@@ -16,7 +16,7 @@ public sealed class AnyFileTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task TurnedPhotoAndTable_AreShownAsTheyWillBePrinted_BeforeTheirPins()
+    public async Task RotatedPhotoAndSpreadsheet_ArePreviewedBeforeTheyGetAPin()
     {
         Prerequisites.Require(Prerequisite.Converter, Prerequisite.LibreOffice);
         await using var api = await PrintHall.StartAsync();
@@ -51,7 +51,7 @@ public sealed class AnyFileTests
     }
 
     [Fact]
-    public async Task Printer_AddedByItsAddress_BringsItsPinToThePage_AndToThePhoneThatScannedIt()
+    public async Task Printer_AddedByUrl_ShowsThePinOnThePageAndOnALinkedPhone()
     {
         Prerequisites.Require(Prerequisite.Converter, Prerequisite.Cups);
         await using var api = await PrintHall.StartAsync();

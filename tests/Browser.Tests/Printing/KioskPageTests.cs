@@ -6,12 +6,12 @@ namespace Actors.Browser.Tests.Printing;
 
 public sealed partial class KioskPageTests
 {
-    private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(4);
+    private static readonly TimeSpan s_waitTimeout = TimeSpan.FromMinutes(4);
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Kiosk_PairedByTheStaff_PrintsByPinOrSaysWhyNot()
+    public async Task Kiosk_PairedByStaff_PrintsByPinOrShowsTheError()
     {
         await using var api = await PrintHall.StartAsync(
             "--Print:MonthlySheets",
@@ -89,7 +89,7 @@ public sealed partial class KioskPageTests
         )
         {
             await kiosk.Page.SetViewportSizeAsync(width, height);
-            await kiosk.PictureAsync($"kiosk-fits-{width}x{height}");
+            await kiosk.SaveScreenshotAsync($"kiosk-fits-{width}x{height}");
             await Expect(print).ToBeInViewportAsync(new() { Ratio = 1 });
         }
 
@@ -109,14 +109,14 @@ public sealed partial class KioskPageTests
         }
 
         await Expect(answer).ToContainTextAsync("Too many wrong PINs");
-        Assert.DoesNotContain(kiosk.Diary, line => line.StartsWith("error:", StringComparison.Ordinal));
+        Assert.DoesNotContain(kiosk.BrowserLog, line => line.StartsWith("error:", StringComparison.Ordinal));
         await api.StopAsync();
         await EnterAsync(kiosk.Page, "NOSUCH");
         await Expect(answer).ToContainTextAsync("No connection");
     }
 
     [Fact]
-    public async Task Kiosk_StartedAsOnAMachineOfItsOwn_PrintsWithoutADialogAndObeys()
+    public async Task Kiosk_StartedByTheLauncher_PrintsWithoutADialogAndExecutesCommands()
     {
         Prerequisites.Require(Prerequisite.Browser, Prerequisite.Display, Prerequisite.Shell);
         await using var api = await PrintHall.StartAsync();
@@ -146,7 +146,7 @@ public sealed partial class KioskPageTests
     }
 
     [Fact]
-    public async Task Kiosk_WhosePrinterHasNoPaper_IsSeenToStandOnThePhone()
+    public async Task Kiosk_OutOfPaper_IsShownAsStoppedOnThePhone()
     {
         Prerequisites.Require(Prerequisite.Browser, Prerequisite.Display, Prerequisite.Shell);
         await using var api = await PrintHall.StartAsync();
@@ -249,13 +249,13 @@ public sealed partial class KioskPageTests
         );
     }
 
-    private static async Task UntilAsync(Func<Task<bool>> condition, Func<string> otherwise)
+    private static async Task UntilAsync(Func<Task<bool>> condition, Func<string> describeFailure)
     {
-        using var late = CancellationTokenSource.CreateLinkedTokenSource(Token);
-        late.CancelAfter(WaitTimeout);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Token);
+        timeout.CancelAfter(s_waitTimeout);
         while (!await condition())
         {
-            Assert.False(late.IsCancellationRequested, late.IsCancellationRequested ? otherwise() : "");
+            Assert.False(timeout.IsCancellationRequested, timeout.IsCancellationRequested ? describeFailure() : "");
             await Task.Delay(TimeSpan.FromMilliseconds(200), TimeProvider.System, Token);
         }
     }

@@ -76,7 +76,7 @@ public sealed class PrintConsoleTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Task09_Member_IsAddedAndLookedUp_IsGivenAndLosesSheets_InFrenchAndRussian()
+    public async Task Task09_Member_IsAddedAndFound_AndSheetsAreGrantedAndDeducted_InFrenchAndRussian()
     {
         await using var kiosk = await ConnectAsync(
             await PostAsync("/api/print/terminals", new { name = "Cafeteria" }, "token")
@@ -239,8 +239,8 @@ public sealed class PrintConsoleTests : IAsyncLifetime
 
     private async Task<string> PostAsync(string path, object body, string property)
     {
-        using var answer = await _admin.PostAsJsonAsync(path, body, Token);
-        return (await answer.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<JsonElement>(Token))
+        using var response = await _admin.PostAsJsonAsync(path, body, Token);
+        return (await response.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<JsonElement>(Token))
             .GetProperty(property)
             .ToString();
     }

@@ -9,7 +9,7 @@ public sealed partial class PrintLimitTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task File_BeyondTheSheetsOfTheMonth_SaysHowManyAreLeft()
+    public async Task File_OverTheMonthlyQuota_ShowsTheRemainingSheets()
     {
         await using var api = await PrintHall.StartAsync(
             "--Print:MonthlySheets",
@@ -43,7 +43,7 @@ public sealed partial class PrintLimitTests
     }
 
     [Fact]
-    public async Task Page_OnANetworkThatGuessedPins_SaysHowLongToWait()
+    public async Task Page_WhenRateLimitedForWrongPins_ShowsHowLongToWait()
     {
         await using var api = await PrintHall.StartAsync(new ServerClock(), "--Print:PinMisses", "3");
         var token = await PrintHall.PrepareAsync(api);
@@ -76,12 +76,12 @@ public sealed partial class PrintLimitTests
     private static async Task GuessAsync(ApiServer api)
     {
         using var client = api.CreateClient(admin: false);
-        HttpStatusCode answered;
+        HttpStatusCode status;
         do
         {
-            using var answer = await client.GetAsync("/print/file/NONE00", Token);
-            answered = answer.StatusCode;
-        } while (answered is HttpStatusCode.NotFound);
-        Assert.Equal(HttpStatusCode.TooManyRequests, answered);
+            using var response = await client.GetAsync("/print/file/NONE00", Token);
+            status = response.StatusCode;
+        } while (status is HttpStatusCode.NotFound);
+        Assert.Equal(HttpStatusCode.TooManyRequests, status);
     }
 }

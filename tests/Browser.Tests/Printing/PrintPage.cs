@@ -98,7 +98,7 @@ internal sealed class PrintPage(Phone phone)
         catch (PlaywrightException exception)
         {
             await PictureAsync("print-missing");
-            throw new InvalidOperationException($"Browser log:\n{string.Join('\n', phone.Diary)}", exception);
+            throw new InvalidOperationException($"Browser log:\n{string.Join('\n', phone.BrowserLog)}", exception);
         }
     }
 
@@ -106,5 +106,5 @@ internal sealed class PrintPage(Phone phone)
     public Task ExpectFirstAsync(string selector, string text) => ExpectAsync($".file:first-child {selector}", text);
 
     /// <summary>Saves a screenshot with the test results.</summary>
-    public Task PictureAsync(string name) => phone.PictureAsync(name);
+    public Task PictureAsync(string name) => phone.SaveScreenshotAsync(name);
 }

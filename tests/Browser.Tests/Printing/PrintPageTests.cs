@@ -7,7 +7,7 @@ public sealed class PrintPageTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task File_SentFromAPhoneAndPrintedByATypedCode_IsFollowedUntilItIsPrinted()
+    public async Task File_UploadedAndPrintedWithATypedCode_ShowsProgressUntilPrinted()
     {
         await using var api = await PrintHall.StartAsync();
         var token = await PrintHall.PrepareAsync(api);
@@ -85,7 +85,7 @@ public sealed class PrintPageTests
     }
 
     [Fact]
-    public async Task File_ThatCannotBePrinted_SaysWhatToDo()
+    public async Task File_ThatCannotBePrinted_ShowsTheRemedy()
     {
         Prerequisites.Require(Prerequisite.Converter);
         await using var api = await PrintHall.StartAsync("--Print:MAX_PAGE_COUNT", "5");
@@ -117,7 +117,7 @@ public sealed class PrintPageTests
     }
 
     [Fact]
-    public async Task Files_PrintedByTheCamera_AreTakenBackAndDeleted()
+    public async Task Files_PrintedByScanningTheCode_CanBeCancelledAndDeleted()
     {
         await using var api = await PrintHall.StartAsync();
         var token = await PrintHall.PrepareAsync(api);
@@ -166,7 +166,7 @@ public sealed class PrintPageTests
     }
 
     [Fact]
-    public async Task File_DroppedOnAPageOpenedByTheTerminalsLink_IsPrintedThereInOneTouch()
+    public async Task File_DroppedOnAPageOpenedFromATerminalLink_IsPrintedThereWithOneTap()
     {
         await using var api = await PrintHall.StartAsync();
         var token = await PrintHall.PrepareAsync(api);
@@ -184,7 +184,7 @@ public sealed class PrintPageTests
         await page.DropAsync("mémoire.pdf", PdfBuilder.Pages(2));
         await page.ExpectAsync("#selection-words", "Feuilles : 2");
         await Expect(phone.Page.Locator("#no-storage")).ToBeVisibleAsync();
-        Assert.DoesNotContain(phone.Diary, line => line.StartsWith("error:", StringComparison.Ordinal));
+        Assert.DoesNotContain(phone.BrowserLog, line => line.StartsWith("error:", StringComparison.Ordinal));
         await phone.Page.CheckAppearanceAsync("print-french");
 
         await phone.Page.Locator("#print-now").ClickAsync();
@@ -214,7 +214,7 @@ public sealed class PrintPageTests
         await page.FillOwnerAsync("Ivanov", "1015000");
         await page.DropAsync("lettre.pdf", PdfBuilder.Pages(1));
         await page.ExpectAsync("#selection-words", "Feuilles : 1");
-        using var typed = await terminal.AskAsync(await page.Pins.First.InnerTextAsync(), Token);
+        using var typed = await terminal.SubmitPinAsync(await page.Pins.First.InnerTextAsync(), Token);
         await page.ExpectFirstAsync(".job", "Hall l’a reçu");
     }
 

@@ -31,7 +31,7 @@ public sealed class PrintShareTests
     }
 
     [Fact]
-    public async Task File_SharedWhereThePageHasLostItsWorker_IsAskedForAgain()
+    public async Task File_SharedWithoutAServiceWorker_PromptsToChooseItAgain()
     {
         await using var api = await PrintHall.StartAsync();
         await using var phone = await Phone.CreateAsync();

@@ -5,7 +5,7 @@ public sealed class BackgroundSyncTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task ScannedOffline_PageClosedBeforeTheNetworkIsBack_TheWorkerSendsIt()
+    public async Task OfflineScan_WhenThePageClosesBeforeReconnecting_IsSentByTheServiceWorker()
     {
         await using var api = await TestApi.StartAsync();
         using var door = await api.OpenDoorAsync("concert");

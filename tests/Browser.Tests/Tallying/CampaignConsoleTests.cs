@@ -25,7 +25,7 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Task01_Campaign_GetsALimitGatesAndWhatReadersMaySee()
+    public async Task Task01_Campaign_IsConfiguredWithALimitGatesAndReaderFields()
     {
         await using var desk = await Desk.OpenAsync(_api.BaseAddress, "/console/campaigns");
         await desk.Page.CheckAppearanceAsync("console-campaigns");
@@ -106,9 +106,9 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Task05_Campaign_IsWatchedLive_AndAConflictDealtWith_InFrench()
+    public async Task Task05_Campaign_IsMonitoredLive_AndAConflictIsResolved_InFrench()
     {
-        await _door.LimitAsync(1, Token);
+        await _door.SetCapacityAsync(1, Token);
         var north = await _door.AddReaderAsync("Marie", Token, gate: "Nord");
         var south = await _door.AddReaderAsync("Paul", Token, gate: "Sud", direction: "both");
         var (ada, _) = await _door.AddCertificateAsync("Ada Lovelace", Token);
@@ -181,7 +181,7 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Task07_WhoCame_IsTakenAwayAsCsvAndAsAWorkbook()
+    public async Task Task07_Attendance_IsExportedAsCsvAndExcel()
     {
         await _door.AddCertificateAsync("Grace Hopper", Token);
         await _door.ScanAsync(

@@ -67,7 +67,7 @@ public sealed class CodesConsoleTests
     }
 
     [Fact]
-    public async Task Task03_Codes_ArePrintedAndMailedOnce_ThoughTheServerIsKilled()
+    public async Task Task03_Codes_ArePrintedAndMailedOnce_DespiteAnApiCrash()
     {
         await using var smtp = await MailServer.StartAsync();
         string[] settings =
@@ -125,12 +125,12 @@ public sealed class CodesConsoleTests
 
         async Task ImportAsync(string rows)
         {
-            using var answer = await client.PostAsync(
+            using var response = await client.PostAsync(
                 new Uri("/api/campaigns/gala/import", UriKind.Relative),
                 new StringContent($"Name;Email\n{rows}"),
                 Stop
             );
-            answer.EnsureSuccessStatusCode();
+            response.EnsureSuccessStatusCode();
         }
     }
 }

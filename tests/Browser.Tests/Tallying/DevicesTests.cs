@@ -7,7 +7,7 @@ public sealed class DevicesTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task OneCameraWithoutLight_OffersNeitherSwitchNorLight()
+    public async Task OneCameraWithoutATorch_HidesTheSwitchAndTorchButtons()
     {
         var api = await SharedServer.GetAsync();
         await using var phone = await Phone.CreateAsync();
@@ -22,7 +22,7 @@ public sealed class DevicesTests
     }
 
     [Fact]
-    public async Task TwoCameras_SwitchFilmsWithTheOther()
+    public async Task TwoCameras_SwitchButton_SelectsTheOtherCamera()
     {
         var api = await SharedServer.GetAsync();
         await using var phone = await Phone.CreateAsync();
@@ -40,7 +40,7 @@ public sealed class DevicesTests
     }
 
     [Fact]
-    public async Task NoCamera_SaysSoAndWhatElseWorks()
+    public async Task NoCamera_ShowsAnExplanation()
     {
         var api = await SharedServer.GetAsync();
         await using var phone = await Phone.CreateAsync();

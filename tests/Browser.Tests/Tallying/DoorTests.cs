@@ -33,7 +33,7 @@ public sealed class DoorTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task SiteDataBlocked_ScansAndSaysWhatCannotWork()
+    public async Task SiteDataBlocked_StillScansAndShowsAWarning()
     {
         var (_, ada) = await _door.AddCertificateAsync("Ada Lovelace", Token);
         var (_, grace) = await _door.AddCertificateAsync("Grace Hopper", Token);
@@ -53,7 +53,7 @@ public sealed class DoorTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Clock_SetWhileOpen_RefusesNoValidCertificate()
+    public async Task Clock_ChangedWhileOpen_RejectsNoValidCertificate()
     {
         await _phone.OpenAsync(cameras: 0);
         await Page.AddInitScriptAsync(
@@ -149,7 +149,7 @@ public sealed class DoorTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task HandScanner_GermanLayoutAndAPause_IsReadAndLeavesTheFieldAlone()
+    public async Task HandScanner_WithAGermanLayoutAndAPause_IsReadWithoutChangingTheFocusedField()
     {
         var code = "";
         while (!code.Contains('+', StringComparison.Ordinal))
@@ -189,7 +189,7 @@ public sealed class DoorTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task SlowNetwork_ShowsWordsFirstAndLoadsBesideTheConfiguration()
+    public async Task SlowNetwork_ShowsLoadingText_AndLoadsTheDecoderInParallelWithTheConfiguration()
     {
         await _phone.OpenAsync(cameras: 0);
         var script = new TaskCompletionSource<IRoute>(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -203,9 +203,9 @@ public sealed class DoorTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Offline_CountsOn_AndAConflictEndsWithItsUndo_OnEveryScreen()
+    public async Task Offline_KeepsCounting_AndUndoResolvesAConflict_AtEveryScreenSize()
     {
-        await _door.LimitAsync(800, Token);
+        await _door.SetCapacityAsync(800, Token);
         var (_, ada) = await _door.AddCertificateAsync("Ada Lovelace", Token);
         var (certificate, grace) = await _door.AddCertificateAsync("Grace Hopper", Token);
         Film.Write(_phone.FilmPath, new FilmedScene(null, 1));
@@ -274,11 +274,11 @@ public sealed class DoorTests : IAsyncLifetime
             offline = true,
         };
         using var client = _api.CreateClient();
-        using var answer = await client.PostAsJsonAsync(
+        using var response = await client.PostAsJsonAsync(
             $"/pointage/?uuid={other.Segments[^1]}",
             new { events = new[] { scan } },
             Token
         );
-        answer.EnsureSuccessStatusCode();
+        response.EnsureSuccessStatusCode();
     }
 }

@@ -7,11 +7,11 @@ public sealed class ExitTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Visitors_InAndOut_AreCountedOnEachPageUntilItIsFull()
+    public async Task EntriesAndExits_UpdateTheOccupancyOnEveryPage()
     {
         var api = await SharedServer.GetAsync();
         using var door = await api.OpenDoorAsync();
-        await door.LimitAsync(2, Token);
+        await door.SetCapacityAsync(2, Token);
         var (_, ada) = await door.AddCertificateAsync("Ada Lovelace", Token);
         var (_, grace) = await door.AddCertificateAsync("Grace Hopper", Token);
         await using var north = await Phone.CreateAsync();
@@ -40,11 +40,11 @@ public sealed class ExitTests
         await entrance.ExpectTextAsync("#answer-word", "De retour");
         await exit.ExpectTextAsync("#counter", "2 sur 2");
         // The notice is shown for only a few seconds, so start waiting before the click.
-        var said = north.Page.WaitForFunctionAsync(
+        var noticeShown = north.Page.WaitForFunctionAsync(
             "() => document.getElementById('notices').textContent.includes('Scan annulé')"
         );
         await north.Page.Locator("#last-scan-undo").ClickAsync();
-        await said;
+        await noticeShown;
         await exit.ExpectTextAsync("#counter", "1 sur 2");
         await entrance.ScanAsync(ada, "first");
 
@@ -62,7 +62,7 @@ public sealed class ExitTests
     }
 
     [Fact]
-    public async Task Kiosk_Locked_ScansAloneAndOpensByItsCode()
+    public async Task Kiosk_WhenLocked_OnlyScans_AndUnlocksWithItsCode()
     {
         var api = await SharedServer.GetAsync();
         using var door = await api.OpenDoorAsync();

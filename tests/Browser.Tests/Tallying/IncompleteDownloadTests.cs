@@ -98,11 +98,11 @@ public sealed class IncompleteDownloadTests
                 type = "refused",
                 reason = "forged",
             });
-        using var answer = await client.PostAsJsonAsync(
+        using var response = await client.PostAsJsonAsync(
             $"/pointage/?uuid={reader.Segments[^1]}",
             new { events },
             Token
         );
-        answer.EnsureSuccessStatusCode();
+        response.EnsureSuccessStatusCode();
     }
 }

@@ -10,7 +10,7 @@ public sealed class LanguageTests
     [InlineData("en-GB", "en", "Reader link")]
     [InlineData("fr-FR", "fr", "Lien de lecteur")]
     [InlineData("de-DE", "fr", "Lien de lecteur")]
-    public async Task StartPage_SpeaksTheBrowsersLanguage_ElseFrench(string locale, string language, string label)
+    public async Task StartPage_UsesTheBrowserLanguage_OrFallsBackToFrench(string locale, string language, string label)
     {
         var api = await SharedServer.GetAsync();
         await using var phone = await Phone.CreateAsync();
@@ -22,7 +22,7 @@ public sealed class LanguageTests
     }
 
     [Fact]
-    public async Task ErrorScreen_LanguageSwitched_SaysTheSameInTheOther()
+    public async Task ErrorScreen_WhenTheLanguageIsSwitched_IsTranslated()
     {
         await using var api = await TestApi.StartAsync();
         await using var phone = await Phone.CreateAsync();

@@ -6,7 +6,7 @@ public sealed class LinkedPhonesTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task ThreePhones_LinkedByTheServerInAChain_LetNobodyInTwiceAndOneBringsAllScans()
+    public async Task ThreePhones_LinkedInAChain_PreventDoubleEntry_AndOneUploadsAllScans()
     {
         await using var api = await ApiProcess.StartAsync(Token);
         await using var venue = await Venue.OpenAsync(api.BaseAddress, api.CreateClient());
@@ -19,7 +19,7 @@ public sealed class LinkedPhonesTests
             a.ExpectAsync("doors", "Connected with Door B"),
             c.ExpectAsync("doors", "Connected with Door B")
         );
-        await a.PictureAsync("links-1-online");
+        await a.SaveScreenshotAsync("links-1-online");
 
         // At first the API only stops responding, as it would behind a router that has lost its uplink.
         await a.ExpectAsync("doors", "Door C");
@@ -84,7 +84,7 @@ public sealed class LinkedPhonesTests
     }
 
     [Fact]
-    public async Task Phones_OfAnotherEventOrOfAnEndedReader_AreRefusedAndHearNothing()
+    public async Task Phones_OfAnotherEventOrAnEndedReader_AreRejectedAndReceiveNoScans()
     {
         await using var api = await TestApi.StartAsync();
         await using var venue = await Venue.OpenAsync(api.BaseAddress, api.CreateClient());
@@ -116,7 +116,7 @@ public sealed class LinkedPhonesTests
             a.ExpectAsync("pairing", "not a reader of this event"),
             stranger.ExpectAsync("pairing", "not a reader of this event")
         );
-        await a.PictureAsync("refused-stranger");
+        await a.SaveScreenshotAsync("refused-stranger");
         await a.TouchAsync("pairing-close");
         await a.PairWithAsync(lost);
         await Task.WhenAll(

@@ -7,7 +7,7 @@ public sealed class OfflineTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task TwoReaders_BothScanOffline_BothAreToldOnceBack()
+    public async Task TwoReaders_ScanningTheSameTicketOffline_BothShowTheConflictAfterReconnecting()
     {
         await using var api = await TestApi.StartAsync();
         using var door = await api.OpenDoorAsync("concert");
@@ -56,7 +56,7 @@ public sealed class OfflineTests
     }
 
     [Fact]
-    public async Task FirstOpening_ThatLosesAFile_StillGetsReadyToWorkOffline()
+    public async Task FirstLoad_WhenADownloadFails_StillInstallsForOfflineUse()
     {
         var api = await SharedServer.GetAsync();
         using var door = await api.OpenDoorAsync();
@@ -68,11 +68,13 @@ public sealed class OfflineTests
         await new ReaderPage(phone).OpenAsync(await door.AddReaderAsync("Porte nord", Token));
 
         await phone.Page.WaitForFunctionAsync("() => navigator.serviceWorker.controller !== null");
-        Assert.Contains(phone.Diary, line => line.Contains("/index.html net::ERR_FAILED", StringComparison.Ordinal));
+        Assert.Contains(phone.BrowserLog, line =>
+            line.Contains("/index.html net::ERR_FAILED", StringComparison.Ordinal)
+        );
     }
 
     [Fact]
-    public async Task TypedCode_WithoutANetwork_IsToldToNeedOne()
+    public async Task TypedCode_WhileOffline_ShowsThatItNeedsTheNetwork()
     {
         await using var api = await TestApi.StartAsync();
         using var door = await api.OpenDoorAsync("concert");

@@ -7,7 +7,7 @@ public sealed class OnlineDuplicateTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task SecondReader_ToldSeenOnline_IsNoConflictForTheFirst()
+    public async Task OnlineDuplicate_AtASecondReader_IsNotAConflictForTheFirst()
     {
         var api = await SharedServer.GetAsync();
         using var door = await api.OpenDoorAsync();
@@ -33,8 +33,8 @@ public sealed class OnlineDuplicateTests
                 },
             },
         };
-        using var answer = await client.PostAsJsonAsync($"/pointage/?uuid={southReader.Segments[^1]}", body, Token);
-        answer.EnsureSuccessStatusCode();
+        using var response = await client.PostAsJsonAsync($"/pointage/?uuid={southReader.Segments[^1]}", body, Token);
+        response.EnsureSuccessStatusCode();
 
         // A real conflict follows in the log. Once the page lists it, the page has also processed the duplicate.
         var (later, laterCode) = await door.AddCertificateAsync("Grace Hopper", Token);

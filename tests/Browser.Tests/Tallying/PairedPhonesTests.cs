@@ -9,7 +9,7 @@ public abstract class PairedPhonesTests(bool isFirefox)
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task TwoPhones_LinkedByHand_MakeUpWhatTheyMissedAfterABreakAndARestart()
+    public async Task TwoPhones_PairedManually_CatchUpAfterADisconnectionAndARestart()
     {
         await using var api = await TestApi.StartAsync();
         await using var venue = await Venue.OpenAsync(api.BaseAddress, api.CreateClient());
@@ -20,16 +20,16 @@ public abstract class PairedPhonesTests(bool isFirefox)
         await b.RestartAsync();
         Assert.StartsWith("first", await a.ScanAsync(guests[0]), StringComparison.Ordinal);
         await a.ExpectAsync("doors", "so that nobody gets in twice");
-        await a.PictureAsync("hand-1-alone");
+        await a.SaveScreenshotAsync("hand-1-alone");
 
         // Pairing fails while the access point isolates its clients.
         await a.TouchAsync("doors-connect");
         await b.TouchAsync("doors-connect");
         await a.ExpectAsync("pairing", "Let the other phone scan this code");
-        await a.PictureAsync("hand-2-code");
-        await a.LookAtAsync(b);
-        await a.PictureAsync("hand-3-scanned");
-        await b.LookAtAsync(a);
+        await a.SaveScreenshotAsync("hand-2-code");
+        await a.ScanScreenOfAsync(b);
+        await a.SaveScreenshotAsync("hand-3-scanned");
+        await b.ScanScreenOfAsync(a);
         await Task.WhenAll(a.StopCameraAsync(), b.StopCameraAsync());
         await Task.WhenAll(
             a.ExpectAsync("pairing", "Turn on the hotspot"),
@@ -41,10 +41,10 @@ public abstract class PairedPhonesTests(bool isFirefox)
         await a.Host.IsolateAsync(isIsolated: false);
         await a.TouchAsync("pairing-retry");
         await b.TouchAsync("pairing-retry");
-        await b.LookAtAsync(a);
+        await b.ScanScreenOfAsync(a);
         await b.StopCameraAsync();
         await b.ExpectAsync("pairing", "Have both scanned?");
-        await a.LookAtAsync(b);
+        await a.ScanScreenOfAsync(b);
         await ExpectLinkedAsync(a, b, "hand-5-connected");
         await ExpectKnownAsync(b, guests[0], "Door A", inside: 1);
 
@@ -54,7 +54,7 @@ public abstract class PairedPhonesTests(bool isFirefox)
             b.ExpectAsync("doors", "Door A: out of reach")
         );
         Assert.StartsWith("first", await b.ScanAsync(guests[1]), StringComparison.Ordinal);
-        await a.PictureAsync("hand-6-break");
+        await a.SaveScreenshotAsync("hand-6-break");
         // Outlasts the WebRTC consent timeout (RFC 7675), which a fake clock cannot advance.
         await Task.Delay(TimeSpan.FromSeconds(35), TimeProvider.System, Token);
         await a.ExpectAsync("doors", "Connect with the other door");
@@ -81,13 +81,13 @@ public abstract class PairedPhonesTests(bool isFirefox)
         await ExpectLinkedAsync(a, b);
         await Task.WhenAll(a.ExpectAsync("review", "1 point to check"), b.ExpectAsync("review", "1 point to check"));
         await Task.WhenAll(a.ExpectAsync("counter", "about 4 "), b.ExpectAsync("counter", "about 4 "));
-        await a.PictureAsync("hand-7-conflict");
+        await a.SaveScreenshotAsync("hand-7-conflict");
     }
 
     private static async Task ExpectLinkedAsync(DoorPhone a, DoorPhone b, string? picture = null)
     {
         await a.ExpectAsync("app", "Connected with Door B");
-        await a.PictureAsync(picture);
+        await a.SaveScreenshotAsync(picture);
         await a.StopCameraAsync();
         await Task.WhenAll(
             a.ExpectAsync("doors", "Connected with Door B"),

@@ -82,12 +82,12 @@ public sealed class ReaderPage(Phone phone)
         {
             await Page.Locator($"#answer[open][data-tone={tone}]").WaitForAsync();
         }
-        catch (TimeoutException missing)
+        catch (TimeoutException exception)
         {
             await PictureAsync("missing-" + tone);
             throw new TimeoutException(
-                $"No scan result with tone '{tone}'. Browser log:\n{string.Join('\n', phone.Diary)}",
-                missing
+                $"No scan result with tone '{tone}'. Browser log:\n{string.Join('\n', phone.BrowserLog)}",
+                exception
             );
         }
     }
@@ -96,5 +96,5 @@ public sealed class ReaderPage(Phone phone)
         Expect(Page.Locator(selector)).ToContainTextAsync(text);
 
     /// <summary>Saves a screenshot with the test results.</summary>
-    public Task PictureAsync(string name) => phone.PictureAsync(name);
+    public Task PictureAsync(string name) => phone.SaveScreenshotAsync(name);
 }

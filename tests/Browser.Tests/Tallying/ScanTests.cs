@@ -5,7 +5,7 @@ public sealed class ScanTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Camera_FilmsCertificateTwice_SaysFirstThenSeen()
+    public async Task Camera_SeesACertificateTwice_ShowsFirstThenSeen()
     {
         var api = await SharedServer.GetAsync();
         using var door = await api.OpenDoorAsync();
@@ -29,7 +29,7 @@ public sealed class ScanTests
     }
 
     [Fact]
-    public async Task Camera_FilmsCodeOfAnotherCampaign_Refuses()
+    public async Task Camera_SeesACodeOfAnotherCampaign_RejectsIt()
     {
         var api = await SharedServer.GetAsync();
         using var elsewhere = await api.OpenDoorAsync();
@@ -39,7 +39,7 @@ public sealed class ScanTests
     }
 
     [Fact]
-    public async Task Camera_FilmsForgedCode_Refuses()
+    public async Task Camera_SeesAForgedCode_RejectsIt()
     {
         var api = await SharedServer.GetAsync();
         var campaign = TestApi.NewCampaign();

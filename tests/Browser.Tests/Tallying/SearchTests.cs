@@ -7,7 +7,7 @@ public sealed class SearchTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task ScannedMeanwhile_AppearsInTheOpenList_AndIsCheckedByKeyboard()
+    public async Task Search_WhileOpen_ListsANewlyScannedCertificate_AndChecksItByKeyboard()
     {
         var api = await SharedServer.GetAsync();
         using var door = await api.OpenDoorAsync();

@@ -5,7 +5,7 @@ public sealed class SilentServerTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Server_StaysSilent_ScanIsNotConfirmedAndRecognisedLater()
+    public async Task Scan_WhenTheApiDoesNotRespond_IsUnconfirmedUntilTheResponseArrives()
     {
         await using var api = await ApiProcess.StartAsync(Token);
         using var door = await Door.OpenAsync(api, "concert", Token);

@@ -10,7 +10,7 @@ public sealed class WebhookConsoleTests
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Webhook_IsRegisteredTestedAndRepaired_AndItsEventOutlivesAKill()
+    public async Task Webhook_IsRegisteredTestedAndRepaired_AndItsEventSurvivesAnApiCrash()
     {
         await using var receiver = await WebhookReceiver.StartAsync();
         await using var api = await ApiProcess.StartAsync(Stop, Setting);
@@ -18,7 +18,7 @@ public sealed class WebhookConsoleTests
 
         receiver.Status = null;
         using var client = api.CreateClient();
-        var dossier = new SampleDossier().Lasting(new DateOnly(2026, 1, 1), ends: null);
+        var dossier = new SampleDossier().WithDates(new DateOnly(2026, 1, 1), ends: null);
         using var saved = await client.PutAsJsonAsync($"/api/dossiers/{dossier.Key}", dossier.Json, Stop);
         saved.EnsureSuccessStatusCode();
         var unanswered = await receiver.NextAsync();

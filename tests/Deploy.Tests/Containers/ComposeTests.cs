@@ -8,7 +8,7 @@ namespace Actors.Deploy.Tests.Containers;
 public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : IClassFixture<Engine>, IDisposable
 {
     private const string Compose = "docker compose -f deploy/compose.yaml";
-    private const string Ours = $"$({Compose} ps -aq silo api)";
+    private const string ActorsContainers = $"$({Compose} ps -aq silo api)";
     private const string Zone = "Asia/Kathmandu";
     private static readonly Uri s_site = new("https://localhost");
 
@@ -41,7 +41,7 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
             var token = (await guide.RunSectionAsync("Start", Cancel))
                 .Split('\n')
                 .Single(line => line.StartsWith("act_", StringComparison.Ordinal));
-            _client = new HttpClient(Trusting())
+            _client = new HttpClient(CreateTrustingHandler())
             {
                 BaseAddress = s_site,
                 DefaultRequestHeaders = { Authorization = new("Bearer", token) },
@@ -103,7 +103,10 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
         output.WriteLine(
             await engine.RunAsync("docker images --format '{{.Repository}} {{.Size}}' | grep -E 'actors-|/base'")
         );
-        Assert.Equal(Enumerable.Repeat("healthy", 5), await engine.InspectAsync(Ours, "{{.State.Health.Status}}"));
+        Assert.Equal(
+            Enumerable.Repeat("healthy", 5),
+            await engine.InspectAsync(ActorsContainers, "{{.State.Health.Status}}")
+        );
         Assert.Equal(
             "actors-proxy-1",
             await engine.RunAsync("docker ps --format '{{.Names}} {{.Ports}}' | grep -e '->' | cut -d' ' -f1")
@@ -160,8 +163,8 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
             using var content = new ByteArrayContent(
                 await File.ReadAllBytesAsync(Path.Combine(engine.Clone, "tests/samples", name), Cancel)
             );
-            using var answer = await Client.PutAsync($"/api/print/files/{pin}/document", content, Cancel);
-            Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync(Cancel));
+            using var response = await Client.PutAsync($"/api/print/files/{pin}/document", content, Cancel);
+            Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync(Cancel));
         }
 
         var inside = await engine.RunAsync("docker exec actors-converter-1 bash -c 'env; ls /sys/class/net'");
@@ -204,7 +207,7 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
     {
         await engine.RunAsync($"{Compose} stop api silo");
 
-        Assert.Equal(Enumerable.Repeat("0", 6), await engine.InspectAsync(Ours, "{{.State.ExitCode}}"));
+        Assert.Equal(Enumerable.Repeat("0", 6), await engine.InspectAsync(ActorsContainers, "{{.State.ExitCode}}"));
         Assert.Contains(
             "\n0 active silos",
             await engine.RunAsync($"{Compose} run --rm -T --no-deps silo status"),
@@ -247,8 +250,8 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
         string? outcome = null;
         await Engine.UntilAsync("a confirmed scan", async () =>
         {
-            var answer = await PostAsync($"/pointage/?uuid={_reader}", new { events = new[] { scan }, limit = 1 });
-            outcome = (string?)answer["data"]!["outcomes"]![$"{scan.@event}"]!["outcome"];
+            var response = await PostAsync($"/pointage/?uuid={_reader}", new { events = new[] { scan }, limit = 1 });
+            outcome = (string?)response["data"]!["outcomes"]![$"{scan.@event}"]!["outcome"];
             return outcome != "unconfirmed";
         });
         return outcome;
@@ -288,7 +291,7 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
         using var form = new MultipartFormDataContent { { part, "file", "a.pdf" } };
         await PostAsync($"/print/file/{pin}", form);
         var token = (string?)(await PostAsync("/api/print/terminals", new { name = "Hall" }))["token"];
-        await using var terminal = await WindowsTerminal.ConnectAsync(s_site, token, Cancel, Trusting());
+        await using var terminal = await WindowsTerminal.ConnectAsync(s_site, token, Cancel, CreateTrustingHandler());
         var code = (string?)(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"];
         Assert.StartsWith($"{s_site}print#qr=", code, StringComparison.Ordinal);
 
@@ -308,18 +311,18 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
         var text = "";
         await Engine.UntilAsync(path, async () =>
         {
-            using var answer = await Client.PostAsync(path, body as HttpContent ?? JsonContent.Create(body), Cancel);
-            text = await answer.Content.ReadAsStringAsync(Cancel);
-            var mayRepeat =
-                answer.Headers.RetryAfter is not null
-                || (_mayProxyFail && answer.StatusCode is HttpStatusCode.BadGateway);
-            Assert.True(answer.IsSuccessStatusCode || mayRepeat, $"{path}: {answer.StatusCode} {text}");
-            return answer.IsSuccessStatusCode;
+            using var response = await Client.PostAsync(path, body as HttpContent ?? JsonContent.Create(body), Cancel);
+            text = await response.Content.ReadAsStringAsync(Cancel);
+            var mayRetry =
+                response.Headers.RetryAfter is not null
+                || (_mayProxyFail && response.StatusCode is HttpStatusCode.BadGateway);
+            Assert.True(response.IsSuccessStatusCode || mayRetry, $"{path}: {response.StatusCode} {text}");
+            return response.IsSuccessStatusCode;
         });
         return JsonNode.Parse(text)!;
     }
 
-    private SocketsHttpHandler Trusting()
+    private SocketsHttpHandler CreateTrustingHandler()
     {
         var policy = new X509ChainPolicy
         {
@@ -336,8 +339,8 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
 
     private async Task StepAsync(string name, Func<Task> step)
     {
-        var began = TimeProvider.System.GetTimestamp();
+        var startedAt = TimeProvider.System.GetTimestamp();
         await step();
-        output.WriteLine($"{name}: {TimeProvider.System.GetElapsedTime(began).TotalSeconds:0} s");
+        output.WriteLine($"{name}: {TimeProvider.System.GetElapsedTime(startedAt).TotalSeconds:0} s");
     }
 }

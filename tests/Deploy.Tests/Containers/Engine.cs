@@ -6,7 +6,7 @@ namespace Actors.Deploy.Tests.Containers;
 public sealed class Engine : IAsyncLifetime
 {
     private const string Script = "tests/Deploy.Tests/Containers/engine.sh";
-    private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(3);
     private static readonly Prerequisite[] s_prerequisites =
     [
         Prerequisite.Root,
@@ -34,12 +34,15 @@ public sealed class Engine : IAsyncLifetime
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    public static async Task UntilAsync(string what, Func<Task<bool>> isSo)
+    public static async Task UntilAsync(string description, Func<Task<bool>> condition)
     {
-        var began = TimeProvider.System.GetTimestamp();
-        while (!await isSo())
+        var startedAt = TimeProvider.System.GetTimestamp();
+        while (!await condition())
         {
-            Assert.True(TimeProvider.System.GetElapsedTime(began) < s_patience, $"Timed out waiting for: {what}");
+            Assert.True(
+                TimeProvider.System.GetElapsedTime(startedAt) < s_timeout,
+                $"Timed out waiting for: {description}"
+            );
             await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System, Cancel);
         }
     }

@@ -39,14 +39,14 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
         await CheckValidationAsync();
         // These counts show that the autoscalers found their deployments and that the pods were admitted.
         await Engine.UntilAsync("3 silo pods and 2 API pods", async () =>
-            (await PodsAsync(Silos)).Count == 3 && (await PodsAsync(Apis)).Count == 2
+            (await GetPodsAsync(Silos)).Count == 3 && (await GetPodsAsync(Apis)).Count == 2
         );
-        var silos = await PodsAsync(Silos);
-        var api = (await PodsAsync(Apis))[0];
+        var silos = await GetPodsAsync(Silos);
+        var api = (await GetPodsAsync(Apis))[0];
         await CheckReferencesAsync(silos[0], api);
         await CheckRoleAsync(silos[0], silos[1]);
         await StartAsync(api);
-        var apiAddress = await AddressAsync(api.Name());
+        var apiAddress = await GetAddressAsync(api.Name());
         Assert.Contains(
             "https://counter.test",
             await guide.TypeAsync(
@@ -62,7 +62,7 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
         }
     }
 
-    private static int PortOf(V1Pod pod, string name) =>
+    private static int GetPort(V1Pod pod, string name) =>
         pod.Spec.Containers[0].Ports.Single(port => port.Name == name).ContainerPort;
 
     private static bool Selects(IDictionary<string, string> selector, V1ObjectMeta labelled) =>
@@ -73,18 +73,18 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
         const string Validate = "kubectl apply --dry-run=server --validate=strict --warnings-as-errors -f -";
         await engine.RunAsync($"kubectl kustomize deploy/kubernetes | {Validate}");
         foreach (
-            var (mistake, complaint) in new[]
+            var (mistake, expectedError) in new[]
             {
                 ("s/readinessProbe/readyProbe/", "unknown field"),
                 ("/runAsNonRoot/d", "PodSecurity"),
             }
         )
         {
-            var (code, answer) = await engine.Shell.TryAsync(
+            var (code, output) = await engine.Shell.TryAsync(
                 $"kubectl kustomize deploy/kubernetes | sed '{mistake}' | {Validate}",
                 Cancel
             );
-            Assert.True(code != 0 && answer.Contains(complaint, StringComparison.Ordinal), answer);
+            Assert.True(code != 0 && output.Contains(expectedError, StringComparison.Ordinal), output);
         }
     }
 
@@ -99,7 +99,7 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
         var service = (await GetAsync<V1Service>($"service {backend.Name}")).Spec;
         Assert.Equal("counter.test", rule.Host);
         Assert.True(Selects(service.Selector, api.Metadata) && !Selects(service.Selector, silo.Metadata));
-        var served = PortOf(api, service.Ports.Single(port => port.Name == backend.Port.Name).TargetPort.Value);
+        var served = GetPort(api, service.Ports.Single(port => port.Name == backend.Port.Name).TargetPort.Value);
 
         var ingress = (await GetAsync<V1Namespace>("namespace default")).Metadata;
         var parties = new Dictionary<string, V1ObjectMeta>
@@ -125,8 +125,8 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
             [
                 $"ingress > api:{served}",
                 "api > converter:7000",
-                $"silo > silo:{PortOf(silo, "silo")}",
-                $"api > silo:{PortOf(silo, "gateway")}",
+                $"silo > silo:{GetPort(silo, "silo")}",
+                $"api > silo:{GetPort(silo, "gateway")}",
             ],
             admitted
         );
@@ -163,7 +163,7 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
     private async Task StartAsync(V1Pod pod)
     {
         var container = pod.Spec.Containers.Single();
-        await File.WriteAllLinesAsync(Path.Combine(engine.Clone, "pod.env"), await EnvironmentAsync(pod), Cancel);
+        await File.WriteAllLinesAsync(Path.Combine(engine.Clone, "pod.env"), await GetEnvironmentAsync(pod), Cancel);
         var mounts = container.VolumeMounts.Select(mount =>
             pod.Spec.Volumes.Single(volume => volume.Name == mount.Name).EmptyDir is null
                 ? $"-v $PWD/account:{mount.MountPath}:ro"
@@ -180,10 +180,10 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
                 --memory {memoryLimit} --env-file ../pod.env {mountOptions} {container.Image}
             """
         );
-        var address = await AddressAsync(pod.Name());
+        var address = await GetAddressAsync(pod.Name());
         foreach (var probe in new[] { container.StartupProbe, container.LivenessProbe, container.ReadinessProbe })
         {
-            var url = $"http://{address}:{PortOf(pod, probe.HttpGet.Port.Value)}{probe.HttpGet.Path}";
+            var url = $"http://{address}:{GetPort(pod, probe.HttpGet.Port.Value)}{probe.HttpGet.Path}";
             await engine.UntilAsync($"curl -f -m {probe.TimeoutSeconds} {url}");
         }
 
@@ -192,11 +192,11 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
         );
     }
 
-    private async Task<List<string>> EnvironmentAsync(V1Pod pod)
+    private async Task<List<string>> GetEnvironmentAsync(V1Pod pod)
     {
         // Even with service links disabled, a kubelet sets the variables for the Kubernetes API server.
         Assert.False(pod.Spec.EnableServiceLinks);
-        var server = await AddressAsync("etcd");
+        var server = await GetAddressAsync("etcd");
         List<string> lines =
         [
             $"KUBERNETES_SERVICE_HOST={server}",
@@ -206,7 +206,7 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
         foreach (var source in pod.Spec.Containers[0].EnvFrom)
         {
             var values = source.SecretRef is { } secret
-                ? await SecretAsync(secret.Name)
+                ? await GetSecretAsync(secret.Name)
                 : (await GetAsync<V1ConfigMap>($"configmap {source.ConfigMapRef.Name}")).Data;
             lines.AddRange(values.Select(pair => $"{pair.Key}={pair.Value}"));
         }
@@ -215,7 +215,7 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
         {
             var value = variable.ValueFrom switch
             {
-                { SecretKeyRef: { } secret } => (await SecretAsync(secret.Name))[secret.Key],
+                { SecretKeyRef: { } secret } => (await GetSecretAsync(secret.Name))[secret.Key],
                 { FieldRef: { } field } => await engine.RunAsync(
                     $"kubectl get pod {pod.Name()} -o jsonpath={{.{field.FieldPath}}}"
                 ),
@@ -227,18 +227,18 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
         return lines;
     }
 
-    private async Task<Dictionary<string, string>> SecretAsync(string name) =>
+    private async Task<Dictionary<string, string>> GetSecretAsync(string name) =>
         (await GetAsync<V1Secret>($"secret {name}")).Data.ToDictionary(
             pair => pair.Key,
             pair => Encoding.UTF8.GetString(pair.Value)
         );
 
-    private async Task<string> AddressAsync(string container) =>
+    private async Task<string> GetAddressAsync(string container) =>
         (await engine.InspectAsync(container, "{{.NetworkSettings.Networks.pods.IPAddress}}"))[0];
 
-    private async Task<IList<V1Pod>> PodsAsync(string selector) =>
+    private async Task<IList<V1Pod>> GetPodsAsync(string selector) =>
         (await GetAsync<V1PodList>($"pods {selector}")).Items;
 
-    private async Task<T> GetAsync<T>(string what) =>
-        KubernetesJson.Deserialize<T>(await engine.RunAsync($"kubectl get {what} -o json"));
+    private async Task<T> GetAsync<T>(string resource) =>
+        KubernetesJson.Deserialize<T>(await engine.RunAsync($"kubectl get {resource} -o json"));
 }

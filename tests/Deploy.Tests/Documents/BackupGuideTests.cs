@@ -5,7 +5,7 @@ public sealed class BackupGuideTests
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Guide_Runs_AndAScanOutlivesTheRestoreAndTheMove()
+    public async Task Guide_Runs_AndAScanSurvivesTheRestoreAndTheMoveToPostgres()
     {
         Prerequisites.Require(Prerequisite.Gpg, Prerequisite.Shell);
         await using var database = await PostgresServer.StartAsync();

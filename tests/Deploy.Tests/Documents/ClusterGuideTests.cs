@@ -70,12 +70,12 @@ public sealed class ClusterGuideTests
                 await guide.RunSectionAsync("On one machine", Cancel),
                 StringComparison.Ordinal
             );
-            var old = Assert.Single(await VersionsAsync(guide));
+            var old = Assert.Single(await GetVersionsAsync(guide));
 
             guide.Variables["CLUSTER_API"] = Programs.PathOf(Programs.Api);
             guide.Variables["CLUSTER_SILO"] = Programs.PathOf(Programs.Silo);
             await ReportAsync(guide, "Upgrade", "upgrade");
-            Assert.NotEqual(old, Assert.Single(await VersionsAsync(guide)));
+            Assert.NotEqual(old, Assert.Single(await GetVersionsAsync(guide)));
 
             await ReportAsync(guide, "Prove it", "chaos");
             await ReportAsync(guide, "Scale", "scale");
@@ -102,7 +102,7 @@ public sealed class ClusterGuideTests
         }
     }
 
-    private static async Task<string[]> VersionsAsync(Document guide) =>
+    private static async Task<string[]> GetVersionsAsync(Document guide) =>
         (
             await guide.TypeAsync(
                 """curl -H "Authorization: Bearer $ACTORS_TOKEN" $URL/api/status | jq -r '.processes[].version' | sort -u""",

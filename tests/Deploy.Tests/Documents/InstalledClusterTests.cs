@@ -11,7 +11,7 @@ public sealed class InstalledClusterTests(InstalledCluster machine) : IClassFixt
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task DatabaseDown_IsNamed_AndNothingElseRestarts()
+    public async Task DatabaseDown_IsReported_AndNothingElseRestarts()
     {
         const string Processes = "systemctl show actors actors-silo -p MainPID";
         await using var guide = machine.Open("docs/operate/faults.md");
@@ -28,7 +28,7 @@ public sealed class InstalledClusterTests(InstalledCluster machine) : IClassFixt
     }
 
     [Fact]
-    public async Task WrongClock_IsNamed_UntilItIsRight()
+    public async Task WrongClock_IsReported_UntilItIsCorrected()
     {
         await machine.InstallAsync("libfaketime systemd-timesyncd");
         await using var guide = machine.Open("docs/operate/faults.md");
@@ -75,7 +75,7 @@ public sealed class InstalledClusterTests(InstalledCluster machine) : IClassFixt
     }
 
     [Fact]
-    public async Task SiloWithAWrongPassword_SaysSo_AndJoinsWithTheRightOne()
+    public async Task SiloWithAWrongPassword_ReportsIt_AndJoinsOnceItIsCorrected()
     {
         await using var guide = machine.Open("docs/operate/faults.md");
         await guide.RunSectionAsync("First look", Cancel);

@@ -26,7 +26,7 @@ public class InstalledMachine : IAsyncLifetime
     private static Task? s_release;
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actors-machine-");
     private Process? _container;
-    private string? _init;
+    private string? _initProcessId;
     private string _token = "";
 
     protected static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -59,7 +59,7 @@ public class InstalledMachine : IAsyncLifetime
                 RedirectStandardError = true,
             }
         )!;
-        _init = await _container.StandardOutput.ReadLineAsync(Cancel)
+        _initProcessId = await _container.StandardOutput.ReadLineAsync(Cancel)
             ?? throw new InvalidOperationException(
                 $"The container did not boot:\n{await _container.StandardError.ReadToEndAsync(Cancel)}"
             );
@@ -74,12 +74,13 @@ public class InstalledMachine : IAsyncLifetime
     /// <summary>
     /// Opens a document in a root shell in the container, in the release folder, with an admin token in TOKEN.
     /// </summary>
-    public Document Open(string name) => new(name) { Bash = Enter("--all"), Variables = { ["TOKEN"] = _token } };
+    public Document Open(string name) =>
+        new(name) { Bash = GetEnterCommand("--all"), Variables = { ["TOKEN"] = _token } };
 
     /// <summary>Runs apt-get in the container, using the host's network.</summary>
     public Task InstallAsync(string packages) =>
         new Shell().RunAsync(
-            $"{Enter("--mount --pid --ipc --uts --cgroup")} "
+            $"{GetEnterCommand("--mount --pid --ipc --uts --cgroup")} "
                 + $"-c 'apt-get update -qq; apt-get install -qq --no-install-recommends {packages}'",
             Cancel
         );
@@ -104,10 +105,10 @@ public class InstalledMachine : IAsyncLifetime
         _token = await guide.TypeAsync("api token create --name tests --scope admin", Cancel);
 
     // Drops the capability to set the clock, because the container shares the host's clock.
-    private string Enter(string namespaces)
+    private string GetEnterCommand(string namespaces)
     {
         Prerequisites.Require(s_prerequisites);
-        return $"nsenter --target {_init} {namespaces} setpriv --bounding-set -sys_time "
+        return $"nsenter --target {_initProcessId} {namespaces} setpriv --bounding-set -sys_time "
             + "env -i -C /mnt/artifacts/release HOME=/root LANG=C.UTF-8 DEBIAN_FRONTEND=noninteractive "
             + "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin bash";
     }

@@ -11,7 +11,7 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task SettingsAndData_OutliveAnUpgrade()
+    public async Task SettingsAndData_SurviveAnUpgrade()
     {
         await using var guide = machine.Open("deploy/README.md");
         await guide.TypeAsync(
@@ -74,7 +74,7 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
     }
 
     [Fact]
-    public async Task FullDisk_IsNamed_AndWritesGoOnWithoutARestart()
+    public async Task FullDisk_IsReported_AndWritesResumeWithoutARestart()
     {
         const string Write = """curl -H "$AUTH" -X PUT $ACTORS/api/campaigns/disk --json '{"name":"Disk"}'""";
         await using var guide = machine.Open("docs/operate/faults.md");
@@ -103,7 +103,7 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
     }
 
     [Fact]
-    public async Task MailWithAWrongPassword_IsExplained_AndThenLeaves()
+    public async Task MailWithAWrongPassword_IsReported_AndSentOnceItIsCorrected()
     {
         await using var guide = machine.Open("docs/operate/faults.md");
         await guide.RunSectionAsync("First look", Cancel);
@@ -131,7 +131,7 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
     }
 
     [Fact]
-    public async Task Kiosk_IsInstalled_FallsSilent_AndComesBack()
+    public async Task Kiosk_IsInstalled_Disconnects_AndReconnects()
     {
         const string Connected =
             """curl -H "Authorization: Bearer $TOKEN" localhost:5080/api/print/terminals | jq -e '.terminals[0].connected' >/dev/null""";

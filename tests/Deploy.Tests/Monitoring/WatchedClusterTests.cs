@@ -24,7 +24,7 @@ public sealed class WatchedClusterTests
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact(Timeout = 600_000)]
-    public async Task Cluster_UsedAndBroken_ShowsItInMetricsTracesAndLogs()
+    public async Task Cluster_UnderLoadAndFaults_ReportsThemInMetricsTracesAndLogs()
     {
         Prerequisites.Require(Prerequisite.Prometheus);
         await using var postgres = await PostgresServer.StartAsync();
@@ -116,12 +116,12 @@ public sealed class WatchedClusterTests
                 "webhooks_posts",
             ];
             await prometheus.UntilAsync(counters.Select(name => $"actors_{name}_total > 0"));
-            await prometheus.UntilAsync(Panels().Select(panel => panel.Query));
+            await prometheus.UntilAsync(ReadPanelQueries().Select(panel => panel.Query));
 
             await using var load = ScanLoad.Start(venue, [api.BaseAddress], new ScanHistory());
-            await load.UntilServedAsync(5, Cancel);
+            await load.WaitForAcknowledgementsAsync(5, Cancel);
             await killed.KillAsync();
-            await load.UntilServedAsync(5, Cancel);
+            await load.WaitForAcknowledgementsAsync(5, Cancel);
             await postgres.StopAsync();
             using var stranger = api.CreateClient(admin: false);
             Assert.Equal(
@@ -135,11 +135,11 @@ public sealed class WatchedClusterTests
                 "http_server_request_duration_seconds_count{http_response_status_code='503'}"
             );
             await postgres.StartAgainAsync();
-            await load.UntilServedAsync(5, Cancel);
+            await load.WaitForAcknowledgementsAsync(5, Cancel);
             await load.StopAsync(Cancel);
             await silo.LeaveAsync();
 
-            await AssertKnownAsync(prometheus, alerts.Concat(Panels()));
+            await AssertKnownAsync(prometheus, alerts.Concat(ReadPanelQueries()));
             Assert.NotEmpty(
                 await prometheus.FindUnknownAsync("""actors_tallying_scans_total{outcome="misspelt"}""", "")
             );
@@ -172,7 +172,7 @@ public sealed class WatchedClusterTests
         }
     }
 
-    private static IEnumerable<(string Query, string Legend)> Panels() =>
+    private static IEnumerable<(string Query, string Legend)> ReadPanelQueries() =>
         JsonNode.Parse(
             Prometheus
                 .Read("dashboard.json")
@@ -232,9 +232,9 @@ public sealed class WatchedClusterTests
 
     private static async Task<JsonNode> PostAsync(HttpClient client, string path, object body)
     {
-        using var answer = await client.PostAsJsonAsync(path, body, Cancel);
-        var text = await answer.Content.ReadAsStringAsync(Cancel);
-        Assert.True(answer.IsSuccessStatusCode, $"{path}: {text}");
+        using var response = await client.PostAsJsonAsync(path, body, Cancel);
+        var text = await response.Content.ReadAsStringAsync(Cancel);
+        Assert.True(response.IsSuccessStatusCode, $"{path}: {text}");
         return JsonNode.Parse(text)!;
     }
 

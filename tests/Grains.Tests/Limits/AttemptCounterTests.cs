@@ -3,7 +3,7 @@ namespace Actors.Grains.Tests.Limits;
 public sealed class AttemptCounterTests
 {
     [Fact]
-    public async Task Add_FromAnywhere_CountsByGuesserAndFades()
+    public async Task Add_CountsPerClientAndExpires()
     {
         await using var cluster = await GrainCluster.StartAsync();
         var counter = cluster.Grains.GetAttemptCounterGrain("codes", "192.0.2.1");
@@ -23,7 +23,7 @@ public sealed class AttemptCounterTests
     }
 
     [Fact]
-    public async Task Grain_OfAGuesser_IsOneOfSixteenAndNeverThatOfAll()
+    public async Task Grain_ForAClient_IsOneOfSixteenShardsAndNeverTheGlobalOne()
     {
         await using var cluster = await GrainCluster.StartAsync();
         var grains = Enumerable
@@ -33,7 +33,7 @@ public sealed class AttemptCounterTests
 
         Assert.Equal(16, grains.Count);
         Assert.DoesNotContain(
-            cluster.Grains.GetAttemptCounterGrain("codes", guesser: null).GetPrimaryKeyString(),
+            cluster.Grains.GetAttemptCounterGrain("codes", caller: null).GetPrimaryKeyString(),
             grains
         );
     }

@@ -4,10 +4,10 @@ namespace Actors.Grains.Tests.Meetings;
 internal sealed class FaultyMails
 {
     /// <summary>Whether enqueuing fails without storing the mail.</summary>
-    public bool Refuses { get; set; }
+    public bool FailsEnqueue { get; set; }
 
     /// <summary>Whether a mail is stored but then reported as failed.</summary>
-    public bool LosesAnswers { get; set; }
+    public bool LosesResponses { get; set; }
 
     /// <summary>Replaces the mail store with the fault-injecting one.</summary>
     public void Install(IServiceCollection services) =>
@@ -22,9 +22,9 @@ internal sealed class FaultyMails
             CancellationToken cancellationToken
         )
         {
-            ThrowIf(faults.Refuses);
+            ThrowIf(faults.FailsEnqueue);
             var isNew = await base.EnqueueAsync(id, payload, dueAt, cancellationToken);
-            ThrowIf(faults.LosesAnswers);
+            ThrowIf(faults.LosesResponses);
             return isNew;
         }
 

@@ -3,49 +3,49 @@ namespace Actors.Grains.Tests.Meetings;
 /// <summary>Tests that each invitation is mailed exactly once, despite failures.</summary>
 public sealed class InvitationTests
 {
-    private static readonly LinkContent Marie = MeetingWorld.Link(email: "marie@example.org");
+    private static readonly LinkContent s_marie = MeetingWorld.Link(email: "marie@example.org");
 
     [Fact]
-    public async Task Invite_Repeated_IsOneMail_AlsoWhenTheQueueHasForgottenIt()
+    public async Task Invite_Repeated_SendsOneMailEvenAfterTheQueueIsPurged()
     {
         await using var world = await MeetingWorld.StartAsync();
 
-        await world.AddAsync(Marie, invites: true);
-        await world.AddAsync(Marie, invites: true);
+        await world.AddAsync(s_marie, invites: true);
+        await world.AddAsync(s_marie, invites: true);
         await world.InviteAgainAsync();
         Assert.Equal(["PUBLISH 0"], await world.TakeMailsAsync());
 
-        world.PassDays(40);
-        await world.ForgetMailsAsync();
-        await world.AddAsync(Marie, invites: true);
+        world.AdvanceDays(40);
+        await world.DeleteSentMailsAsync();
+        await world.AddAsync(s_marie, invites: true);
         Assert.Empty(await world.TakeMailsAsync());
     }
 
     [Fact]
-    public async Task Invite_LaterAgain_AndRevoked_IsTheSameAppointmentWithAHigherNumber()
+    public async Task Invite_ResentThenRevoked_IncrementsTheSequenceNumber()
     {
         await using var world = await MeetingWorld.StartAsync();
-        await world.AddAsync(Marie);
+        await world.AddAsync(s_marie);
         Assert.Empty(await world.TakeMailsAsync());
 
-        await world.AddAsync(Marie, invites: true);
-        world.Pass(TimeSpan.FromMinutes(1));
+        await world.AddAsync(s_marie, invites: true);
+        world.Advance(TimeSpan.FromMinutes(1));
         await world.InviteAgainAsync();
         Assert.Equal(["PUBLISH 0", "PUBLISH 1"], await world.TakeMailsAsync());
 
         await world.Meeting.RevokeLinkAsync("marie");
         await world.Meeting.RevokeLinkAsync("marie");
         Assert.Equal(["CANCEL 2"], await world.TakeMailsAsync());
-        await world.ForgetMailsAsync();
+        await world.DeleteSentMailsAsync();
         await world.Meeting.RevokeLinkAsync("marie");
         Assert.Empty(await world.TakeMailsAsync());
     }
 
     [Fact]
-    public async Task Revoke_OfWhoWasNotInvited_TellsNobody()
+    public async Task Revoke_UninvitedLink_SendsNoMail()
     {
         await using var world = await MeetingWorld.StartAsync();
-        await world.AddAsync(Marie);
+        await world.AddAsync(s_marie);
 
         await world.Meeting.RevokeLinkAsync("marie");
 
@@ -55,17 +55,17 @@ public sealed class InvitationTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task Invite_WhoseMailCouldNotBeQueued_GoesOnce(bool isRepeated)
+    public async Task Invite_EnqueueFails_IsSentOnce(bool isRepeated)
     {
         await using var world = await MeetingWorld.StartAsync();
-        world.MailFaults.Refuses = true;
-        await Assert.ThrowsAnyAsync<Exception>(() => world.AddAsync(Marie, invites: true));
-        await world.Cluster.RestartAsync(orderly: false);
-        world.MailFaults.Refuses = false;
+        world.MailFaults.FailsEnqueue = true;
+        await Assert.ThrowsAnyAsync<Exception>(() => world.AddAsync(s_marie, invites: true));
+        await world.Cluster.RestartAsync(graceful: false);
+        world.MailFaults.FailsEnqueue = false;
 
         if (isRepeated)
         {
-            await world.AddAsync(Marie, invites: true);
+            await world.AddAsync(s_marie, invites: true);
         }
         else
         {
@@ -79,22 +79,22 @@ public sealed class InvitationTests
     }
 
     [Fact]
-    public async Task Invite_WhoseAnswerWasLost_GoesOnce()
+    public async Task Invite_EnqueueResponseLost_IsSentOnce()
     {
         await using var world = await MeetingWorld.StartAsync();
-        world.MailFaults.LosesAnswers = true;
-        await Assert.ThrowsAnyAsync<Exception>(() => world.AddAsync(Marie, invites: true));
-        world.MailFaults.LosesAnswers = false;
+        world.MailFaults.LosesResponses = true;
+        await Assert.ThrowsAnyAsync<Exception>(() => world.AddAsync(s_marie, invites: true));
+        world.MailFaults.LosesResponses = false;
 
-        await world.AddAsync(Marie, invites: true);
+        await world.AddAsync(s_marie, invites: true);
 
         Assert.Equal(["PUBLISH 0"], await world.TakeMailsAsync());
     }
 
     private static async Task RemindAsync(MeetingWorld world)
     {
-        await world.Cluster.ReminderSettledAsync(world.Meeting, MeetingWorld.Expiry);
-        world.PassDays(1);
-        await world.Cluster.ReminderSettledAsync(world.Meeting, MeetingWorld.Expiry);
+        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingWorld.Expiry);
+        world.AdvanceDays(1);
+        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingWorld.Expiry);
     }
 }

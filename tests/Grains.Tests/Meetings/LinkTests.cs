@@ -4,23 +4,23 @@ namespace Actors.Grains.Tests.Meetings;
 public sealed class LinkTests
 {
     [Fact]
-    public async Task Join_BeforeAndAfterTheTimesOfALink_IsRefused()
+    public async Task Join_OutsideTheValidityPeriod_IsRejected()
     {
         await using var world = await MeetingWorld.StartAsync();
         var (opens, closes) = (world.Now.AddHours(1), world.Now.AddHours(2));
         var link = await world.AddAsync(MeetingWorld.Link(opens: opens, closes: closes));
 
-        world.Pass(TimeSpan.FromHours(1) - TimeSpan.FromSeconds(1));
-        Assert.Equal((MeetingStatus.TooEarly, opens), await WhyAsync());
-        world.PassSeconds(1);
-        Assert.Equal((MeetingStatus.Done, null), await WhyAsync());
-        world.Pass(TimeSpan.FromHours(1));
-        Assert.Equal((MeetingStatus.Done, null), await WhyAsync());
-        world.PassSeconds(1);
-        Assert.Equal((MeetingStatus.TooLate, closes), await WhyAsync());
+        world.Advance(TimeSpan.FromHours(1) - TimeSpan.FromSeconds(1));
+        Assert.Equal((MeetingStatus.TooEarly, opens), await TryJoinAsync());
+        world.AdvanceSeconds(1);
+        Assert.Equal((MeetingStatus.Done, null), await TryJoinAsync());
+        world.Advance(TimeSpan.FromHours(1));
+        Assert.Equal((MeetingStatus.Done, null), await TryJoinAsync());
+        world.AdvanceSeconds(1);
+        Assert.Equal((MeetingStatus.TooLate, closes), await TryJoinAsync());
         Assert.Equal(2, (await world.OnlyLinkAsync()).Joined);
 
-        async Task<(MeetingStatus, DateTimeOffset?)> WhyAsync()
+        async Task<(MeetingStatus, DateTimeOffset?)> TryJoinAsync()
         {
             var outcome = await world.JoinAsync(link);
             return (outcome.Status, outcome.At);
@@ -28,40 +28,43 @@ public sealed class LinkTests
     }
 
     [Fact]
-    public async Task Join_OfOneUse_IsRepeatedByTheSameBrowser_ForTwoMinutes()
+    public async Task Join_SingleUseLink_CanBeRetriedByTheSameBrowserForTwoMinutes()
     {
         await using var world = await MeetingWorld.StartAsync();
         var link = await world.AddAsync(MeetingWorld.Link(single: true));
 
         Assert.Equal(MeetingStatus.NeedsConfirmation, (await world.JoinAsync(link, "a", confirms: false)).Status);
-        world.PassDays(1);
+        world.AdvanceDays(1);
         Assert.Equal(MeetingStatus.Done, (await world.JoinAsync(link, "a")).Status);
-        world.Pass(TimeSpan.FromMinutes(2));
+        world.Advance(TimeSpan.FromMinutes(2));
         Assert.Equal(MeetingStatus.Used, (await world.JoinAsync(link, "b")).Status);
         Assert.Equal(MeetingStatus.Done, (await world.JoinAsync(link, "a")).Status);
-        world.PassSeconds(1);
+        world.AdvanceSeconds(1);
         Assert.Equal(MeetingStatus.Used, (await world.JoinAsync(link, "a")).Status);
         Assert.Equal(2, (await world.OnlyLinkAsync()).Joined);
     }
 
     [Fact]
-    public async Task Join_WhileNoServerAnswers_UsesNothingUp()
+    public async Task Join_BigBlueButtonUnavailable_DoesNotConsumeTheLink()
     {
         await using var world = await MeetingWorld.StartAsync();
         var link = await world.AddAsync(MeetingWorld.Link(single: true));
-        world.PassSeconds(5);
-        world.Bbb.IsSilent = true;
+        world.AdvanceSeconds(5);
+        world.Bbb.IsUnavailable = true;
 
-        Assert.Equal(MeetingStatus.Unavailable, (await world.PassUntilAsync(world.JoinAsync(link, "a"))).Status);
+        Assert.Equal(
+            MeetingStatus.Unavailable,
+            (await world.AdvanceUntilCompletedAsync(world.JoinAsync(link, "a"))).Status
+        );
         Assert.Null((await world.OnlyLinkAsync()).FirstUsed);
 
-        world.Bbb.IsSilent = false;
-        world.PassSeconds(2);
+        world.Bbb.IsUnavailable = false;
+        world.AdvanceSeconds(2);
         Assert.Equal(MeetingStatus.Done, (await world.JoinAsync(link, "b")).Status);
     }
 
     [Fact]
-    public async Task Join_WhoseUseCannotBeStored_LeadsNobodyIn()
+    public async Task Join_StateWriteFails_FailsWithoutConsumingTheLink()
     {
         await using var world = await MeetingWorld.StartAsync();
         var link = await world.AddAsync(MeetingWorld.Link(single: true));
@@ -75,27 +78,27 @@ public sealed class LinkTests
     }
 
     [Fact]
-    public async Task Join_WhoseAnswerWasLost_IsRepeatedByTheSameBrowserAlone()
+    public async Task Join_ResponseLost_CanBeRetriedOnlyByTheSameBrowser()
     {
         await using var world = await MeetingWorld.StartAsync();
         var link = await world.AddAsync(MeetingWorld.Link(single: true));
 
-        world.StateFaults.LostAnswers = "meeting";
+        world.StateFaults.LostWriteResponses = "meeting";
         await Assert.ThrowsAnyAsync<Exception>(() => world.JoinAsync(link, "a"));
-        world.StateFaults.LostAnswers = null;
+        world.StateFaults.LostWriteResponses = null;
 
         Assert.Equal(MeetingStatus.Used, (await world.JoinAsync(link, "b")).Status);
         Assert.Equal(MeetingStatus.Done, (await world.JoinAsync(link, "a")).Status);
     }
 
     [Fact]
-    public async Task Revoke_WhileSomebodyIsLedIn_ShutsOutWhoeverComesAfterHim()
+    public async Task Revoke_DuringAJoin_RejectsOnlyLaterJoins()
     {
         await using var world = await MeetingWorld.StartAsync();
         var link = await world.AddAsync(MeetingWorld.Link());
-        world.PassSeconds(5);
+        world.AdvanceSeconds(5);
         var (created, held) = (world.Bbb.Creates, new TaskCompletionSource());
-        world.Bbb.Held = held;
+        world.Bbb.CreateGate = held;
 
         var before = world.JoinAsync(link, "a");
         await MeetingWorld.UntilAsync(() => Task.FromResult(world.Bbb.Creates > created));
@@ -110,7 +113,7 @@ public sealed class LinkTests
     }
 
     [Fact]
-    public async Task Revoke_AmongManyWhoCome_CountsThoseWhoWereBefore()
+    public async Task Revoke_DuringConcurrentJoins_CountsTheEarlierOnes()
     {
         await using var world = await MeetingWorld.StartAsync();
         var link = await world.AddAsync(MeetingWorld.Link());

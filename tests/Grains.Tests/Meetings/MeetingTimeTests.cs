@@ -4,67 +4,67 @@ namespace Actors.Grains.Tests.Meetings;
 public sealed class MeetingTimeTests
 {
     [Fact]
-    public async Task Meeting_NobodyUsesAnyMore_IsForgotten_AndItsLinksWithIt()
+    public async Task Meeting_Unused_ExpiresWithItsLinks()
     {
         await using var world = await MeetingWorld.StartAsync(keepFor: TimeSpan.FromDays(3));
         var link = await world.AddAsync(MeetingWorld.Link());
-        await PassDaysAsync(world, 2);
+        await AdvanceDaysAsync(world, 2);
         Assert.Equal(MeetingStatus.Done, (await world.JoinAsync(link)).Status);
 
-        await PassDaysAsync(world, 2);
+        await AdvanceDaysAsync(world, 2);
         Assert.NotNull(await world.Meeting.GetAsync());
 
-        await world.Cluster.ReminderSettledAsync(world.Meeting, MeetingWorld.Expiry);
-        world.PassDays(2);
+        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingWorld.Expiry);
+        world.AdvanceDays(2);
         await MeetingWorld.UntilAsync(async () => await world.Meeting.GetAsync() is null);
         Assert.Equal(MeetingStatus.Unknown, (await world.JoinAsync(link)).Status);
 
         await world.CreateAsync();
-        var anew = await world.AddAsync(MeetingWorld.Link());
-        Assert.NotEqual(link.Key, anew.Key);
+        var newLink = await world.AddAsync(MeetingWorld.Link());
+        Assert.NotEqual(link.Key, newLink.Key);
         Assert.Equal(MeetingStatus.Unknown, (await world.JoinAsync(link)).Status);
     }
 
     [Fact]
-    public async Task Meeting_ThatLiesAhead_IsKept()
+    public async Task Meeting_InTheFuture_IsKept()
     {
         await using var world = await MeetingWorld.StartAsync(keepFor: TimeSpan.FromHours(1));
 
-        await PassDaysAsync(world, 1);
+        await AdvanceDaysAsync(world, 1);
 
         Assert.NotNull(await world.Meeting.GetAsync());
     }
 
     [Fact]
-    public async Task Close_ThatIsCutShort_CancelsTheInvitationsAMinuteLater()
+    public async Task Close_Interrupted_CancelsTheInvitationsAMinuteLater()
     {
         await using var world = await MeetingWorld.StartAsync();
         await world.AddAsync(MeetingWorld.Link(email: "marie@example.org"), invites: true);
         await world.TakeMailsAsync();
         // Another timer is due a minute after the start and would be mistaken for the reminder's.
-        world.PassSeconds(1);
-        world.MailFaults.Refuses = true;
-        await Assert.ThrowsAnyAsync<Exception>(() => world.Meeting.EndAsync(closes: true));
-        world.MailFaults.Refuses = false;
+        world.AdvanceSeconds(1);
+        world.MailFaults.FailsEnqueue = true;
+        await Assert.ThrowsAnyAsync<Exception>(() => world.Meeting.EndAsync(close: true));
+        world.MailFaults.FailsEnqueue = false;
 
-        await world.Cluster.ReminderSettledAsync(world.Meeting, "remind");
-        world.PassSeconds(60);
+        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, "remind");
+        world.AdvanceSeconds(60);
 
         await world.UntilMailAsync();
         Assert.Equal(["CANCEL 1"], await world.TakeMailsAsync());
     }
 
     [Fact]
-    public async Task Close_WhileTheServerIsSilent_IsStored_AndTheListCanBeFilledFromTheState()
+    public async Task Close_BigBlueButtonUnavailable_IsStoredAndCanBeBackfilled()
     {
         await using var world = await MeetingWorld.StartAsync();
         var (list, cancel) = (
             world.Cluster.Services.GetRequiredService<MeetingList>(),
             TestContext.Current.CancellationToken
         );
-        world.Bbb.IsSilent = true;
+        world.Bbb.IsUnavailable = true;
 
-        Assert.Equal(MeetingStatus.Unavailable, await world.Meeting.EndAsync(closes: true));
+        Assert.Equal(MeetingStatus.Unavailable, await world.Meeting.EndAsync(close: true));
 
         await list.RemoveAsync(world.Id, cancel);
         await list.BackfillAsync(TimeZoneInfo.Utc, cancel);
@@ -75,24 +75,24 @@ public sealed class MeetingTimeTests
     }
 
     [Fact]
-    public async Task Join_SoonAfterAnother_AsksBigBlueButtonOnce()
+    public async Task Join_SoonAfterAnother_CallsBigBlueButtonOnce()
     {
         await using var world = await MeetingWorld.StartAsync();
         var link = await world.AddAsync(MeetingWorld.Link());
-        world.PassSeconds(10);
+        world.AdvanceSeconds(10);
         var before = world.Bbb.Creates;
 
         await world.JoinAsync(link, "a");
-        world.PassSeconds(0.9);
+        world.AdvanceSeconds(0.9);
         await world.JoinAsync(link, "b");
         Assert.Equal(1, world.Bbb.Creates - before);
-        world.PassSeconds(0.1);
+        world.AdvanceSeconds(0.1);
         await world.JoinAsync(link, "c");
         Assert.Equal(2, world.Bbb.Creates - before);
     }
 
     [Fact]
-    public async Task Server_IsAskedOften_WhileSomebodyLooksOrTalks()
+    public async Task Server_WhileAMeetingIsWatchedOrRunning_IsPolledOnEveryTick()
     {
         await using var world = await MeetingWorld.StartAsync();
         // The first tick may still be running, and would set its timer while the clock moves.
@@ -102,36 +102,36 @@ public sealed class MeetingTimeTests
             TestContext.Current.CancellationToken
         );
         // The first two minutes count as activity. Skip them to measure the idle polling rate.
-        await PassTicksAsync(world, 50);
+        await AdvanceTicksAsync(world, 50);
 
-        Assert.InRange(await PassTicksAsync(world, 100), 9, 11);
+        Assert.InRange(await AdvanceTicksAsync(world, 100), 9, 11);
         await world.Meeting.GetAsync();
-        await world.Cluster.Grains.GetBbbServerGrain(MeetingWorld.Server).LookAsync(world.Id);
-        Assert.Equal(20, await PassTicksAsync(world, 20));
-        world.Bbb.Seat(world.Id, 2);
-        await PassTicksAsync(world, 60);
-        Assert.Equal(100, await PassTicksAsync(world, 100));
+        await world.Cluster.Grains.GetBbbServerGrain(MeetingWorld.Server).GetPresenceAsync(world.Id);
+        Assert.Equal(20, await AdvanceTicksAsync(world, 20));
+        world.Bbb.SetParticipants(world.Id, 2);
+        await AdvanceTicksAsync(world, 60);
+        Assert.Equal(100, await AdvanceTicksAsync(world, 100));
         Assert.True((await world.Meeting.GetPresenceAsync())!.Running);
     }
 
-    private static async Task PassDaysAsync(MeetingWorld world, int days)
+    private static async Task AdvanceDaysAsync(MeetingWorld world, int days)
     {
         for (var i = 0; i < days; i++)
         {
-            await world.Cluster.ReminderSettledAsync(world.Meeting, MeetingWorld.Expiry);
-            world.PassDays(1);
+            await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingWorld.Expiry);
+            world.AdvanceDays(1);
         }
 
-        await world.Cluster.ReminderSettledAsync(world.Meeting, MeetingWorld.Expiry);
+        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingWorld.Expiry);
     }
 
     /// <summary>Advances by a number of poll intervals and returns how often BigBlueButton was polled.</summary>
-    private static async Task<int> PassTicksAsync(MeetingWorld world, int ticks)
+    private static async Task<int> AdvanceTicksAsync(MeetingWorld world, int ticks)
     {
         var before = world.Bbb.Lists;
         for (var i = 0; i < ticks; i++)
         {
-            world.Pass(MeetingWorld.PollInterval);
+            world.Advance(MeetingWorld.PollInterval);
             // The next tick is scheduled when this one completes.
             await Poll.UntilAsync(() => IsNextTickSet(world), TestContext.Current.CancellationToken);
         }
@@ -140,5 +140,5 @@ public sealed class MeetingTimeTests
     }
 
     private static bool IsNextTickSet(MeetingWorld world) =>
-        world.Cluster.Clock.IsAwaited(world.Now + MeetingWorld.PollInterval);
+        world.Cluster.Clock.HasTimerDueAt(world.Now + MeetingWorld.PollInterval);
 }

@@ -16,7 +16,7 @@ internal sealed class MeetingWorld : IAsyncDisposable
     /// </summary>
     public static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(2_903);
 
-    private const string Ours = "https://counter.example.org";
+    private const string PublicOrigin = "https://counter.example.org";
 
     private MeetingWorld(GrainCluster cluster, ScriptedBbb bbb, FaultyMails mails, Faults states)
     {
@@ -95,7 +95,7 @@ internal sealed class MeetingWorld : IAsyncDisposable
                             NotBefore: null,
                             NotAfter: null
                         ),
-                        Ours
+                        PublicOrigin
                     )
                 )
             ).Status
@@ -110,12 +110,12 @@ internal sealed class MeetingWorld : IAsyncDisposable
 
     public async Task<LinkInfo> AddAsync(LinkContent link, bool invites = false)
     {
-        var outcome = await Meeting.AddLinkAsync(new AddLink(link, invites, Ours));
+        var outcome = await Meeting.AddLinkAsync(new AddLink(link, invites, PublicOrigin));
         Assert.Equal(LinkStatus.Done, outcome.Status);
         return outcome.Link!;
     }
 
-    public async Task<LinkInfo> InviteAgainAsync() => (await Meeting.InviteAsync("marie", Ours)).Link!;
+    public async Task<LinkInfo> InviteAgainAsync() => (await Meeting.InviteAsync("marie", PublicOrigin)).Link!;
 
     /// <summary>Joins through a link, by default confirming if the link requires it.</summary>
     public async Task<JoinOutcome> JoinAsync(LinkInfo link, string visitor = "a", bool confirms = true) =>
@@ -123,22 +123,22 @@ internal sealed class MeetingWorld : IAsyncDisposable
 
     public async Task<LinkInfo> OnlyLinkAsync() => Assert.Single((await Meeting.GetLinksAsync())!.Value);
 
-    public void Pass(TimeSpan time) => Cluster.Clock.Advance(time);
+    public void Advance(TimeSpan time) => Cluster.Clock.Advance(time);
 
     /// <summary>Advances the clock by whole days in one jump, skipping the timer ticks in between.</summary>
-    public void PassDays(int days) => Cluster.Clock.Advance(TimeSpan.FromDays(days));
+    public void AdvanceDays(int days) => Cluster.Clock.Advance(TimeSpan.FromDays(days));
 
-    public void PassSeconds(double seconds) => Pass(TimeSpan.FromSeconds(seconds));
+    public void AdvanceSeconds(double seconds) => Advance(TimeSpan.FromSeconds(seconds));
 
     /// <summary>Advances the clock until a task completes.</summary>
-    public async Task<T> PassUntilAsync<T>(Task<T> waits)
+    public async Task<T> AdvanceUntilCompletedAsync<T>(Task<T> task)
     {
         await Cluster.AdvanceUntilAsync(
-            () => Task.FromResult(waits.IsCompleted),
+            () => Task.FromResult(task.IsCompleted),
             TimeSpan.FromMilliseconds(100),
             TestContext.Current.CancellationToken
         );
-        return await waits;
+        return await task;
     }
 
     /// <summary>Dequeues the pending mails and returns the iCalendar method and sequence number of each.</summary>
@@ -155,19 +155,21 @@ internal sealed class MeetingWorld : IAsyncDisposable
         [
             .. mails
                 .Select(mail => JsonNode.Parse(mail.Payload)!["Mail"]!["Calendar"]!)
-                .Select(calendar => $"{calendar["Method"]} {LineOf((string)calendar["Text"]!, "SEQUENCE:")}"),
+                .Select(calendar => $"{calendar["Method"]} {GetCalendarValue((string)calendar["Text"]!, "SEQUENCE:")}"),
         ];
     }
 
     /// <summary>Waits until a mail is queued.</summary>
     public Task UntilMailAsync() =>
         UntilAsync(async () =>
-            await Cluster.Services.GetRequiredService<MailStore>().NextDueAsync(TestContext.Current.CancellationToken)
+            await Cluster
+                .Services.GetRequiredService<MailStore>()
+                .GetNextDueAsync(TestContext.Current.CancellationToken)
                 is not null
         );
 
     /// <summary>Deletes sent mails from the queue, so that it no longer deduplicates them.</summary>
-    public async Task ForgetMailsAsync() =>
+    public async Task DeleteSentMailsAsync() =>
         await Cluster
             .Services.GetRequiredService<MailStore>()
             .DeleteDoneAsync(DateTimeOffset.MaxValue, 100, TestContext.Current.CancellationToken);
@@ -177,6 +179,6 @@ internal sealed class MeetingWorld : IAsyncDisposable
 
     public ValueTask DisposeAsync() => Cluster.DisposeAsync();
 
-    private static string LineOf(string calendar, string name) =>
+    private static string GetCalendarValue(string calendar, string name) =>
         calendar.Split("\r\n").Single(line => line.StartsWith(name, StringComparison.Ordinal))[name.Length..];
 }

@@ -11,10 +11,10 @@ public sealed class ReminderTests
     {
         await using var world = await StartAsync();
         var link = await world.AddAsync(MeetingWorld.Link() with { User = "marie" });
-        await PassAsync(world, TimeSpan.FromMinutes(44));
+        await AdvanceAsync(world, TimeSpan.FromMinutes(44));
         Assert.Empty(await ListAsync(world, "marie"));
 
-        await PassAsync(world, TimeSpan.FromMinutes(2));
+        await AdvanceAsync(world, TimeSpan.FromMinutes(2));
 
         await UntilRemindedAsync(world, "marie");
         var (id, reminder) = ((await ListAsync(world, "marie"))[0].Id, (await ListAsync(world, "marie"))[0].Content);
@@ -27,12 +27,12 @@ public sealed class ReminderTests
         Assert.Equal("Votre rendez-vous commence à 10:00 (Europe/Paris). Un clic vous y mène.", reminder.Body);
         Assert.Equal($"https://counter.example.org/meeting/{world.Id:D}#link={link.Key}", reminder.Url);
         Assert.Equal(s_start.AddHours(1), reminder.ValidTo);
-        world.Pass(TimeSpan.FromMinutes(10));
+        world.Advance(TimeSpan.FromMinutes(10));
         Assert.Single(await ListAsync(world, "marie"));
     }
 
     [Fact]
-    public async Task User_OfALinkThatWasRevoked_IsNot_AndOneWhoComesLaterIsRemindedLater()
+    public async Task User_LinkRevoked_IsNotReminded_AndALaterLinkIsRemindedLater()
     {
         await using var world = await StartAsync();
         await world.AddAsync(MeetingWorld.Link() with { Id = "gone", User = "gone" });
@@ -40,21 +40,21 @@ public sealed class ReminderTests
         await world.AddAsync(MeetingWorld.Link(opens: s_start.AddMinutes(30)) with { Id = "later", User = "later" });
         await world.Meeting.RevokeLinkAsync("gone");
 
-        await PassAsync(world, TimeSpan.FromMinutes(50));
+        await AdvanceAsync(world, TimeSpan.FromMinutes(50));
         await UntilRemindedAsync(world, "there");
         Assert.Empty(await ListAsync(world, "later"));
         await UntilScheduledAsync(world, s_start.AddMinutes(15));
-        await PassAsync(world, TimeSpan.FromMinutes(30));
+        await AdvanceAsync(world, TimeSpan.FromMinutes(30));
 
         await UntilRemindedAsync(world, "later");
         Assert.Empty(await ListAsync(world, "gone"));
     }
 
     [Fact]
-    public async Task User_WhoWasInvitedAtTheLastMinute_IsRemindedAtOnce()
+    public async Task User_InvitedAtTheLastMinute_IsRemindedImmediately()
     {
         await using var world = await StartAsync();
-        world.Pass(TimeSpan.FromMinutes(55));
+        world.Advance(TimeSpan.FromMinutes(55));
 
         await world.AddAsync(MeetingWorld.Link() with { User = "marie" });
 
@@ -65,7 +65,7 @@ public sealed class ReminderTests
     private static async Task<MeetingWorld> StartAsync()
     {
         var world = await MeetingWorld.StartAsync();
-        world.PassDays(2);
+        world.AdvanceDays(2);
         Assert.Equal(s_start, world.Now.AddHours(1));
         return world;
     }
@@ -90,10 +90,10 @@ public sealed class ReminderTests
         );
     }
 
-    private static async Task PassAsync(MeetingWorld world, TimeSpan time)
+    private static async Task AdvanceAsync(MeetingWorld world, TimeSpan time)
     {
-        await world.Cluster.ReminderSettledAsync(world.Meeting, Remind);
-        world.Pass(time);
+        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, Remind);
+        world.Advance(time);
     }
 
     private static async Task<IReadOnlyList<NotificationInfo>> ListAsync(MeetingWorld world, string user) =>

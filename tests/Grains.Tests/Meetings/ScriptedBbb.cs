@@ -10,39 +10,39 @@ internal sealed class ScriptedBbb : IBbbApi
     private int _lists;
 
     /// <summary>Whether calls fail as if they had timed out.</summary>
-    public bool IsSilent { get; set; }
+    public bool IsUnavailable { get; set; }
 
     /// <summary>If set, create calls wait for this task before responding.</summary>
-    public TaskCompletionSource? Held { get; set; }
+    public TaskCompletionSource? CreateGate { get; set; }
 
     public int Creates => Volatile.Read(ref _creates);
 
     public int Lists => Volatile.Read(ref _lists);
 
     /// <summary>Sets the number of participants in a conference.</summary>
-    public void Seat(Guid meeting, int people) => _people[meeting.ToString("D")] = people;
+    public void SetParticipants(Guid meeting, int people) => _people[meeting.ToString("D")] = people;
 
-    public async Task<BbbCreated> CreateAsync(
+    public async Task<BbbCreateResult> CreateAsync(
         string server,
         ImmutableArray<MeetingParameter> parameters,
         CancellationToken cancellationToken
     )
     {
         Interlocked.Increment(ref _creates);
-        if (Held is { } held)
+        if (CreateGate is { } held)
         {
             await held.Task.WaitAsync(cancellationToken);
         }
 
-        ThrowIfSilent();
+        ThrowIfUnavailable();
         _people.TryAdd(parameters.Single(parameter => parameter.Name == "meetingID").Value, 0);
-        return new BbbCreated(Problem: null, [new("createTime", "1531155809613")]);
+        return new BbbCreateResult(Problem: null, [new("createTime", "1531155809613")]);
     }
 
     public Task<ImmutableArray<BbbMeeting>> GetMeetingsAsync(string server, CancellationToken cancellationToken)
     {
         Interlocked.Increment(ref _lists);
-        ThrowIfSilent();
+        ThrowIfUnavailable();
         return Task.FromResult(
             _people.Select(pair => new BbbMeeting(pair.Key, pair.Value > 0, pair.Value, 0)).ToImmutableArray()
         );
@@ -50,11 +50,11 @@ internal sealed class ScriptedBbb : IBbbApi
 
     public Task EndAsync(string server, string meeting, string moderatorPassword, CancellationToken cancellationToken)
     {
-        ThrowIfSilent();
+        ThrowIfUnavailable();
         return Task.FromResult(_people.TryRemove(meeting, out _));
     }
 
-    public Uri JoinUrl(string server, ImmutableArray<MeetingParameter> parameters) =>
+    public Uri GetJoinUrl(string server, ImmutableArray<MeetingParameter> parameters) =>
         new(
             "https://bbb.example.org/join?"
                 + string.Join(
@@ -68,9 +68,9 @@ internal sealed class ScriptedBbb : IBbbApi
                 )
         );
 
-    private void ThrowIfSilent()
+    private void ThrowIfUnavailable()
     {
-        if (IsSilent)
+        if (IsUnavailable)
         {
             throw new IOException("The server did not answer in time.");
         }

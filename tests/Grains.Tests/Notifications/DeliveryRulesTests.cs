@@ -12,9 +12,9 @@ public sealed class DeliveryRulesTests
     [InlineData(PushAnswerKind.Forbidden, 0, DeliveryState.Failed)]
     [InlineData(PushAnswerKind.Refused, 403, DeliveryState.Retrying)]
     [InlineData(PushAnswerKind.Retry, 503, DeliveryState.Retrying)]
-    public void After_AnAnswer_IsAsItMeans(PushAnswerKind kind, int status, DeliveryState expected)
+    public void After_PushResponse_MapsToADeliveryState(PushAnswerKind kind, int status, DeliveryState expected)
     {
-        var result = After(new PushAnswer(kind, status, RetryAfter: null, Detail: null), attempts: 0);
+        var result = After(new PushResponse(kind, status, RetryAfter: null, Detail: null), attempts: 0);
 
         Assert.Equal(
             (expected, status, kind is not PushAnswerKind.Forbidden),
@@ -29,11 +29,7 @@ public sealed class DeliveryRulesTests
     [InlineData(5, 0.0, "00:04:00")]
     [InlineData(8, 1.0, "01:00:00")]
     [InlineData(500, 1.0, "01:00:00")]
-    public void After_ATemporaryFailure_WaitsTwiceAsLongEachTime_AnHourAtMost(
-        int attempts,
-        double random,
-        string wait
-    ) =>
+    public void After_TransientFailure_BacksOffExponentiallyUpToAnHour(int attempts, double random, string wait) =>
         Assert.Equal(
             s_now + TimeSpan.Parse(wait, CultureInfo.InvariantCulture),
             After(Busy(retryAfter: null), attempts, random).Due
@@ -46,10 +42,10 @@ public sealed class DeliveryRulesTests
     [InlineData("push.example.org", "Safari, Mac", false)]
     [InlineData("fcm.googleapis.com", "Chrome, Android", true)]
     public void MayBeSilent_DependsOnServiceAndBrowser(string host, string label, bool expected) =>
-        Assert.Equal(expected, DeliveryRules.MayBeSilent($"https://{host}/1", label));
+        Assert.Equal(expected, DeliveryRules.AllowsSilentPush($"https://{host}/1", label));
 
     [Fact]
-    public void After_RetryAfter_IsNeverBefore_AndExpiredWhereThatIsTooLate()
+    public void After_RetryAfter_IsHonoredOrExpiresTheDelivery()
     {
         Assert.Equal(s_now.AddHours(2), After(Busy(TimeSpan.FromHours(2)), attempts: 0).Due);
         Assert.Equal(DeliveryState.Expired, After(Busy(TimeSpan.FromHours(24)), attempts: 0).State);
@@ -61,32 +57,35 @@ public sealed class DeliveryRulesTests
     [InlineData(600, 3_600, null, 1)]
     [InlineData(0, 30, null, 0)]
     [InlineData(3_600, 0, 60, 60)]
-    public void TtlSeconds_IsWhatIsLeft(int ttl, int waited, int? validFor, int expected)
+    public void TtlSeconds_ReturnsTheRemainingLifetime(int ttl, int waited, int? validFor, int expected)
     {
         var content = Content(ttl) with { ValidTo = validFor is { } seconds ? s_now.AddSeconds(seconds) : null };
 
-        Assert.Equal(expected, DeliveryRules.TtlSeconds(content, Delivery(queued: s_now.AddSeconds(-waited)), s_now));
+        Assert.Equal(
+            expected,
+            DeliveryRules.GetTtlSeconds(content, Delivery(queued: s_now.AddSeconds(-waited)), s_now)
+        );
     }
 
     [Fact]
-    public void Health_AfterFiveFailures_RestsLonger_UntilSomethingIsAnswered()
+    public void Health_AfterFiveFailures_BacksOffUntilTheServiceResponds()
     {
-        var (health, now, rests) = (new ServiceHealth(), s_now, new List<double>());
+        var (health, now, pauses) = (new ServiceHealth(), s_now, new List<double>());
         for (var i = 0; i < 11; i++)
         {
             Assert.Equal(i == 4, health.Record(Busy(retryAfter: null), now));
-            rests.Add(Math.Max(0, (health.PausedUntil - now).TotalSeconds));
+            pauses.Add(Math.Max(0, (health.PausedUntil - now).TotalSeconds));
             now = health.PausedUntil > now ? health.PausedUntil : now;
         }
 
-        Assert.Equal([0, 0, 0, 0, 1, 2, 4, 8, 15, 15, 15], rests);
+        Assert.Equal([0, 0, 0, 0, 1, 2, 4, 8, 15, 15, 15], pauses);
         Assert.True(health.IsDown);
-        health.Record(new PushAnswer(PushAnswerKind.Gone, 410, RetryAfter: null, Detail: null), now);
+        health.Record(new PushResponse(PushAnswerKind.Gone, 410, RetryAfter: null, Detail: null), now);
         Assert.False(health.IsDown);
     }
 
     [Fact]
-    public void Health_ThatRecovers_StillKeepsToWhatTheServiceAsked()
+    public void Health_AfterRecovery_KeepsTheRequestedPause()
     {
         var health = new ServiceHealth();
         health.Pause(s_now.AddMinutes(5));
@@ -96,10 +95,10 @@ public sealed class DeliveryRulesTests
         Assert.Equal(s_now.AddMinutes(5), health.PausedUntil);
     }
 
-    private static PushAnswer Busy(TimeSpan? retryAfter) => new(PushAnswerKind.Retry, 503, retryAfter, Detail: null);
+    private static PushResponse Busy(TimeSpan? retryAfter) => new(PushAnswerKind.Retry, 503, retryAfter, Detail: null);
 
-    private static DeliveryResult After(PushAnswer answer, int attempts, double random = 0.5) =>
-        DeliveryRules.After(
+    private static DeliveryResult After(PushResponse answer, int attempts, double random = 0.5) =>
+        DeliveryRules.GetResult(
             new DueDelivery(Delivery(s_now), ReadOnlyMemory<byte>.Empty, attempts),
             answer,
             s_options,

@@ -4,24 +4,24 @@ namespace Actors.Grains.Tests.Notifications;
 public sealed class DeliveryTimeTests
 {
     /// <summary>A clock step small enough that a busy machine does not skip past a deadline minutes away.</summary>
-    private static readonly TimeSpan Moment = TimeSpan.FromMilliseconds(20);
-    private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_smallStep = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan s_second = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
 
     [Fact]
-    public async Task Service_ThatNeverAnswers_IsAskedLaterEachTime_AndGivenUpAfterADay()
+    public async Task Service_NeverResponds_IsRetriedWithBackoffForADay()
     {
         await using var world = await NotificationWorld.StartAsync();
-        world.Sender.Answer = _ => ScriptedSender.Down;
+        world.Sender.Respond = _ => ScriptedSender.Down;
         await world.SubscribeAsync("ada");
-        var began = world.Now;
+        var started = world.Now;
 
         var id = await world.SendAsync("ada", "Ready");
         // Small steps measure the first waits. After that the clock jumps to each retry.
-        await world.PassUntilAsync(() => Task.FromResult(world.Sender.Sent.Count >= 5), Second * 2.5);
-        await world.PassUntilAsync(JumpToRetryAsync, Second);
+        await world.AdvanceUntilAsync(() => Task.FromResult(world.Sender.Sent.Count >= 5), s_second * 2.5);
+        await world.AdvanceUntilAsync(JumpToRetryAsync, s_second);
 
-        var times = world.Sender.Sent.Select(sent => sent.At - began).ToList();
+        var times = world.Sender.Sent.Select(sent => sent.At - started).ToList();
         var waits = times.Zip(times.Skip(1), (one, next) => next - one).ToList();
         Assert.True(times[^1] < TimeSpan.FromHours(24), $"{times[^1]}");
         Assert.All(waits.Take(4).Zip([7.5, 15, 30, 60]), wait =>
@@ -32,10 +32,10 @@ public sealed class DeliveryTimeTests
 
         async Task<bool> JumpToRetryAsync()
         {
-            var queue = new PushQueueKey(NotificationWorld.Service, DeliveryRules.PartOf("ada"));
+            var queue = new PushQueueKey(NotificationWorld.Service, DeliveryRules.GetPartition("ada"));
             var due = await world
                 .Cluster.Services.GetRequiredService<DeliveryStore>()
-                .NextDueAsync(queue, TestContext.Current.CancellationToken);
+                .GetNextDueAsync(queue, TestContext.Current.CancellationToken);
             if (due > world.Now)
             {
                 world.Cluster.Clock.SetUtcNow(due.Value);
@@ -46,48 +46,48 @@ public sealed class DeliveryTimeTests
     }
 
     [Fact]
-    public async Task Message_OfAShorterLife_IsGivenUpThen()
+    public async Task Message_WithAShortLifetime_ExpiresEarly()
     {
         await using var world = await NotificationWorld.StartAsync();
-        world.Sender.Answer = _ => ScriptedSender.Down;
+        world.Sender.Respond = _ => ScriptedSender.Down;
         await world.SubscribeAsync("ada");
-        var began = world.Now;
+        var started = world.Now;
 
-        var short1 = await world.SendAsync("ada", "Ten minutes", content => content with { Ttl = 600 });
-        var short2 = await world.SendAsync("ada", "Until half past", content =>
+        var withTtl = await world.SendAsync("ada", "Ten minutes", content => content with { Ttl = 600 });
+        var withValidTo = await world.SendAsync("ada", "Until half past", content =>
             content with
             {
-                ValidTo = began.AddMinutes(30),
+                ValidTo = started.AddMinutes(30),
             }
         );
         // With large steps, the messages could expire before a slow machine has made the first attempt.
-        await world.PassUntilAsync(() => IsRetryingAsync(world, short1), Moment);
-        await world.PassUntilAsync(() => IsRetryingAsync(world, short2), Moment);
-        await world.PassUntilAsync(
-            async () => (await world.DeliveriesAsync(short2)) is [{ State: DeliveryState.Expired }],
-            Second * 10
+        await world.AdvanceUntilAsync(() => IsRetryingAsync(world, withTtl), s_smallStep);
+        await world.AdvanceUntilAsync(() => IsRetryingAsync(world, withValidTo), s_smallStep);
+        await world.AdvanceUntilAsync(
+            async () => (await world.DeliveriesAsync(withValidTo)) is [{ State: DeliveryState.Expired }],
+            s_second * 10
         );
 
-        Assert.Equal(DeliveryState.Expired, (await world.DeliveriesAsync(short1))[0].State);
+        Assert.Equal(DeliveryState.Expired, (await world.DeliveriesAsync(withTtl))[0].State);
         Assert.NotEmpty(world.Sender.Sent);
-        Assert.DoesNotContain(world.Sender.Sent, sent => sent.At - began > Minute * 30);
+        Assert.DoesNotContain(world.Sender.Sent, sent => sent.At - started > s_minute * 30);
     }
 
     [Fact]
-    public async Task RetryAfter_HoldsForAllUsersOfTheService_AndForNoOther()
+    public async Task RetryAfter_PausesAllUsersOfThatServiceOnly()
     {
         await using var world = await NotificationWorld.StartAsync();
         var isBusy = true;
-        world.Sender.Answer = message =>
+        world.Sender.Respond = message =>
             isBusy && message.Endpoint.Host == "push.example.org"
-                ? new PushAnswer(PushAnswerKind.Retry, 429, TimeSpan.FromMinutes(20), Detail: null)
-                : ScriptedSender.Taken;
+                ? new PushResponse(PushAnswerKind.Retry, 429, TimeSpan.FromMinutes(20), Detail: null)
+                : ScriptedSender.Success;
         await world.SubscribeAsync("ada");
         var first = await world.SendAsync("ada", "First");
         // The sender records a message before the queue handles the response and pauses the other partitions.
-        await world.PassUntilAsync(() => IsRetryingAsync(world, first), Moment);
+        await world.AdvanceUntilAsync(() => IsRetryingAsync(world, first), s_smallStep);
         isBusy = false;
-        var asked = world.Sender.Sent.First().At;
+        var firstAttemptAt = world.Sender.Sent.First().At;
 
         // These users cover all eight partitions. One more user is on another push service.
         var users = Enumerable.Range(0, 20).Select(i => $"user-{i}").ToList();
@@ -99,41 +99,44 @@ public sealed class DeliveryTimeTests
 
         await world.SubscribeAsync("grace", "https://other.example.org");
         await world.SendAsync("grace", "Other");
-        await world.PassUntilTakenAsync(Moment, "Other");
-        await world.PassUntilAsync(() => Task.FromResult(world.Sender.Accepted.Count == users.Count + 2), Second * 5);
+        await world.AdvanceUntilAcceptedAsync(s_smallStep, "Other");
+        await world.AdvanceUntilAsync(
+            () => Task.FromResult(world.Sender.Accepted.Count == users.Count + 2),
+            s_second * 5
+        );
 
         Assert.All(world.Sender.Sent.Skip(1).Where(sent => sent.Message.Endpoint.Host == "push.example.org"), sent =>
-            Assert.True(sent.At - asked >= TimeSpan.FromMinutes(20), $"{sent.At - asked}")
+            Assert.True(sent.At - firstAttemptAt >= TimeSpan.FromMinutes(20), $"{sent.At - firstAttemptAt}")
         );
     }
 
     [Fact]
-    public async Task Service_ThatComesBack_GetsEverythingAtOnce_FromAllParts()
+    public async Task Service_Recovers_AllPartitionsResumeImmediately()
     {
         await using var world = await NotificationWorld.StartAsync();
-        world.Sender.Answer = _ => ScriptedSender.Down;
+        world.Sender.Respond = _ => ScriptedSender.Down;
         var users = Enumerable.Range(0, 200).Select(i => $"user-{i}").ToList();
         await Task.WhenAll(users.Select(user => world.SubscribeAsync(user)));
         await Task.WhenAll(users.Select(user => world.SendAsync(user, "Ready")));
 
-        await world.PassUntilAsync(() => Task.FromResult(!world.Sender.Sent.IsEmpty), Second / 2);
-        var began = world.Now;
-        await world.PassUntilAsync(() => Task.FromResult(world.Now - began > Minute * 10), Second * 2.5);
-        var inVain = world.Sender.Sent.Count;
-        Assert.True(inVain < users.Count * 4, $"{inVain} failed attempts");
-        world.Sender.Answer = _ => ScriptedSender.Taken;
-        await world.PassUntilAsync(() => Task.FromResult(!world.Sender.Accepted.IsEmpty), Second / 2);
+        await world.AdvanceUntilAsync(() => Task.FromResult(!world.Sender.Sent.IsEmpty), s_second / 2);
+        var started = world.Now;
+        await world.AdvanceUntilAsync(() => Task.FromResult(world.Now - started > s_minute * 10), s_second * 2.5);
+        var failedAttempts = world.Sender.Sent.Count;
+        Assert.True(failedAttempts < users.Count * 4, $"{failedAttempts} failed attempts");
+        world.Sender.Respond = _ => ScriptedSender.Success;
+        await world.AdvanceUntilAsync(() => Task.FromResult(!world.Sender.Accepted.IsEmpty), s_second / 2);
 
         // Due messages are sent with the clock stopped, so no partition waits for the end of its own pause.
-        await world.PassUntilAsync(
+        await world.AdvanceUntilAsync(
             () => Task.FromResult(world.Sender.Accepted.Count >= users.Count / 2),
             TimeSpan.Zero
         );
-        await world.PassUntilAsync(() => Task.FromResult(world.Sender.Accepted.Count == users.Count), Second * 10);
+        await world.AdvanceUntilAsync(() => Task.FromResult(world.Sender.Accepted.Count == users.Count), s_second * 10);
     }
 
     [Fact]
-    public async Task QuietHours_HoldBackWhatIsNotUrgent_UntilTheyEnd()
+    public async Task QuietHours_DeferNonUrgentMessagesUntilTheyEnd()
     {
         await using var world = await NotificationWorld.StartAsync();
         await world.SubscribeAsync("ada");
@@ -141,19 +144,22 @@ public sealed class DeliveryTimeTests
         await world
             .User("ada")
             .SetPreferencesAsync(new PushPreferences([], new QuietHours(From: 8 * 60, To: 10 * 60, "Europe/Paris")));
-        var began = world.Now;
+        var started = world.Now;
 
         await world.SendAsync("ada", "Calm");
         await world.SendAsync("ada", "Urgent", content => content with { Urgency = Urgency.High });
-        await world.PassUntilTakenAsync(Moment, "Urgent");
-        await world.PassUntilAsync(() => Task.FromResult(world.Now - began >= Minute * 58), Minute);
-        await world.PassUntilTakenAsync(Second * 10, "Urgent", "Calm");
+        await world.AdvanceUntilAcceptedAsync(s_smallStep, "Urgent");
+        await world.AdvanceUntilAsync(() => Task.FromResult(world.Now - started >= s_minute * 58), s_minute);
+        await world.AdvanceUntilAcceptedAsync(s_second * 10, "Urgent", "Calm");
 
-        Assert.True(world.Sender.Sent.Last().At - began >= TimeSpan.FromHours(1), "Sent before the quiet hours ended.");
+        Assert.True(
+            world.Sender.Sent.Last().At - started >= TimeSpan.FromHours(1),
+            "Sent before the quiet hours ended."
+        );
     }
 
     [Fact]
-    public async Task Message_ForLater_IsOnTheListAndSentThen()
+    public async Task Message_Scheduled_IsListedAndSentAtItsStartTime()
     {
         await using var world = await NotificationWorld.StartAsync();
         await world.SubscribeAsync("ada");
@@ -161,10 +167,10 @@ public sealed class DeliveryTimeTests
 
         await world.SendAsync("ada", "Tomorrow", content => content with { ValidFrom = from });
         await world.SendAsync("ada", "Now");
-        await world.PassUntilTakenAsync(Moment, "Now");
-        await world.PassUntilAsync(() => Task.FromResult(world.Now >= from - Minute), Minute);
+        await world.AdvanceUntilAcceptedAsync(s_smallStep, "Now");
+        await world.AdvanceUntilAsync(() => Task.FromResult(world.Now >= from - s_minute), s_minute);
         // With one-minute steps, the message would reach its one-day expiry in two real seconds.
-        await world.PassUntilTakenAsync(Second, "Now", "Tomorrow");
+        await world.AdvanceUntilAcceptedAsync(s_second, "Now", "Tomorrow");
 
         Assert.True(world.Sender.Sent.Last().At >= from, "Sent before its start time.");
         Assert.Equal(
@@ -183,7 +189,7 @@ public sealed class DeliveryTimeTests
         await world.SendAsync("ada", "New books", content => content with { Origin = "library" });
         await world.SendAsync("ada", "Fire", content => content with { Origin = "library", Urgency = Urgency.High });
         await world.SendAsync("ada", "Permit");
-        await world.PassUntilAsync(() => Task.FromResult(world.Sender.Accepted.Count == 2), Second);
+        await world.AdvanceUntilAsync(() => Task.FromResult(world.Sender.Accepted.Count == 2), s_second);
 
         Assert.Equal(["Fire", "Permit"], world.Sender.Accepted.Order(StringComparer.Ordinal));
         Assert.Equal(
@@ -193,41 +199,41 @@ public sealed class DeliveryTimeTests
     }
 
     [Fact]
-    public async Task Statistics_AreSumsByServiceHourAndStatus_ForADay()
+    public async Task Statistics_AreGroupedByServiceHourAndStatus_AndKeptForADay()
     {
         await using var world = await NotificationWorld.StartAsync();
         await world.SubscribeAsync("ada");
-        var began = world.Now;
-        world.Sender.Answer = message => world.Sender.Sent.Count == 1 ? ScriptedSender.Down : ScriptedSender.Taken;
+        var started = world.Now;
+        world.Sender.Respond = message => world.Sender.Sent.Count == 1 ? ScriptedSender.Down : ScriptedSender.Success;
         foreach (var title in (string[])["one", "two", "three"])
         {
             await world.SendAsync("ada", title);
         }
 
-        await world.PassUntilAsync(async () => Sum(await StatisticsAsync(began), 201) == 3, Second / 10);
+        await world.AdvanceUntilAsync(async () => Sum(await StatisticsAsync(started), 201) == 3, s_second / 10);
         Assert.Equal(
             [(NotificationWorld.Service, 0, 1L), (NotificationWorld.Service, 201, 3L)],
-            (await StatisticsAsync(began)).Select(sum => (sum.Service, sum.Status, sum.Count))
+            (await StatisticsAsync(started)).Select(sum => (sum.Service, sum.Status, sum.Count))
         );
 
-        await world.Cluster.RestartAsync(orderly: false);
-        Assert.Equal(3, Sum(await StatisticsAsync(began), 201));
-        Assert.Empty(await StatisticsAsync(began.AddHours(1)));
-        await world.PassUntilAsync(
-            () => Task.FromResult(world.Now - began > TimeSpan.FromHours(26)),
+        await world.Cluster.RestartAsync(graceful: false);
+        Assert.Equal(3, Sum(await StatisticsAsync(started), 201));
+        Assert.Empty(await StatisticsAsync(started.AddHours(1)));
+        await world.AdvanceUntilAsync(
+            () => Task.FromResult(world.Now - started > TimeSpan.FromHours(26)),
             TimeSpan.FromMinutes(30)
         );
         await world.SendAsync("ada", "four");
-        await world.PassUntilAsync(
+        await world.AdvanceUntilAsync(
             async () => Sum(await StatisticsAsync(DateTimeOffset.MinValue), 201) == 1,
-            Second / 10
+            s_second / 10
         );
 
         // Resolve the grain on each call, because the cluster restarts during the test.
-        Task<ImmutableArray<PushAnswers>> StatisticsAsync(DateTimeOffset since) =>
+        Task<ImmutableArray<PushResponseStats>> StatisticsAsync(DateTimeOffset since) =>
             world.Cluster.Grains.GetPushStatisticsGrain().ReadAsync(since);
 
-        static long Sum(ImmutableArray<PushAnswers> answers, int status) =>
+        static long Sum(ImmutableArray<PushResponseStats> answers, int status) =>
             answers.Where(sum => sum.Status == status).Sum(sum => sum.Count);
     }
 

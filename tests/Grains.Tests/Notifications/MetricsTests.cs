@@ -7,12 +7,12 @@ namespace Actors.Grains.Tests.Notifications;
 public sealed class MetricsTests
 {
     private const string Service = "https://measured.example.org";
-    private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_second = TimeSpan.FromSeconds(1);
 
     private readonly ConcurrentDictionary<string, double> _measured = new(StringComparer.Ordinal);
 
     [Fact]
-    public async Task Metrics_AreByServiceAndStatus()
+    public async Task Metrics_AreTaggedByServiceAndStatus()
     {
         await using var world = await NotificationWorld.StartAsync();
         using var listener = new MeterListener
@@ -25,17 +25,17 @@ public sealed class MetricsTests
                 }
             },
         };
-        listener.SetMeasurementEventCallback<long>((instrument, value, tags, _) => Take(instrument, value, tags));
-        listener.SetMeasurementEventCallback<double>((instrument, value, tags, _) => Take(instrument, value, tags));
+        listener.SetMeasurementEventCallback<long>((instrument, value, tags, _) => Record(instrument, value, tags));
+        listener.SetMeasurementEventCallback<double>((instrument, value, tags, _) => Record(instrument, value, tags));
         listener.Start();
-        world.Sender.Answer = _ => ScriptedSender.Taken;
+        world.Sender.Respond = _ => ScriptedSender.Success;
         await world.SubscribeAsync("ada", Service);
         await world.SendAsync("ada", "one");
-        await world.PassUntilTakenAsync(Second / 10, "one");
-        world.Sender.Answer = _ => ScriptedSender.Down;
+        await world.AdvanceUntilAcceptedAsync(s_second / 10, "one");
+        world.Sender.Respond = _ => ScriptedSender.Down;
         await world.SendAsync("ada", "two");
 
-        await world.PassUntilAsync(
+        await world.AdvanceUntilAsync(
             () =>
             {
                 listener.RecordObservableInstruments();
@@ -44,7 +44,7 @@ public sealed class MetricsTests
                         && _measured.ContainsKey("actors.push.sent 0")
                 );
             },
-            Second / 10
+            s_second / 10
         );
 
         Assert.Equal(1, _measured["actors.push.sent 201"]);
@@ -59,16 +59,16 @@ public sealed class MetricsTests
     /// Sums counters and keeps the latest value of other instruments. Ignores other push services, which belong to
     /// other tests.
     /// </summary>
-    private void Take(Instrument instrument, double value, ReadOnlySpan<KeyValuePair<string, object?>> tags)
+    private void Record(Instrument instrument, double value, ReadOnlySpan<KeyValuePair<string, object?>> tags)
     {
-        var (isOurs, status) = (false, "");
+        var (isTestService, status) = (false, "");
         foreach (var (name, tag) in tags)
         {
-            isOurs |= name == "service" && (string?)tag == Service;
+            isTestService |= name == "service" && (string?)tag == Service;
             status = name == "status" ? string.Create(CultureInfo.InvariantCulture, $" {tag}") : status;
         }
 
-        if (isOurs)
+        if (isTestService)
         {
             _measured.AddOrUpdate(instrument.Name + status, value, (_, before) =>
                 instrument is Counter<long> ? before + value : value

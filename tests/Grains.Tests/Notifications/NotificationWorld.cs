@@ -4,7 +4,7 @@ namespace Actors.Grains.Tests.Notifications;
 internal sealed class NotificationWorld : IAsyncDisposable
 {
     public const string Service = "https://push.example.org";
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(2);
     private int _devices;
     private int _messages;
 
@@ -87,17 +87,17 @@ internal sealed class NotificationWorld : IAsyncDisposable
         Cluster.Grains.GetMessageGrain(message).GetDeliveriesAsync(message);
 
     /// <summary>Advances the clock in steps until a condition is true.</summary>
-    public async Task PassUntilAsync(Func<Task<bool>> holds, TimeSpan step)
+    public async Task AdvanceUntilAsync(Func<Task<bool>> condition, TimeSpan step)
     {
         var began = TimeProvider.System.GetTimestamp();
-        while (!await holds())
+        while (!await condition())
         {
-            if (TimeProvider.System.GetElapsedTime(began) > Patience)
+            if (TimeProvider.System.GetElapsedTime(began) > s_timeout)
             {
-                var answers = await Cluster.Grains.GetPushStatisticsGrain().ReadAsync(DateTimeOffset.MinValue);
+                var statistics = await Cluster.Grains.GetPushStatisticsGrain().ReadAsync(DateTimeOffset.MinValue);
                 Assert.Fail(
                     $"Timed out at {Now:u}. Accepted: {string.Join(", ", Sender.Accepted)}. "
-                        + $"Statistics: {string.Join(", ", answers)}."
+                        + $"Statistics: {string.Join(", ", statistics)}."
                 );
             }
 
@@ -107,9 +107,9 @@ internal sealed class NotificationWorld : IAsyncDisposable
     }
 
     /// <summary>Advances the clock until the push service has accepted these titles, and asserts their order.</summary>
-    public async Task PassUntilTakenAsync(TimeSpan step, params string[] titles)
+    public async Task AdvanceUntilAcceptedAsync(TimeSpan step, params string[] titles)
     {
-        await PassUntilAsync(() => Task.FromResult(Sender.Accepted.Count >= titles.Length), step);
+        await AdvanceUntilAsync(() => Task.FromResult(Sender.Accepted.Count >= titles.Length), step);
         Assert.Equal(titles, Sender.Accepted);
     }
 

@@ -18,8 +18,11 @@ public sealed class QuietTests
     [InlineData("22:00", "02:30", "2026-03-28T22:00:00Z", "2026-03-29T01:30:00Z")]
     // The night when daylight saving time ends is an hour longer.
     [InlineData("22:00", "07:00", "2026-10-24T21:00:00Z", "2026-10-25T06:00:00Z")]
-    public void EndAt_InParis_IsWhenTheyEnd(string from, string to, string time, string expected) =>
-        Assert.Equal(Time(expected), Quiet.EndAt(new QuietHours(Minute(from), Minute(to), "Europe/Paris"), Time(time)));
+    public void EndAt_InParis_ReturnsTheEndOfTheQuietHours(string from, string to, string time, string expected) =>
+        Assert.Equal(
+            Time(expected),
+            QuietHoursRules.GetEnd(new QuietHours(Minute(from), Minute(to), "Europe/Paris"), Time(time))
+        );
 
     private static DateTimeOffset Time(string text) => DateTimeOffset.Parse(text, CultureInfo.InvariantCulture);
 

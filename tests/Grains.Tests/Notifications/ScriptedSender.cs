@@ -5,14 +5,14 @@ namespace Actors.Grains.Tests.Notifications;
 /// <summary>A fake push sender whose responses the test supplies.</summary>
 internal sealed class ScriptedSender : IPushSender
 {
-    public static readonly PushAnswer Taken = new(PushAnswerKind.Accepted, 201, RetryAfter: null, Detail: null);
-    public static readonly PushAnswer Down = new(PushAnswerKind.Retry, 0, RetryAfter: null, "no answer");
+    public static readonly PushResponse Success = new(PushAnswerKind.Accepted, 201, RetryAfter: null, Detail: null);
+    public static readonly PushResponse Down = new(PushAnswerKind.Retry, 0, RetryAfter: null, "no answer");
 
     /// <summary>The clock of the silo.</summary>
     public TimeProvider Time { get; set; } = TimeProvider.System;
 
     /// <summary>Produces the push service's response to a message.</summary>
-    public Func<PushMessage, PushAnswer> Answer { get; set; } = _ => Taken;
+    public Func<PushMessage, PushResponse> Respond { get; set; } = _ => Success;
 
     /// <summary>Every attempt with its time, in order.</summary>
     public ConcurrentQueue<(DateTimeOffset At, PushMessage Message)> Sent { get; } = new();
@@ -20,18 +20,18 @@ internal sealed class ScriptedSender : IPushSender
     /// <summary>The titles of the accepted messages.</summary>
     public ConcurrentQueue<string> Accepted { get; } = new();
 
-    public async Task<PushAnswer> SendAsync(PushMessage message, CancellationToken cancellationToken)
+    public async Task<PushResponse> SendAsync(PushMessage message, CancellationToken cancellationToken)
     {
         var sentAt = Time.GetUtcNow();
         // A real request never completes synchronously.
         await Task.Yield();
-        var answer = Answer(message);
+        var response = Respond(message);
         Sent.Enqueue((sentAt, message));
-        if (answer.Kind is PushAnswerKind.Accepted)
+        if (response.Kind is PushAnswerKind.Accepted)
         {
             Accepted.Enqueue((string?)JsonNode.Parse(message.Payload.Span)!["summary"] ?? "removed");
         }
 
-        return answer;
+        return response;
     }
 }

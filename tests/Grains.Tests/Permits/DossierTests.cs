@@ -6,31 +6,31 @@ public sealed class DossierTests
     private static readonly DateOnly s_first = new(2026, 1, 1);
 
     [Fact]
-    public async Task Save_TheSameAgain_ChangesNothing_AndAnEarlierVersionNeither()
+    public async Task Save_SameOrOlderVersion_ChangesNothing()
     {
         await using var world = await PermitWorld.StartAsync();
-        var dossier = new SampleDossier().In("closed", world.Now);
+        var dossier = new SampleDossier().WithState("closed", world.Now);
 
         Assert.Equal(SaveDossierStatus.Saved, await world.SaveAsync(dossier));
         Assert.Equal(SaveDossierStatus.Unchanged, await world.SaveAsync(dossier));
         Assert.Equal(
             SaveDossierStatus.Outdated,
-            await world.SaveAsync(new SampleDossier().In("received", world.Now.AddDays(-1)))
+            await world.SaveAsync(new SampleDossier().WithState("received", world.Now.AddDays(-1)))
         );
-        Assert.Equal(DossierState.Closed, (await world.Case(dossier).GetAsync())!.Record.State);
+        Assert.Equal(DossierState.Closed, (await world.GetDossierGrain(dossier).GetAsync())!.Record.State);
     }
 
     [Fact]
-    public async Task Delay_ThatIsOver_IsFoundByTheClockAlone_AfterARestartToo()
+    public async Task Deadline_Passes_OpensAnAlertEvenAfterARestart()
     {
         await using var world = await PermitWorld.StartAsync();
-        var dossier = new SampleDossier().In("received", world.Now);
+        var dossier = new SampleDossier().WithState("received", world.Now);
         await world.SaveAsync(dossier);
-        await world.Cluster.RestartAsync(orderly: false);
-        world.Pass(TimeSpan.FromDays(7) - TimeSpan.FromMinutes(1));
+        await world.Cluster.RestartAsync(graceful: false);
+        world.Advance(TimeSpan.FromDays(7) - TimeSpan.FromMinutes(1));
         Assert.Equal("", await world.AlertsAsync(dossier));
 
-        world.Pass(TimeSpan.FromMinutes(1));
+        world.Advance(TimeSpan.FromMinutes(1));
 
         await world.UntilAsync(async () => await world.AlertsAsync(dossier) == "400");
         Assert.True(
@@ -39,39 +39,43 @@ public sealed class DossierTests
     }
 
     [Fact]
-    public async Task Alert_WhoseCauseIsGone_ClosesWithTheReason_AndComesBackAsOne()
+    public async Task Alert_CauseIsFixed_ClosesWithAReason_AndReopensIfItRecurs()
     {
         await using var world = await PermitWorld.StartAsync();
-        var dossier = new SampleDossier().In("closed", world.Now).Lasting(s_first, ends: null);
+        var dossier = new SampleDossier().WithState("closed", world.Now).WithDates(s_first, ends: null);
         await world.SaveAsync(dossier);
         await world
-            .Case(dossier)
+            .GetDossierGrain(dossier)
             .ChangeAlertAsync(
                 new ChangeAlert(AlertCode.EndMissing, "ada", IsHandled: true, "appelé", SnoozedUntil: null)
             );
         Assert.Equal("ada", (await world.AlertAsync(dossier, AlertCode.EndMissing)).HandledBy);
 
-        await world.SaveAsync(dossier.In("closed", world.Now.AddSeconds(1)).Lasting(s_first, s_first.AddDays(30)));
+        await world.SaveAsync(
+            dossier.WithState("closed", world.Now.AddSeconds(1)).WithDates(s_first, s_first.AddDays(30))
+        );
         var closed = await world.AlertAsync(dossier, AlertCode.EndMissing);
         Assert.Equal("les dates de l'APT ont été corrigées", closed.ClosedBecause);
 
-        await world.SaveAsync(dossier.In("closed", world.Now.AddSeconds(2)).Lasting(s_first, ends: null));
+        await world.SaveAsync(dossier.WithState("closed", world.Now.AddSeconds(2)).WithDates(s_first, ends: null));
         var open = await world.AlertAsync(dossier, AlertCode.EndMissing);
         Assert.Equal((null, null, "appelé"), (open.ClosedAt, open.HandledBy, open.Comment));
     }
 
     [Fact]
-    public async Task Permit_ThatIsCorrectedOrWithdrawn_IsNoMoreWhatItWas()
+    public async Task Permit_CorrectedOrWithdrawn_IsUpdatedOrRemoved()
     {
         await using var world = await PermitWorld.StartAsync();
-        var dossier = new SampleDossier().In("closed", world.Now).Lasting(s_first, s_first.AddDays(30));
+        var dossier = new SampleDossier().WithState("closed", world.Now).WithDates(s_first, s_first.AddDays(30));
         await world.SaveAsync(dossier);
         Assert.Equal(s_first.AddDays(30), (await world.PermitAsync(456_789))!.Ends);
 
-        await world.SaveAsync(dossier.In("closed", world.Now.AddSeconds(1)).Lasting(s_first, s_first.AddDays(10)));
+        await world.SaveAsync(
+            dossier.WithState("closed", world.Now.AddSeconds(1)).WithDates(s_first, s_first.AddDays(10))
+        );
         Assert.Equal(s_first.AddDays(10), (await world.PermitAsync(456_789))!.Ends);
 
-        await world.SaveAsync(dossier.In("received", world.Now.AddSeconds(2)));
+        await world.SaveAsync(dossier.WithState("received", world.Now.AddSeconds(2)));
         Assert.Null(await world.PermitAsync(456_789));
     }
 
@@ -79,13 +83,13 @@ public sealed class DossierTests
     public async Task Certificate_OfAPermit_IsRevokedWithIt_EvenWhenThatFailsAtFirst()
     {
         await using var world = await PermitWorld.StartAsync();
-        var dossier = new SampleDossier().In("closed", world.Now).Lasting(s_first, s_first.AddDays(300));
+        var dossier = new SampleDossier().WithState("closed", world.Now).WithDates(s_first, s_first.AddDays(300));
         await world.SaveAsync(dossier);
-        Assert.Equal(IssueStatus.UnknownCampaign, (await world.Case(dossier).IssueAsync("permits")).Status);
+        Assert.Equal(IssueStatus.UnknownCampaign, (await world.GetDossierGrain(dossier).IssueAsync("permits")).Status);
         await world.Cluster.Grains.GetCampaignGrain("permits").SaveAsync("Permis");
 
-        var issued = await world.Case(dossier).IssueAsync("permits");
-        var again = await world.Case(dossier).IssueAsync("permits");
+        var issued = await world.GetDossierGrain(dossier).IssueAsync("permits");
+        var again = await world.GetDossierGrain(dossier).IssueAsync("permits");
         var certificate = world.Cluster.Grains.GetCertificateGrain(issued.Certificate!.Id);
         Assert.Equal((IssueStatus.Issued, issued.Certificate), (again.Status, again.Certificate));
         Assert.Equal(
@@ -93,28 +97,28 @@ public sealed class DossierTests
             (await certificate.GetAsync())!.ValidityStart
         );
 
-        await world.SaveAsync(dossier.In("refused", world.Now.AddSeconds(1)));
+        await world.SaveAsync(dossier.WithState("refused", world.Now.AddSeconds(1)));
 
         await world.UntilAsync(async () => (await certificate.GetAsync())!.Revoked);
-        Assert.Null((await world.Case(dossier).GetAsync())!.Certificate);
+        Assert.Null((await world.GetDossierGrain(dossier).GetAsync())!.Certificate);
     }
 
     [Fact]
-    public async Task Delete_ForgetsAlertsAndPermit()
+    public async Task Delete_RemovesAlertsAndPermit()
     {
         await using var world = await PermitWorld.StartAsync();
-        var dossier = new SampleDossier().In("closed", world.Now).Lasting(s_first, s_first.AddDays(800));
+        var dossier = new SampleDossier().WithState("closed", world.Now).WithDates(s_first, s_first.AddDays(800));
         await world.SaveAsync(dossier);
         var alerts = world.Cluster.Services.GetRequiredService<AlertStore>();
         Assert.Single(
             await alerts.ListAsync(new AlertFilter(), after: null, 10, TestContext.Current.CancellationToken)
         );
 
-        Assert.True(await world.Case(dossier).DeleteAsync());
+        Assert.True(await world.GetDossierGrain(dossier).DeleteAsync());
 
-        Assert.Null(await world.Case(dossier).GetAsync());
+        Assert.Null(await world.GetDossierGrain(dossier).GetAsync());
         Assert.Null(await world.PermitAsync(456_789));
         Assert.Empty(await alerts.ListAsync(new AlertFilter(), after: null, 10, TestContext.Current.CancellationToken));
-        Assert.False(await world.Case(dossier).DeleteAsync());
+        Assert.False(await world.GetDossierGrain(dossier).DeleteAsync());
     }
 }

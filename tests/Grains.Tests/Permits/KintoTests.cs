@@ -30,22 +30,22 @@ public sealed class KintoTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Sync_ReadsAllPages_ThenWhatChanged_ThenNothing()
+    public async Task Sync_ReadsAllPagesFirst_ThenOnlyChanges()
     {
         PutMany(1_100);
-        Assert.Equal((1_100, null), Ended(await _world.RunAsync(PermitJobs.Checks)));
+        Assert.Equal((1_100, null), Summarize(await _world.RunAsync(PermitJobs.Checks)));
         Assert.Equal(3, _kinto.Requests.Count);
 
-        _kinto.Put(new SampleDossier().Numbered(100_005).In("refused", _world.Now.AddDays(2)), _world.Now);
-        _kinto.Delete(new SampleDossier().Numbered(100_006), _world.Now);
-        Assert.Equal((2, null), Ended(await _world.RunAsync(PermitJobs.Checks)));
+        _kinto.Put(new SampleDossier().WithNumber(100_005).WithState("refused", _world.Now.AddDays(2)), _world.Now);
+        _kinto.Delete(new SampleDossier().WithNumber(100_006), _world.Now);
+        Assert.Equal((2, null), Summarize(await _world.RunAsync(PermitJobs.Checks)));
         Assert.Equal(
             DossierState.Refused,
-            (await _world.Case(new SampleDossier().Numbered(100_005)).GetAsync())!.Record.State
+            (await _world.GetDossierGrain(new SampleDossier().WithNumber(100_005)).GetAsync())!.Record.State
         );
-        Assert.Null(await _world.Case(new SampleDossier().Numbered(100_006)).GetAsync());
+        Assert.Null(await _world.GetDossierGrain(new SampleDossier().WithNumber(100_006)).GetAsync());
 
-        Assert.Equal((0, null), Ended(await _world.RunAsync(PermitJobs.Checks)));
+        Assert.Equal((0, null), Summarize(await _world.RunAsync(PermitJobs.Checks)));
         Assert.Equal(6, _kinto.Requests.Count);
     }
 
@@ -54,7 +54,7 @@ public sealed class KintoTests : IAsyncLifetime
     {
         PutMany(20);
         await _world.RunAsync(PermitJobs.Checks);
-        var dossiers = Enumerable.Range(100_000, 20).Select(number => new SampleDossier().Numbered(number)).ToList();
+        var dossiers = Enumerable.Range(100_000, 20).Select(number => new SampleDossier().WithNumber(number)).ToList();
         dossiers[0].Json["metadata"]!["updated_at"] = 1;
         foreach (var dossier in dossiers)
         {
@@ -66,7 +66,7 @@ public sealed class KintoTests : IAsyncLifetime
         await _world.RunAsync(PermitJobs.Checks);
 
         await Assert.AllAsync(dossiers, async dossier =>
-            Assert.Equal($"new-{dossier.Key}", (await _world.Case(dossier).GetAsync())?.Record.SourceId)
+            Assert.Equal($"new-{dossier.Key}", (await _world.GetDossierGrain(dossier).GetAsync())?.Record.SourceId)
         );
     }
 
@@ -74,25 +74,25 @@ public sealed class KintoTests : IAsyncLifetime
     public async Task Sync_ADeletionAfterItsOlderReplacement_KeepsTheDossier()
     {
         PutMany(1);
-        var replacement = new SampleDossier().Numbered(100_000);
+        var replacement = new SampleDossier().WithNumber(100_000);
         replacement.Json["id"] = "new";
         replacement.Json["metadata"]!["updated_at"] = 1;
         _kinto.Put(replacement, _world.Now.AddHours(-1));
         await _world.RunAsync(PermitJobs.Checks);
 
-        _kinto.Delete(new SampleDossier().Numbered(100_000), _world.Now);
+        _kinto.Delete(new SampleDossier().WithNumber(100_000), _world.Now);
         await _world.RunAsync(PermitJobs.Checks);
 
-        Assert.Equal("new", (await _world.Case(replacement).GetAsync())?.Record.SourceId);
+        Assert.Equal("new", (await _world.GetDossierGrain(replacement).GetAsync())?.Record.SourceId);
     }
 
     [Fact]
-    public async Task Sync_APageFailsInTheMiddle_AllIsAskedForAgain()
+    public async Task Sync_PageIsTruncated_RequestsEverythingAgain()
     {
         PutMany(600);
-        _kinto.Fault = async (before, http) =>
+        _kinto.Fault = async (requestIndex, http) =>
         {
-            if (before != 1)
+            if (requestIndex != 1)
             {
                 return false;
             }
@@ -107,19 +107,19 @@ public sealed class KintoTests : IAsyncLifetime
         await _world.RunAsync(PermitJobs.Checks);
 
         Assert.DoesNotContain("_since", _kinto.Requests[2], StringComparison.Ordinal);
-        Assert.NotNull(await _world.Case(new SampleDossier().Numbered(100_599)).GetAsync());
+        Assert.NotNull(await _world.GetDossierGrain(new SampleDossier().WithNumber(100_599)).GetAsync());
     }
 
     [Fact]
-    public async Task Sync_WhileKintoWantsToBeLeftAlone_ComesAgain()
+    public async Task Sync_RetryAfterOrBackoffHeader_WaitsBeforeContinuing()
     {
         PutMany(3);
-        _kinto.Fault = (before, http) =>
+        _kinto.Fault = (requestIndex, http) =>
         {
             (http.Response.StatusCode, http.Response.Headers.RetryAfter) =
-                before < 2 ? (StatusCodes.Status503ServiceUnavailable, "7") : (StatusCodes.Status200OK, default);
+                requestIndex < 2 ? (StatusCodes.Status503ServiceUnavailable, "7") : (StatusCodes.Status200OK, default);
             http.Response.Headers["Backoff"] = "11";
-            return Task.FromResult(before < 2);
+            return Task.FromResult(requestIndex < 2);
         };
 
         var running = _world.RunAsync(PermitJobs.Checks);
@@ -127,12 +127,12 @@ public sealed class KintoTests : IAsyncLifetime
         await EndPauseAsync(afterRequest: 2, TimeSpan.FromSeconds(7));
         await EndPauseAsync(afterRequest: 3, TimeSpan.FromSeconds(11));
 
-        Assert.Equal((3, null), Ended(await running));
+        Assert.Equal((3, null), Summarize(await running));
         Assert.Equal(3, _kinto.Requests.Count);
 
         async Task EndPauseAsync(int afterRequest, TimeSpan pause)
         {
-            await _world.UntilAsync(() => Task.FromResult(_world.Cluster.Clock.IsAwaited(_world.Now + pause)));
+            await _world.UntilAsync(() => Task.FromResult(_world.Cluster.Clock.HasTimerDueAt(_world.Now + pause)));
             Assert.Equal(afterRequest, _kinto.Requests.Count);
             _world.Cluster.Clock.Advance(pause);
         }
@@ -143,26 +143,26 @@ public sealed class KintoTests : IAsyncLifetime
     [InlineData("//{0}/v1/buckets/ds_collector/collections/dossiers/records")]
     [InlineData("http://kinto.internal//{0}/v1/buckets/ds_collector/collections/dossiers/records")]
     [InlineData("/\\{0}/v1/buckets/ds_collector/collections/dossiers/records")]
-    public async Task Sync_WhatTheNextPageIsSaidToBe_IsAskedOfNobodyElse(string next)
+    public async Task Sync_NextPageOnAnotherHost_DoesNotContactThatHost(string next)
     {
-        await using var thief = await KintoDouble.StartAsync();
+        await using var otherHost = await KintoDouble.StartAsync();
         PutMany(1);
-        _kinto.Fault = async (before, http) =>
+        _kinto.Fault = async (requestIndex, http) =>
         {
             http.Response.Headers["Next-Page"] = string.Format(
                 System.Globalization.CultureInfo.InvariantCulture,
                 next,
-                thief.Address.Authority
+                otherHost.Address.Authority
             );
             http.Response.ContentType = "application/json";
             await http.Response.WriteAsync("""{"data":[]}""");
-            return before < 3;
+            return requestIndex < 3;
         };
 
         await _world.RunAsync(PermitJobs.Checks);
 
         Assert.NotEmpty(_kinto.Requests);
-        Assert.Empty(thief.Requests);
+        Assert.Empty(otherHost.Requests);
     }
 
     [Theory]
@@ -170,7 +170,7 @@ public sealed class KintoTests : IAsyncLifetime
     [InlineData(404, "application/json", "DS_API")]
     [InlineData(200, "text/html", "autre chose que du JSON")]
     [InlineData(302, "text/html", "302")]
-    public async Task Sync_WhatIsWrongWithTheSettings_IsSaid(int status, string type, string reason)
+    public async Task Sync_Misconfigured_ReportsTheCause(int status, string type, string reason)
     {
         _kinto.Fault = async (_, http) =>
         {
@@ -185,10 +185,10 @@ public sealed class KintoTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Sync_ARecordThatIsNoDossier_AndOneOfTenMegabytes_StopNobody()
+    public async Task Sync_InvalidOrTenMegabyteRecord_DoesNotStopTheRun()
     {
         _kinto.Put("x", """{"id":"x","ds_key":null}""", _world.Now);
-        var large = new SampleDossier().Numbered(100_001);
+        var large = new SampleDossier().WithNumber(100_001);
         large.Json["ds_data"]!["commentaires"]!
             .AsArray()
             .Add(
@@ -197,18 +197,18 @@ public sealed class KintoTests : IAsyncLifetime
                 )
             );
         _kinto.Put(large, _world.Now);
-        _kinto.Put(new SampleDossier().Numbered(100_002), _world.Now);
+        _kinto.Put(new SampleDossier().WithNumber(100_002), _world.Now);
 
-        Assert.Equal((2, null), Ended(await _world.RunAsync(PermitJobs.Checks)));
+        Assert.Equal((2, null), Summarize(await _world.RunAsync(PermitJobs.Checks)));
     }
 
-    private static (long, string?) Ended(ScheduleRun run) => (run.Done, run.Error);
+    private static (long, string?) Summarize(ScheduleRun run) => (run.Done, run.Error);
 
     private void PutMany(int count)
     {
         foreach (var number in Enumerable.Range(100_000, count))
         {
-            _kinto.Put(new SampleDossier().Numbered(number), _world.Now.AddHours(-1));
+            _kinto.Put(new SampleDossier().WithNumber(number), _world.Now.AddHours(-1));
         }
     }
 }

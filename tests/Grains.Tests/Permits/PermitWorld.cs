@@ -50,7 +50,7 @@ internal sealed class PermitWorld : IAsyncDisposable
         return new PermitWorld(cluster, mails, source, usesKinto ? TimeSpan.Zero : TimeSpan.FromSeconds(5));
     }
 
-    public IDossierGrain Case(SampleDossier dossier) => Cluster.Grains.GetDossierGrain(dossier.Key);
+    public IDossierGrain GetDossierGrain(SampleDossier dossier) => Cluster.Grains.GetDossierGrain(dossier.Key);
 
     public IScheduleGrain Schedule(string name) => Cluster.Grains.GetScheduleGrain(name);
 
@@ -60,20 +60,20 @@ internal sealed class PermitWorld : IAsyncDisposable
         using var document = JsonDocument.Parse(dossier.ToString());
         var (record, problem) = Cluster.Services.GetRequiredService<DossierReader>().Read(document.RootElement);
         Assert.Null(problem);
-        return await Case(dossier).SaveAsync(record!, isBulk: false);
+        return await GetDossierGrain(dossier).SaveAsync(record!, isBulk: false);
     }
 
     /// <summary>Returns the codes of a dossier's open alerts, separated by spaces.</summary>
     public async Task<string> AlertsAsync(SampleDossier dossier) =>
         string.Join(
             ' ',
-            (await Case(dossier).GetAsync())!
+            (await GetDossierGrain(dossier).GetAsync())!
                 .Alerts.Where(alert => alert.ClosedAt is null)
                 .Select(alert => (int)alert.Code)
         );
 
     public async Task<PermitAlert> AlertAsync(SampleDossier dossier, AlertCode code) =>
-        (await Case(dossier).GetAsync())!.Alerts.Single(alert => alert.Code == code);
+        (await GetDossierGrain(dossier).GetAsync())!.Alerts.Single(alert => alert.Code == code);
 
     public Task<Permit?> PermitAsync(long number) =>
         Cluster
@@ -82,7 +82,7 @@ internal sealed class PermitWorld : IAsyncDisposable
             .AsTask();
 
     /// <summary>Advances the clock in one jump, and then by one sweep interval.</summary>
-    public void Pass(TimeSpan time)
+    public void Advance(TimeSpan time)
     {
         Cluster.Clock.Advance(time);
         Cluster.Clock.Advance(TimeSpan.FromSeconds(5));
@@ -135,7 +135,7 @@ internal sealed class RecordedMails : IPermitMails
 
     public IReadOnlyCollection<string> Reports => Read(_reports);
 
-    public ValueTask<bool> SendAlertAsync(Dossier record, PermitAlert alert, CancellationToken cancellationToken) =>
+    public ValueTask<bool> SendAlertAsync(Dossier dossier, PermitAlert alert, CancellationToken cancellationToken) =>
         Send(_alerts, $"{alert.Key} {(int)alert.Code} {alert.OpenedAt:O}");
 
     public ValueTask<bool> SendReportAsync(StoredReport report, CancellationToken cancellationToken) =>

@@ -6,7 +6,7 @@ public sealed class ScheduleTests
     private static readonly DateOnly s_first = new(2026, 1, 1);
 
     [Fact]
-    public async Task Names_AreThoseOfAllJobs()
+    public async Task Run_EveryKnownJob_Succeeds()
     {
         await using var world = await PermitWorld.StartAsync();
 
@@ -21,7 +21,7 @@ public sealed class ScheduleTests
     {
         await using var world = await PermitWorld.StartAsync();
         await world.RunAsync(PermitJobs.AlertMails);
-        await world.Cluster.StopAsync(orderly: false);
+        await world.Cluster.StopAsync(graceful: false);
         world.Cluster.Clock.Advance(TimeSpan.FromDays(10));
 
         await world.Cluster.StartAgainAsync();
@@ -35,7 +35,7 @@ public sealed class ScheduleTests
     }
 
     [Fact]
-    public async Task Run_WhileItRuns_BeginsNoOther_AndOneThatWasCutOffBeginsAgain()
+    public async Task Run_WhileRunning_StartsNoSecondRun_AndRestartsAfterACrash()
     {
         await using var world = await PermitWorld.StartAsync();
         var (calls, gate) = (0, new TaskCompletionSource<long>());
@@ -44,7 +44,7 @@ public sealed class ScheduleTests
         await world.UntilAsync(() => Task.FromResult(Volatile.Read(ref calls) == 1));
         Assert.Equal(first, await world.Schedule(PermitJobs.Checks).RunAsync());
 
-        await world.Cluster.RestartAsync(orderly: false);
+        await world.Cluster.RestartAsync(graceful: false);
 
         await world.UntilAsync(async () => (await world.RunsAsync(PermitJobs.Checks)).Any(run => run.Done == 7));
         Assert.NotNull((await world.RunsAsync(PermitJobs.Checks)).Single(run => run.Id == first).Error);
@@ -67,36 +67,39 @@ public sealed class ScheduleTests
     }
 
     [Fact]
-    public async Task Run_ThatFails_IsTriedAgainFromWhereItWas()
+    public async Task Run_Fails_IsRetriedFromTheSameCursor()
     {
         await using var world = await PermitWorld.StartAsync();
-        var asked = new List<DateTimeOffset?>();
+        var cursors = new List<DateTimeOffset?>();
         world.Source.OnSync = since =>
         {
-            asked.Add(since);
-            return asked.Count == 2 ? throw new IOException("Kinto ne répond pas") : Task.FromResult(1L);
+            cursors.Add(since);
+            return cursors.Count == 2 ? throw new IOException("Kinto ne répond pas") : Task.FromResult(1L);
         };
         var done = await world.RunAsync(PermitJobs.Checks);
         Assert.Equal("Kinto ne répond pas", (await world.RunAsync(PermitJobs.Checks)).Error);
 
         await world.UntilAsync(async () => (await world.RunsAsync(PermitJobs.Checks)).Count >= 3);
 
-        Assert.Equal([null, done.Started, done.Started], asked);
+        Assert.Equal([null, done.Started, done.Started], cursors);
     }
 
     [Fact]
-    public async Task AlertMails_GoOutOnce_WhateverCrashesBetweenTwo()
+    public async Task AlertMails_FailureBetweenTwoMails_SendsEachOnce()
     {
         await using var world = await PermitWorld.StartAsync();
         foreach (var number in Enumerable.Range(100_001, 3))
         {
             await world.SaveAsync(
-                new SampleDossier().Numbered(number).In("closed", world.Now).Lasting(s_first, ends: null)
+                new SampleDossier().WithNumber(number).WithState("closed", world.Now).WithDates(s_first, ends: null)
             );
         }
 
         await world.SaveAsync(
-            new SampleDossier().Numbered(100_009).In("closed", world.Now.AddDays(-3)).Lasting(s_first, ends: null)
+            new SampleDossier()
+                .WithNumber(100_009)
+                .WithState("closed", world.Now.AddDays(-3))
+                .WithDates(s_first, ends: null)
         );
         var isFirst = true;
         world.Mails.OnMail = id =>
@@ -114,11 +117,11 @@ public sealed class ScheduleTests
         Assert.Equal(["123-100001", "123-100002", "123-100003"], world.Mails.Alerts.Select(id => id.Split(' ')[0]));
         Assert.Equal(
             AlertMail.Sent,
-            (await world.AlertAsync(new SampleDossier().Numbered(100_002), AlertCode.EndMissing)).Mail
+            (await world.AlertAsync(new SampleDossier().WithNumber(100_002), AlertCode.EndMissing)).Mail
         );
         Assert.Equal(
             AlertMail.Blocked,
-            (await world.AlertAsync(new SampleDossier().Numbered(100_009), AlertCode.EndMissing)).Mail
+            (await world.AlertAsync(new SampleDossier().WithNumber(100_009), AlertCode.EndMissing)).Mail
         );
     }
 
@@ -128,13 +131,13 @@ public sealed class ScheduleTests
         await using var world = await PermitWorld.StartAsync();
         await world.SaveAsync(
             new SampleDossier()
-                .Numbered(100_001)
-                .In("closed", new(2025, 12, 31, 22, 59, 0, TimeSpan.Zero))
-                .Lasting(s_first, s_first.AddDays(90))
+                .WithNumber(100_001)
+                .WithState("closed", new(2025, 12, 31, 22, 59, 0, TimeSpan.Zero))
+                .WithDates(s_first, s_first.AddDays(90))
         );
         // This is midnight in Paris, so the dossier belongs to January.
         await world.SaveAsync(
-            new SampleDossier().Numbered(100_002).In("refused", new(2025, 12, 31, 23, 0, 0, TimeSpan.Zero))
+            new SampleDossier().WithNumber(100_002).WithState("refused", new(2025, 12, 31, 23, 0, 0, TimeSpan.Zero))
         );
 
         await world.RunAsync(PermitJobs.Reports);
@@ -142,7 +145,7 @@ public sealed class ScheduleTests
         Assert.Equal(["75 2025-12 1"], world.Mails.Reports);
 
         await world.SaveAsync(
-            new SampleDossier().Numbered(100_003).In("refused", new(2025, 12, 1, 12, 0, 0, TimeSpan.Zero))
+            new SampleDossier().WithNumber(100_003).WithState("refused", new(2025, 12, 1, 12, 0, 0, TimeSpan.Zero))
         );
         await world.RunAsync(PermitJobs.Reports);
         Assert.Equal(["75 2025-12 1", "75 2025-12 2"], world.Mails.Reports);
@@ -152,7 +155,7 @@ public sealed class ScheduleTests
     public async Task Reports_OfMonthsInWhichNothingRan_AreCaughtUp()
     {
         await using var world = await PermitWorld.StartAsync();
-        await world.SaveAsync(new SampleDossier().In("refused", world.Now));
+        await world.SaveAsync(new SampleDossier().WithState("refused", world.Now));
         await world.RunAsync(PermitJobs.Reports);
 
         world.Cluster.Clock.Advance(TimeSpan.FromDays(70));

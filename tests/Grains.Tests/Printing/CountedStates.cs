@@ -8,7 +8,7 @@ internal sealed class CountedStates : WatchedStorage
     private readonly ConcurrentDictionary<string, int> _writes = new(StringComparer.Ordinal);
 
     /// <summary>Returns the number of writes to states with the given name.</summary>
-    public int WritesOf(string name) => _writes.GetValueOrDefault(name);
+    public int GetWriteCount(string name) => _writes.GetValueOrDefault(name);
 
     protected override void Before(string state, bool writes)
     {

@@ -13,21 +13,21 @@ public sealed class PrintFileTimeTests
         await using var cluster = await GrainCluster.StartAsync();
         var files = cluster.Services.GetRequiredService<IFileStore>();
         var grain = cluster.Grains.GetPrintFileGrain("AB12CD");
-        Assert.NotNull(await grain.ReserveAsync(New()));
+        Assert.NotNull(await grain.ReserveAsync(CreateReservation()));
         await SaveAsync(files);
         Assert.Equal(
             PrintFileStatus.Done,
             (await grain.AcceptAsync(new AcceptPrintContent(StoredName, Pages: 1, Bytes: 3))).Status
         );
         cluster.Clock.Advance(TimeSpan.FromHours(167));
-        Assert.Null(await grain.ReserveAsync(New()));
+        Assert.Null(await grain.ReserveAsync(CreateReservation()));
         Assert.NotNull(await grain.GetAsync());
 
         cluster.Clock.Advance(TimeSpan.FromHours(1.1));
 
         Assert.Null(await grain.GetAsync());
         await Poll.UntilAsync(async () => !await ExistsAsync(files), Cancel);
-        Assert.NotNull(await grain.ReserveAsync(New()));
+        Assert.NotNull(await grain.ReserveAsync(CreateReservation()));
     }
 
     [Fact]
@@ -62,12 +62,12 @@ public sealed class PrintFileTimeTests
 
         async Task<PrintFileInfo> UploadAsync(string pin)
         {
-            await cluster.Grains.GetPrintFileGrain(pin).ReserveAsync(New());
+            await cluster.Grains.GetPrintFileGrain(pin).ReserveAsync(CreateReservation());
             return (await cluster.Grains.GetPrintFileGrain(pin).AcceptAsync(new(StoredName, Pages: 1, Bytes: 3))).File!;
         }
     }
 
-    private static ReservePrintFile New() =>
+    private static ReservePrintFile CreateReservation() =>
         new(Guid.NewGuid(), "a.pdf", Source: "", Member: null, PrintOptions.Default);
 
     private static async Task<bool> ExistsAsync(IFileStore files)

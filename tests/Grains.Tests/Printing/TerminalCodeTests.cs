@@ -3,7 +3,7 @@ namespace Actors.Grains.Tests.Printing;
 /// <summary>Tests a terminal's QR codes, which are generated in advance, valid once and deleted after use.</summary>
 public sealed class TerminalCodeTests
 {
-    private static readonly TimeSpan UntilTidied = TimeSpan.FromSeconds(1.5);
+    private static readonly TimeSpan s_cleanupDelay = TimeSpan.FromSeconds(1.5);
 
     [Fact]
     public async Task Codes_ThatWereUsed_LeaveNothingInTheStorage()
@@ -20,7 +20,7 @@ public sealed class TerminalCodeTests
             code = (await screen.NextAsync()).Text;
         }
 
-        cluster.Clock.Advance(UntilTidied);
+        cluster.Clock.Advance(s_cleanupDelay);
 
         foreach (var text in used)
         {
@@ -32,31 +32,34 @@ public sealed class TerminalCodeTests
     }
 
     [Fact]
-    public async Task Code_ThatLeftTheScreen_IsGoodForAWhileAndNoLonger()
+    public async Task Code_NoLongerDisplayed_IsValidOnlyForTheGracePeriod()
     {
         await using var cluster = await GrainCluster.StartAsync();
         var options = cluster.Services.GetRequiredService<IOptions<PrintingOptions>>().Value;
-        var (shown, goodAfter) = (TimeSpan.FromSeconds(options.QrTokenTtl), TimeSpan.FromSeconds(options.QrTokenDelay));
+        var (displayTime, gracePeriod) = (
+            TimeSpan.FromSeconds(options.QrTokenTtl),
+            TimeSpan.FromSeconds(options.QrTokenDelay)
+        );
         var aSecond = TimeSpan.FromSeconds(1);
         var screen = new TerminalScreen();
         var first = await ConnectAsync(cluster, screen);
 
-        cluster.Clock.Advance(shown);
+        cluster.Clock.Advance(displayTime);
         var second = (await screen.NextAsync()).Text;
         // The code is pushed before the grain sets its timer again, and the timer counts from the time when it is set.
         // A call waits for that turn to end. The clock cannot tell, because another timer has the same period.
         await Terminal(cluster).GetAsync();
-        cluster.Clock.Advance(goodAfter + aSecond);
+        cluster.Clock.Advance(gracePeriod + aSecond);
         Assert.Equal(QueueStatus.UnknownToken, await PrintAsync(cluster, first));
 
-        cluster.Clock.Advance(shown - goodAfter - aSecond);
+        cluster.Clock.Advance(displayTime - gracePeriod - aSecond);
         await screen.NextAsync();
-        cluster.Clock.Advance(goodAfter - aSecond);
+        cluster.Clock.Advance(gracePeriod - aSecond);
         Assert.Equal(QueueStatus.Queued, await PrintAsync(cluster, second));
     }
 
     [Fact]
-    public async Task Claim_OutlivesCodesAndOtherJobs_AndIsGoodOnceWithinItsTime()
+    public async Task Claim_OutlivesCodesAndOtherJobs_AndIsValidOnceUntilItExpires()
     {
         await using var cluster = await GrainCluster.StartAsync();
         var (terminal, screen, lifetime) = (Terminal(cluster), new TerminalScreen(), TimeSpan.FromMinutes(10));
@@ -82,7 +85,7 @@ public sealed class TerminalCodeTests
     }
 
     [Fact]
-    public async Task Job_SentWithoutAnId_IsTakenByFetchingIt_WhateverTheTerminalSaysLater()
+    public async Task Job_SentWithoutAnId_IsTakenOnFetch_DespiteALaterHello()
     {
         await using var cluster = await GrainCluster.StartAsync();
         var terminal = Terminal(cluster);
@@ -90,42 +93,42 @@ public sealed class TerminalCodeTests
         var code = await ConnectAsync(cluster, new TerminalScreen(), connection);
         var (job, command) = (Guid.NewGuid(), Guid.NewGuid());
         await PrintAsync(cluster, code, job);
-        await terminal.CommandAsync(command, TerminalCommand.Reboot);
+        await terminal.QueueCommandAsync(command, TerminalCommand.Reboot);
 
         await terminal.HelloAsync(connection, new TerminalAbilities(Acknowledges: true, Reports: true));
-        await terminal.SentAsync(connection, [job, command]);
+        await terminal.MarkSentAsync(connection, [job, command]);
 
         Assert.Equal(CancelStatus.Taken, await terminal.CancelAsync(job));
         Assert.Equal(PrintState.Queued, (await terminal.GetJobAsync(job))!.Progress.State);
-        await terminal.FetchedAsync("stored.pdf");
+        await terminal.MarkFetchedAsync("stored.pdf");
         Assert.Equal(PrintState.Taken, (await terminal.GetJobAsync(job))!.Progress.State);
         Assert.Equal(0, (await terminal.GetAsync()).Waiting);
     }
 
     [Fact]
-    public async Task Job_AtATerminalWithASpareCode_WaitsForNoneToBeDrawn()
+    public async Task Job_TerminalHasASpareCode_DoesNotWaitForANewOne()
     {
         var states = new CountedStates();
         await using var cluster = await GrainCluster.StartAsync(options => options.Services = states.Install);
         var screen = new TerminalScreen();
         var code = await ConnectAsync(cluster, screen);
-        cluster.Clock.Advance(UntilTidied);
-        await UntilAsync(() => Task.FromResult(states.WritesOf("qr-token") == 2));
+        cluster.Clock.Advance(s_cleanupDelay);
+        await UntilAsync(() => Task.FromResult(states.GetWriteCount("qr-token") == 2));
 
         Assert.Equal(QueueStatus.Queued, await PrintAsync(cluster, code));
 
-        Assert.Equal(2, states.WritesOf("qr-token"));
+        Assert.Equal(2, states.GetWriteCount("qr-token"));
         Assert.NotEqual(code, (await screen.NextAsync()).Text);
     }
 
     [Fact]
-    public async Task Terminal_WhoseServerDied_WasLastHeardAtItsLastRenewal()
+    public async Task Terminal_ApiProcessDied_WasLastSeenAtItsLastRenewal()
     {
         await using var cluster = await GrainCluster.StartAsync();
         var (screen, connection) = (new TerminalScreen(), Guid.NewGuid());
         await ConnectAsync(cluster, screen, connection);
         cluster.Clock.Advance(TimeSpan.FromSeconds(20));
-        var heard = cluster.Clock.GetUtcNow();
+        var lastRenewal = cluster.Clock.GetUtcNow();
         await Terminal(cluster)
             .RenewAsync(
                 new(connection, TerminalAbilities.None),
@@ -136,7 +139,7 @@ public sealed class TerminalCodeTests
 
         cluster.Clock.Advance(TimeSpan.FromMinutes(2));
 
-        Assert.Equal(heard, (await Terminal(cluster).GetAsync()).SeenAt);
+        Assert.Equal(lastRenewal, (await Terminal(cluster).GetAsync()).SeenAt);
     }
 
     private static ITerminalGrain Terminal(GrainCluster cluster) => cluster.Grains.GetTerminalGrain("hall");

@@ -10,7 +10,7 @@ namespace Actors.Grains.Tests.Releases;
 /// </summary>
 internal static class Contracts
 {
-    private const BindingFlags Any =
+    private const BindingFlags AllMembers =
         BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static;
 
     private static readonly Type[] s_types =
@@ -50,23 +50,23 @@ internal static class Contracts
         where state is not null
         select KeyValuePair.Create(
             $"stored {state.StateName}",
-            (parameter.ParameterType.GetGenericArguments()[0], OptionsOf(typeof(JsonStateSerializer)))
+            (parameter.ParameterType.GetGenericArguments()[0], GetSerializerOptions(typeof(JsonStateSerializer)))
         )
     )
     {
-        ["stored row visit"] = (typeof(VisitState), OptionsOf(typeof(ColumnTypes))),
-        ["stored row text"] = (typeof(TextPair), OptionsOf(typeof(ColumnTypes))),
-        ["stored row conference"] = (typeof(Actors.Webhooks.ConferenceData), OptionsOf(typeof(ColumnTypes))),
-        ["stored row bbb-server"] = (typeof(BbbServerOptions), OptionsOf(typeof(ColumnTypes))),
-        ["stored row process"] = (typeof(Actors.Operations.ProcessInfo), OptionsOf(typeof(ColumnTypes))),
+        ["stored row visit"] = (typeof(VisitState), GetSerializerOptions(typeof(ColumnTypes))),
+        ["stored row text"] = (typeof(TextPair), GetSerializerOptions(typeof(ColumnTypes))),
+        ["stored row conference"] = (typeof(Actors.Webhooks.ConferenceData), GetSerializerOptions(typeof(ColumnTypes))),
+        ["stored row bbb-server"] = (typeof(BbbServerOptions), GetSerializerOptions(typeof(ColumnTypes))),
+        ["stored row process"] = (typeof(Actors.Operations.ProcessInfo), GetSerializerOptions(typeof(ColumnTypes))),
         ["stored row dossier"] = (
-            typeof(DossierStore).GetNestedType("Document", Any)!,
-            OptionsOf(typeof(DossierCodec))
+            typeof(DossierStore).GetNestedType("Document", AllMembers)!,
+            GetSerializerOptions(typeof(DossierCodec))
         ),
-        ["stored row permit"] = (typeof(Permit), OptionsOf(typeof(DossierCodec))),
-        ["stored row alert"] = (typeof(PermitAlert), OptionsOf(typeof(DossierCodec))),
-        ["stored row report"] = (typeof(MonthlyReport), OptionsOf(typeof(DossierCodec))),
-        ["stored row notification"] = (typeof(NotificationContent), OptionsOf(typeof(ContentCodec))),
+        ["stored row permit"] = (typeof(Permit), GetSerializerOptions(typeof(DossierCodec))),
+        ["stored row alert"] = (typeof(PermitAlert), GetSerializerOptions(typeof(DossierCodec))),
+        ["stored row report"] = (typeof(MonthlyReport), GetSerializerOptions(typeof(DossierCodec))),
+        ["stored row notification"] = (typeof(NotificationContent), GetSerializerOptions(typeof(ContentCodec))),
         ["stored row mail"] = (typeof(MailJob), JsonSerializerOptions.Default),
     };
 
@@ -78,7 +78,7 @@ internal static class Contracts
         foreach (var contract in s_types.Where(type => type.IsInterface && type.IsAssignableTo(typeof(IAddressable))))
         {
             lines.Add(
-                $"version {NameOf(contract)}",
+                $"version {GetContractName(contract)}",
                 $"{contract.GetCustomAttribute<Orleans.CodeGeneration.VersionAttribute>()?.Version ?? 0}"
             );
             foreach (
@@ -91,9 +91,12 @@ internal static class Contracts
             {
                 var parameters = string.Join(
                     ", ",
-                    method.GetParameters().Select(parameter => NameOf(parameter.ParameterType))
+                    method.GetParameters().Select(parameter => GetContractName(parameter.ParameterType))
                 );
-                lines.Add($"call {NameOf(contract)} {NameOf(method)}", $"({parameters}) {NameOf(method.ReturnType)}");
+                lines.Add(
+                    $"call {GetContractName(contract)} {GetContractName(method)}",
+                    $"({parameters}) {GetContractName(method.ReturnType)}"
+                );
             }
 
             // The class name is part of the grain ID, which is also stored with reminders.
@@ -101,7 +104,7 @@ internal static class Contracts
                 var grain in s_types.Where(type => type.IsAssignableTo(contract) && type.IsSubclassOf(typeof(Grain)))
             )
             {
-                lines.Add($"grain {NameOf(contract)} {grain.Name}", contract.FullName!);
+                lines.Add($"grain {GetContractName(contract)} {grain.Name}", contract.FullName!);
             }
         }
 
@@ -111,14 +114,14 @@ internal static class Contracts
             )
         )
         {
-            lines.Add($"record {NameOf(type)}", NameOf(type.BaseType!));
+            lines.Add($"record {GetContractName(type)}", GetContractName(type.BaseType!));
             var parameters = type.GetConstructors()
                 .FirstOrDefault()
                 ?.GetParameters()
                 .Select(parameter => parameter.Name)
                 .ToList()
                 ?? [];
-            foreach (var property in type.GetProperties(Any | BindingFlags.DeclaredOnly))
+            foreach (var property in type.GetProperties(AllMembers | BindingFlags.DeclaredOnly))
             {
                 var id = property.GetCustomAttribute<IdAttribute>()?.Id;
                 if (id is not null || parameters.Contains(property.Name))
@@ -129,8 +132,8 @@ internal static class Contracts
                     var requiredMark = isRequired ? "!" : "";
                     var number = id is null ? $"#{parameters.IndexOf(property.Name)}" : $"id{id}";
                     lines.Add(
-                        $"member {NameOf(type)} {number}",
-                        $"{property.Name}: {NameOf(property.PropertyType)}{requiredMark}"
+                        $"member {GetContractName(type)} {number}",
+                        $"{property.Name}: {GetContractName(property.PropertyType)}{requiredMark}"
                     );
                 }
             }
@@ -138,7 +141,7 @@ internal static class Contracts
 
         foreach (var (key, (type, options)) in s_stored)
         {
-            lines.Add(key, JsonSerializer.Serialize(Sample(type, enums), type, options));
+            lines.Add(key, JsonSerializer.Serialize(CreateSample(type, enums), type, options));
         }
 
         foreach (var member in enums.SelectMany(type => type.GetFields(BindingFlags.Public | BindingFlags.Static)))
@@ -164,23 +167,23 @@ internal static class Contracts
     }
 
     /// <summary>Returns the reasons why this build cannot run alongside or after a release.</summary>
-    public static IEnumerable<string> Breaks(SortedDictionary<string, string> released)
+    public static IEnumerable<string> FindBreakingChanges(SortedDictionary<string, string> released)
     {
-        var today = Describe();
+        var current = Describe();
         foreach (var (key, old) in released)
         {
-            if (!today.TryGetValue(key, out var value))
+            if (!current.TryGetValue(key, out var value))
             {
                 yield return $"{key} is gone.";
             }
             else if (s_stored.TryGetValue(key, out var stored))
             {
-                var again = JsonSerializer.SerializeToNode(
+                var roundTripped = JsonSerializer.SerializeToNode(
                     JsonSerializer.Deserialize(old, stored.Type, stored.Options),
                     stored.Type,
                     stored.Options
                 );
-                foreach (var lost in Values(JsonNode.Parse(old)).Except(Values(again)))
+                foreach (var lost in FlattenValues(JsonNode.Parse(old)).Except(FlattenValues(roundTripped)))
                 {
                     yield return $"{key} loses {lost} when it is read and written again.";
                 }
@@ -193,32 +196,32 @@ internal static class Contracts
             }
         }
 
-        foreach (var key in today.Keys.Except(released.Keys))
+        foreach (var key in current.Keys.Except(released.Keys))
         {
             switch (key.Split(' '))
             {
                 case ["call", var contract, _]
-                    when released.GetValueOrDefault($"version {contract}") == today[$"version {contract}"]:
+                    when released.GetValueOrDefault($"version {contract}") == current[$"version {contract}"]:
                     yield return $"{key} is new: raise the interface's [Version], so that older silos never get it.";
                     break;
-                case ["member", var type, _] when released.ContainsKey($"record {type}") && today[key].EndsWith('!'):
+                case ["member", var type, _] when released.ContainsKey($"record {type}") && current[key].EndsWith('!'):
                     yield return $"{key} is new: make it nullable, since older processes do not send it.";
                     break;
             }
         }
     }
 
-    private static IEnumerable<string> Values(JsonNode? node) =>
+    private static IEnumerable<string> FlattenValues(JsonNode? node) =>
         node switch
         {
             null => [],
-            JsonObject members => members.SelectMany(member => Values(member.Value)),
-            JsonArray items => items.SelectMany(Values),
+            JsonObject members => members.SelectMany(member => FlattenValues(member.Value)),
+            JsonArray items => items.SelectMany(FlattenValues),
             _ => [$"{node.GetPath()}={node.ToJsonString()}"],
         };
 
     /// <summary>Creates a value with no empty or default members, and collects the enum types in it.</summary>
-    private static object Sample(Type type, HashSet<Type> enums)
+    private static object CreateSample(Type type, HashSet<Type> enums)
     {
         type = Nullable.GetUnderlyingType(type) ?? type;
         if (Array.Find(s_scalars, type.IsInstanceOfType) is { } scalar)
@@ -235,7 +238,7 @@ internal static class Contracts
         if (type != typeof(byte[]) && type.IsAssignableTo(typeof(IEnumerable)))
         {
             var parts = Array.ConvertAll(type.IsArray ? [type.GetElementType()!] : type.GetGenericArguments(), part =>
-                Sample(part, enums)
+                CreateSample(part, enums)
             );
             object collection = parts is [var key, var item] ? new Dictionary<object, object> { [key] = item } : parts;
             return JsonSerializer.SerializeToNode(collection).Deserialize(type)!;
@@ -244,25 +247,28 @@ internal static class Contracts
         // For byte[], the constructor parameter is the length.
         var constructor = type.GetConstructors()[0];
         var value = constructor.Invoke([
-            .. constructor.GetParameters().Select(parameter => Sample(parameter.ParameterType, enums)),
+            .. constructor.GetParameters().Select(parameter => CreateSample(parameter.ParameterType, enums)),
         ]);
         foreach (
             var property in type.GetProperties(BindingFlags.Public | BindingFlags.Instance)
                 .Where(property => property.CanWrite)
         )
         {
-            property.SetValue(value, Sample(property.PropertyType, enums));
+            property.SetValue(value, CreateSample(property.PropertyType, enums));
         }
 
         return value;
     }
 
-    private static string NameOf(MemberInfo member) =>
+    private static string GetContractName(MemberInfo member) =>
         member is Type { IsGenericType: true } generic
-            ? $"{generic.Name.Split('`')[0]}<{string.Join(',', generic.GetGenericArguments().Select(NameOf))}>"
+            ? $"{generic.Name.Split('`')[0]}<{string.Join(',', generic.GetGenericArguments().Select(GetContractName))}>"
             : member.GetCustomAttribute<AliasAttribute>(inherit: false)?.Alias ?? member.Name;
 
-    private static JsonSerializerOptions OptionsOf(Type writer) =>
+    private static JsonSerializerOptions GetSerializerOptions(Type writer) =>
         (JsonSerializerOptions)
-            writer.GetFields(Any).Single(field => field.FieldType == typeof(JsonSerializerOptions)).GetValue(null)!;
+            writer
+                .GetFields(AllMembers)
+                .Single(field => field.FieldType == typeof(JsonSerializerOptions))
+                .GetValue(null)!;
 }

@@ -17,7 +17,7 @@ public sealed class LastReleaseTests
             .Select(line => line.Split(" = ", 2))
             .ToDictionary(line => line[0], line => line[1]);
 
-        var breaks = Contracts.Breaks(new(released, StringComparer.Ordinal)).ToList();
+        var breaks = Contracts.FindBreakingChanges(new(released, StringComparer.Ordinal)).ToList();
 
         Assert.Contains("stored campaign", released);
         Assert.True(breaks.Count == 0, string.Join('\n', breaks));
@@ -32,7 +32,7 @@ public sealed class LastReleaseTests
     [InlineData("stored campaign", """{"Title":"Fair","Keys":[]}""", "loses $.Title")]
     [InlineData("enum Actors.Tallying.ScanOutcome First", "99", "was '99'")]
     [InlineData("script schema/postgres/001-orleans.sql", "0", "was '0'")]
-    public void Breaks_AReleaseThatHadItOtherwise_IsNamed(string key, string? old, string expected)
+    public void FindBreakingChanges_IncompatibleRelease_ReportsTheChange(string key, string? old, string expected)
     {
         var released = Contracts.Describe();
         released.Remove(key);
@@ -41,6 +41,6 @@ public sealed class LastReleaseTests
             released[key] = old;
         }
 
-        Assert.Contains(expected, Assert.Single(Contracts.Breaks(released)), StringComparison.Ordinal);
+        Assert.Contains(expected, Assert.Single(Contracts.FindBreakingChanges(released)), StringComparison.Ordinal);
     }
 }

@@ -3,7 +3,7 @@ namespace Actors.Grains.Tests.Tallying;
 /// <summary>Tests certificates and the campaigns that sign them.</summary>
 public sealed class CertificateTests
 {
-    private static readonly SaveCertificate Says = new(
+    private static readonly SaveCertificate s_command = new(
         TallyWorld.Campaign,
         [new("name", "Ada")],
         [new("seat", "12")],
@@ -16,26 +16,26 @@ public sealed class CertificateTests
     {
         await using var world = await TallyWorld.StartAsync();
         var end = world.Now.AddHours(1.5).AddMilliseconds(700);
-        var saved = await world.Certificate(Guid.NewGuid()).SaveAsync(Says with { ValidityEnd = end });
+        var saved = await world.Certificate(Guid.NewGuid()).SaveAsync(s_command with { ValidityEnd = end });
 
         var claims = QrText.Read(saved.Certificate!.QrText, (await world.CampaignGrain.GetAsync())!.Keys)!;
 
         Assert.Equal(saved.Certificate.Id, claims.Id);
         Assert.Equal(saved.Certificate.Version, claims.IssuedAt);
-        Assert.Equal(Says.Data, claims.Data);
+        Assert.Equal(s_command.Data, claims.Data);
         Assert.Equal(end.ToUnixTimeSeconds(), claims.Expires);
         Assert.Equal(end.ToUnixTimeSeconds(), saved.Certificate.ValidityEnd!.Value.ToUnixTimeSeconds());
     }
 
     [Fact]
-    public async Task Save_Changed_RaisesTheVersion()
+    public async Task Save_Changed_IncrementsTheVersion()
     {
         await using var world = await TallyWorld.StartAsync();
         var certificate = world.Certificate(Guid.NewGuid());
-        var first = (await certificate.SaveAsync(Says)).Certificate!;
+        var first = (await certificate.SaveAsync(s_command)).Certificate!;
 
-        var same = (await certificate.SaveAsync(Says)).Certificate!;
-        var changed = (await certificate.SaveAsync(Says with { Data = [new("name", "Grace")] })).Certificate!;
+        var same = (await certificate.SaveAsync(s_command)).Certificate!;
+        var changed = (await certificate.SaveAsync(s_command with { Data = [new("name", "Grace")] })).Certificate!;
 
         Assert.Equal((first.Version, first.QrText), (same.Version, same.QrText));
         Assert.Equal(first.Version + 1, changed.Version);
@@ -45,7 +45,7 @@ public sealed class CertificateTests
     }
 
     [Fact]
-    public async Task Save_NotAllowed_IsRefused()
+    public async Task Save_InvalidCommand_IsRejected()
     {
         await using var world = await TallyWorld.StartAsync();
         await world.Cluster.Grains.GetCampaignGrain("other").SaveAsync("Other");
@@ -54,30 +54,30 @@ public sealed class CertificateTests
 
         Assert.Equal(
             SaveCertificateStatus.OtherCampaign,
-            (await certificate.SaveAsync(Says with { Campaign = "other" })).Status
+            (await certificate.SaveAsync(s_command with { Campaign = "other" })).Status
         );
         Assert.Equal(
             SaveCertificateStatus.UnknownCampaign,
-            (await world.Certificate(Guid.NewGuid()).SaveAsync(Says with { Campaign = "none" })).Status
+            (await world.Certificate(Guid.NewGuid()).SaveAsync(s_command with { Campaign = "none" })).Status
         );
         Assert.Equal(
             SaveCertificateStatus.TooLarge,
-            (await certificate.SaveAsync(Says with { Data = [new("a", new string('x', 1_500))] })).Status
+            (await certificate.SaveAsync(s_command with { Data = [new("a", new string('x', 1_500))] })).Status
         );
         Assert.Equal(
             SaveCertificateStatus.TooLarge,
-            (await certificate.SaveAsync(Says with { Data = [new("a", "1"), new("a", "2")] })).Status
+            (await certificate.SaveAsync(s_command with { Data = [new("a", "1"), new("a", "2")] })).Status
         );
         Assert.Equal(
             SaveCertificateStatus.TooLarge,
-            (await certificate.SaveAsync(Says with { Metadata = many })).Status
+            (await certificate.SaveAsync(s_command with { Metadata = many })).Status
         );
         await certificate.RevokeAsync(TallyWorld.Campaign);
-        Assert.Equal(SaveCertificateStatus.Revoked, (await certificate.SaveAsync(Says)).Status);
+        Assert.Equal(SaveCertificateStatus.Revoked, (await certificate.SaveAsync(s_command)).Status);
     }
 
     [Fact]
-    public async Task Revoke_OfItsCampaignOnly_HoldsForGood()
+    public async Task Revoke_ByItsOwnCampaignOnly_IsPermanent()
     {
         await using var world = await TallyWorld.StartAsync();
         var id = await world.NewCertificateAsync();
@@ -91,7 +91,7 @@ public sealed class CertificateTests
     }
 
     [Fact]
-    public async Task ReadMetadata_GivesOnlyTheKeysAskedFor()
+    public async Task ReadMetadata_ReturnsOnlyTheRequestedKeys()
     {
         await using var world = await TallyWorld.StartAsync();
         var certificate = world.Certificate(await world.NewCertificateAsync());
@@ -119,7 +119,7 @@ public sealed class CertificateTests
         Assert.Equal(
             [one],
             await world.CampaignGrain.FindByCodeAsync(
-                (await new CertificateSecrets(world.Cluster.Grains).FindAsync(TallyWorld.Campaign))!.CodeOf(one)
+                (await new CertificateSecrets(world.Cluster.Grains).FindAsync(TallyWorld.Campaign))!.GetShortCode(one)
             )
         );
         Assert.Empty(await world.CampaignGrain.FindByCodeAsync("00000000"));
@@ -159,7 +159,7 @@ public sealed class CertificateTests
     }
 
     [Fact]
-    public async Task Campaign_NeverMade_IsNothing()
+    public async Task Campaign_NeverCreated_ReturnsNull()
     {
         await using var world = await TallyWorld.StartAsync();
         var none = world.Cluster.Grains.GetCampaignGrain("none");
@@ -182,7 +182,7 @@ public sealed class CertificateTests
         );
         await world.SyncAsync(north, world.Scan(certificate), world.Scan(Guid.NewGuid()));
         Assert.Equal(2, (await world.CampaignGrain.GetStatisticsAsync())!.Seen);
-        world.Pass(TimeSpan.FromHours(1));
+        world.Advance(TimeSpan.FromHours(1));
         await world.SyncAsync(south, world.Scan(certificate));
 
         var counts = (await world.CampaignGrain.GetStatisticsAsync())!;

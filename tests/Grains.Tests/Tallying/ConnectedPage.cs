@@ -5,8 +5,8 @@ namespace Actors.Grains.Tests.Tallying;
 /// <summary>Simulates a connected reader page and records the pushes that it receives.</summary>
 internal sealed class ConnectedPage(TallyWorld world) : IPushObserver
 {
-    private static readonly TimeSpan Step = TimeSpan.FromMilliseconds(50);
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_step = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(1);
 
     private readonly Channel<Push> _pushes = Channel.CreateUnbounded<Push>();
 
@@ -41,7 +41,7 @@ internal sealed class ConnectedPage(TallyWorld world) : IPushObserver
     public async Task<T> NextAsync<T>()
         where T : Push
     {
-        for (var began = TimeProvider.System.GetTimestamp(); ; world.Pass(Step))
+        for (var started = TimeProvider.System.GetTimestamp(); ; world.Advance(s_step))
         {
             while (_pushes.Reader.TryRead(out var push))
             {
@@ -51,7 +51,7 @@ internal sealed class ConnectedPage(TallyWorld world) : IPushObserver
                 }
             }
 
-            if (TimeProvider.System.GetElapsedTime(began) > Patience)
+            if (TimeProvider.System.GetElapsedTime(started) > s_timeout)
             {
                 throw new TimeoutException($"Timed out waiting for a {typeof(T).Name}.");
             }

@@ -4,7 +4,7 @@ namespace Actors.Grains.Tests.Tallying;
 public sealed class ContactTests
 {
     [Fact]
-    public async Task Contacts_OfPagesThatAreConnectedOrSynchronise_AreKnown()
+    public async Task Contacts_OfConnectedOrSyncingReaders_AreListed()
     {
         await using var world = await TallyWorld.StartAsync();
         var (north, south, east) = (
@@ -41,7 +41,7 @@ public sealed class ContactTests
 
         async Task<bool> AreAllKnownAsync()
         {
-            world.PassSeconds(1);
+            world.AdvanceSeconds(1);
             contacts = await directory.ReadContactsAsync();
             return contacts.Length >= count;
         }

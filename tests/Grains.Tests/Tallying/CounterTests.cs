@@ -15,18 +15,18 @@ public sealed class CounterTests
             certificates.Add(await world.NewCertificateAsync());
         }
 
-        var wrong = world.Scan(certificates[3]);
-        await world.SyncAsync(north, world.Scan(certificates[0]), world.Scan(certificates[1]), wrong);
+        var mistakenScan = world.Scan(certificates[3]);
+        await world.SyncAsync(north, world.Scan(certificates[0]), world.Scan(certificates[1]), mistakenScan);
         await world.ScanAsync(south, world.Scan(certificates[0]));
         await world.ScanAsync(south, world.Scan(certificates[2]));
         Assert.True((await world.CampaignGrain.GetCountersAsync())!.IsFull);
-        world.PassSeconds(1);
+        world.AdvanceSeconds(1);
         await world.ScanAsync(
             north,
             world.Scan(certificates[3]) with
             {
                 Type = TallyEventType.Undo,
-                RelatedEventId = wrong.EventId,
+                RelatedEventId = mistakenScan.EventId,
             }
         );
         await world.ScanAsync(south, world.Scan(certificates[0]) with { Type = TallyEventType.Exit });
@@ -39,15 +39,15 @@ public sealed class CounterTests
             }
         );
 
-        await ShouldBeAsync("immediately");
-        world.PassSeconds(10);
+        await AssertCountersAsync("immediately");
+        world.AdvanceSeconds(10);
         await world.Cluster.DeactivateAllAsync();
-        await ShouldBeAsync("after deactivation");
+        await AssertCountersAsync("after deactivation");
         await world.ScanAsync(south, world.Scan(certificates[0]));
-        await world.Cluster.RestartAsync(orderly: false);
+        await world.Cluster.RestartAsync(graceful: false);
         Assert.Equal(3, (await world.CampaignGrain.GetCountersAsync())!.Inside);
 
-        async Task ShouldBeAsync(string when)
+        async Task AssertCountersAsync(string when)
         {
             var counters = (await world.CampaignGrain.GetCountersAsync())!;
             Assert.True(
@@ -63,47 +63,47 @@ public sealed class CounterTests
     }
 
     [Fact]
-    public async Task Page_IsToldOfNumbersThatChanged()
+    public async Task Page_CountersChange_ReceivesAPush()
     {
         await using var world = await TallyWorld.StartAsync();
         var (door, other) = (await NewReaderAsync(world, "Nord"), await NewReaderAsync(world, "Sud"));
         var (page, _) = await ConnectedPage.OpenAsync(world, other);
 
         await world.ScanAsync(door, world.Scan(await world.NewCertificateAsync()));
-        await ToldAsync(world, page, 1);
+        await WaitForInsideCountAsync(world, page, 1);
         await world.ScanAsync(door, world.Scan(await world.NewCertificateAsync()));
         await world.ScanAsync(door, world.Scan(await world.NewCertificateAsync()));
-        await ToldAsync(world, page, 3);
+        await WaitForInsideCountAsync(world, page, 3);
     }
 
     [Fact]
-    public async Task Page_IsToldThoughCountingFailedAfterTheLastEvent()
+    public async Task Page_CountingFailsAfterTheLastEvent_StillReceivesAPush()
     {
         var faults = new Faults();
         await using var world = await TallyWorld.StartAsync(configure: options => options.Services = faults.Install);
         var door = await NewReaderAsync(world, "Nord");
         var (page, _) = await ConnectedPage.OpenAsync(world, door);
         await world.ScanAsync(door, world.Scan(await world.NewCertificateAsync()));
-        await ToldAsync(world, page, 1);
+        await WaitForInsideCountAsync(world, page, 1);
 
         faults.Reads = 3;
         await world.ScanAsync(door, world.Scan(await world.NewCertificateAsync()));
 
-        await ToldAsync(world, page, 2);
+        await WaitForInsideCountAsync(world, page, 2);
     }
 
-    private static async Task ToldAsync(TallyWorld world, ConnectedPage page, long inside)
+    private static async Task WaitForInsideCountAsync(TallyWorld world, ConnectedPage page, long inside)
     {
         long last;
         do
         {
-            var told = page.NextAsync<CountersPush>();
-            while (!told.IsCompleted)
+            var push = page.NextAsync<CountersPush>();
+            while (!push.IsCompleted)
             {
                 // The counters are polled on a timer. Advance slowly, or the grain calls would time out.
-                world.PassSeconds(1);
+                world.AdvanceSeconds(1);
                 await Task.WhenAny(
-                    told,
+                    push,
                     Task.Delay(
                         TimeSpan.FromMilliseconds(20),
                         TimeProvider.System,
@@ -112,7 +112,7 @@ public sealed class CounterTests
                 );
             }
 
-            last = (await told).Counters.Inside;
+            last = (await push).Counters.Inside;
         } while (last < inside);
     }
 

@@ -4,20 +4,20 @@ namespace Actors.Grains.Tests.Tallying;
 public sealed class ExitTests
 {
     [Fact]
-    public async Task Sync_ExitAndEntryAgain_AreOneStayEach()
+    public async Task Sync_EntryAfterAnExit_StartsANewStay()
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, door) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
 
-        Assert.Equal(ScanOutcome.First, await HandInAsync(world, door, world.Scan(certificate)));
-        world.PassSeconds(60);
+        Assert.Equal(ScanOutcome.First, await SubmitAsync(world, door, world.Scan(certificate)));
+        world.AdvanceSeconds(60);
         Assert.Equal(
             ScanOutcome.Left,
-            await HandInAsync(world, door, world.Scan(certificate) with { Type = TallyEventType.Exit })
+            await SubmitAsync(world, door, world.Scan(certificate) with { Type = TallyEventType.Exit })
         );
-        world.PassSeconds(60);
+        world.AdvanceSeconds(60);
         await world.Cluster.DeactivateAllAsync();
-        Assert.Equal(ScanOutcome.First, await HandInAsync(world, door, world.Scan(certificate)));
+        Assert.Equal(ScanOutcome.First, await SubmitAsync(world, door, world.Scan(certificate)));
 
         Assert.Equal(
             [
@@ -25,12 +25,12 @@ public sealed class ExitTests
                 (TallyEventType.Exit, ScanOutcome.Left),
                 (TallyEventType.Seen, ScanOutcome.First),
             ],
-            (await world.LogAsync()).Select(row => (row.Type, row.Outcome))
+            (await world.ReadLogAsync()).Select(row => (row.Type, row.Outcome))
         );
     }
 
     [Fact]
-    public async Task Sync_UndoInTheSameBatch_ComesAfterItsTarget()
+    public async Task Sync_UndoInTheSameBatch_IsAppliedAfterItsTarget()
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, door) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
@@ -42,15 +42,15 @@ public sealed class ExitTests
         Assert.Equal([ScanOutcome.Undone, ScanOutcome.First], results.Select(result => result.Outcome));
         Assert.Equal(
             wrong.EventId,
-            (await world.LogAsync()).Single(row => row.Type == TallyEventType.Undo).RelatedEventId
+            (await world.ReadLogAsync()).Single(row => row.Type == TallyEventType.Undo).RelatedEventId
         );
-        Assert.Equal(ScanOutcome.Undone, await HandInAsync(world, door, undo));
-        world.PassSeconds(1);
-        Assert.Equal(ScanOutcome.First, await HandInAsync(world, door, world.Scan(certificate)));
+        Assert.Equal(ScanOutcome.Undone, await SubmitAsync(world, door, undo));
+        world.AdvanceSeconds(1);
+        Assert.Equal(ScanOutcome.First, await SubmitAsync(world, door, world.Scan(certificate)));
     }
 
     [Fact]
-    public async Task Sync_UndoOfAnotherReadersScan_IsOfNothing()
+    public async Task Sync_UndoOfAnotherReadersScan_ReturnsUnknown()
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, north, south) = (
@@ -60,27 +60,27 @@ public sealed class ExitTests
         );
         var scan = world.Scan(certificate);
         await world.ScanAsync(north, scan);
-        world.PassSeconds(1);
+        world.AdvanceSeconds(1);
 
-        Assert.Equal(ScanOutcome.Unknown, await HandInAsync(world, south, Undo(world, certificate, scan.EventId)));
+        Assert.Equal(ScanOutcome.Unknown, await SubmitAsync(world, south, Undo(world, certificate, scan.EventId)));
         Assert.Equal(
             ScanOutcome.Unknown,
-            await HandInAsync(world, north, Undo(world, await world.NewCertificateAsync(), scan.EventId))
+            await SubmitAsync(world, north, Undo(world, await world.NewCertificateAsync(), scan.EventId))
         );
-        Assert.Equal(ScanOutcome.Undone, await HandInAsync(world, north, Undo(world, certificate, scan.EventId)));
+        Assert.Equal(ScanOutcome.Undone, await SubmitAsync(world, north, Undo(world, certificate, scan.EventId)));
     }
 
     [Fact]
-    public async Task Sync_RefusedCode_IsInTheLogWithoutAskingAnyCertificate()
+    public async Task Sync_RejectedCode_IsLoggedWithoutACertificateLookup()
     {
         await using var world = await TallyWorld.StartAsync();
         var door = await world.NewReaderAsync();
         var refused = world.Scan(Guid.Empty) with { Type = TallyEventType.Refused, Problem = ScanOutcome.Forged };
 
-        Assert.Equal(ScanOutcome.Forged, await HandInAsync(world, door, refused));
-        Assert.Equal(ScanOutcome.Forged, await HandInAsync(world, door, refused));
+        Assert.Equal(ScanOutcome.Forged, await SubmitAsync(world, door, refused));
+        Assert.Equal(ScanOutcome.Forged, await SubmitAsync(world, door, refused));
 
-        var row = Assert.Single(await world.LogAsync());
+        var row = Assert.Single(await world.ReadLogAsync());
         Assert.Equal((TallyEventType.Refused, ScanOutcome.Forged), (row.Type, row.Outcome));
     }
 
@@ -91,6 +91,6 @@ public sealed class ExitTests
             RelatedEventId = target,
         };
 
-    private static async Task<ScanOutcome> HandInAsync(TallyWorld world, Guid reader, ScanReport scan) =>
+    private static async Task<ScanOutcome> SubmitAsync(TallyWorld world, Guid reader, ScanReport scan) =>
         (await world.ScanAsync(reader, scan)).Outcome;
 }

@@ -17,15 +17,15 @@ public sealed class FaultTests
 
         _faults.Append = true;
         var answer = await world.ScanAsync(reader, scan);
-        Assert.Equal((ScanOutcome.Unconfirmed, null), Of(answer));
+        Assert.Equal((ScanOutcome.Unconfirmed, null), Summarize(answer));
         _faults.Append = false;
 
-        Assert.Empty(await world.LogAsync());
-        Assert.Equal((ScanOutcome.First, scan.EventId), Of(await world.ScanAsync(reader, scan)));
+        Assert.Empty(await world.ReadLogAsync());
+        Assert.Equal((ScanOutcome.First, scan.EventId), Summarize(await world.ScanAsync(reader, scan)));
     }
 
     [Fact]
-    public async Task Sync_AnswerLostAtTheCommit_GetsItWhenItAsksAgain()
+    public async Task Sync_CommitResponseLost_RetryReturnsTheStoredResult()
     {
         await using var world = await StartAsync();
         var (certificate, north, south) = (
@@ -37,15 +37,18 @@ public sealed class FaultTests
         _faults.LostAppends = true;
         Assert.Equal(ScanOutcome.Unconfirmed, (await world.ScanAsync(north, scan)).Outcome);
         _faults.LostAppends = false;
-        world.PassSeconds(1);
+        world.AdvanceSeconds(1);
 
-        Assert.Equal((ScanOutcome.Duplicate, scan.EventId), Of(await world.ScanAsync(south, world.Scan(certificate))));
-        Assert.Equal((ScanOutcome.First, scan.EventId), Of(await world.ScanAsync(north, scan)));
-        Assert.Equal(2, (await world.LogAsync()).Count);
+        Assert.Equal(
+            (ScanOutcome.Duplicate, scan.EventId),
+            Summarize(await world.ScanAsync(south, world.Scan(certificate)))
+        );
+        Assert.Equal((ScanOutcome.First, scan.EventId), Summarize(await world.ScanAsync(north, scan)));
+        Assert.Equal(2, (await world.ReadLogAsync()).Count);
     }
 
     [Fact]
-    public async Task Sync_DisplacementWhoseAnswerIsLost_IsInTheLogOnce()
+    public async Task Sync_ReorderWithLostResponse_IsLoggedOnce()
     {
         await using var world = await StartAsync();
         var (certificate, online, offline) = (
@@ -54,22 +57,22 @@ public sealed class FaultTests
             await world.NewReaderAsync("Offline")
         );
         var early = world.Scan(certificate);
-        world.PassSeconds(60);
+        world.AdvanceSeconds(60);
         var late = world.Scan(certificate);
         await world.ScanAsync(online, late);
         _faults.LostAppends = true;
         await world.ScanAsync(offline, early);
         _faults.LostAppends = false;
-        await world.Cluster.RestartAsync(orderly: false);
+        await world.Cluster.RestartAsync(graceful: false);
 
-        Assert.Equal((ScanOutcome.Duplicate, early.EventId), Of(await world.ScanAsync(offline, early)));
+        Assert.Equal((ScanOutcome.Duplicate, early.EventId), Summarize(await world.ScanAsync(offline, early)));
 
-        var reorder = Assert.Single(await world.LogAsync(), e => e.Type == TallyEventType.Reorder);
+        var reorder = Assert.Single(await world.ReadLogAsync(), e => e.Type == TallyEventType.Reorder);
         Assert.Equal((late.EventId, early.EventId), (reorder.RelatedEventId, reorder.WinnerEventId));
     }
 
     [Fact]
-    public async Task Sync_OneCertificateUnreachable_HoldsUpNoOther()
+    public async Task Sync_OneCertificateUnreadable_DoesNotBlockOthers()
     {
         await using var world = await StartAsync();
         var reader = await world.NewReaderAsync();
@@ -85,24 +88,24 @@ public sealed class FaultTests
     }
 
     [Fact]
-    public async Task Sync_WhatWasNotStored_KeepsItsTimeWhenItIsHandedInAgain()
+    public async Task Sync_UnconfirmedScan_KeepsItsTimeOnRetry()
     {
         await using var world = await StartAsync();
         var (reader, bad) = (await world.NewReaderAsync(), Guid.NewGuid());
         var scan = world.Scan(bad);
-        world.PassSeconds(60);
+        world.AdvanceSeconds(60);
         _faults.Certificate = bad;
         await world.SyncAsync(reader, scan, world.Scan(Guid.NewGuid()));
         _faults.Certificate = null;
-        world.PassSeconds(60);
+        world.AdvanceSeconds(60);
 
         await world.ScanAsync(reader, scan);
 
-        Assert.Equal(scan.ReaderTime, (await world.LogAsync())[^1].Time);
+        Assert.Equal(scan.ReaderTime, (await world.ReadLogAsync())[^1].Time);
     }
 
     [Fact]
-    public async Task Save_WriteFails_NothingIsAnsweredFromMemory()
+    public async Task Save_WriteFails_DiscardsTheInMemoryChange()
     {
         await using var world = await StartAsync();
         var reader = await world.NewReaderAsync("Before");
@@ -121,7 +124,7 @@ public sealed class FaultTests
         var (certificate, door) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
         var scan = world.Scan(certificate);
         await world.ScanAsync(door, scan);
-        world.PassSeconds(1);
+        world.AdvanceSeconds(1);
         var undo = world.Scan(certificate) with { Type = TallyEventType.Undo, RelatedEventId = scan.EventId };
 
         _faults.Find = true;
@@ -132,7 +135,7 @@ public sealed class FaultTests
 
     /// <summary>Two independent clusters share one database, so each certificate has two activations.</summary>
     [Fact]
-    public async Task Scan_ThroughTwoActivations_IsDecidedAsInOneMemory()
+    public async Task Scan_ThroughTwoActivations_MatchesASingleActivation()
     {
         await using var one = await TallyWorld.StartAsync();
         await using var two = await TallyWorld.StartAsync(options => options.SharedWith = one.Cluster);
@@ -141,12 +144,14 @@ public sealed class FaultTests
         {
             var id = await one.NewCertificateAsync();
             var definition = await one.Certificate(id).GetAsync();
-            var (visit, reader, made) = (new VisitState(), Guid.NewGuid(), new List<Scan>());
+            var (visit, reader, previousScans) = (new VisitState(), Guid.NewGuid(), new List<Scan>());
             for (var i = 0; i < 12; i++)
             {
-                var isRepeat = made.Count > 0 && random.Next(6) == 0;
-                var scan = isRepeat ? made[random.Next(made.Count)] : Next(random, reader, one.Now, made);
-                var known = made.Contains(scan);
+                var isRepeat = previousScans.Count > 0 && random.Next(6) == 0;
+                var scan = isRepeat
+                    ? previousScans[random.Next(previousScans.Count)]
+                    : CreateRandomScan(random, reader, one.Now, previousScans);
+                var known = previousScans.Contains(scan);
                 var expected = VisitRules.Decide(definition, visit, scan);
                 var world = random.Next(2) == 0 ? one : two;
                 var answer = (await world.Certificate(id).ScanAsync(scan)).Decision;
@@ -157,22 +162,22 @@ public sealed class FaultTests
 
                 Assert.Equal(expected.Answer, answer);
                 visit = expected.Next ?? visit;
-                made.Add(scan);
+                previousScans.Add(scan);
             }
         }
     }
 
-    private static Scan Next(Random random, Guid reader, DateTimeOffset now, List<Scan> made)
+    private static Scan CreateRandomScan(Random random, Guid reader, DateTimeOffset now, List<Scan> previousScans)
     {
         var type = random.Next(5) switch
         {
             0 => TallyEventType.Exit,
-            1 when made.Exists(CanBeUndone) => TallyEventType.Undo,
+            1 when previousScans.Exists(CanBeUndone) => TallyEventType.Undo,
             _ => TallyEventType.Seen,
         };
         var related =
             type == TallyEventType.Undo
-                ? made.Where(CanBeUndone).Select(scan => scan.EventId).Shuffle().First()
+                ? previousScans.Where(CanBeUndone).Select(scan => scan.EventId).Shuffle().First()
                 : (Guid?)null;
         return new Scan(
             Guid.NewGuid(),
@@ -190,7 +195,8 @@ public sealed class FaultTests
         static bool CanBeUndone(Scan scan) => scan.Type is TallyEventType.Seen or TallyEventType.Exit;
     }
 
-    private static (ScanOutcome Outcome, Guid? First) Of(ScanResult result) => (result.Outcome, result.First?.EventId);
+    private static (ScanOutcome Outcome, Guid? First) Summarize(ScanResult result) =>
+        (result.Outcome, result.First?.EventId);
 
     private Task<TallyWorld> StartAsync() =>
         TallyWorld.StartAsync(configure: options => options.Services = _faults.Install);

@@ -22,7 +22,7 @@ internal sealed class Faults : WatchedStorage
     public string? State { get; set; }
 
     /// <summary>The name of a grain state whose writes are committed but then reported as failed.</summary>
-    public string? LostAnswers { get; set; }
+    public string? LostWriteResponses { get; set; }
 
     /// <summary>Wraps the registered stores with the fault-injecting ones.</summary>
     public new void Install(IServiceCollection services)
@@ -36,7 +36,7 @@ internal sealed class Faults : WatchedStorage
 
     protected override void Before(string state, bool writes) => ThrowIf(state == State);
 
-    protected override void After(string state) => ThrowIf(state == LostAnswers);
+    protected override void After(string state) => ThrowIf(state == LostWriteResponses);
 
     private static T Last<T>(IServiceCollection services) =>
         (T)services.Last(service => service.ServiceType == typeof(T)).ImplementationInstance!;
@@ -54,9 +54,9 @@ internal sealed class Faults : WatchedStorage
         public async Task<long?> AppendAsync(TallyRow row)
         {
             ThrowIf(faults.Append);
-            var place = await log.AppendAsync(row);
+            var position = await log.AppendAsync(row);
             ThrowIf(faults.LostAppends);
-            return place;
+            return position;
         }
 
         public Task<TallyRow?> FindAsync(Guid eventId)
@@ -65,9 +65,9 @@ internal sealed class Faults : WatchedStorage
             return log.FindAsync(eventId);
         }
 
-        public Task NoteSyncAsync(Guid reader, DateTimeOffset at) => log.NoteSyncAsync(reader, at);
+        public Task SaveLastSyncAsync(Guid reader, DateTimeOffset at) => log.SaveLastSyncAsync(reader, at);
 
-        public Task<DateTimeOffset?> FindSyncAsync(Guid reader) => log.FindSyncAsync(reader);
+        public Task<DateTimeOffset?> FindLastSyncAsync(Guid reader) => log.FindLastSyncAsync(reader);
 
         public Task<EventPage> ReadAsync(string campaign, long after, int limit, CancellationToken cancellationToken)
         {
@@ -94,8 +94,8 @@ internal sealed class Faults : WatchedStorage
 
         public Task<long> FindEndAsync(CancellationToken cancellationToken) => log.FindEndAsync(cancellationToken);
 
-        public Task<long> ForgetAsync(DateTimeOffset before, CancellationToken cancellationToken) =>
-            log.ForgetAsync(before, cancellationToken);
+        public Task<long> DeleteBeforeAsync(DateTimeOffset before, CancellationToken cancellationToken) =>
+            log.DeleteBeforeAsync(before, cancellationToken);
     }
 
     private sealed class FaultyCertificates(Tables tables, TimeProvider time, Faults faults)

@@ -4,7 +4,7 @@ namespace Actors.Grains.Tests.Tallying;
 public sealed class PushTests
 {
     [Fact]
-    public async Task Push_ScanOfAnotherReader_Comes()
+    public async Task Push_ScanByAnotherReader_IsDelivered()
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, north, south) = (
@@ -22,7 +22,7 @@ public sealed class PushTests
     }
 
     [Fact]
-    public async Task Push_ManyReadersAtOnce_TellsEachEventOnce()
+    public async Task Push_ConcurrentReaders_DeliversEachEventOnce()
     {
         const int Readers = 8;
         const int Rounds = 25;
@@ -53,11 +53,11 @@ public sealed class PushTests
             arrived.AddRange((await page.NextAsync<EventsPush>()).Events);
         }
 
-        Assert.Equal(await world.LogAsync(), arrived.OrderBy(tallied => tallied.Position));
+        Assert.Equal(await world.ReadLogAsync(), arrived.OrderBy(tallied => tallied.Position));
     }
 
     [Fact]
-    public async Task Push_OfMoreThanFits_SaysToAsk()
+    public async Task Push_TooManyEvents_SetsMoreInsteadOfSendingThem()
     {
         await using var world = await TallyWorld.StartAsync();
         var (north, south) = (await world.NewReaderAsync("North"), await world.NewReaderAsync("South"));
@@ -73,7 +73,7 @@ public sealed class PushTests
     }
 
     [Fact]
-    public async Task Push_AfterThePageLeft_Ends()
+    public async Task Push_AfterUnsubscribing_Stops()
     {
         await using var world = await TallyWorld.StartAsync();
         var (north, south) = (await world.NewReaderAsync("North"), await world.NewReaderAsync("South"));
@@ -88,13 +88,13 @@ public sealed class PushTests
     }
 
     [Fact]
-    public async Task Configuration_ReaderKeysOrRevocationsChanged_IsTold()
+    public async Task Configuration_ReaderKeysOrRevocationsChange_IsPushed()
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, reader) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
         var (page, _) = await ConnectedPage.OpenAsync(world, reader);
         // Processes report their connected readers periodically.
-        world.PassSeconds(5);
+        world.AdvanceSeconds(5);
 
         await world
             .Reader(reader)
@@ -109,7 +109,7 @@ public sealed class PushTests
     }
 
     [Fact]
-    public async Task ReadEvents_WithoutTheLog_ListsWhatReadersToldEachOther()
+    public async Task ReadEvents_LogUnavailable_ListsEventsSharedBetweenReaders()
     {
         var faults = new Faults();
         await using var world = await TallyWorld.StartAsync(configure: options => options.Services = faults.Install);
@@ -119,13 +119,13 @@ public sealed class PushTests
             readers.Add(await world.NewReaderAsync($"Gate {i}"));
         }
 
-        world.PassSeconds(5);
+        world.AdvanceSeconds(5);
         foreach (var reader in readers)
         {
             await world.ScanAsync(reader, world.Scan(Guid.NewGuid()));
         }
 
-        var log = (await world.LogAsync()).Select(tallied => tallied.EventId).ToHashSet();
+        var log = (await world.ReadLogAsync()).Select(tallied => tallied.EventId).ToHashSet();
         Assert.Equal(readers.Count, log.Count);
         faults.Reads = int.MaxValue;
         foreach (var reader in readers)
@@ -143,7 +143,7 @@ public sealed class PushTests
     }
 
     [Fact]
-    public async Task ReadEvents_WithoutTheLogAfterARestart_ReportsAGap()
+    public async Task ReadEvents_LogUnavailableAfterARestart_ReportsAGap()
     {
         var faults = new Faults();
         await using var world = await TallyWorld.StartAsync(configure: options => options.Services = faults.Install);
@@ -159,13 +159,13 @@ public sealed class PushTests
     }
 
     [Fact]
-    public async Task ReadEvents_WithoutTheLogAndMoreThanAPage_ListsAllPageByPage()
+    public async Task ReadEvents_LogUnavailable_PagesThroughAllEvents()
     {
         var faults = new Faults();
         await using var world = await TallyWorld.StartAsync(configure: options => options.Services = faults.Install);
         var reader = await world.NewReaderAsync();
         await world.SyncAsync(reader, [.. Enumerable.Range(0, 10).Select(_ => world.Scan(Guid.NewGuid()))]);
-        var log = (await world.LogAsync()).Select(tallied => tallied.EventId).ToList();
+        var log = (await world.ReadLogAsync()).Select(tallied => tallied.EventId).ToList();
 
         var known = new List<Guid>();
         await Poll.UntilAsync(ListsAllAsync, TestContext.Current.CancellationToken);
@@ -177,8 +177,8 @@ public sealed class PushTests
         {
             // Readers poll the log periodically.
             faults.Reads = 0;
-            world.PassSeconds(5);
-            await world.LogAsync();
+            world.AdvanceSeconds(5);
+            await world.ReadLogAsync();
 
             faults.Reads = int.MaxValue;
             known.Clear();

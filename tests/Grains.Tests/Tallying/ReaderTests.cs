@@ -4,20 +4,20 @@ namespace Actors.Grains.Tests.Tallying;
 public sealed class ReaderTests
 {
     [Fact]
-    public async Task Sync_ReaderThatMayNot_IsTold()
+    public async Task Sync_UnusableReader_ReturnsTheReason()
     {
         await using var world = await TallyWorld.StartAsync();
-        var silent = await world.NewReaderAsync(tally: false);
+        var notTallying = await world.NewReaderAsync(tally: false);
         var expired = await world.NewReaderAsync(end: world.Now);
         var early = await world.NewReaderAsync(start: world.Now.AddSeconds(1));
         var command = new SyncScans([world.Scan(Guid.NewGuid())], ReaderNow: null);
 
         Assert.Equal(ReaderStatus.Unknown, (await world.Reader(Guid.NewGuid()).SyncAsync(command)).Status);
-        Assert.Equal(ReaderStatus.NotTallying, (await world.Reader(silent).SyncAsync(command)).Status);
+        Assert.Equal(ReaderStatus.NotTallying, (await world.Reader(notTallying).SyncAsync(command)).Status);
         Assert.Equal(ReaderStatus.Expired, (await world.Reader(expired).SyncAsync(command)).Status);
         Assert.Equal(ReaderStatus.Early, (await world.Reader(early).SyncAsync(command)).Status);
-        Assert.Empty(await world.LogAsync());
-        world.PassSeconds(1);
+        Assert.Empty(await world.ReadLogAsync());
+        world.AdvanceSeconds(1);
         Assert.Equal(ReaderStatus.Usable, (await world.Reader(early).SyncAsync(command)).Status);
     }
 
@@ -38,17 +38,17 @@ public sealed class ReaderTests
     }
 
     [Fact]
-    public async Task Sync_ClockToldWrong_IsCorrectedByItsOffset()
+    public async Task Sync_ReportedClockIsWrong_CorrectsByTheOffset()
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, reader) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
-        world.PassSeconds(3600);
+        world.AdvanceSeconds(3600);
         var behind = TimeSpan.FromDays(-400);
         var scannedAt = world.Now.AddSeconds(-30);
 
         await world.SyncAsync(reader, world.Now + behind, world.Scan(certificate, scannedAt + behind));
 
-        var logged = Assert.Single(await world.LogAsync());
+        var logged = Assert.Single(await world.ReadLogAsync());
         Assert.Equal(
             (scannedAt, scannedAt + behind, world.Now, -behind),
             (logged.Time, logged.ReaderTime, logged.ReceivedAt, logged.Offset)
@@ -56,18 +56,18 @@ public sealed class ReaderTests
     }
 
     [Fact]
-    public async Task Sync_ScanFromTheFuture_CountsAtItsReception()
+    public async Task Sync_ScanFromTheFuture_UsesTheTimeOfReceipt()
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, reader) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
 
         await world.ScanAsync(reader, world.Scan(certificate, DateTimeOffset.MaxValue));
 
-        Assert.Equal(world.Now, Assert.Single(await world.LogAsync()).Time);
+        Assert.Equal(world.Now, Assert.Single(await world.ReadLogAsync()).Time);
     }
 
     [Fact]
-    public async Task Sync_ClockThatLies_CannotWin()
+    public async Task Sync_BackdatedScan_CannotBecomeTheFirst()
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, honest, liar) = (
@@ -77,49 +77,49 @@ public sealed class ReaderTests
         );
         var first = world.Scan(certificate);
         await world.ScanAsync(honest, first);
-        world.PassSeconds(1);
+        world.AdvanceSeconds(1);
         await world.ScanAsync(liar, world.Scan(Guid.NewGuid()));
         var lastSync = world.Now;
-        world.PassSeconds(10);
+        world.AdvanceSeconds(10);
 
         var answer = await world.ScanAsync(liar, world.Scan(certificate, world.Now.AddYears(-10)));
 
         Assert.Equal((ScanOutcome.Duplicate, first.EventId), (answer.Outcome, answer.First!.EventId));
-        Assert.Equal(lastSync, (await world.LogAsync())[^1].Time);
+        Assert.Equal(lastSync, (await world.ReadLogAsync())[^1].Time);
     }
 
     [Fact]
-    public async Task Sync_ClockThatLiesAfterARestart_CannotWin()
+    public async Task Sync_BackdatedScanAfterARestart_IsClampedToTheLastSync()
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, liar) = (await world.NewCertificateAsync(), await world.NewReaderAsync("Liar"));
         await world.ScanAsync(liar, world.Scan(Guid.NewGuid()));
-        world.PassSeconds(10);
+        world.AdvanceSeconds(10);
         await world.ScanAsync(liar, world.Scan(Guid.NewGuid()));
         var lastSync = world.Now;
-        world.PassSeconds(10);
+        world.AdvanceSeconds(10);
         await world.Cluster.RestartAsync();
 
         await world.ScanAsync(liar, world.Scan(certificate, DateTimeOffset.UnixEpoch));
 
-        Assert.Equal(lastSync, (await world.LogAsync())[^1].Time);
+        Assert.Equal(lastSync, (await world.ReadLogAsync())[^1].Time);
     }
 
     [Fact]
-    public async Task Sync_PartsOfOneSynchronisation_KeepTheirTimes()
+    public async Task Sync_SplitIntoBatches_KeepsTheScanTimes()
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, reader) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
         var scannedAt = world.Now;
-        world.PassSeconds(600);
+        world.AdvanceSeconds(600);
         await world
             .Reader(reader)
             .SyncAsync(new SyncScans([world.Scan(Guid.NewGuid(), scannedAt)], ReaderNow: null, More: true));
-        world.PassSeconds(5);
+        world.AdvanceSeconds(5);
 
         await world.ScanAsync(reader, world.Scan(certificate, scannedAt));
 
-        Assert.Equal([scannedAt, scannedAt], (await world.LogAsync()).Select(e => e.Time));
+        Assert.Equal([scannedAt, scannedAt], (await world.ReadLogAsync()).Select(e => e.Time));
     }
 
     [Fact]
@@ -132,7 +132,7 @@ public sealed class ReaderTests
         var answers = await world.SyncAsync(reader, scan, scan);
 
         Assert.All(answers, answer => Assert.Equal(ScanOutcome.First, answer.Outcome));
-        Assert.Single(await world.LogAsync());
+        Assert.Single(await world.ReadLogAsync());
     }
 
     [Fact]
@@ -140,7 +140,7 @@ public sealed class ReaderTests
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, reader) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
-        world.PassSeconds(10);
+        world.AdvanceSeconds(10);
         var (later, earlier) = (world.Scan(certificate), world.Scan(certificate, world.Now.AddSeconds(-5)));
 
         var answers = await world.SyncAsync(reader, later, earlier);
@@ -149,19 +149,19 @@ public sealed class ReaderTests
     }
 
     [Fact]
-    public async Task MetadataQuota_Exhausted_HasRoomWhenTheOldestReadIsAMinuteOld()
+    public async Task MetadataQuota_Exhausted_FreesUpWhenTheOldestReadIsAMinuteOld()
     {
         await using var world = await TallyWorld.StartAsync();
         var quota = world.Cluster.Grains.GetMetadataQuotaGrain(Guid.NewGuid());
         await quota.AcquireAsync(Guid.NewGuid());
-        world.PassSeconds(20);
+        world.AdvanceSeconds(20);
         for (var i = 1; i < 120; i++)
         {
             Assert.Null(await quota.AcquireAsync(Guid.NewGuid()));
         }
 
         Assert.Equal(TimeSpan.FromSeconds(40), await quota.AcquireAsync(Guid.NewGuid()));
-        world.PassSeconds(40);
+        world.AdvanceSeconds(40);
         Assert.Null(await quota.AcquireAsync(Guid.NewGuid()));
         Assert.Equal(TimeSpan.FromSeconds(20), await quota.AcquireAsync(Guid.NewGuid()));
     }
@@ -172,10 +172,10 @@ public sealed class ReaderTests
         await using var world = await TallyWorld.StartAsync();
         var (north, south) = (await world.NewReaderAsync("North"), await world.NewReaderAsync("South"));
         await world.ScanAsync(north, world.Scan(Guid.NewGuid()));
-        world.Pass(TimeSpan.FromHours(23));
+        world.Advance(TimeSpan.FromHours(23));
         var recent = world.Scan(Guid.NewGuid());
         await world.ScanAsync(north, recent);
-        world.Pass(TimeSpan.FromHours(2));
+        world.Advance(TimeSpan.FromHours(2));
         var cancellation = TestContext.Current.CancellationToken;
 
         var page = await world.ReadAsync(south, 0, 500);

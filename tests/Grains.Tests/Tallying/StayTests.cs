@@ -4,7 +4,7 @@ namespace Actors.Grains.Tests.Tallying;
 public sealed class StayTests
 {
     [Fact]
-    public async Task Sync_SecondScanOnline_IsToldWhoWasFirst()
+    public async Task Sync_SecondScanOnline_ReturnsTheFirstScan()
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, north, south) = (
@@ -16,7 +16,7 @@ public sealed class StayTests
 
         Assert.Equal(ScanOutcome.First, (await world.ScanAsync(north, first)).Outcome);
         var seenAt = world.Now;
-        world.PassSeconds(60);
+        world.AdvanceSeconds(60);
         var second = await world.ScanAsync(south, world.Scan(certificate));
 
         Assert.Equal(ScanOutcome.Duplicate, second.Outcome);
@@ -24,7 +24,7 @@ public sealed class StayTests
     }
 
     [Fact]
-    public async Task Sync_RepeatedEvents_GetTheirOldAnswers()
+    public async Task Sync_RepeatedEvents_ReturnTheOriginalResults()
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, north, south) = (
@@ -33,27 +33,27 @@ public sealed class StayTests
             await world.NewReaderAsync("South")
         );
         var (first, second) = (world.Scan(certificate), world.Scan(certificate, world.Now.AddSeconds(1)));
-        world.PassSeconds(2);
-        var answers = (North: await world.ScanAsync(north, first), South: await world.ScanAsync(south, second));
+        world.AdvanceSeconds(2);
+        var results = (North: await world.ScanAsync(north, first), South: await world.ScanAsync(south, second));
 
-        await Repeat("at once");
+        await AssertRepeatableAsync("at once");
         await world.Cluster.DeactivateAllAsync();
-        await Repeat("after deactivation");
-        await world.Cluster.RestartAsync(orderly: false);
-        await Repeat("after a restart");
-        Assert.Equal(2, (await world.LogAsync()).Count);
+        await AssertRepeatableAsync("after deactivation");
+        await world.Cluster.RestartAsync(graceful: false);
+        await AssertRepeatableAsync("after a restart");
+        Assert.Equal(2, (await world.ReadLogAsync()).Count);
 
-        async Task Repeat(string when)
+        async Task AssertRepeatableAsync(string when)
         {
-            world.PassSeconds(5);
+            world.AdvanceSeconds(5);
             var again = await world.ScanAsync(north, first);
-            Assert.True(again.Outcome == answers.North.Outcome, when);
-            Assert.Equal(answers.South, await world.ScanAsync(south, second));
+            Assert.True(again.Outcome == results.North.Outcome, when);
+            Assert.Equal(results.South, await world.ScanAsync(south, second));
         }
     }
 
     [Fact]
-    public async Task Sync_EventKnownFromAnotherReader_IsAnsweredFromItsRow()
+    public async Task Sync_EventKnownFromAnotherReader_ReturnsTheStoredResult()
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, north, south) = (
@@ -65,11 +65,11 @@ public sealed class StayTests
         await world.ScanAsync(north, scan);
 
         Assert.Equal(ScanOutcome.First, (await world.ScanAsync(south, scan)).Outcome);
-        Assert.Equal(north, Assert.Single(await world.LogAsync()).ReaderId);
+        Assert.Equal(north, Assert.Single(await world.ReadLogAsync()).ReaderId);
     }
 
     [Fact]
-    public async Task Sync_EarlierOfflineScan_TakesThePlaceOfTheFirst()
+    public async Task Sync_EarlierOfflineScan_BecomesTheFirst()
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, online, offline) = (
@@ -78,17 +78,17 @@ public sealed class StayTests
             await world.NewReaderAsync("Offline")
         );
         var early = world.Scan(certificate);
-        world.PassSeconds(60);
+        world.AdvanceSeconds(60);
         var late = world.Scan(certificate);
         await world.ScanAsync(online, late);
-        world.PassSeconds(600);
+        world.AdvanceSeconds(600);
         var (pageOnline, _) = await ConnectedPage.OpenAsync(world, online);
         var (pageOffline, _) = await ConnectedPage.OpenAsync(world, offline);
 
-        var answer = await world.ScanAsync(offline, early);
+        var result = await world.ScanAsync(offline, early);
 
-        Assert.Equal(ScanOutcome.Duplicate, answer.Outcome);
-        Assert.Equal(early.EventId, answer.First!.EventId);
+        Assert.Equal(ScanOutcome.Duplicate, result.Outcome);
+        Assert.Equal(early.EventId, result.First!.EventId);
         var conflict = new ScanConflict(
             late.EventId,
             certificate,
@@ -97,7 +97,7 @@ public sealed class StayTests
         Assert.Equal(conflict, (await pageOnline.NextAsync<ConflictPush>()).Conflict);
         Assert.Equal(conflict with { EventId = early.EventId }, (await pageOffline.NextAsync<ConflictPush>()).Conflict);
 
-        var log = await world.LogAsync();
+        var log = await world.ReadLogAsync();
         Assert.Equal([late.EventId, early.EventId, log[2].EventId], log.Select(e => e.EventId));
         Assert.Equal([ScanOutcome.First, ScanOutcome.Duplicate], log.Take(2).Select(e => e.Outcome));
         Assert.Equal(
@@ -107,15 +107,15 @@ public sealed class StayTests
 
         // Stored outcomes never change, but later responses name the new first scan.
         Assert.Equal(ScanOutcome.First, (await world.ScanAsync(online, late)).Outcome);
-        Assert.Equal(answer, await world.ScanAsync(offline, early));
+        Assert.Equal(result, await world.ScanAsync(offline, early));
         Assert.Equal(early.EventId, (await world.ScanAsync(online, world.Scan(certificate))).First!.EventId);
-        Assert.Equal(4, (await world.LogAsync()).Count);
+        Assert.Equal(4, (await world.ReadLogAsync()).Count);
     }
 
     [Theory]
     [InlineData(600, false)]
     [InlineData(1, true)]
-    public async Task Sync_LaterOfflineScan_LeavesTheFirstAndTellsBoth(int seconds, bool saysSo)
+    public async Task Sync_LaterOfflineScan_KeepsTheFirstAndNotifiesBothReaders(int seconds, bool isMarkedOffline)
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, online, offline) = (
@@ -125,18 +125,18 @@ public sealed class StayTests
         );
         var first = world.Scan(certificate);
         await world.ScanAsync(online, first);
-        world.PassSeconds(60);
-        var later = world.Scan(certificate) with { Offline = saysSo };
-        world.PassSeconds(seconds);
+        world.AdvanceSeconds(60);
+        var later = world.Scan(certificate) with { Offline = isMarkedOffline };
+        world.AdvanceSeconds(seconds);
         var (pageOnline, _) = await ConnectedPage.OpenAsync(world, online);
         var (pageOffline, _) = await ConnectedPage.OpenAsync(world, offline);
 
-        var answer = await world.ScanAsync(offline, later);
+        var result = await world.ScanAsync(offline, later);
 
-        Assert.Equal((ScanOutcome.Duplicate, first.EventId), (answer.Outcome, answer.First!.EventId));
+        Assert.Equal((ScanOutcome.Duplicate, first.EventId), (result.Outcome, result.First!.EventId));
         Assert.Equal((first.EventId, first.EventId), Ids((await pageOnline.NextAsync<ConflictPush>()).Conflict));
         Assert.Equal((later.EventId, first.EventId), Ids((await pageOffline.NextAsync<ConflictPush>()).Conflict));
-        Assert.Equal(2, (await world.LogAsync()).Count);
+        Assert.Equal(2, (await world.ReadLogAsync()).Count);
 
         static (Guid, Guid) Ids(ScanConflict conflict) => (conflict.EventId, conflict.First.EventId);
     }
@@ -160,11 +160,11 @@ public sealed class StayTests
         var newcomer = await world.ScanAsync(south, world.Scan(certificate, at, newcomerIsSmaller ? small : large));
 
         Assert.Equal((ScanOutcome.Duplicate, small), (newcomer.Outcome, newcomer.First!.EventId));
-        Assert.Equal(newcomerIsSmaller ? 3 : 2, (await world.LogAsync()).Count);
+        Assert.Equal(newcomerIsSmaller ? 3 : 2, (await world.ReadLogAsync()).Count);
     }
 
     [Fact]
-    public async Task Sync_ManyReadersAtOnce_GiveOneFirst()
+    public async Task Sync_ConcurrentReaders_ProduceOneFirstScan()
     {
         await using var world = await TallyWorld.StartAsync();
         var certificate = await world.NewCertificateAsync();
@@ -174,15 +174,15 @@ public sealed class StayTests
             readers.Add(await world.NewReaderAsync($"Gate {i}"));
         }
 
-        var answers = await Task.WhenAll(readers.Select(reader => world.ScanAsync(reader, world.Scan(certificate))));
+        var results = await Task.WhenAll(readers.Select(reader => world.ScanAsync(reader, world.Scan(certificate))));
 
-        Assert.Single(answers, answer => answer.Outcome == ScanOutcome.First);
-        Assert.Equal(19, answers.Count(answer => answer.Outcome == ScanOutcome.Duplicate));
-        Assert.Single(await world.LogAsync(), e => e.Outcome == ScanOutcome.First);
+        Assert.Single(results, result => result.Outcome == ScanOutcome.First);
+        Assert.Equal(19, results.Count(result => result.Outcome == ScanOutcome.Duplicate));
+        Assert.Single(await world.ReadLogAsync(), e => e.Outcome == ScanOutcome.First);
     }
 
     [Fact]
-    public async Task Sync_RefusedScans_AreKeptWithTheirOutcome()
+    public async Task Sync_RejectedScans_AreLoggedWithTheirOutcome()
     {
         await using var world = await TallyWorld.StartAsync();
         await world.Cluster.Grains.GetCampaignGrain("other").SaveAsync("Other");
@@ -199,11 +199,11 @@ public sealed class StayTests
         };
         var reports = scans.Select(scan => world.Scan(scan.Certificate)).ToArray();
 
-        var answers = await world.SyncAsync(reader, reports);
+        var results = await world.SyncAsync(reader, reports);
 
-        Assert.Equal(scans.Select(scan => scan.Outcome), answers.Select(answer => answer.Outcome));
-        Assert.Equal(answers, await world.SyncAsync(reader, reports));
-        var log = await world.LogAsync();
+        Assert.Equal(scans.Select(scan => scan.Outcome), results.Select(result => result.Outcome));
+        Assert.Equal(results, await world.SyncAsync(reader, reports));
+        var log = await world.ReadLogAsync();
         Assert.Equal(
             scans.OrderBy(scan => scan.Certificate).Select(scan => scan.Outcome),
             log.OrderBy(e => e.CertificateId).Select(e => e.Outcome)
@@ -211,7 +211,7 @@ public sealed class StayTests
     }
 
     [Fact]
-    public async Task Sync_OneEventForTwoCertificates_LetsOneIn()
+    public async Task Sync_OneEventIdForTwoCertificates_AdmitsOnlyOne()
     {
         await using var world = await TallyWorld.StartAsync();
         var (reader, first, second) = (
@@ -224,14 +224,14 @@ public sealed class StayTests
         var together = await world.SyncAsync(reader, scan, scan with { CertificateId = second });
         var later = await world.ScanAsync(reader, scan with { CertificateId = await world.NewCertificateAsync() });
 
-        Assert.Single(together, answer => answer.Outcome == ScanOutcome.First);
-        Assert.Single(together, answer => answer.Outcome == ScanOutcome.Unknown);
+        Assert.Single(together, result => result.Outcome == ScanOutcome.First);
+        Assert.Single(together, result => result.Outcome == ScanOutcome.Unknown);
         Assert.Equal(ScanOutcome.Unknown, later.Outcome);
-        Assert.Single(await world.LogAsync());
+        Assert.Single(await world.ReadLogAsync());
     }
 
     [Fact]
-    public async Task Sync_CertificateMadeAfterItsFirstScan_StartsThen()
+    public async Task Sync_CertificateCreatedAfterAScan_AdmitsOnlyLaterScans()
     {
         await using var world = await TallyWorld.StartAsync();
         var (reader, id) = (await world.NewReaderAsync(), Guid.NewGuid());
@@ -254,7 +254,7 @@ public sealed class StayTests
             await world.NewReaderAsync("South")
         );
         var before = world.Scan(certificate);
-        world.PassSeconds(1);
+        world.AdvanceSeconds(1);
         var first = world.Scan(certificate);
         await world.ScanAsync(north, first);
         Assert.True((await world.Certificate(certificate).RevokeAsync(TallyWorld.Campaign))!.Revoked);
@@ -268,18 +268,18 @@ public sealed class StayTests
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, reader) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
-        world.PassSeconds(10);
+        world.AdvanceSeconds(10);
         var scans = Enumerable
             .Range(0, 10_000)
             .Select(i => world.Scan(i % 100 == 0 ? certificate : Guid.NewGuid(), world.Now.AddMilliseconds(-i)))
             .ToList();
         foreach (var part in scans.Chunk(1_000))
         {
-            var answers = await world.SyncAsync(reader, part);
-            Assert.DoesNotContain(answers, answer => answer.Outcome == ScanOutcome.Unconfirmed);
+            var results = await world.SyncAsync(reader, part);
+            Assert.DoesNotContain(results, result => result.Outcome == ScanOutcome.Unconfirmed);
         }
 
-        var log = await world.LogAsync();
+        var log = await world.ReadLogAsync();
         Assert.Equal(
             scans.Select(scan => scan.EventId).Order(),
             log.Where(e => e.Type == TallyEventType.Seen).Select(e => e.EventId).Order()

@@ -93,9 +93,9 @@ public sealed class TallyWorld : IAsyncDisposable
 
     public async Task<ScanResult> ScanAsync(Guid reader, ScanReport scan) => (await SyncAsync(reader, scan))[0];
 
-    public void Pass(TimeSpan time) => Cluster.Clock.Advance(time);
+    public void Advance(TimeSpan time) => Cluster.Clock.Advance(time);
 
-    public void PassSeconds(double seconds) => Pass(TimeSpan.FromSeconds(seconds));
+    public void AdvanceSeconds(double seconds) => Advance(TimeSpan.FromSeconds(seconds));
 
     /// <summary>Returns the page of events that a reader receives for a cursor.</summary>
     public async Task<EventPage> ReadAsync(Guid reader, long after, int limit) =>
@@ -104,7 +104,7 @@ public sealed class TallyWorld : IAsyncDisposable
         ).Events!;
 
     /// <summary>Returns the whole log of the campaign.</summary>
-    public async Task<IReadOnlyList<TallyEvent>> LogAsync()
+    public async Task<IReadOnlyList<TallyEvent>> ReadLogAsync()
     {
         var events = new List<TallyEvent>();
         var cursor = 1L;

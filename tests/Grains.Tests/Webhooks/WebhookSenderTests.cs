@@ -24,7 +24,11 @@ public sealed class WebhookSenderTests
     [InlineData("https://crm.internal", "tls", 0)]
     [InlineData("http://127.0.0.2", "address", 0)]
     [InlineData("https://rebound.example.org", "address", 0)]
-    public async Task Send_Inside_ReachesAllowedHostsOnly_AndFollowsNoRedirect(string origin, string answer, int posts)
+    public async Task Send_ToInternalAddresses_ReachesOnlyAllowedHosts_AndFollowsNoRedirect(
+        string origin,
+        string answer,
+        int posts
+    )
     {
         await using var receiver = await WebhookReceiver.StartAsync();
         receiver.Status = 307;
@@ -37,7 +41,7 @@ public sealed class WebhookSenderTests
     {
         var now = DateTimeOffset.FromUnixTimeSeconds(1614265330);
         var options = Options.Create(new WebhookOptions { InternalHosts = ["127.0.0.1", "CRM.internal"] });
-        using var sender = new WebhookSender(new LoopbackNames(), options, new FakeTimeProvider(now));
+        using var sender = new WebhookSender(new LoopbackNetwork(), options, new FakeTimeProvider(now));
         var delivery = new WebhookDelivery(
             "msg_p5jXN8AQM9LWM0D4loKWxJek",
             "",
@@ -57,12 +61,12 @@ public sealed class WebhookSenderTests
         ).Answer;
     }
 
-    private sealed class LoopbackNames : IPushNetwork
+    private sealed class LoopbackNetwork : IPushNetwork
     {
         public Task<IPAddress[]> ResolveAsync(string host, CancellationToken cancellationToken) =>
             Task.FromResult<IPAddress[]>([IPAddress.Loopback]);
 
-        public ValueTask<Stream> ConnectAsync(IPEndPoint end, CancellationToken cancellationToken) =>
-            new PushNetwork().ConnectAsync(end, cancellationToken);
+        public ValueTask<Stream> ConnectAsync(IPEndPoint endPoint, CancellationToken cancellationToken) =>
+            new PushNetwork().ConnectAsync(endPoint, cancellationToken);
     }
 }

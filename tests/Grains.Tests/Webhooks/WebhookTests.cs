@@ -37,7 +37,7 @@ public sealed class WebhookTests : IAsyncLifetime
                     .AddSingleton(Options.Create(new WebhookOptions { InternalHosts = ["127.0.0.1"] }))
                     .AddSingleton(Options.Create(new MeetingOptions { Servers = servers }))
                     .AddSingleton<IBbbApi>(_bbb)
-                    .AddSingleton<IPushSender>(new ScriptedSender { Answer = _ => new(PushAnswerKind.Wrong, 400) })
+                    .AddSingleton<IPushSender>(new ScriptedSender { Respond = _ => new(PushAnswerKind.Wrong, 400) })
         );
         await Hooks.AddAsync(
             new(
@@ -105,17 +105,17 @@ public sealed class WebhookTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Receiver_ThatFailsForADay_IsSwitchedOffWithAMail_AndCatchesUpLater()
+    public async Task Receiver_FailsForADay_IsDisabledWithAMail_AndCatchesUpLater()
     {
         _receiver.Status = 500;
         await PrintAsync("PIN001", "first");
         await PrintAsync("PIN002", "second");
-        await PassUntilAsync(async () =>
+        await AdvanceUntilAsync(async () =>
         {
             // Skip most of each wait. The last seconds pass in steps, in which an early retry would show.
             var hook = await Hooks.FindAsync(Hook, Cancel);
             var remaining = (hook!.RetryAt ?? _world.Now) - _world.Now;
-            _world.PassSeconds(Math.Max(0, remaining.TotalSeconds - 5));
+            _world.AdvanceSeconds(Math.Max(0, remaining.TotalSeconds - 5));
             return !hook.Enabled;
         });
 
@@ -140,7 +140,7 @@ public sealed class WebhookTests : IAsyncLifetime
 
         _receiver.Status = 200;
         await ScanAsync(await _world.NewReaderAsync(), await _world.NewCertificateAsync());
-        await PassUntilAsync(async () =>
+        await AdvanceUntilAsync(async () =>
             await Services.GetRequiredService<WebhookQueue>().CountWaitingAsync(Hook, Cancel) == 3
         );
         Assert.Equal(0, _receiver.Unread);
@@ -152,7 +152,7 @@ public sealed class WebhookTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Conference_ThatEnds_IsPosted_AlsoWhenNoSiloRanAtThatTime()
+    public async Task Conference_Ends_IsPostedEvenIfNoSiloWasRunning()
     {
         var (id, events) = (Guid.NewGuid(), Services.GetRequiredService<MeetingEvents>());
         var content = new MeetingContent(
@@ -171,19 +171,19 @@ public sealed class WebhookTests : IAsyncLifetime
         await Grains.GetMeetingGrain(id).CreateAsync(new(content, "https://example.org"));
         foreach (var isKilled in (bool[])[true, false])
         {
-            _bbb.Seat(id, 2);
-            await PassUntilAsync(async () => (await events.ListAsync(Cancel)).Length == 1);
+            _bbb.SetParticipants(id, 2);
+            await AdvanceUntilAsync(async () => (await events.ListAsync(Cancel)).Length == 1);
             Assert.Equal(0, _receiver.Unread);
 
             if (isKilled)
             {
-                await _world.Cluster.StopAsync(orderly: false);
+                await _world.Cluster.StopAsync(graceful: false);
                 await _bbb.EndAsync("visio", $"{id}", "", Cancel);
                 await _world.Cluster.StartAgainAsync();
             }
             else
             {
-                await Grains.GetMeetingGrain(id).EndAsync(closes: true);
+                await Grains.GetMeetingGrain(id).EndAsync(close: true);
             }
 
             var ended = await NextAsync("meeting.ended");
@@ -200,7 +200,7 @@ public sealed class WebhookTests : IAsyncLifetime
     )
     {
         await _world.ScanAsync(reader, new(Guid.NewGuid(), certificate, _world.Now, offline, type));
-        _world.PassSeconds(1);
+        _world.AdvanceSeconds(1);
     }
 
     private async Task PrintAsync(string pin, string terminal)
@@ -209,15 +209,17 @@ public sealed class WebhookTests : IAsyncLifetime
         await file.ReserveAsync(new(Guid.NewGuid(), "a.pdf", Source: "", Member: null, PrintOptions.Default));
         await file.AcceptAsync(new($"2026-01-01-{pin}.pdf", Pages: 1, Bytes: 3));
         await file.TakeAsync(terminal);
-        _world.PassSeconds(1);
+        _world.AdvanceSeconds(1);
     }
 
     private async Task SaveDossierWithoutEndAsync()
     {
-        var dossier = new SampleDossier().In("closed", _world.Now).Lasting(new DateOnly(2026, 1, 1), ends: null);
+        var dossier = new SampleDossier()
+            .WithState("closed", _world.Now)
+            .WithDates(new DateOnly(2026, 1, 1), ends: null);
         var (record, _) = Services.GetRequiredService<DossierReader>().Read(JsonElement.Parse(dossier.ToString()));
         await Grains.GetDossierGrain(dossier.Key).SaveAsync(record!, isBulk: false);
-        _world.PassSeconds(1);
+        _world.AdvanceSeconds(1);
     }
 
     private async Task NotifyAsync(string id)
@@ -242,17 +244,17 @@ public sealed class WebhookTests : IAsyncLifetime
 
     private async Task<JsonNode> NextAsync(string type)
     {
-        await PassUntilAsync(() => Task.FromResult(_receiver.Unread > 0));
+        await AdvanceUntilAsync(() => Task.FromResult(_receiver.Unread > 0));
         var post = await _receiver.NextAsync();
         Assert.Equal(type, post.Type);
         Assert.True(post.IsSignedWith(_secret));
         return post.Data;
     }
 
-    private Task PassUntilAsync(Func<Task<bool>> holds) =>
+    private Task AdvanceUntilAsync(Func<Task<bool>> condition) =>
         MeetingWorld.UntilAsync(() =>
         {
-            _world.PassSeconds(1);
-            return holds();
+            _world.AdvanceSeconds(1);
+            return condition();
         });
 }

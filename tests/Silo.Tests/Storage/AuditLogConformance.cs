@@ -6,15 +6,15 @@ public abstract class AuditLogConformance<THarness> : StorageConformance<THarnes
     private AuditLog Log => Storage.Service<AuditLog>();
 
     [Fact]
-    public async Task Read_WithACursorWhileManyWrite_MissesNothing()
+    public async Task Read_DuringConcurrentWrites_MissesNoEvents()
     {
-        var written = Enumerable
+        var writers = Enumerable
             .Range(0, 4)
             .Select(writer =>
                 Task.Run(
                     async () =>
                     {
-                        var log = writer % 2 == 0 ? Log : Storage.Another<AuditLog>();
+                        var log = writer % 2 == 0 ? Log : Storage.ServiceInAnotherProcess<AuditLog>();
                         for (var i = 0; i < 25; i++)
                         {
                             await log.AddAsync(Event($"{writer}/{i}"));
@@ -24,20 +24,20 @@ public abstract class AuditLogConformance<THarness> : StorageConformance<THarnes
                 )
             )
             .ToList();
-        var (seen, place) = (new List<string>(), 0L);
-        for (var last = false; !last; )
+        var (seen, cursor) = (new List<string>(), 0L);
+        for (var isLastPass = false; !isLastPass; )
         {
-            last = written.TrueForAll(task => task.IsCompleted);
-            foreach (var logged in await Log.ReadAsync(place, 7, Cancel))
+            isLastPass = writers.TrueForAll(task => task.IsCompleted);
+            foreach (var logged in await Log.ReadAsync(cursor, 7, Cancel))
             {
-                Assert.True(logged.Position > place);
-                place = logged.Position;
-                last = false;
+                Assert.True(logged.Position > cursor);
+                cursor = logged.Position;
+                isLastPass = false;
                 seen.Add(logged.Event.What);
             }
         }
 
-        await Task.WhenAll(written);
+        await Task.WhenAll(writers);
         Assert.Equal(
             Enumerable.Range(0, 4).SelectMany(writer => Enumerable.Range(0, 25).Select(i => $"{writer}/{i}")).Order(),
             seen.Order()
@@ -45,13 +45,13 @@ public abstract class AuditLogConformance<THarness> : StorageConformance<THarnes
     }
 
     [Fact]
-    public async Task Forget_OfATime_KeepsWhatCameLater()
+    public async Task Forget_BeforeACutoff_KeepsNewerEvents()
     {
         await Log.AddAsync(Event("old"));
         Storage.Clock.Advance(TimeSpan.FromDays(2));
         await Log.AddAsync(Event("new"));
 
-        await Log.ForgetAsync(Storage.Clock.GetUtcNow() - TimeSpan.FromDays(1), Cancel);
+        await Log.DeleteBeforeAsync(Storage.Clock.GetUtcNow() - TimeSpan.FromDays(1), Cancel);
 
         Assert.Equal(Event("new"), Assert.Single(await Log.ReadAsync(0, 10, Cancel)).Event);
     }

@@ -23,34 +23,34 @@ public abstract class BackupConformance : IDisposable
         await BackupSample.AssertRoundTripAsync(await CreateAsync(), await CreateAsync());
 
     [Fact]
-    public async Task Backup_WhileBothDatabasesAreWritten_IsOfOneMoment()
+    public async Task Backup_WhileBothDatabasesAreWritten_IsAConsistentSnapshot()
     {
         var source = await CreateAsync();
         await using var serving = source.Open();
-        await BackupSample.FillAsync(serving, Rows.Next());
+        await BackupSample.FillAsync(serving, Rows.Create());
         var (tables, orleans) = (
             serving.GetRequiredService<Tables>(),
             serving.GetRequiredService<OrleansDatabase>().Source
         );
-        using var enough = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
-        var begun = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        using var stopWriting = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
+        var started = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var writing = Task.Run(
             async () =>
             {
                 await using var state = await orleans.OpenConnectionAsync(Cancel);
-                while (!enough.IsCancellationRequested)
+                while (!stopWriting.IsCancellationRequested)
                 {
                     await tables.WriteAsync("UPDATE mail SET tries = tries + 1", parameters: null, Cancel);
                     await state.ExecuteAsync("UPDATE grain_state SET version = version + 1");
-                    begun.TrySetResult();
+                    started.TrySetResult();
                 }
             },
             Cancel
         );
 
-        await await Task.WhenAny(begun.Task, writing);
+        await await Task.WhenAny(started.Task, writing);
         var backup = await source.BackUpAsync();
-        await enough.CancelAsync();
+        await stopWriting.CancelAsync();
         await writing;
 
         var target = CreateSqlite();
@@ -90,7 +90,7 @@ public abstract class BackupConformance : IDisposable
     }
 
     [Fact]
-    public async Task Backup_OfNothingOrOfAnotherVersion_IsRefused()
+    public async Task Backup_MissingDatabaseOrOtherVersion_IsRejected()
     {
         var source = await CreateAsync();
         await Assert.ThrowsAsync<InvalidDataException>(() => source.BackUpAsync());

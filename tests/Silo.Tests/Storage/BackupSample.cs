@@ -13,9 +13,16 @@ internal static class BackupSample
 
     private static readonly DateTimeOffset s_now = new(2026, 3, 29, 2, 30, 0, TimeSpan.Zero);
 
-    private static readonly ReportCount s_none = new([], []);
+    private static readonly ReportCount s_emptyCount = new([], []);
     private static readonly StoredReport s_report = new(
-        new MonthlyReport(Sample.Paris, new DateOnly(2026, 3, 1), s_none, s_none, s_none, s_none),
+        new MonthlyReport(
+            Sample.Paris,
+            new DateOnly(2026, 3, 1),
+            s_emptyCount,
+            s_emptyCount,
+            s_emptyCount,
+            s_emptyCount
+        ),
         Revision: 1,
         s_now,
         MailedAt: s_now
@@ -35,7 +42,7 @@ internal static class BackupSample
         TestStorage.CopyEmptyDatabase(folder.Path);
         var source = new Installation(folder.Path, Database: null);
         await using var serving = source.Open();
-        await FillAsync(serving, Rows.Next());
+        await FillAsync(serving, Rows.Create());
         return await source.BackUpAsync(passphrase);
     }
 
@@ -43,10 +50,10 @@ internal static class BackupSample
     public static async Task AssertRoundTripAsync(Installation source, Installation target)
     {
         var certificate = Guid.NewGuid();
-        var row = Rows.Next(certificate);
+        var row = Rows.Create(certificate);
         await using var serving = source.Open();
         await FillAsync(serving, row);
-        OwnerFile.Write(Path.Combine(OwnerFile.MakeFolder(Path.Combine(source.Folder, "https")), "ca.key"), "key");
+        OwnerFile.Write(Path.Combine(OwnerFile.CreateFolder(Path.Combine(source.Folder, "https")), "ca.key"), "key");
 
         var contents = await target.RestoreAsync(await source.BackUpAsync());
 
@@ -55,9 +62,9 @@ internal static class BackupSample
         await using var restored = target.Open();
         var log = restored.GetRequiredService<ITallyLog>();
         var stored = (await log.FindAsync(row.Scan.EventId))!;
-        Assert.Equal(Rows.Text(row with { Place = stored.Place }), Rows.Text(stored));
-        Assert.True(await log.AppendAsync(Rows.Next(certificate, number: 2)) > stored.Place);
-        Assert.Null(await log.AppendAsync(Rows.Next(certificate, number: 1)));
+        Assert.Equal(Rows.ToJson(row with { Position = stored.Position }), Rows.ToJson(stored));
+        Assert.True(await log.AppendAsync(Rows.Create(certificate, number: 2)) > stored.Position);
+        Assert.Null(await log.AppendAsync(Rows.Create(certificate, number: 1)));
         var known = await restored.GetRequiredService<CertificateStore>().FindAsync(certificate);
         Assert.Equal((2, "Zoé"), (known.Number, known.State!.Data[0].Value));
         Assert.Equal("a", Assert.Single(await restored.GetRequiredService<TokenStore>().ListAsync(Cancel)).Id);
@@ -98,10 +105,10 @@ internal static class BackupSample
                 ]
         )
         {
-            var problem = await Assert.ThrowsAsync<InvalidDataException>(() =>
+            var exception = await Assert.ThrowsAsync<InvalidDataException>(() =>
                 target.RestoreAsync(file, passphrase: passphrase)
             );
-            Assert.Contains("damaged", problem.Message, StringComparison.Ordinal);
+            Assert.Contains("damaged", exception.Message, StringComparison.Ordinal);
         }
 
         target.AssertFolderIsEmpty();
@@ -175,7 +182,7 @@ internal static class BackupSample
     private static async Task FillPermitsAsync(ServiceProvider source)
     {
         Assert.True(await source.GetRequiredService<DossierStore>().WriteAsync(Sample.Full("1-1"), Cancel));
-        Assert.True(await source.GetRequiredService<DossierStore>().WriteAsync(Sample.Case("1-2"), Cancel));
+        Assert.True(await source.GetRequiredService<DossierStore>().WriteAsync(Sample.Minimal("1-2"), Cancel));
         await source
             .GetRequiredService<PermitStore>()
             .AddLookupAsync(new PermitLookup(s_now, 1, IsValid: true, "ada"), Cancel);
@@ -183,28 +190,34 @@ internal static class BackupSample
         await source.GetRequiredService<RunStore>().WriteAsync(s_run, Cancel);
     }
 
-    private static async Task CheckPermitsAsync(ServiceProvider moved)
+    private static async Task CheckPermitsAsync(ServiceProvider restored)
     {
-        var cases = moved.GetRequiredService<DossierStore>();
+        var dossiers = restored.GetRequiredService<DossierStore>();
         var full = Sample.Full("1-1");
-        Assert.Equal(Sample.Text(full), Sample.Text(await cases.ReadAsync("1-1", Cancel)));
-        Assert.Equal(["1-2"], await cases.KeysAsync("1-1", 10, Cancel));
-        Assert.True(await cases.WriteAsync(full with { Version = 2 }, Cancel));
+        Assert.Equal(Sample.ToJson(full), Sample.ToJson(await dossiers.ReadAsync("1-1", Cancel)));
+        Assert.Equal(["1-2"], await dossiers.ListKeysAsync("1-1", 10, Cancel));
+        Assert.True(await dossiers.WriteAsync(full with { Version = 2 }, Cancel));
         Assert.Equal(
             2,
-            (await moved.GetRequiredService<AlertStore>().ListAsync(new AlertFilter(), after: null, 10, Cancel)).Length
+            (
+                await restored.GetRequiredService<AlertStore>().ListAsync(new AlertFilter(), after: null, 10, Cancel)
+            ).Length
         );
-        var permits = moved.GetRequiredService<PermitStore>();
+        var permits = restored.GetRequiredService<PermitStore>();
         Assert.Equal("1-1", (await permits.FindAsync(full.Permit!.Number, Cancel))?.Key);
         await permits.AddLookupAsync(new PermitLookup(s_now, 2, IsValid: false, "lin"), Cancel);
         Assert.Equal(
             ["lin", "ada"],
-            (await permits.LookupsAsync(number: null, before: null, 10, Cancel)).Select(placed => placed.Lookup.Client)
+            (await permits.ListLookupsAsync(number: null, before: null, 10, Cancel)).Select(placed =>
+                placed.Lookup.Client
+            )
         );
         Assert.Equal(
-            Sample.Text(s_report),
-            Sample.Text(await moved.GetRequiredService<ReportStore>().ReadAsync("75", new DateOnly(2026, 3, 1), Cancel))
+            Sample.ToJson(s_report),
+            Sample.ToJson(
+                await restored.GetRequiredService<ReportStore>().ReadAsync("75", new DateOnly(2026, 3, 1), Cancel)
+            )
         );
-        Assert.Equal([s_run], await moved.GetRequiredService<RunStore>().ListAsync("alerts", 10, Cancel));
+        Assert.Equal([s_run], await restored.GetRequiredService<RunStore>().ListAsync("alerts", 10, Cancel));
     }
 }

@@ -11,7 +11,7 @@ public sealed class EncryptedBackupTests(EncryptedBackupTests.Fixture backup)
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public async Task Backup_WithAPassphrase_OpensWithItAlone()
+    public async Task Backup_WithAPassphrase_RequiresThatPassphrase()
     {
         foreach (var wrong in (string?[])[null, "another passphrase"])
         {
@@ -24,7 +24,7 @@ public sealed class EncryptedBackupTests(EncryptedBackupTests.Fixture backup)
     }
 
     [Fact]
-    public Task Restore_OfWhatIsCutOrChangedOrNoBackup_LeavesNothing() =>
+    public Task Restore_DamagedOrInvalidFile_LeavesNothing() =>
         BackupSample.AssertDamageIsRefusedAsync(backup.Bytes, Target, BackupSample.Passphrase);
 
     /// <summary>The last 22 bytes are OpenPGP's modification detection code.</summary>

@@ -4,7 +4,7 @@ public abstract class ExpiredFilesConformance<THarness> : StorageConformance<THa
     where THarness : IStorageHarness, new()
 {
     [Fact]
-    public async Task List_OfFilesInGrainState_HasThoseWhoseTimeIsOver()
+    public async Task List_FilesInGrainState_ReturnsTheExpiredOnes()
     {
         var now = Storage.Clock.GetUtcNow();
         await WriteAsync("print-file", "print-file:OLD001", now.AddSeconds(-1));
@@ -12,9 +12,12 @@ public abstract class ExpiredFilesConformance<THarness> : StorageConformance<THa
         await WriteAsync("meeting", "meeting:OLD002", now.AddSeconds(-1));
         await WriteAsync("print-file", "print-file:ODD001", "no time");
 
-        Assert.Equal(["OLD001"], await Storage.Service<StoredFiles>().ListExpiredAsync(Cancel));
+        Assert.Equal(["OLD001"], await Storage.Service<PrintFileScanner>().ListExpiredAsync(Cancel));
         Storage.Clock.Advance(TimeSpan.FromSeconds(2));
-        Assert.Equal(["NEW001", "OLD001"], (await Storage.Service<StoredFiles>().ListExpiredAsync(Cancel)).Order());
+        Assert.Equal(
+            ["NEW001", "OLD001"],
+            (await Storage.Service<PrintFileScanner>().ListExpiredAsync(Cancel)).Order()
+        );
     }
 
     /// <summary>Inserts grain state in the format that Orleans stores.</summary>

@@ -11,7 +11,7 @@ public abstract class FileStoreConformance<THarness> : StorageConformance<THarne
     [InlineData(256 << 10)]
     [InlineData((256 << 10) + 1)]
     [InlineData(3_000_000)]
-    public async Task Save_AContent_IsReadAsItWasAndLeavesTheSpool(int length)
+    public async Task Save_Content_RoundTripsAndIsRemovedFromTheSpool(int length)
     {
         var content = new byte[length];
         new Random(length).NextBytes(content);
@@ -29,7 +29,7 @@ public abstract class FileStoreConformance<THarness> : StorageConformance<THarne
     }
 
     [Fact]
-    public async Task Open_OfNoneOrADeletedOne_IsNull()
+    public async Task Open_MissingOrDeletedFile_ReturnsNull()
     {
         Assert.Null(await Files.OpenAsync("none.pdf", Cancel));
         await Files.SaveAsync("some.pdf", await SpoolAsync([1, 2, 3]), Cancel);
@@ -49,11 +49,10 @@ public abstract class FileStoreConformance<THarness> : StorageConformance<THarne
     [InlineData("/etc/passwd")]
     [InlineData("a\0b")]
     [InlineData("")]
-    public async Task Open_OfANameThatLeadsElsewhere_IsNull(string name) =>
-        Assert.Null(await Files.OpenAsync(name, Cancel));
+    public async Task Open_UnsafeName_ReturnsNull(string name) => Assert.Null(await Files.OpenAsync(name, Cancel));
 
     [Fact]
-    public async Task DeleteOld_LeavesWhatIsNew()
+    public async Task DeleteOld_KeepsNewerFiles()
     {
         await Files.SaveAsync("some.pdf", await SpoolAsync([1, 2, 3]), Cancel);
 

@@ -22,12 +22,15 @@ public sealed record Installation(string Folder, string? Database)
     {
         var settings = new SqliteConnectionStringBuilder
         {
-            DataSource = Path.Combine(Folder, SqliteDatabase.TablesName),
+            DataSource = Path.Combine(Folder, SqliteDatabase.TablesFileName),
             Pooling = false,
         };
         var connection = new SqliteConnection(settings.ConnectionString);
         connection.Open();
-        connection.Execute("ATTACH @file AS orleans", new { file = Path.Combine(Folder, SqliteDatabase.StateName) });
+        connection.Execute(
+            "ATTACH @file AS orleans",
+            new { file = Path.Combine(Folder, SqliteDatabase.StateFileName) }
+        );
         return connection;
     }
 

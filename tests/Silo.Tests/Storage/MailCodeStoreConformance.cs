@@ -36,7 +36,7 @@ public abstract class MailCodeStoreConformance<THarness> : StorageConformance<TH
     [InlineData("recipient", MailCodeStore.MaxPerRecipient)]
     [InlineData("member", MailCodeStore.MaxPerMember)]
     [InlineData("caller", MailCodeStore.MaxPerCaller)]
-    public async Task Add_ManyAtOnce_StopsAtTheLimitUntilTheNextDay(string shared, int limit)
+    public async Task Add_Concurrently_StopsAtTheLimitUntilTheNextDay(string shared, int limit)
     {
         var added = await Task.WhenAll(Enumerable.Range(0, limit + 5).Select(AddNumberAsync));
         Storage.Clock.Advance(MailCodeStore.Window);

@@ -18,12 +18,12 @@ public abstract class MailStoreConformance<THarness> : StorageConformance<THarne
     }
 
     [Fact]
-    public async Task ClaimDue_OfSeveral_TakesABoundedNumberTheEarliestFirst()
+    public async Task ClaimDue_ClaimsUpToTheLimit_EarliestFirst()
     {
         await Store.EnqueueAsync("later", [3], Now.AddMinutes(1), Cancel);
         await Store.EnqueueAsync("second", [2], Now, Cancel);
         await Store.EnqueueAsync("first", [1], Now.AddMinutes(-1), Cancel);
-        Assert.Equal(Now.AddMinutes(-1), await Store.NextDueAsync(Cancel));
+        Assert.Equal(Now.AddMinutes(-1), await Store.GetNextDueAsync(Cancel));
 
         var claimed = await Store.ClaimDueAsync(Now, Now.AddMinutes(5), 10, Cancel);
 
@@ -37,7 +37,7 @@ public abstract class MailStoreConformance<THarness> : StorageConformance<THarne
     }
 
     [Fact]
-    public async Task MarkSent_OfAClaimedOne_EndsIt()
+    public async Task MarkSent_ClaimedMail_IsFinal()
     {
         await Store.EnqueueAsync("a", [1], Now, Cancel);
         await Store.ClaimDueAsync(Now, Now.AddMinutes(5), 10, Cancel);
@@ -49,7 +49,7 @@ public abstract class MailStoreConformance<THarness> : StorageConformance<THarne
         Assert.Equal(MailState.Sent, (await Store.ReadAsync("a", Cancel))!.State);
         Assert.Empty(await Store.ClaimDueAsync(Now.AddDays(1), Now.AddDays(2), 10, Cancel));
         Assert.False(await Store.EnqueueAsync("a", [1], Now, Cancel));
-        Assert.Null(await Store.NextDueAsync(Cancel));
+        Assert.Null(await Store.GetNextDueAsync(Cancel));
     }
 
     [Fact]
@@ -73,11 +73,11 @@ public abstract class MailStoreConformance<THarness> : StorageConformance<THarne
 
         var mail = await Store.ReadAsync("a", Cancel);
         Assert.Equal(("550 no such user", MailState.Failed), (mail!.LastError, mail.State));
-        Assert.Null(await Store.NextDueAsync(Cancel));
+        Assert.Null(await Store.GetNextDueAsync(Cancel));
     }
 
     [Fact]
-    public async Task DeleteDone_BeforeATime_KeepsTheQueue()
+    public async Task DeleteDone_BeforeACutoff_KeepsQueuedMails()
     {
         foreach (var id in new[] { "sent", "failed", "queued" })
         {

@@ -6,7 +6,7 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
     where THarness : IStorageHarness, new()
 {
     [Fact]
-    public async Task MeetingOfAnEarlierVersion_IsListed_ClosedAndForgotten()
+    public async Task Meeting_FromAnEarlierVersion_CanBeListedClosedAndRemoved()
     {
         var (list, id, now) = (Storage.Service<MeetingList>(), Guid.NewGuid(), Storage.Clock.GetUtcNow());
         var content = new MeetingContent(
@@ -75,7 +75,7 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
         Assert.False(await store.AddAsync(server with { Pool = "visio" }, Cancel));
         Assert.True(await store.UpdateAsync(server with { Pool = "visio" }, Cancel));
 
-        var read = Assert.Single(await Storage.Another<BbbServerStore>().ListAsync(Cancel));
+        var read = Assert.Single(await Storage.ServiceInAnotherProcess<BbbServerStore>().ListAsync(Cancel));
         Assert.Equal(("visio", "s", 0d), (read.Pool, read.Settings.Secret, read.Settings.Weight));
         Assert.True(await store.RemoveAsync("one", Cancel));
         Assert.False(await store.UpdateAsync(server, Cancel));

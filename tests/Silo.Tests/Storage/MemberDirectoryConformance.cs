@@ -46,7 +46,7 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
     }
 
     [Fact]
-    public async Task Find_ANumberOfTwo_GivesTheOneWhoseUnionNumberItIs()
+    public async Task Find_NumberMatchesTwoMembers_PrefersTheUnionNumber()
     {
         await Members.ReplaceAsync([new("SAME", "U-1", "7"), new("SAME", "7", null)], Cancel);
 
@@ -54,7 +54,7 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
     }
 
     [Fact]
-    public async Task Replace_WithEitherNumberThere_TakesItsPlaceAndItsId()
+    public async Task Replace_MatchingEitherNumber_ReplacesTheMemberAndKeepsItsId()
     {
         await Members.ReplaceAsync([new("A", "1", null), new("B", null, "2"), new("C", "3", null)], Cancel);
         var before = await Members.ListAsync(0, 10, Cancel);
@@ -70,7 +70,7 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
     }
 
     [Fact]
-    public async Task Replace_OneMemberByTwo_KeepsBothAndNoNumberTwice()
+    public async Task Replace_OneMemberByTwo_KeepsBothWithUniqueNumbers()
     {
         await Members.ReplaceAsync([new("OLD", "1", "2")], Cancel);
 
@@ -80,7 +80,7 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
     }
 
     [Fact]
-    public async Task Replace_ByManyAtOnce_LeavesEachNumberOnce()
+    public async Task Replace_Concurrently_KeepsNumbersUnique()
     {
         await Task.WhenAll(
             Enumerable
@@ -127,7 +127,7 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
     }
 
     [Fact]
-    public async Task Delete_ByANumber_ForgetsWhoHasIt()
+    public async Task Delete_ByNumber_RemovesThatMember()
     {
         await Members.ReplaceAsync([new("A", "1", "S"), new("B", "2", null)], Cancel);
 

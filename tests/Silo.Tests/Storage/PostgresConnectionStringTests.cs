@@ -4,7 +4,7 @@ namespace Actors.Silo.Tests.Storage;
 public sealed class PostgresConnectionStringTests
 {
     [Fact]
-    public void Open_OfNoServer_TellsNoSecret()
+    public void Open_UnreachableDatabase_DoesNotLeakThePassword()
     {
         var options = new PostgresOptions
         {
@@ -22,13 +22,13 @@ public sealed class PostgresConnectionStringTests
     [InlineData("postgres://u:secret@host/d")]
     [InlineData("Host=h;Pasword=secret")]
     [InlineData("Port=secret")]
-    public void Open_WithATextThatIsNoConnectionString_TellsNoSecret(string text)
+    public void Open_InvalidConnectionString_DoesNotLeakThePassword(string text)
     {
-        var problem = Assert.Throws<InvalidDataException>(() =>
+        var exception = Assert.Throws<InvalidDataException>(() =>
             PostgresSetup.Open(new PostgresOptions { ConnectionString = text })
         );
 
-        Assert.Contains("ConnectionStrings:Actors", problem.Message, StringComparison.Ordinal);
-        Assert.DoesNotContain("secret", problem.ToString(), StringComparison.Ordinal);
+        Assert.Contains("ConnectionStrings:Actors", exception.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain("secret", exception.ToString(), StringComparison.Ordinal);
     }
 }

@@ -23,7 +23,7 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
     }
 
     [Fact]
-    public async Task Month_OfAMember_HasItsOwnPrintsAndGrants()
+    public async Task Quota_ForAMonth_CountsOnlyThatMembersPrintsAndGrants()
     {
         var quotas = Storage.Service<QuotaStore>();
         var paris = TimeZones.Find("Europe/Paris");
@@ -86,7 +86,7 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
         await list.PutAsync(file, s_noon, Cancel);
         await list.PutAsync(other, s_noon, Cancel);
         await list.SetProgressAsync([stopped], Cancel);
-        await list.SetProgressAsync([FileProgress.Of(print)], Cancel);
+        await list.SetProgressAsync([FileProgress.From(print)], Cancel);
         await list.PutAsync(file with { Sheets = 4 }, s_noon, Cancel);
         await Facts.AddAsync(print, Cancel);
         await Storage.Service<QuotaStore>().GrantAsync(print.Id, member: 7, sheets: 2, Cancel);
@@ -118,7 +118,7 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
     }
 
     [Fact]
-    public async Task Sum_ByEach_CountsWhatWasPrintedInTheTime()
+    public async Task Sum_ByEachDimension_CountsPrintsInThePeriod()
     {
         foreach (
             var (member, terminal, hours, sheets) in ((long?, string, int, int)[])

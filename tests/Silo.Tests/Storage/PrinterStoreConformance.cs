@@ -23,7 +23,7 @@ public abstract class PrinterStoreConformance<THarness> : StorageConformance<THa
     }
 
     [Fact]
-    public async Task Mail_GivenToASecondPrinter_LeavesTheFirst()
+    public async Task Mail_AssignedToASecondPrinter_IsRemovedFromTheFirst()
     {
         await AddAsync("first");
         await AddAsync("second");
@@ -36,7 +36,7 @@ public abstract class PrinterStoreConformance<THarness> : StorageConformance<THa
     }
 
     [Fact]
-    public async Task Job_AddedTwice_IsOne_EndsOnce_AndIsFoundOnlyThroughItsPrinter()
+    public async Task Job_IsDeduplicated_EndsOnce_AndIsScopedToItsPrinter()
     {
         var file = Guid.NewGuid();
         var job = await AddJobAsync("ann", file);
@@ -55,14 +55,14 @@ public abstract class PrinterStoreConformance<THarness> : StorageConformance<THa
     }
 
     [Fact]
-    public async Task Job_LeftByItsClient_IsAborted_AndForgottenWithThePrinterOfNoMember()
+    public async Task Job_Abandoned_IsAborted_AndDeletedWithItsOrphanedPrinter()
     {
         await AddAsync("ann");
         var job = await AddJobAsync("ann", Guid.NewGuid());
-        Storage.Clock.Advance(PrinterStore.JobPatience);
+        Storage.Clock.Advance(PrinterStore.JobTimeout);
         Assert.Equal(PrinterJobState.Aborted, (await Printers.FindJobAsync("ann", job.Id, Cancel))!.State);
 
-        await Printers.ForgetAsync(Storage.Clock.GetUtcNow(), Cancel);
+        await Printers.PurgeAsync(Storage.Clock.GetUtcNow(), Cancel);
 
         Assert.Empty(await Printers.ListJobsAsync("ann", Cancel));
         Assert.Null(await Printers.FindAsync("ann", Cancel));

@@ -6,10 +6,10 @@ public abstract class SettingStoreConformance<THarness> : StorageConformance<THa
     private SettingStore Store => Storage.Service<SettingStore>();
 
     [Fact]
-    public async Task Read_OfNone_ReturnsNull() => Assert.Null(await Store.ReadAsync("vapid", Cancel));
+    public async Task Read_MissingSetting_ReturnsNull() => Assert.Null(await Store.ReadAsync("vapid", Cancel));
 
     [Fact]
-    public async Task GetOrCreate_ByManyAtOnce_GivesAllTheSameValue()
+    public async Task GetOrCreate_Concurrently_ReturnsTheSameValueToAll()
     {
         var values = await Task.WhenAll(
             Enumerable

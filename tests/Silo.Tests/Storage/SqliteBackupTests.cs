@@ -6,7 +6,7 @@ namespace Actors.Silo.Tests.Storage;
 public sealed class SqliteBackupTests : BackupConformance
 {
     [Fact]
-    public async Task Restore_OfWhatIsCutOrChangedOrNoBackup_LeavesNothing() =>
+    public async Task Restore_DamagedOrInvalidFile_LeavesNothing() =>
         await BackupSample.AssertDamageIsRefusedAsync(
             await BackupSample.CreateAsync(),
             CreateSqlite(),
@@ -14,7 +14,7 @@ public sealed class SqliteBackupTests : BackupConformance
         );
 
     [Fact]
-    public async Task Restore_OfAnArchiveWhosePathsLeadOut_IsRefused()
+    public async Task Restore_ArchiveWithPathTraversal_IsRejected()
     {
         var backup = await BackupSample.CreateAsync();
         // Repacking alone does not make a backup invalid.
@@ -27,7 +27,7 @@ public sealed class SqliteBackupTests : BackupConformance
     }
 
     [Fact]
-    public async Task Restore_BrokenOffAmongItsFiles_StopsTheServer_UntilItIsRepeated()
+    public async Task Restore_Interrupted_BlocksStartupUntilRepeated()
     {
         var (backup, target) = (await BackupSample.CreateAsync(), CreateSqlite());
         // A directory with the second database's name makes the restore fail partway.
@@ -48,7 +48,7 @@ public sealed class SqliteBackupTests : BackupConformance
     }
 
     [Fact]
-    public async Task Backup_WithoutTheFolderOfTheUploadsOrWithAnEmptiedState_SaysSo()
+    public async Task Backup_MissingUploadsOrEmptyStateFile_ReportsTheProblem()
     {
         var source = CreateSqlite();
         await using (var serving = source.Open())

@@ -10,7 +10,7 @@ public sealed class SqliteStateTests
     public async Task Write_WithoutALogToFlush_IsCopiedIntoTheFile()
     {
         var file = Path.GetTempFileName();
-        using (var state = new SqliteState(file))
+        using (var state = new SqliteOrleansDatabase(file))
         {
             await using var connection = await state.Source.OpenConnectionAsync(TestContext.Current.CancellationToken);
             await connection.ExecuteAsync("CREATE TABLE t (a)");
@@ -19,7 +19,7 @@ public sealed class SqliteStateTests
             Assert.Equal(1, await connection.ExecuteScalarAsync<int>("SELECT count(*) FROM t"));
         }
 
-        using var pooled = new SqliteConnection(SqliteDatabase.Connection(file));
+        using var pooled = new SqliteConnection(SqliteDatabase.GetConnectionString(file));
         SqliteConnection.ClearPool(pooled);
         File.Delete(file);
     }

@@ -11,7 +11,7 @@ public interface IStorageHarness : IDisposable
     /// <summary>
     /// Returns the service as another process would see it, if the database supports several processes.
     /// </summary>
-    T Another<T>()
+    T ServiceInAnotherProcess<T>()
         where T : notnull;
 
     /// <summary>Closes and reopens the database.</summary>
@@ -49,7 +49,7 @@ public sealed class SqliteHarness : IStorageHarness
     public T Service<T>()
         where T : notnull => _services.GetRequiredService<T>();
 
-    public T Another<T>()
+    public T ServiceInAnotherProcess<T>()
         where T : notnull => Service<T>();
 
     public void Restart()

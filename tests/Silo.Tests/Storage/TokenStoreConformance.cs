@@ -49,7 +49,7 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
     }
 
     [Fact]
-    public async Task FindEnded_AmongSeveral_NamesThoseAsked()
+    public async Task FindEnded_ReturnsOnlyTheRequestedTokens()
     {
         foreach (var id in (string[])["a", "b", "c"])
         {
@@ -59,12 +59,12 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
         await Store.RevokeAsync("a", Now, Cancel);
         await Store.RevokeAsync("b", Now, Cancel);
 
-        Assert.Equal(["b"], await Store.FindEndedAsync(["b", "c", "d"], Cancel));
-        Assert.Empty(await Store.FindEndedAsync([], Cancel));
+        Assert.Equal(["b"], await Store.FindInactiveAsync(["b", "c", "d"], Cancel));
+        Assert.Empty(await Store.FindInactiveAsync([], Cancel));
     }
 
     [Fact]
-    public async Task CountActive_OfAScope_TakesNoOtherThatContainsIt()
+    public async Task CountActive_MatchesTheScopeExactly()
     {
         await Store.InsertAsync(Token("a", "tally.admin", "admins"), Cancel);
 
@@ -73,7 +73,7 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
     }
 
     [Fact]
-    public async Task InsertFirst_ByManyAtOnce_LetsOneWin()
+    public async Task InsertFirst_Concurrently_OnlyOneSucceeds()
     {
         var inserted = await Task.WhenAll(
             Enumerable
@@ -86,7 +86,7 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
     }
 
     [Fact]
-    public async Task List_OfSeveral_IsByCreation()
+    public async Task List_OrdersByCreationTime()
     {
         await Store.InsertAsync(Token("late") with { CreatedAt = Now.AddMinutes(1) }, Cancel);
         await Store.InsertAsync(Token("early"), Cancel);
@@ -108,7 +108,7 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
     }
 
     [Fact]
-    public async Task Session_EndsWithItsToken_OrItsTime()
+    public async Task Session_EndsWhenItsTokenIsRevokedOrItExpires()
     {
         var sessions = Storage.Service<SessionStore>();
         await Store.InsertAsync(Token("a"), Cancel);
@@ -135,11 +135,11 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
         await Store.InsertAsync(Token("a", "admin") with { ExpiresAt = expiresAt, CreatedBy = "Ada" }, Cancel);
         Assert.Equal("Ada", Assert.Single(await Store.ListAsync(Cancel)).CreatedBy);
         Assert.Equal(expiresAt, await Store.FindExpiryAsync("a", Cancel));
-        Assert.Empty(await Store.FindEndedAsync(["a"], Cancel));
+        Assert.Empty(await Store.FindInactiveAsync(["a"], Cancel));
 
         Storage.Clock.Advance(TimeSpan.FromHours(1));
 
-        Assert.Equal("a", Assert.Single(await Store.FindEndedAsync(["a"], Cancel)));
+        Assert.Equal("a", Assert.Single(await Store.FindInactiveAsync(["a"], Cancel)));
         Assert.True(await Store.InsertFirstAsync(Token("b", "admin"), "admin", Cancel));
     }
 

@@ -15,7 +15,7 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
     private DateTimeOffset Now => Storage.Clock.GetUtcNow();
 
     [Fact]
-    public async Task Fact_QueuesItsEventOnce_ForThoseWhoSubscribed_AndOnlyWhenItIsStored()
+    public async Task Event_IsQueuedOnceForSubscribers_OnlyWhenItsChangeIsStored()
     {
         var print = new PrintFact(Guid.NewGuid(), Guid.NewGuid(), Member: null, "hall", Now, 1);
         await Storage.Service<PrintFacts>().AddAsync(print with { Id = Guid.NewGuid() }, Cancel);
@@ -25,15 +25,15 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
         foreach (var code in (AlertCode[])[AlertCode.TooLong, AlertCode.EndMissing])
         {
             // The second write of version 1 is rejected, so it must not queue an event.
-            var dossier = Sample.Case("1-1", alerts: [Sample.Alert("1-1", code)]);
+            var dossier = Sample.Minimal("1-1", alerts: [Sample.Alert("1-1", code)]);
             await Storage
                 .Service<DossierStore>()
-                .WriteAsync(dossier, Cancel, WebhookEvent.OfAlerts(before: null, dossier));
+                .WriteAsync(dossier, Cancel, WebhookEvent.FromAlerts(before: null, dossier));
             await Storage.Service<PrintFacts>().AddAsync(print, Cancel);
         }
 
         Assert.Equal(
-            WebhookEvent.OfPrint(print).Body,
+            WebhookEvent.FromPrint(print).Body,
             Assert.Single(await Queue.ReadWaitingAsync("prints", 9, Cancel)).Body
         );
         Assert.Contains(
@@ -50,11 +50,11 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
         var (end, read) = (0L, "");
         foreach (var campaign in "xbbbacab")
         {
-            var row = Rows.Next(campaign: $"{campaign}");
+            var row = Rows.Create(campaign: $"{campaign}");
             end = (
                 await Storage
                     .Service<ITallyLog>()
-                    .AppendAsync(row with { Answer = row.Answer with { Outcome = ScanOutcome.First } })
+                    .AppendAsync(row with { Decision = row.Decision with { Outcome = ScanOutcome.First } })
             )!.Value;
             Assert.True(await Hooks.UpdateAsync(hook, Cancel));
         }
@@ -72,13 +72,13 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
     }
 
     [Fact]
-    public async Task Deliveries_AreRecordedSkippedResentAndForgotten()
+    public async Task Deliveries_AreRecordedSkippedResentAndDeleted()
     {
         var failing = await AddAsync("crm", WebhookEvent.Printed) with { Failures = 1, RetryAt = Now };
         Assert.False(await Hooks.AddAsync(failing with { Id = "namesake" }, Cancel));
         await Queue.AddAsync(
             "crm",
-            [new("a", WebhookEvent.Test, 1, "{}"), new("b", WebhookEvent.Test, ColumnTypes.Number(Now), "[42]")],
+            [new("a", WebhookEvent.Test, 1, "{}"), new("b", WebhookEvent.Test, ColumnTypes.ToTicks(Now), "[42]")],
             0,
             Cancel
         );
@@ -87,9 +87,9 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
         Assert.Equal(failing, Assert.Single(await Hooks.ListAsync(Cancel)));
         Assert.Equal(["b Waiting tls", "a Delivered 200"], await ListAsync());
 
-        Assert.True(await Queue.SetWaitingAsync("crm", "a", waits: true, Cancel));
-        Assert.True(await Queue.SetWaitingAsync("crm", "b", waits: false, Cancel));
-        Assert.False(await Queue.SetWaitingAsync("crm", "c", waits: true, Cancel));
+        Assert.True(await Queue.SetWaitingAsync("crm", "a", isWaiting: true, Cancel));
+        Assert.True(await Queue.SetWaitingAsync("crm", "b", isWaiting: false, Cancel));
+        Assert.False(await Queue.SetWaitingAsync("crm", "c", isWaiting: true, Cancel));
         await Hooks.SetFailuresAsync(failing with { Enabled = false, RetryAt = null }, Cancel);
 
         Assert.True(await Hooks.FindAsync("crm", Cancel) is { Enabled: true, Failures: 0, RetryAt: null });
@@ -105,14 +105,14 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
     }
 
     [Fact]
-    public async Task Hook_ThatFailuresSwitchedOff_KeepsThemUntilItIsSwitchedOn()
+    public async Task Hook_DisabledByFailures_KeepsTheCountUntilReenabled()
     {
         var hook = await AddAsync("crm", WebhookEvent.Printed);
         await Queue.AddAsync("crm", [new("a", WebhookEvent.Test, 1, "{}")], 0, Cancel);
         await Hooks.SetFailuresAsync(hook with { Enabled = false, Failures = 12 }, Cancel);
 
         await Hooks.UpdateAsync(hook with { Url = "https://example.org/repaired" }, Cancel);
-        await Queue.SetWaitingAsync("crm", "a", waits: true, Cancel);
+        await Queue.SetWaitingAsync("crm", "a", isWaiting: true, Cancel);
         Assert.True(await Hooks.FindAsync("crm", Cancel) is { Enabled: false, Failures: 12 });
         Assert.Equal(new(1, 1, 1, null), await Storage.Service<StatusStore>().ReadWebhooksAsync(Cancel));
 
@@ -124,7 +124,7 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
     }
 
     [Fact]
-    public async Task Conference_ThatRanAndMoved_EndsOnce()
+    public async Task Conference_MovedBetweenServers_RaisesOneEndedEvent()
     {
         var content = new MeetingContent(
             "visio",
@@ -145,7 +145,12 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
         {
             await Storage
                 .Service<MeetingEvents>()
-                .NoteAsync(Guid.Empty, $"server-{second}", content, new(people > 0, people, 0, Now.AddSeconds(second)));
+                .RecordStatusAsync(
+                    Guid.Empty,
+                    $"server-{second}",
+                    content,
+                    new(people > 0, people, 0, Now.AddSeconds(second))
+                );
         }
 
         Assert.Equal(Now.AddSeconds(3), Assert.Single(await Queue.ReadWaitingAsync("crm", 9, Cancel)).Time);

@@ -30,13 +30,13 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
         }
 
         var replacement = Guid.NewGuid();
-        await Store.NoteReplacementAsync(zoe, replacement, Cancel);
+        await Store.SaveReplacementAsync(zoe, replacement, Cancel);
         await SaveAsync(replacement, new TextPair("name", "Zoé"));
 
         Assert.Equal(["Zoé left"], await ListAsync(new(), AttendanceStore.Came, zoe));
         Assert.Empty((await Store.ListConflictsAsync("expo", new(), Cancel)).Items);
-        var came = (await Store.ReadWhoCameAsync("expo", Cancel).SingleAsync(Cancel)).Line;
-        Assert.Equal((replacement, first.Time, "North"), (came.Uuid, came.FirstEntry, came.Gate));
+        var attendee = (await Store.ReadCheckedInAsync("expo", Cancel).SingleAsync(Cancel)).Line;
+        Assert.Equal((replacement, first.Time, "North"), (attendee.Uuid, attendee.FirstEntry, attendee.Gate));
         var counts = await Store.CountAsync("expo", Cancel);
         Assert.Equal((2, 1, 1), (counts.People, counts.Came, Assert.Single(counts.FirstEntries).Count));
         Assert.Equal(["seat"], await Store.ListMetadataNamesAsync("expo", Cancel));
@@ -47,14 +47,14 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
     [InlineData("expected")]
     [InlineData("inside")]
     [InlineData("left")]
-    public async Task FirstEntry_OfSomebodyWhoseCodeIsReplaced_IsOneWebhookEvent(string status)
+    public async Task FirstEntry_TicketIsReplaced_RaisesOneWebhookEvent(string status)
     {
         var (lost, replacement) = (await SaveAsync(Guid.NewGuid()), await SaveAsync(Guid.NewGuid()));
         var entry = status == "expected" ? null : await ScanAsync(lost, TallyEventType.Seen);
         await ScanAsync(lost, status == "left" ? TallyEventType.Exit : TallyEventType.Resolve);
-        await Store.NoteReplacementAsync(lost, replacement, Cancel);
+        await Store.SaveReplacementAsync(lost, replacement, Cancel);
         await ScanAsync(replacement, TallyEventType.Seen, status == "inside" ? entry!.EventId : null);
-        await Store.NoteReplacementAsync(replacement, Guid.NewGuid(), Cancel);
+        await Store.SaveReplacementAsync(replacement, Guid.NewGuid(), Cancel);
 
         Assert.Single(
             (await Storage.Service<TallyEvents>().ReadAsync(0, long.MaxValue, limit: 9, TimeSpan.Zero, Cancel)).Events
@@ -62,7 +62,7 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
     }
 
     [Fact]
-    public async Task Update_ByTwoProcessesInManySteps_HasEverybodyOnce()
+    public async Task Update_ByTwoProcessesInManyBatches_ListsEachAttendeeOnce()
     {
         await Task.WhenAll(
             Enumerable
@@ -73,11 +73,11 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
         );
 
         await Task.WhenAll(
-            Storage.Another<AttendanceIndex>().UpdateAsync("expo", TimeSpan.Zero, Cancel),
+            Storage.ServiceInAnotherProcess<AttendanceIndex>().UpdateAsync("expo", TimeSpan.Zero, Cancel),
             ListAsync(new())
         );
 
-        Assert.Equal(1_001, await Store.ReadWhoCameAsync("expo", Cancel).CountAsync(Cancel));
+        Assert.Equal(1_001, await Store.ReadCheckedInAsync("expo", Cancel).CountAsync(Cancel));
     }
 
     [Fact]

@@ -12,7 +12,7 @@ public abstract class CertificateStoreConformance<THarness> : StorageConformance
     private CertificateStore Store => Storage.Service<CertificateStore>();
 
     [Fact]
-    public async Task Find_OfNothing_IsNothing()
+    public async Task Find_UnknownCertificate_ReturnsEmptyState()
     {
         var found = await Store.FindAsync(_certificate);
 
@@ -21,11 +21,11 @@ public abstract class CertificateStoreConformance<THarness> : StorageConformance
     }
 
     [Fact]
-    public async Task Find_AfterSaveAndScans_SaysBothAsTheyStand()
+    public async Task Find_AfterSaveAndScans_ReturnsTheCertificateAndLatestVisit()
     {
         Assert.True(await Store.SaveAsync(Certificate(_certificate, 10), "ABCD1234"));
-        var row = Rows.Next(_certificate, number: 2);
-        await Storage.Service<ITallyLog>().AppendAsync(Rows.Next(_certificate, number: 1));
+        var row = Rows.Create(_certificate, number: 2);
+        await Storage.Service<ITallyLog>().AppendAsync(Rows.Create(_certificate, number: 1));
         await Storage.Service<ITallyLog>().AppendAsync(row);
         Storage.Restart();
 
@@ -36,7 +36,7 @@ public abstract class CertificateStoreConformance<THarness> : StorageConformance
     }
 
     [Fact]
-    public async Task Save_OverSomethingNewerOrRevoked_IsRefused()
+    public async Task Save_OverANewerOrRevokedVersion_IsRejected()
     {
         Assert.True(await Store.SaveAsync(Certificate(_certificate, 12), "ABCD1234"));
         Assert.False(await Store.SaveAsync(Certificate(_certificate, 11), "ABCD1234"));
@@ -71,7 +71,7 @@ public abstract class CertificateStoreConformance<THarness> : StorageConformance
     }
 
     [Fact]
-    public async Task Save_ByManyAtOnce_MissesNoneInTheOrder()
+    public async Task Save_Concurrently_ListsEveryChange()
     {
         var certificates = Enumerable.Range(0, 200).Select(_ => Guid.NewGuid()).ToList();
 
@@ -85,7 +85,7 @@ public abstract class CertificateStoreConformance<THarness> : StorageConformance
     }
 
     [Fact]
-    public async Task FindByCode_OfACampaign_FindsItsOwnOnly()
+    public async Task FindByCode_ReturnsOnlyTheCampaignsCertificates()
     {
         await Store.SaveAsync(Certificate(_certificate, 10), "ABCD1234");
         await Store.SaveAsync(Certificate(Guid.NewGuid(), 10, "gala"), "ABCD1234");

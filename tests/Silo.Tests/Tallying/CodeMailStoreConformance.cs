@@ -12,7 +12,7 @@ public abstract class CodeMailStoreConformance<THarness> : StorageConformance<TH
     private HolderStore Holders => Storage.Service<HolderStore>();
 
     [Fact]
-    public async Task Mailing_OrderedTwiceAtOnce_WritesOnceToEachAddressAndOutlivesTheQueue()
+    public async Task Mailing_OrderedTwiceConcurrently_SendsOnceAndKeepsItsStateAfterTheQueueIsPurged()
     {
         var (queue, now) = (Storage.Service<MailStore>(), Storage.Clock.GetUtcNow());
         var zoe = await SaveAsync("Zoé", "Zoe+1@example.org");
@@ -20,18 +20,18 @@ public abstract class CodeMailStoreConformance<THarness> : StorageConformance<TH
         await SaveAsync("Bad", "\"é\" at home");
         await SaveAsync("None", "");
         await SaveAsync("Gone", "gone@example.org", revoked: true);
-        await Store.SaveLetterAsync(new("expo", "Code", "Hello", "https://example.org"), Cancel);
+        await Store.SaveTemplateAsync(new("expo", "Code", "Hello", "https://example.org"), Cancel);
         Assert.Equal(new(1, Unsent: 3, 0, 0, 0), await Store.CountAsync("expo", Cancel));
 
         Assert.Equal(3, (await Task.WhenAll(OrderAsync(), OrderAsync())).Sum());
         Assert.Equal(new(1, 0, Queued: 2, 0, Failed: 1), await Store.CountAsync("expo", Cancel));
         foreach (var _ in Enumerable.Range(0, 2))
         {
-            var mail = Assert.Single(await Store.ListOrderedAsync(window: 1, Cancel));
-            Assert.Equal(await Store.FindLetterAsync("expo", Cancel), mail.Letter);
+            var mail = Assert.Single(await Store.ListRequestedAsync(window: 1, Cancel));
+            Assert.Equal(await Store.FindTemplateAsync("expo", Cancel), mail.Letter);
             await queue.EnqueueAsync(mail.QueueId, [1], now, Cancel);
-            await Store.FollowQueueAsync([mail.Holder.Id], Cancel);
-            Assert.Empty(await Store.ListOrderedAsync(window: 1, Cancel));
+            await Store.SyncWithQueueAsync([mail.Holder.Id], Cancel);
+            Assert.Empty(await Store.ListRequestedAsync(window: 1, Cancel));
             if (mail.Holder.Id == zoe)
             {
                 await queue.MarkSentAsync(mail.QueueId, Cancel);
@@ -41,7 +41,7 @@ public abstract class CodeMailStoreConformance<THarness> : StorageConformance<TH
                 await queue.MarkFailedAsync(mail.QueueId, "550", retryAt: null, Cancel);
             }
 
-            await Store.FollowQueueAsync([], Cancel);
+            await Store.SyncWithQueueAsync([], Cancel);
         }
 
         Assert.Equal(2, await queue.DeleteDoneAsync(now.AddDays(1), 10, Cancel));
@@ -59,33 +59,33 @@ public abstract class CodeMailStoreConformance<THarness> : StorageConformance<TH
         Assert.Equal(1, await Holders.CountAsync("expo", now.AddHours(1), Cancel));
         Assert.Equal(1, await OrderAsync());
         await SaveAsync("Zoé", "new@example.org", zoe, revoked: true);
-        Assert.Equal("Léo", Assert.Single(await Store.ListOrderedAsync(window: 10, Cancel)).Holder.Name);
+        Assert.Equal("Léo", Assert.Single(await Store.ListRequestedAsync(window: 10, Cancel)).Holder.Name);
         Assert.Null(await Holders.FindAsync("gala", zoe, Cancel));
     }
 
     [Fact]
-    public async Task Mailing_StoppedOrReaddressed_TakesBackWhatWaits()
+    public async Task Mailing_StoppedOrReaddressed_CancelsPendingMails()
     {
         var (queue, now) = (Storage.Service<MailStore>(), Storage.Clock.GetUtcNow());
         await Task.WhenAll("abcde".Select(name => SaveAsync($"{name}", $"{name}@example.org")));
-        await Store.SaveLetterAsync(new("expo", "Code", "Hello", "https://example.org"), Cancel);
+        await Store.SaveTemplateAsync(new("expo", "Code", "Hello", "https://example.org"), Cancel);
         await OrderAsync();
-        var mails = await Store.ListOrderedAsync(window: 5, Cancel);
+        var mails = await Store.ListRequestedAsync(window: 5, Cancel);
         foreach (var (index, mail) in mails[..4].Index())
         {
             await queue.EnqueueAsync(mail.QueueId, [1], now.AddSeconds(index), Cancel);
-            await Store.FollowQueueAsync([mail.Holder.Id], Cancel);
+            await Store.SyncWithQueueAsync([mail.Holder.Id], Cancel);
         }
 
         // The first mail is being sent, the second is deferred, and the third has not been attempted.
         await queue.ClaimDueAsync(now.AddMinutes(1), now.AddHours(1), 2, Cancel);
         await queue.MarkFailedAsync(mails[1].QueueId, "451", now, Cancel);
         await Task.WhenAll(mails[3..].Select(mail => SaveAsync("Moved", "new@example.org", mail.Holder.Id)));
-        Assert.Empty(await Store.ListOrderedAsync(window: 5, Cancel));
+        Assert.Empty(await Store.ListRequestedAsync(window: 5, Cancel));
         Assert.Equal(2, await OrderAsync());
 
         Assert.Equal((0, 4), (await Store.StopAsync("gala", Cancel), await Store.StopAsync("expo", Cancel)));
-        Assert.Empty(await Store.ListOrderedAsync(window: 5, Cancel));
+        Assert.Empty(await Store.ListRequestedAsync(window: 5, Cancel));
         Assert.Empty(await queue.ClaimDueAsync(now.AddMinutes(1), now.AddHours(1), 5, Cancel));
         Assert.Equal(new(0, Unsent: 4, Queued: 1, 0, 0), await Store.CountAsync("expo", Cancel));
         Assert.Equal(4, await OrderAsync());
@@ -97,19 +97,19 @@ public abstract class CodeMailStoreConformance<THarness> : StorageConformance<TH
         var status = Storage.Service<Actors.Operations.StatusStore>();
         await SaveAsync("Ada", "ada@example.org");
         await SaveAsync("Bob", "bob@example.org");
-        await Store.SaveLetterAsync(new("expo", "Code", "Hello", "https://example.org"), Cancel);
+        await Store.SaveTemplateAsync(new("expo", "Code", "Hello", "https://example.org"), Cancel);
         await OrderAsync();
         Storage.Clock.Advance(TimeSpan.FromHours(1));
         Assert.Equal(new(Waiting: 2, 0, Overdue: 2, null), await status.ReadTicketMailAsync(Cancel));
 
-        await Store.FailAsync((await Store.ListOrderedAsync(window: 1, Cancel))[0], "Unreadable", Cancel);
+        await Store.FailAsync((await Store.ListRequestedAsync(window: 1, Cancel))[0], "Unreadable", Cancel);
 
         Assert.Equal(new(0, 0, Queued: 1, 0, Failed: 1), await Store.CountAsync("expo", Cancel));
         Assert.Equal(new(Waiting: 1, 0, Overdue: 0, null), await status.ReadTicketMailAsync(Cancel));
     }
 
     private async Task<int> OrderAsync(params MailState[] again) =>
-        await Store.OrderAsync("expo", await Holders.ListAsync("expo", since: null, Cancel), again, Cancel);
+        await Store.RequestAsync("expo", await Holders.ListAsync("expo", since: null, Cancel), again, Cancel);
 
     private async Task<Guid> SaveAsync(string name, string email, Guid? id = null, bool revoked = false)
     {

@@ -6,7 +6,7 @@ internal static class Rows
     private static readonly DateTimeOffset s_start = new(2026, 11, 22, 9, 0, 0, TimeSpan.Zero);
 
     /// <summary>Creates a row with its optional fields set.</summary>
-    public static TallyRow Next(
+    public static TallyRow Create(
         Guid? certificate = null,
         int? number = 1,
         string campaign = "expo",
@@ -45,5 +45,5 @@ internal static class Rows
     }
 
     /// <summary>Serializes a row, so that rows can be compared by value.</summary>
-    public static string Text(TallyRow? row) => System.Text.Json.JsonSerializer.Serialize(row);
+    public static string ToJson(TallyRow? row) => System.Text.Json.JsonSerializer.Serialize(row);
 }

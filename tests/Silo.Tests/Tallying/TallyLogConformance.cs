@@ -11,17 +11,20 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
     private long Now => (Storage.Clock.GetUtcNow() - DateTimeOffset.UnixEpoch).Ticks / 10;
 
     [Fact]
-    public async Task Append_OfARow_IsFoundAsItWas()
+    public async Task Append_Row_RoundTrips()
     {
-        var row = Rows.Next();
+        var row = Rows.Create();
 
-        var place = await Log.AppendAsync(row);
+        var position = await Log.AppendAsync(row);
         Storage.Restart();
 
-        Assert.Equal(Now + 1, place);
-        var stored = Rows.Text(row with { Place = place!.Value });
-        Assert.Equal(stored, Rows.Text(await Log.FindAsync(row.Scan.EventId)));
-        Assert.Equal((row with { Place = place.Value }).Events(), (await Log.ReadAsync("expo", 0, 10, Cancel)).Events);
+        Assert.Equal(Now + 1, position);
+        var stored = Rows.ToJson(row with { Position = position!.Value });
+        Assert.Equal(stored, Rows.ToJson(await Log.FindAsync(row.Scan.EventId)));
+        Assert.Equal(
+            (row with { Position = position.Value }).ToEvents(),
+            (await Log.ReadAsync("expo", 0, 10, Cancel)).Events
+        );
         Assert.Null(await Log.FindAsync(Guid.NewGuid()));
     }
 
@@ -47,7 +50,7 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
 
         async Task<TallyRow> DuplicateAsync(int secondsLate)
         {
-            var row = Rows.Next();
+            var row = Rows.Create();
             row = row with
             {
                 Scan = row.Scan with
@@ -57,7 +60,7 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
                     Offline = false,
                     ReceivedAt = row.Scan.Time.AddSeconds(secondsLate),
                 },
-                Answer = Rows.Next().Answer with { Outcome = ScanOutcome.Duplicate },
+                Decision = Rows.Create().Decision with { Outcome = ScanOutcome.Duplicate },
             };
             await Log.AppendAsync(row);
             return row;
@@ -65,7 +68,7 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
 
         async Task ReferAsync(TallyRow target, TallyEventType type)
         {
-            var row = Rows.Next(target.Certificate, number: 2);
+            var row = Rows.Create(target.Certificate, number: 2);
             await Log.AppendAsync(
                 row with
                 {
@@ -79,23 +82,23 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
     public async Task NoteSync_EarlierThanTheLast_ChangesNothing()
     {
         var (reader, now) = (Guid.NewGuid(), Storage.Clock.GetUtcNow());
-        Assert.Null(await Log.FindSyncAsync(reader));
-        await Log.NoteSyncAsync(reader, now);
-        await Log.NoteSyncAsync(reader, now.AddSeconds(-1));
-        Assert.Equal(now, await Log.FindSyncAsync(reader));
-        await Log.NoteSyncAsync(reader, now.AddSeconds(1));
-        Assert.Equal(now.AddSeconds(1), await Log.FindSyncAsync(reader));
+        Assert.Null(await Log.FindLastSyncAsync(reader));
+        await Log.SaveLastSyncAsync(reader, now);
+        await Log.SaveLastSyncAsync(reader, now.AddSeconds(-1));
+        Assert.Equal(now, await Log.FindLastSyncAsync(reader));
+        await Log.SaveLastSyncAsync(reader, now.AddSeconds(1));
+        Assert.Equal(now.AddSeconds(1), await Log.FindLastSyncAsync(reader));
     }
 
     [Fact]
-    public async Task Append_OfATakenNumberOrAKnownEvent_IsRefused()
+    public async Task Append_DuplicateNumberOrEventId_IsRejected()
     {
-        var row = Rows.Next(number: 7);
+        var row = Rows.Create(number: 7);
         await Log.AppendAsync(row);
 
-        Assert.Null(await Log.AppendAsync(Rows.Next(row.Certificate, number: 7)));
-        Assert.Null(await Log.AppendAsync(Rows.Next(number: 1, eventId: row.Scan.EventId)));
-        Assert.NotNull(await Log.AppendAsync(Rows.Next(row.Certificate, number: 8)));
+        Assert.Null(await Log.AppendAsync(Rows.Create(row.Certificate, number: 7)));
+        Assert.Null(await Log.AppendAsync(Rows.Create(number: 1, eventId: row.Scan.EventId)));
+        Assert.NotNull(await Log.AppendAsync(Rows.Create(row.Certificate, number: 8)));
         Assert.Equal(2, (await Log.ReadAsync("expo", 0, 10, Cancel)).Events.Length);
     }
 
@@ -104,33 +107,35 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
     {
         var certificate = Guid.NewGuid();
 
-        var places = await Task.WhenAll(
+        var positions = await Task.WhenAll(
             Enumerable
                 .Range(0, 3)
-                .Select(_ => Log.AppendAsync(Rows.Next(certificate, number: null) with { Visit = null }))
+                .Select(_ => Log.AppendAsync(Rows.Create(certificate, number: null) with { Visit = null }))
         );
 
-        Assert.DoesNotContain(null, places);
+        Assert.DoesNotContain(null, positions);
     }
 
     [Fact]
-    public async Task Append_OfOneNumberByManyAtOnce_LetsOneHaveIt()
+    public async Task Append_SameNumberConcurrently_OnlyOneSucceeds()
     {
         var certificate = Guid.NewGuid();
 
-        var places = await Task.WhenAll(Enumerable.Range(0, 50).Select(_ => Log.AppendAsync(Rows.Next(certificate))));
+        var positions = await Task.WhenAll(
+            Enumerable.Range(0, 50).Select(_ => Log.AppendAsync(Rows.Create(certificate)))
+        );
 
-        Assert.Single(places, place => place is not null);
+        Assert.Single(positions, position => position is not null);
     }
 
     [Fact]
-    public async Task Append_OfARowThatTheDatabaseRefuses_FailsAlone()
+    public async Task Append_RowRejectedByTheDatabase_DoesNotFailTheBatch()
     {
         // A null campaign makes the database reject the row.
-        var bad = Rows.Next() with { Certificate = Guid.NewGuid() };
+        var bad = Rows.Create() with { Certificate = Guid.NewGuid() };
         bad = bad with { Scan = bad.Scan with { Campaign = null! } };
 
-        var appends = Enumerable.Range(0, 20).Select(i => Log.AppendAsync(i == 10 ? bad : Rows.Next())).ToList();
+        var appends = Enumerable.Range(0, 20).Select(i => Log.AppendAsync(i == 10 ? bad : Rows.Create())).ToList();
 
         await Assert.ThrowsAnyAsync<IOException>(() => appends[10]);
         appends.RemoveAt(10);
@@ -141,9 +146,9 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
     [Fact]
     public async Task Read_OfADisplacement_ShowsBothEventsOfTheRow()
     {
-        var displaced = Rows.Next().Answer.First!;
-        var row = Rows.Next();
-        row = row with { Answer = row.Answer with { Outcome = ScanOutcome.Duplicate, Displaced = displaced } };
+        var displaced = Rows.Create().Decision.First!;
+        var row = Rows.Create();
+        row = row with { Decision = row.Decision with { Outcome = ScanOutcome.Duplicate, Displaced = displaced } };
         await Log.AppendAsync(row);
 
         var events = (await Log.ReadAsync("expo", 0, 1, Cancel)).Events;
@@ -161,14 +166,14 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
     [InlineData(true)]
     public async Task Read_InPages_ShowsEachRowOnceInOrder(bool afterRestart)
     {
-        var rows = Enumerable.Range(0, 25).Select(_ => Rows.Next()).ToList();
+        var rows = Enumerable.Range(0, 25).Select(_ => Rows.Create()).ToList();
         foreach (var row in rows)
         {
             await Log.AppendAsync(row);
         }
 
-        await Log.AppendAsync(Rows.Next(campaign: "gala"));
-        var revoked = Rows.Next();
+        await Log.AppendAsync(Rows.Create(campaign: "gala"));
+        var revoked = Rows.Create();
         await Log.AppendAsync(revoked with { Scan = revoked.Scan with { Type = TallyEventType.Revoked } });
         if (afterRestart)
         {
@@ -193,25 +198,25 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
     }
 
     [Fact]
-    public async Task Append_WhenTheClockStandsOrGoesBack_StillRises()
+    public async Task Append_ClockStopsOrGoesBack_PositionStillIncreases()
     {
-        var places = new List<long?> { await Log.AppendAsync(Rows.Next()), await Log.AppendAsync(Rows.Next()) };
+        var positions = new List<long?> { await Log.AppendAsync(Rows.Create()), await Log.AppendAsync(Rows.Create()) };
         Storage.Clock.AdjustTime(Storage.Clock.GetUtcNow() - TimeSpan.FromDays(1));
         Storage.Restart();
-        places.Add(await Log.AppendAsync(Rows.Next()));
+        positions.Add(await Log.AppendAsync(Rows.Create()));
         Storage.Clock.Advance(TimeSpan.FromDays(2));
-        places.Add(await Log.AppendAsync(Rows.Next()));
+        positions.Add(await Log.AppendAsync(Rows.Create()));
 
-        Assert.Equal([places[0], places[0] + 1, places[0] + 2, Now + 1], places);
-        Assert.Equal(places[^1], await Log.FindEndAsync(Cancel));
+        Assert.Equal([positions[0], positions[0] + 1, positions[0] + 2, Now + 1], positions);
+        Assert.Equal(positions[^1], await Log.FindEndAsync(Cancel));
     }
 
     [Fact]
     public async Task Read_AfterAnotherProcessWrote_ShowsItAMomentLater()
     {
         await Log.ReadAsync("expo", 0, 10, Cancel);
-        var row = Rows.Next();
-        await Storage.Another<ITallyLog>().AppendAsync(row);
+        var row = Rows.Create();
+        await Storage.ServiceInAnotherProcess<ITallyLog>().AppendAsync(row);
 
         Storage.Clock.Advance(TimeSpan.FromSeconds(1));
 
@@ -219,13 +224,15 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
     }
 
     [Fact]
-    public async Task Read_WithACursorWhileManyWrite_MissesNothing()
+    public async Task Read_DuringConcurrentWrites_MissesNoRows()
     {
         var expected = new ConcurrentBag<Guid>();
         var done = Task.WhenAll(
             Enumerable
                 .Range(0, 6)
-                .Select(i => Task.Run(() => WriteAsync(i % 2 == 0 ? Log : Storage.Another<ITallyLog>()), Cancel))
+                .Select(i =>
+                    Task.Run(() => WriteAsync(i % 2 == 0 ? Log : Storage.ServiceInAnotherProcess<ITallyLog>()), Cancel)
+                )
         );
         var seen = new List<TallyEvent>();
         for (var last = false; !last; )
@@ -241,7 +248,11 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
 
         await done;
         // An instance that has just written may not yet see later writes by others, so read through a new one.
-        seen.AddRange((await Storage.Another<ITallyLog>().ReadAsync("expo", seen[^1].Position, 1_000, Cancel)).Events);
+        seen.AddRange(
+            (
+                await Storage.ServiceInAnotherProcess<ITallyLog>().ReadAsync("expo", seen[^1].Position, 1_000, Cancel)
+            ).Events
+        );
         Assert.Equal(expected.Order(), seen.Select(e => e.EventId).Order());
         Assert.Equal(seen.Select(e => e.Position), seen.Select(e => e.Position).Distinct().Order());
 
@@ -249,7 +260,7 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
         {
             for (var i = 0; i < 40; i++)
             {
-                var rows = Enumerable.Range(0, 1 + (i % 3)).Select(_ => Rows.Next()).ToList();
+                var rows = Enumerable.Range(0, 1 + (i % 3)).Select(_ => Rows.Create()).ToList();
                 await Task.WhenAll(rows.Select(log.AppendAsync));
                 rows.ForEach(row => expected.Add(row.Scan.EventId));
             }
@@ -257,22 +268,22 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
     }
 
     [Fact]
-    public async Task FindStart_OfTheNewestRows_LeavesThoseBefore()
+    public async Task FindStart_WithARowLimit_SkipsOlderRows()
     {
-        var places = new List<long>();
+        var positions = new List<long>();
         for (var i = 0; i < 5; i++)
         {
-            places.Add((await Log.AppendAsync(Rows.Next()))!.Value);
-            await Log.AppendAsync(Rows.Next(campaign: "gala"));
+            positions.Add((await Log.AppendAsync(Rows.Create()))!.Value);
+            await Log.AppendAsync(Rows.Create(campaign: "gala"));
         }
 
-        Assert.Equal(places[1], await Log.FindStartAsync("expo", 0, 3));
-        Assert.Equal(places[3], await Log.FindStartAsync("expo", places[3], 3));
+        Assert.Equal(positions[1], await Log.FindStartAsync("expo", 0, 3));
+        Assert.Equal(positions[3], await Log.FindStartAsync("expo", positions[3], 3));
         Assert.Equal(0, await Log.FindStartAsync("expo", 0, 5));
     }
 
     [Fact]
-    public async Task Forget_OfWhatIsOld_KeepsEachCertificatesNewestRow()
+    public async Task Forget_OldRows_KeepsEachCertificatesNewestRow()
     {
         var certificates = Enumerable.Range(0, 3).Select(_ => Guid.NewGuid()).ToList();
         foreach (
@@ -281,14 +292,14 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
             )
         )
         {
-            await Log.AppendAsync(Rows.Next(certificate, number, campaign: number % 2 == 0 ? "expo" : "gala"));
+            await Log.AppendAsync(Rows.Create(certificate, number, campaign: number % 2 == 0 ? "expo" : "gala"));
         }
 
-        await Log.AppendAsync(Rows.Next(number: null));
+        await Log.AppendAsync(Rows.Create(number: null));
         Storage.Clock.Advance(TimeSpan.FromDays(1));
-        await Log.AppendAsync(Rows.Next(certificates[0], 5));
+        await Log.AppendAsync(Rows.Create(certificates[0], 5));
 
-        Assert.Equal(1 + 4 + 3 + 3, await Log.ForgetAsync(Storage.Clock.GetUtcNow(), Cancel));
+        Assert.Equal(1 + 4 + 3 + 3, await Log.DeleteBeforeAsync(Storage.Clock.GetUtcNow(), Cancel));
 
         Storage.Restart();
         Assert.Equal(
@@ -296,7 +307,7 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
             (await Log.ReadAsync("expo", 0, 100, Cancel)).Events.Select(e => e.CertificateId)
         );
         Assert.Empty((await Log.ReadAsync("gala", 0, 100, Cancel)).Events);
-        Assert.Equal(0, await Log.ForgetAsync(Storage.Clock.GetUtcNow(), Cancel));
+        Assert.Equal(0, await Log.DeleteBeforeAsync(Storage.Clock.GetUtcNow(), Cancel));
     }
 }
 

@@ -10,7 +10,7 @@ public sealed class DemoCommandTests : IDisposable
     public void Dispose() => _program.Dispose();
 
     [Fact]
-    public async Task Demo_BesideARunningServer_PrintsLinksThatLeadIn()
+    public async Task Demo_WithARunningApi_PrintsWorkingLinks()
     {
         await using var running = await ApiProcess.StartAsync(Stop);
         var (code, output, errors) = await _program.RunAsync(["demo", "--Data:Path", running.DataPath]);
@@ -53,7 +53,7 @@ public sealed class DemoCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task Demo_ByItself_PrintsItsLinksWithoutALog()
+    public async Task Demo_Standalone_PrintsItsLinksWithoutLogOutput()
     {
         await using var running = await ApiProcess.StartAsync(Stop, "demo");
         await Eventually.TrueAsync(() => running.Output.Contains("Work permits:", StringComparison.Ordinal));

@@ -52,7 +52,7 @@ public sealed class ProgramTests : IDisposable
     )]
     [InlineData("--expires must be", "token", "create", "--name", "a", "--scope", "admin", "--expires", "2020-01-01")]
     [InlineData("--expires must be", "token", "create", "--name", "a", "--scope", "admin", "--expires", "soon")]
-    public async Task Start_WrongArgument_EndsWithTwoAndOneSentence(string expected, params string[] arguments)
+    public async Task Start_InvalidArgument_ExitsWithTwoAndNoStackTrace(string expected, params string[] arguments)
     {
         var (code, _, errors) = await _program.RunAsync(arguments);
 
@@ -62,7 +62,7 @@ public sealed class ProgramTests : IDisposable
     }
 
     [Fact]
-    public async Task Start_UnknownVariableOfOurs_IsNamed()
+    public async Task Start_UnknownSettingInTheEnvironment_ReportsIt()
     {
         var (code, _, errors) = await _program.RunAsync([], ("MAIL__HOTS", "x"), ("MAIL", "/var/mail/me"));
 
@@ -72,7 +72,7 @@ public sealed class ProgramTests : IDisposable
     }
 
     [Fact]
-    public async Task Start_UnknownInTheFile_IsNamed()
+    public async Task Start_UnknownSettingInTheFile_ReportsIt()
     {
         await File.WriteAllTextAsync(
             Path.Combine(_program.Folder, "appsettings.json"),
@@ -86,7 +86,7 @@ public sealed class ProgramTests : IDisposable
     }
 
     [Fact]
-    public async Task Start_FolderOfARunningServer_IsRefusedInOneSentence()
+    public async Task Start_DataFolderInUse_FailsWithoutAStackTrace()
     {
         var running = await SharedApi.GetAsync();
         var (code, _, errors) = await _program.RunAsync([
@@ -102,7 +102,7 @@ public sealed class ProgramTests : IDisposable
     }
 
     [Fact]
-    public async Task Start_PortInUse_IsRefusedInOneSentence()
+    public async Task Start_PortInUse_FailsWithoutAStackTrace()
     {
         using var taken = new TcpListener(IPAddress.Loopback, 0);
         taken.Start();
@@ -114,7 +114,7 @@ public sealed class ProgramTests : IDisposable
     }
 
     [Fact]
-    public async Task Start_FolderThatCannotBeMade_IsRefusedInOneSentence()
+    public async Task Start_UnwritableDataFolder_FailsWithTheReason()
     {
         var (code, _, errors) = await _program.RunAsync(["--Data:Path", "/proc/actors"]);
 
@@ -123,7 +123,7 @@ public sealed class ProgramTests : IDisposable
     }
 
     [Fact]
-    public async Task Start_WithHalvesOfTwoPairs_NamesTheSettings()
+    public async Task Start_WithMismatchedVapidKeys_NamesTheSettings()
     {
         var (_, first, _) = await _program.RunAsync(["vapid"]);
         var (_, second, _) = await _program.RunAsync(["vapid"]);
@@ -135,7 +135,7 @@ public sealed class ProgramTests : IDisposable
     }
 
     [Fact]
-    public async Task Https_TheAuthorityToTrust_CanBeComparedWithTheTerminal()
+    public async Task Https_CaFingerprint_IsTheSameOnThePageAndInTheOutput()
     {
         await using var running = await ApiProcess.StartAsync(Stop, "--https", "--Https:Port", "0");
         using var phone = running.CreateClient(admin: false);

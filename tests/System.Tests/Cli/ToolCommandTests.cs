@@ -10,7 +10,7 @@ public sealed class ToolCommandTests : IDisposable
     public void Dispose() => _program.Dispose();
 
     [Fact]
-    public async Task TokenCreate_BesideARunningServer_OpensIt()
+    public async Task TokenCreate_WithARunningApi_CreatesATokenThatItAccepts()
     {
         var running = await SharedApi.GetAsync();
         var (code, output, errors) = await _program.RunAsync([
@@ -90,7 +90,7 @@ public sealed class ToolCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task CheckStatus_OfAGoodAndABadServer_SaysWhichAndEndsWithOne()
+    public async Task CheckStatus_WithAGoodAndABadBbbServer_NamesTheBadOneAndExitsWithOne()
     {
         await using var bbb = await BbbDouble.StartAsync();
         string[] good =
@@ -126,7 +126,7 @@ public sealed class ToolCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task Vapid_PrintsAPairThatTheSettingsTake()
+    public async Task Vapid_PrintsAKeyPairThatTheSettingsAccept()
     {
         var (code, output, errors) = await _program.RunAsync(["vapid"]);
         var (_, another, _) = await _program.RunAsync(["vapid"]);

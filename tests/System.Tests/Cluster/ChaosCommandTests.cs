@@ -34,16 +34,16 @@ public sealed class ChaosCommandTests(ClusterFixture fixture)
     [InlineData(2, "--url 'staging' is not an HTTP URL", "--url staging --fault true")]
     [InlineData(2, "--doors must be a whole number from 1 to 500.", "--url $URL --fault true --doors many")]
     [InlineData(2, "chaos has no option --round.", "--url $URL --fault true --round 2")]
-    public async Task Chaos_ThatCannotProveAnything_SaysWhy(
+    public async Task Chaos_WithInvalidArgumentsOrAFailingFault_ExitsWithTheReason(
         int expected,
-        string sentence,
+        string message,
         string arguments,
         string token = ApiProcess.AdminToken
     )
     {
         var (code, output) = await RunAsync(arguments, token);
 
-        Assert.Contains(sentence, output, StringComparison.Ordinal);
+        Assert.Contains(message, output, StringComparison.Ordinal);
         Assert.Equal(expected, code);
     }
 

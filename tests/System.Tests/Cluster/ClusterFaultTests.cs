@@ -84,7 +84,7 @@ public sealed class ClusterFaultTests(ClusterFixture fixture)
         );
 
         await Cluster.Apis[0].StartAsync(deadline.Token);
-        await Cluster.UntilWholeAsync(deadline.Token);
+        await Cluster.UntilHealthyAsync(deadline.Token);
         await pages.AssertUpdatesArriveAsync(Cluster.Apis[0].Process, deadline.Token);
         Assert.All(Cluster.Silos, member => Assert.True(member.Crashes == 0, member.Output));
     }
@@ -93,7 +93,7 @@ public sealed class ClusterFaultTests(ClusterFixture fixture)
     public async Task Database_CrashesUnderLoad_NoScanIsLostAndNoSiloRestarts()
     {
         await using var run = await FaultRun.StartAsync(Cluster, TestContext.Current.CancellationToken);
-        var members = await Cluster.MembersAsync(run.Cancel);
+        var members = await Cluster.GetMembersAsync(run.Cancel);
 
         await Cluster.Server.StopAsync("immediate");
         await Cluster.Server.StartAgainAsync();
@@ -101,7 +101,7 @@ public sealed class ClusterFaultTests(ClusterFixture fixture)
         await run.AssertRecoveredAsync();
         Assert.Equal(
             members.Select(member => member.Generation),
-            (await Cluster.MembersAsync(run.Cancel)).Select(member => member.Generation)
+            (await Cluster.GetMembersAsync(run.Cancel)).Select(member => member.Generation)
         );
     }
 }

@@ -9,35 +9,35 @@ public sealed class ClusterGatewayTests(ClusterFixture fixture)
     private ProcessCluster Cluster => fixture.Cluster;
 
     [Fact]
-    public async Task Api_ThatLostOneGateway_IsAnsweredByTheGrainsOfThatSiloThroughAnother()
+    public async Task Api_AfterLosingOneGateway_ReachesThatSilosGrainsThroughAnother()
     {
         var api = Cluster.Apis[1].Process;
         using var client = api.CreateClient();
-        await AskEverySiloAsync();
+        await CallEverySiloAsync();
 
         Cluster.Silos[0].Gateway.Refuse(api.Id);
         try
         {
             // A response that is routed through the lost gateway is dropped, until that silo has forgotten the API process.
             await Eventually.TrueAsync(() => AreAllAnsweredAsync(client));
-            await AskEverySiloAsync();
+            await CallEverySiloAsync();
         }
         finally
         {
             Cluster.Silos[0].Gateway.Heal();
         }
 
-        Task AskEverySiloAsync() =>
+        Task CallEverySiloAsync() =>
             Task.WhenAll(
                 Enumerable
                     .Range(0, Campaigns)
                     .Select(async i =>
                     {
-                        using var answer = await client.GetAsync(
+                        using var response = await client.GetAsync(
                             $"/api/campaigns/nobody-{i}".ToUri(),
                             TestContext.Current.CancellationToken
                         );
-                        Assert.Equal(HttpStatusCode.NotFound, answer.StatusCode);
+                        Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
                     })
             );
     }

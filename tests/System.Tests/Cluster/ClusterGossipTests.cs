@@ -11,16 +11,16 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
 {
     private const int Readers = 50;
     private const int Scans = 5;
-    private static readonly TimeSpan Hidden = TimeSpan.FromSeconds(20);
-    private static readonly TimeSpan Shown = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan BetweenTries = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan s_hiddenLogTimeout = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan s_visibleLogDuration = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(200);
 
     private readonly string _campaign = $"gossip-{Guid.NewGuid():N}";
 
     private ProcessCluster Cluster => fixture.Cluster;
 
     [Fact]
-    public async Task Readers_ASiloIsKilledWhileEventsArrive_AllKnowEverythingWithoutTheLog()
+    public async Task Readers_WhenASiloIsKilledDuringScans_AllLearnEveryScanWithoutTheLog()
     {
         using var deadline = Deadline.Start();
         var venue = await Venue.OpenAsync(
@@ -35,9 +35,9 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
             var load = ScanLoad.Start(venue, [.. Cluster.Apis.Select(api => api.Process.BaseAddress)], history)
         )
         {
-            await load.UntilServedAsync(Scans, deadline.Token);
+            await load.WaitForAcknowledgementsAsync(Scans, deadline.Token);
             await Cluster.Silos[1].Process.KillAsync();
-            await load.UntilServedAsync(Scans, deadline.Token);
+            await load.WaitForAcknowledgementsAsync(Scans, deadline.Token);
             await load.StopAsync(deadline.Token);
         }
 
@@ -47,8 +47,8 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
         {
             // A silo that starts while the log is hidden must get all scans from the other silos.
             await Cluster.Silos[1].StartAsync(deadline.Token);
-            await Cluster.UntilWholeAsync(deadline.Token);
-            await AllKnowAsync(venue, stored, deadline.Token);
+            await Cluster.UntilHealthyAsync(deadline.Token);
+            await WaitUntilAllReadersKnowAsync(venue, stored, deadline.Token);
         }
     }
 
@@ -68,19 +68,19 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
             try
             {
                 using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-                limit.CancelAfter(Hidden);
-                await AllKnowAsync(venue, stored, limit.Token);
+                limit.CancelAfter(s_hiddenLogTimeout);
+                await WaitUntilAllReadersKnowAsync(venue, stored, limit.Token);
                 return hidden;
             }
-            catch (Exception unknown)
+            catch (Exception exception)
             {
                 await hidden.DisposeAsync();
-                if (unknown is not TimeoutException || cancellationToken.IsCancellationRequested)
+                if (exception is not TimeoutException || cancellationToken.IsCancellationRequested)
                 {
                     throw;
                 }
 
-                await Task.Delay(Shown, TimeProvider.System, cancellationToken);
+                await Task.Delay(s_visibleLogDuration, TimeProvider.System, cancellationToken);
             }
         }
     }
@@ -89,7 +89,7 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
     /// Waits until every reader lists every scan through every API process. The log is hidden, so the scans must come
     /// from memory.
     /// </summary>
-    private async Task AllKnowAsync(
+    private async Task WaitUntilAllReadersKnowAsync(
         Venue venue,
         IReadOnlyList<(Guid Certificate, Guid Event, string Outcome)> stored,
         CancellationToken cancellationToken
@@ -103,30 +103,30 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
             foreach (var reader in venue.Readers)
             {
                 var known = -1;
-                var why = "";
+                var error = "";
                 try
                 {
                     while (true)
                     {
-                        (var events, why) = await ListAsync(client, reader, cancellationToken);
+                        (var events, error) = await ListAsync(client, reader, cancellationToken);
                         known = events.Count;
                         if (expected.IsSubsetOf(events))
                         {
                             break;
                         }
 
-                        await Task.Delay(BetweenTries, TimeProvider.System, cancellationToken);
+                        await Task.Delay(s_pollInterval, TimeProvider.System, cancellationToken);
                     }
                 }
-                catch (OperationCanceledException late)
+                catch (OperationCanceledException cancellation)
                 {
                     throw new TimeoutException(
-                        $"A reader knows {known} of {expected.Count} scans. {why}\n"
+                        $"A reader knows {known} of {expected.Count} scans. {error}\n"
                             + string.Join(
                                 '\n',
                                 Cluster.Silos.Select(silo => $"--- {silo.Name}\n{silo.Process.Output}")
                             ),
-                        late
+                        cancellation
                     );
                 }
             }
@@ -143,7 +143,7 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
         object since = 0;
         while (true)
         {
-            using var answer = await client.PostAsJsonAsync(
+            using var response = await client.PostAsJsonAsync(
                 $"/pointage/?uuid={reader}",
                 new
                 {
@@ -153,12 +153,12 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
                 },
                 cancellationToken
             );
-            if (!answer.IsSuccessStatusCode)
+            if (!response.IsSuccessStatusCode)
             {
-                return (known, await answer.Content.ReadAsStringAsync(cancellationToken));
+                return (known, await response.Content.ReadAsStringAsync(cancellationToken));
             }
 
-            var data = (await answer.Content.ReadFromJsonAsync<JsonElement>(cancellationToken)).GetProperty("data");
+            var data = (await response.Content.ReadFromJsonAsync<JsonElement>(cancellationToken)).GetProperty("data");
             known.UnionWith(
                 data.GetProperty("events").EnumerateArray().Select(row => row.GetProperty("event").GetGuid())
             );
@@ -174,7 +174,7 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
     private async Task<IAsyncDisposable> HideLogAsync(CancellationToken cancellationToken)
     {
         await ExecuteAsync("ALTER TABLE tally_event RENAME TO tally_event_hidden", cancellationToken);
-        return new Curtain(() =>
+        return new AsyncCleanup(() =>
             ExecuteAsync("ALTER TABLE tally_event_hidden RENAME TO tally_event", CancellationToken.None)
         );
     }
@@ -186,7 +186,7 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
         await sql.ExecuteNonQueryAsync(cancellationToken);
     }
 
-    private sealed class Curtain(Func<Task> end) : IAsyncDisposable
+    private sealed class AsyncCleanup(Func<Task> end) : IAsyncDisposable
     {
         public ValueTask DisposeAsync() => new(end());
     }

@@ -14,7 +14,7 @@ public sealed class ClusterOperationsTests
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task EachSilo_IsShownAndTested_AndTheStatusComesWithoutSilosAndDatabase()
+    public async Task Status_ListsAndTestsEachSilo_AndRespondsWhenSilosAndDatabaseAreDown()
     {
         var server = await PostgresServer.SharedAsync();
         var name = $"status_{Guid.NewGuid():N}";
@@ -34,7 +34,7 @@ public sealed class ClusterOperationsTests
         await UntilAsync(status => status is { Processes.Count: 3, GrainsAnswer: true, Stored.DatabaseBytes: > 0 });
 
         using var settings = await client.GetAsync(
-            $"/api/settings?process={NameOf(mailing)}&search=mail:port".ToUri(),
+            $"/api/settings?process={GetProcessName(mailing)}&search=mail:port".ToUri(),
             Stop
         );
         Assert.Equal($"{port}", (string?)(await settings.ReadJsonAsync())["items"]![0]!["value"]);
@@ -46,15 +46,18 @@ public sealed class ClusterOperationsTests
         var found = (await tested.ReadJsonAsync())
             .AsArray()
             .ToDictionary(finding => (string)finding!["subject"]!, finding => (string?)finding!["message"]!["en"]);
-        Assert.Equal($"The connection to 127.0.0.1:{port} failed.", found[NameOf(mailing)]);
-        Assert.Equal("This process is not set up to send mail.", found[NameOf(other)]);
-        await RefusesWrongInputAsync(client);
+        Assert.Equal($"The connection to 127.0.0.1:{port} failed.", found[GetProcessName(mailing)]);
+        Assert.Equal("This process is not set up to send mail.", found[GetProcessName(other)]);
+        await AssertInvalidInputIsRejectedAsync(client);
 
         // A silo that shuts down gracefully leaves the list. A killed one stays until it is deleted.
         await other.LeaveAsync();
         await mailing.KillAsync();
         await UntilAsync(status => status is { Processes.Count: 2, GrainsAnswer: false, Stored: not null });
-        using var forgotten = await client.DeleteAsync($"/api/status/processes/{NameOf(mailing)}".ToUri(), Stop);
+        using var forgotten = await client.DeleteAsync(
+            $"/api/status/processes/{GetProcessName(mailing)}".ToUri(),
+            Stop
+        );
         Assert.Single(await service.ListProcessesAsync(s_admin, Stop));
 
         await server.ExecuteAsync($"ALTER DATABASE {name} ALLOW_CONNECTIONS false");
@@ -64,20 +67,20 @@ public sealed class ClusterOperationsTests
                 is { Processes: [{ FreeBytes: > 0 }], Findings: [{ Message.En: "The database does not answer." }, ..] }
         );
 
-        async Task UntilAsync(Func<StatusReport, bool> holds)
+        async Task UntilAsync(Func<StatusReport, bool> condition)
         {
-            using var bound = new CancellationTokenSource(TimeSpan.FromMinutes(1));
+            using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(1));
             using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(100));
-            while (!holds(await service.GetStatusAsync(s_admin, bound.Token)))
+            while (!condition(await service.GetStatusAsync(s_admin, timeout.Token)))
             {
-                await timer.WaitForNextTickAsync(bound.Token);
+                await timer.WaitForNextTickAsync(timeout.Token);
             }
         }
     }
 
-    private static string NameOf(SiloProcess silo) => $"{Environment.MachineName}-{silo.Id}";
+    private static string GetProcessName(SiloProcess silo) => $"{Environment.MachineName}-{silo.Id}";
 
-    private static async Task RefusesWrongInputAsync(HttpClient client)
+    private static async Task AssertInvalidInputIsRejectedAsync(HttpClient client)
     {
         using var process = await client.GetAsync("/api/settings?process=no%00ne".ToUri(), Stop);
         await process.ShouldBeProblemAsync(HttpStatusCode.NotFound, "not_found");

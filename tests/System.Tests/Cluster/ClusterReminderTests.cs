@@ -21,7 +21,7 @@ public sealed class ClusterReminderTests
         await Task.WhenAll(survivor.WaitUntilActiveAsync(deadline.Token), killed.WaitUntilActiveAsync(deadline.Token));
         using var client = AlarmHost.Build(
             ["--ConnectionStrings:Actors", database, "--Logging:LogLevel:Default", "None"],
-            holdsGrains: false
+            isSilo: false
         );
         await client.StartAsync(deadline.Token);
         var grains = client.Services.GetRequiredService<IGrainFactory>();
@@ -64,7 +64,7 @@ public sealed class ClusterReminderTests
         {
             return await alarm.RingsAsync() > 0;
         }
-        catch (Exception failure) when (failure is OrleansException or TimeoutException or IOException)
+        catch (Exception exception) when (exception is OrleansException or TimeoutException or IOException)
         {
             return false;
         }

@@ -6,27 +6,27 @@ namespace Actors.SystemTests.Cluster;
 [Collection(ClusterFixture.Name)]
 public sealed class ClusterRevocationTests(ClusterFixture fixture)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_disconnectTimeout = TimeSpan.FromMinutes(1);
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     /// <summary>The API process at which access is revoked.</summary>
-    private ApiProcess Office => fixture.Cluster.Apis[0].Process;
+    private ApiProcess AdminApi => fixture.Cluster.Apis[0].Process;
 
     /// <summary>The API process that clients are connected to.</summary>
-    private ApiProcess Door => fixture.Cluster.Apis[1].Process;
+    private ApiProcess ClientApi => fixture.Cluster.Apis[1].Process;
 
     [Fact]
     public async Task Terminals_WhoseTokenIsRevoked_AreDisconnected()
     {
-        using var staff = Office.CreateClient();
+        using var staff = AdminApi.CreateClient();
         var (kioskId, kioskToken) = await NewTerminalAsync(staff);
         var (windowsId, windowsToken) = await NewTerminalAsync(staff);
         await using var kiosk = await HubClient.ConnectAsync(
-            new Uri(Door.BaseAddress, $"/hubs/terminals?access_token={kioskToken}"),
+            new Uri(ClientApi.BaseAddress, $"/hubs/terminals?access_token={kioskToken}"),
             Stop
         );
-        await using var windows = await WindowsTerminal.ConnectAsync(Door.BaseAddress, windowsToken, Stop);
+        await using var windows = await WindowsTerminal.ConnectAsync(ClientApi.BaseAddress, windowsToken, Stop);
         Assert.True(await kiosk.Events.WaitToReadAsync(Stop));
         Assert.NotNull(await windows.ReadAsync(Stop));
 
@@ -36,10 +36,10 @@ public sealed class ClusterRevocationTests(ClusterFixture fixture)
             revoked.EnsureSuccessStatusCode();
         }
 
-        await IsEndedAsync(kiosk);
-        await EndAsync().WaitAsync(Patience, Stop);
+        await WaitUntilDisconnectedAsync(kiosk);
+        await ReadUntilClosedAsync().WaitAsync(s_disconnectTimeout, Stop);
 
-        async Task EndAsync()
+        async Task ReadUntilClosedAsync()
         {
             try
             {
@@ -58,23 +58,23 @@ public sealed class ClusterRevocationTests(ClusterFixture fixture)
     [Theory]
     [InlineData("validity_end", "2020-01-01T00:00:00Z")]
     [InlineData("validity_start", "2100-01-01T00:00:00Z")]
-    public async Task ReadersPage_WhoseReaderMayNotBeOpenedAnyMore_IsDisconnected(string limit, string time)
+    public async Task ReaderPage_WhenTheReaderIsOutsideItsValidity_IsDisconnected(string limit, string time)
     {
-        using var staff = Office.CreateClient();
+        using var staff = AdminApi.CreateClient();
         var campaign = $"thrown-out-{Guid.NewGuid():N}";
-        using var made = await staff.PutAsJsonAsync($"/api/campaigns/{campaign}", new { name = "Door" }, Stop);
-        made.EnsureSuccessStatusCode();
+        using var created = await staff.PutAsJsonAsync($"/api/campaigns/{campaign}", new { name = "Door" }, Stop);
+        created.EnsureSuccessStatusCode();
         var reader = Guid.NewGuid();
         await SaveAsync(new JsonObject { ["enable_tallying"] = true });
         await using var page = await HubClient.ConnectAsync(
-            new Uri(Door.BaseAddress, $"/hubs/readers?reader={reader}"),
+            new Uri(ClientApi.BaseAddress, $"/hubs/readers?reader={reader}"),
             Stop
         );
         await page.InvokeAsync("Sync", Stop, new { events = Array.Empty<object>(), cursor = "" });
 
         await SaveAsync(new JsonObject { ["enable_tallying"] = true, [limit] = time });
 
-        await IsEndedAsync(page);
+        await WaitUntilDisconnectedAsync(page);
 
         async Task SaveAsync(JsonObject body)
         {
@@ -85,14 +85,18 @@ public sealed class ClusterRevocationTests(ClusterFixture fixture)
 
     private static async Task<(string Id, string Token)> NewTerminalAsync(HttpClient staff)
     {
-        using var made = await staff.PostAsJsonAsync("/api/print/terminals".ToUri(), new { name = "Corridor" }, Stop);
-        var terminal = await made.ReadJsonAsync();
+        using var created = await staff.PostAsJsonAsync(
+            "/api/print/terminals".ToUri(),
+            new { name = "Corridor" },
+            Stop
+        );
+        var terminal = await created.ReadJsonAsync();
         return ((string)terminal["id"]!, (string)terminal["token"]!);
     }
 
-    private static async Task IsEndedAsync(HubClient page)
+    private static async Task WaitUntilDisconnectedAsync(HubClient page)
     {
-        while (await page.Events.WaitToReadAsync(Stop).AsTask().WaitAsync(Patience, Stop))
+        while (await page.Events.WaitToReadAsync(Stop).AsTask().WaitAsync(s_disconnectTimeout, Stop))
         {
             page.Events.TryRead(out _);
         }

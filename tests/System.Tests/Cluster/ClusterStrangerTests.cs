@@ -15,16 +15,16 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
     private const int Strangers = 40;
 
     /// <summary>The message that Orleans logs when a silo cannot reach the others.</summary>
-    private const string Alone = "Failed to get ping responses";
-    private static readonly TimeSpan BetweenBytes = TimeSpan.FromMilliseconds(100);
+    private const string UnreachableMessage = "Failed to get ping responses";
+    private static readonly TimeSpan s_betweenBytes = TimeSpan.FromMilliseconds(100);
 
     private ProcessCluster Cluster => fixture.Cluster;
 
     [Fact]
-    public async Task Strangers_AtASiloUnderLoad_GetNothingAndNoRequestFails()
+    public async Task UnauthorisedConnections_ToASiloUnderLoad_ReceiveNothingAndNoRequestFails()
     {
         await using var run = await FaultRun.StartAsync(Cluster, TestContext.Current.CancellationToken);
-        var members = await Cluster.MembersAsync(run.Cancel);
+        var members = await Cluster.GetMembersAsync(run.Cancel);
 
         // The idle connections last until the handshake times out, so run the other checks meanwhile.
         var connections = AssertConnectionsReceiveNothingAsync(run.Cancel);
@@ -36,7 +36,7 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
         run.AssertNoRequestFailed();
         Assert.Equal(
             members.Select(member => member.Generation),
-            (await Cluster.MembersAsync(run.Cancel)).Select(member => member.Generation)
+            (await Cluster.GetMembersAsync(run.Cancel)).Select(member => member.Generation)
         );
     }
 
@@ -45,17 +45,22 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
     /// silo and close it later, with calls in flight.
     /// </summary>
     [Fact]
-    public async Task Connection_MeantForTheSiloThatWasThereBefore_IsRefused()
+    public async Task Connection_ForAnEarlierSiloGeneration_IsRejected()
     {
         var cancel = TestContext.Current.CancellationToken;
         var silo = Cluster.Silos[0];
-        var life = (await Cluster.MembersAsync(cancel)).Single(member => member.Id == silo.Name).Generation;
+        var generation = (await Cluster.GetMembersAsync(cancel)).Single(member => member.Id == silo.Name).Generation;
         using var certificate = await ReadCertificateAsync(cancel);
 
-        using var current = await DialAsync(silo.Listens[0], certificate, $"{life}.actors", cancel);
+        using var current = await ConnectWithTlsAsync(
+            silo.ListenEndpoints[0],
+            certificate,
+            $"{generation}.actors",
+            cancel
+        );
         Assert.True(current.IsMutuallyAuthenticated);
         var refusal = await Record.ExceptionAsync(() =>
-            DialAsync(silo.Listens[0], certificate, $"{life - 1}.actors", cancel)
+            ConnectWithTlsAsync(silo.ListenEndpoints[0], certificate, $"{generation - 1}.actors", cancel)
         );
         Assert.True(
             refusal is IOException or AuthenticationException,
@@ -68,15 +73,15 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
         var random = new Random(1);
         var huge = new byte[64];
         BinaryPrimitives.WriteInt32LittleEndian(huge, int.MaxValue);
-        var ports = Cluster.Silos[0].Listens;
+        var ports = Cluster.Silos[0].ListenEndpoints;
 
         var received = await Task.WhenAll([
             .. Enumerable
                 .Range(0, Strangers)
-                .Select(i => TalkAsync(ports[i % ports.Length], Garbage(random), cancellationToken)),
-            .. ports.Select(port => TalkAsync(port, huge, cancellationToken)),
-            .. ports.Select(port => TalkAsync(port, [], cancellationToken)),
-            .. ports.Select(port => LoiterAsync(port, cancellationToken)),
+                .Select(i => SendAndReceiveAsync(ports[i % ports.Length], Garbage(random), cancellationToken)),
+            .. ports.Select(port => SendAndReceiveAsync(port, huge, cancellationToken)),
+            .. ports.Select(port => SendAndReceiveAsync(port, [], cancellationToken)),
+            .. ports.Select(port => TrickleBytesAsync(port, cancellationToken)),
         ]);
 
         Assert.All(received, count => Assert.Equal(0, count));
@@ -86,12 +91,12 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
     {
         await using var second = SiloProcess.Start(Cluster.Database, Cluster.Silos[0].Arguments);
 
-        Assert.NotEqual(0, await second.EndsAsync(run.Cancel));
+        Assert.NotEqual(0, await second.WaitForExitAsync(run.Cancel));
         Assert.Contains("address already in use", second.Output, StringComparison.OrdinalIgnoreCase);
         await run.WaitUntilServedAsync();
         Assert.Equal(
             members.Select(member => member.Generation),
-            (await Cluster.MembersAsync(run.Cancel)).Select(member => member.Generation)
+            (await Cluster.GetMembersAsync(run.Cancel)).Select(member => member.Generation)
         );
     }
 
@@ -118,9 +123,9 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
 
         await using (var stranger = SiloProcess.Start(Cluster.Database, "--Cluster:Certificate", file))
         {
-            await stranger.PrintsAsync(Alone).WaitAsync(run.Cancel);
+            await stranger.WaitForOutputAsync(UnreachableMessage).WaitAsync(run.Cancel);
             await run.WaitUntilServedAsync();
-            var now = await Cluster.MembersAsync(run.Cancel);
+            var now = await Cluster.GetMembersAsync(run.Cancel);
             Assert.All(members, member =>
                 Assert.Contains(now, other =>
                     other.Generation == member.Generation && other.Status is SiloStatus.Active
@@ -143,7 +148,7 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
     }
 
     /// <summary>Opens a TLS connection, authenticating with the cluster's certificate.</summary>
-    private static async Task<SslStream> DialAsync(
+    private static async Task<SslStream> ConnectWithTlsAsync(
         IPEndPoint silo,
         X509Certificate2 certificate,
         string name,
@@ -178,7 +183,11 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
         return bytes;
     }
 
-    private static async Task<int> TalkAsync(IPEndPoint port, byte[] bytes, CancellationToken cancellationToken)
+    private static async Task<int> SendAndReceiveAsync(
+        IPEndPoint port,
+        byte[] bytes,
+        CancellationToken cancellationToken
+    )
     {
         using var stranger = await ConnectAsync(port, cancellationToken);
         try
@@ -193,19 +202,19 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
     }
 
     // Sends the start of a frame one byte at a time, too slowly ever to complete it.
-    private static async Task<int> LoiterAsync(IPEndPoint port, CancellationToken cancellationToken)
+    private static async Task<int> TrickleBytesAsync(IPEndPoint port, CancellationToken cancellationToken)
     {
         using var stranger = await ConnectAsync(port, cancellationToken);
-        var answer = stranger.ReceiveAsync(new byte[1], cancellationToken).AsTask();
+        var response = stranger.ReceiveAsync(new byte[1], cancellationToken).AsTask();
         try
         {
-            while (!answer.IsCompleted)
+            while (!response.IsCompleted)
             {
                 await stranger.SendAsync(new byte[] { 1 }, cancellationToken);
-                await Task.WhenAny(answer, Task.Delay(BetweenBytes, TimeProvider.System, cancellationToken));
+                await Task.WhenAny(response, Task.Delay(s_betweenBytes, TimeProvider.System, cancellationToken));
             }
 
-            return await answer;
+            return await response;
         }
         catch (SocketException)
         {

@@ -16,7 +16,7 @@ public sealed class ClusterWebhookTests(ClusterFixture fixture)
         created.EnsureSuccessStatusCode();
         var dossiers = Enumerable
             .Range(9_000, 10)
-            .Select(number => new SampleDossier().Numbered(number).Lasting(new(2026, 1, 1), ends: null))
+            .Select(number => new SampleDossier().WithNumber(number).WithDates(new(2026, 1, 1), ends: null))
             .ToList();
         foreach (var dossier in dossiers)
         {

@@ -56,7 +56,7 @@ internal sealed class MeetingScenario : IDisposable
     {
         await Task.WhenAll(
             _running.Select(running =>
-                JoinAsync(_browser, AtTheOther(running.Meeting["join_user_url"]!), cancellationToken)
+                JoinAsync(_browser, ToOtherApi(running.Meeting["join_user_url"]!), cancellationToken)
             )
         );
         foreach (var (meeting, createTime) in _running)
@@ -64,7 +64,7 @@ internal sealed class MeetingScenario : IDisposable
             var conference = _bbb.Conferences[(string)meeting["guid"]!];
             Assert.Equal(createTime, conference.CreateTime);
             Assert.Equal([("Agent", "MODERATOR"), ("Usager", "VIEWER")], conference.People);
-            await UntilRunningAsync(_browser, AtTheOther(meeting["is_running_url"]!), cancellationToken);
+            await UntilRunningAsync(_browser, ToOtherApi(meeting["is_running_url"]!), cancellationToken);
         }
 
         // The same request returns the same meeting at the other API process.
@@ -75,18 +75,18 @@ internal sealed class MeetingScenario : IDisposable
 
     public void Dispose() => _browser.Dispose();
 
-    private Uri AtTheOther(JsonNode link) =>
+    private Uri ToOtherApi(JsonNode link) =>
         new(_cluster.Apis[1].Process.BaseAddress, new Uri((string)link!).AbsolutePath);
 
     private static async Task<JsonNode> CreateAsync(HttpClient admin, int number, CancellationToken cancellationToken)
     {
-        using var made = await admin.PostAsJsonAsync(
+        using var created = await admin.PostAsJsonAsync(
             "/bbb/visio/meeting/".ToUri(),
             new { name = "Rendez-vous", idempotent_id = $"fault-{number}" },
             cancellationToken
         );
-        Assert.Equal(HttpStatusCode.OK, made.StatusCode);
-        return (await made.ReadJsonAsync())["data"]!;
+        Assert.Equal(HttpStatusCode.OK, created.StatusCode);
+        return (await created.ReadJsonAsync())["data"]!;
     }
 
     /// <summary>Follows a join link. It retries 503, because that page reloads itself in a browser.</summary>
@@ -94,15 +94,15 @@ internal sealed class MeetingScenario : IDisposable
     {
         while (true)
         {
-            using var answer = await browser.GetAsync(link, cancellationToken);
-            if (answer.StatusCode is HttpStatusCode.Redirect)
+            using var response = await browser.GetAsync(link, cancellationToken);
+            if (response.StatusCode is HttpStatusCode.Redirect)
             {
-                var page = await browser.GetStringAsync(answer.Headers.Location, cancellationToken);
+                var page = await browser.GetStringAsync(response.Headers.Location, cancellationToken);
                 Assert.Contains("id=\"person\"", page, StringComparison.Ordinal);
                 return;
             }
 
-            Assert.Equal(HttpStatusCode.ServiceUnavailable, answer.StatusCode);
+            Assert.Equal(HttpStatusCode.ServiceUnavailable, response.StatusCode);
             await Task.Delay(s_interval, TimeProvider.System, cancellationToken);
         }
     }
@@ -111,8 +111,8 @@ internal sealed class MeetingScenario : IDisposable
     {
         while (true)
         {
-            using var answer = await browser.GetAsync(isRunning, cancellationToken);
-            if (answer.StatusCode is HttpStatusCode.OK && (bool)(await answer.ReadJsonAsync())["data"]!)
+            using var response = await browser.GetAsync(isRunning, cancellationToken);
+            if (response.StatusCode is HttpStatusCode.OK && (bool)(await response.ReadJsonAsync())["data"]!)
             {
                 return;
             }

@@ -16,7 +16,7 @@ public sealed class PlantedFaultTests(ClusterFixture fixture)
     private ProcessCluster Cluster => fixture.Cluster;
 
     [Fact]
-    public async Task Check_AnAcknowledgedScanDeletedBehindTheSilos_IsTold()
+    public async Task Check_AcknowledgedScanDeletedFromTheDatabase_ReportsALostWrite()
     {
         await OpenAsync();
         await ScanAsync();
@@ -29,7 +29,7 @@ public sealed class PlantedFaultTests(ClusterFixture fixture)
     }
 
     [Fact]
-    public async Task Check_ACertificateForgottenBehindTheSilos_IsTold()
+    public async Task Check_VisitErasedFromTheDatabase_ReportsADoubleFirst()
     {
         await OpenAsync();
         await ScanAsync();
@@ -48,15 +48,15 @@ public sealed class PlantedFaultTests(ClusterFixture fixture)
     private async Task OpenAsync()
     {
         using var client = Cluster.Apis[0].Process.CreateClient();
-        await SucceedAsync(client.PutAsJsonAsync($"/api/campaigns/{_campaign}", new { name = "Door" }, Cancel));
-        await SucceedAsync(
+        await EnsureSuccessAsync(client.PutAsJsonAsync($"/api/campaigns/{_campaign}", new { name = "Door" }, Cancel));
+        await EnsureSuccessAsync(
             client.PostAsJsonAsync(
                 $"/qrcode/{_campaign}/save-reader/{_reader}",
                 new { name = "Door", tally = true },
                 Cancel
             )
         );
-        await SucceedAsync(
+        await EnsureSuccessAsync(
             client.PostAsJsonAsync(
                 $"/qrcode/{_campaign}/save-certificate/{_certificate}",
                 new { data = new { name = "Ada" } },
@@ -72,7 +72,7 @@ public sealed class PlantedFaultTests(ClusterFixture fixture)
         var now = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0;
         while (true)
         {
-            using var answer = await client.PostAsJsonAsync(
+            using var response = await client.PostAsJsonAsync(
                 $"/pointage/?uuid={_reader}",
                 new
                 {
@@ -90,13 +90,13 @@ public sealed class PlantedFaultTests(ClusterFixture fixture)
                 },
                 Cancel
             );
-            answer.EnsureSuccessStatusCode();
-            var outcomes = (await answer.Content.ReadFromJsonAsync<JsonElement>(Cancel))
+            response.EnsureSuccessStatusCode();
+            var outcomes = (await response.Content.ReadFromJsonAsync<JsonElement>(Cancel))
                 .GetProperty("data")
                 .GetProperty("outcomes");
             if (
-                _history.Answer(
-                    new AnsweredScan(
+                _history.RecordResponse(
+                    new ObservedScan(
                         _certificate,
                         scan,
                         outcomes.GetProperty(scan.ToString()).GetProperty("outcome").GetString()!,
@@ -115,9 +115,9 @@ public sealed class PlantedFaultTests(ClusterFixture fixture)
             .Check(await StoredLog.ReadAsync(Cluster.Database, _campaign, Cancel))
             .Select(violation => violation.Kind);
 
-    private static async Task SucceedAsync(Task<HttpResponseMessage> sending)
+    private static async Task EnsureSuccessAsync(Task<HttpResponseMessage> sending)
     {
-        using var answer = await sending;
-        answer.EnsureSuccessStatusCode();
+        using var response = await sending;
+        response.EnsureSuccessStatusCode();
     }
 }

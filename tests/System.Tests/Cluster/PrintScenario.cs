@@ -68,12 +68,12 @@ internal sealed class PrintScenario : IAsyncDisposable
     private static async Task<string> CreateTerminalAsync(ApiProcess api, CancellationToken cancellationToken)
     {
         using var admin = api.CreateClient();
-        using var made = await admin.PostAsJsonAsync(
+        using var created = await admin.PostAsJsonAsync(
             "/api/print/terminals".ToUri(),
             new { name = "Hall" },
             cancellationToken
         );
-        return (string)(await made.ReadJsonAsync())["token"]!;
+        return (string)(await created.ReadJsonAsync())["token"]!;
     }
 
     private static async Task<string> CreateFileAsync(

@@ -14,7 +14,7 @@ internal sealed class PushScenario : IAsyncDisposable
     private PushScenario(PushServiceDouble service)
     {
         _service = service;
-        service.Answer = (_, _) => _responses.Task.WaitAsync(CancellationToken.None);
+        service.OnRequest = (_, _) => _responses.Task.WaitAsync(CancellationToken.None);
     }
 
     /// <summary>
@@ -76,7 +76,7 @@ internal sealed class PushScenario : IAsyncDisposable
         }
 
         Assert.Single(keys);
-        Assert.Empty(_service.Wrong);
+        Assert.Empty(_service.Rejections);
     }
 
     public async ValueTask DisposeAsync()
@@ -105,21 +105,21 @@ internal sealed class PushScenario : IAsyncDisposable
             "Bearer",
             (string)(await minted.ReadJsonAsync())["token"]!
         );
-        using var answer = await portal.SendAsync(request, cancellationToken);
-        Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync(cancellationToken));
+        using var response = await portal.SendAsync(request, cancellationToken);
+        Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync(cancellationToken));
     }
 
     private static async Task UntilAsync(
         HttpClient client,
         string path,
-        Predicate<JsonNode> holds,
+        Predicate<JsonNode> condition,
         CancellationToken cancellationToken
     )
     {
         while (true)
         {
-            using var answer = await client.GetAsync(path.ToUri(), cancellationToken);
-            if (answer.IsSuccessStatusCode && holds(await answer.ReadJsonAsync()))
+            using var response = await client.GetAsync(path.ToUri(), cancellationToken);
+            if (response.IsSuccessStatusCode && condition(await response.ReadJsonAsync()))
             {
                 return;
             }

@@ -27,14 +27,14 @@ public sealed class RedisClusterTests
         Assert.Equal(0, await StoredRows.CountAsync(database, "SELECT count(*) FROM silo", deadline.Token));
         var venue = await Venue.OpenAsync(api.BaseAddress, ApiProcess.AdminToken, "redis", Doors, deadline.Token);
         await using var load = ScanLoad.Start(venue, [api.BaseAddress], new ScanHistory());
-        await load.UntilServedAsync(Scans, deadline.Token);
+        await load.WaitForAcknowledgementsAsync(Scans, deadline.Token);
 
         await killed.KillAsync();
 
         await Eventually.TrueAsync(async () =>
             await ReadMembersAsync(redis, deadline.Token) is [SiloStatus.Active, SiloStatus.Dead]
         );
-        await load.UntilServedAsync(Scans, deadline.Token);
+        await load.WaitForAcknowledgementsAsync(Scans, deadline.Token);
         await load.StopAsync(deadline.Token);
         Assert.Empty(load.History.Check(await StoredLog.ReadAsync(database, venue.Campaign, deadline.Token)));
     }

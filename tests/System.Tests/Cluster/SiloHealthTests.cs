@@ -15,7 +15,7 @@ public sealed class SiloHealthTests
         client.DefaultRequestHeaders.ConnectionClose = true;
         await using var silo = SiloProcess.Start(database, "--Cluster:HealthPort", $"{port}");
 
-        await silo.PrintsAsync("Startup is waiting for the database.").WaitAsync(deadline.Token);
+        await silo.WaitForOutputAsync("Startup is waiting for the database.").WaitAsync(deadline.Token);
         await UntilAsync(HttpStatusCode.ServiceUnavailable, "The silo has not joined the cluster yet.");
         await postgres.StartAgainAsync();
         await UntilAsync(HttpStatusCode.OK, "ready");
@@ -27,8 +27,8 @@ public sealed class SiloHealthTests
             while (true)
             {
                 Assert.Equal("alive", await client.GetStringAsync("/healthz", deadline.Token));
-                using var answer = await client.GetAsync("/readyz", deadline.Token);
-                if (answer.StatusCode == status && await answer.Content.ReadAsStringAsync(deadline.Token) == text)
+                using var response = await client.GetAsync("/readyz", deadline.Token);
+                if (response.StatusCode == status && await response.Content.ReadAsStringAsync(deadline.Token) == text)
                 {
                     return;
                 }

@@ -3,7 +3,7 @@ namespace Actors.SystemTests.Documents;
 public sealed class AlertRulesTests
 {
     [Fact]
-    public void Alerts_All_HaveATestAndASectionOfTheFaults()
+    public void Alerts_All_HaveATestAndARunbookSection()
     {
         var tests = Read("alerts.test.yml") + Read("alerts.week.test.yml");
         var sections = File.ReadLines(Repository.PathOf("docs/operate/faults.md"))

@@ -21,16 +21,16 @@ public sealed class DocumentTests : IDisposable
     [InlineData("api() { return 2; }\napi --wrong setting")]
     [InlineData("echo one two\n```\n```text\ntwo…one")]
     [InlineData("echo '{\"err\":1}'\n```\n```json\n{\"err\":0}")]
-    public async Task Run_WrongBlock_FailsWithItsPlace(string commands)
+    public async Task Run_BrokenBlock_FailsWithItsFileAndLine(string commands)
     {
         await using var server = await WebhookReceiver.StartAsync();
         server.Status = 404;
         await File.WriteAllTextAsync(_file, $"# Title\n```sh\n{commands}\n```\n", Cancel);
         await using var document = new Document(_file) { Variables = { ["REFUSING"] = server.Url } };
 
-        var failure = await Assert.ThrowsAsync<InvalidOperationException>(() => document.RunToEndAsync(Cancel));
+        var exception = await Assert.ThrowsAsync<InvalidOperationException>(() => document.RunToEndAsync(Cancel));
 
-        Assert.StartsWith($"{_file}:2 ", failure.Message, StringComparison.Ordinal);
+        Assert.StartsWith($"{_file}:2 ", exception.Message, StringComparison.Ordinal);
     }
 
     [Fact]

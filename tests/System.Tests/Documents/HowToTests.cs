@@ -6,7 +6,7 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Tallying_Runs_AndALeakedReaderIsEnded()
+    public async Task Tallying_Runs_AndALeakedReaderIsRevoked()
     {
         await using var guide = Open("docs/how-to/tallying.md");
         Directory.CreateSymbolicLink(Path.Combine(guide.Folder, "web"), Repository.PathOf("web"));
@@ -15,19 +15,19 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
         await using var security = Open("docs/operate/security.md");
         await security.TypeAsync(await guide.TypeAsync("echo \"${ACTORS@A} ${AUTH@A} ${READER@A}\"", Cancel), Cancel);
         await security.RunSectionAsync("When something leaked", Cancel);
-        var refusal = await security.TypeAsync(
+        var rejection = await security.TypeAsync(
             """curl "$ACTORS/pointage/?uuid=$READER" --json '{"events":[]}' # fails""",
             Cancel
         );
-        Assert.Contains("reader_expired", refusal, StringComparison.Ordinal);
+        Assert.Contains("reader_expired", rejection, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Printing_BringsTheFileToTheTerminal()
+    public async Task Printing_DeliversTheFileToTheTerminal()
     {
         await using var guide = Open("docs/how-to/printing.md");
         await File.WriteAllBytesAsync(Path.Combine(guide.Folder, "a.pdf"), PdfBuilder.Pages(2), Cancel);
-        File.Copy(Api.Tests.Printing.Samples.PathOf("photo.jpg"), Path.Combine(guide.Folder, "photo.jpg"));
+        File.Copy(Api.Tests.Printing.Samples.GetPath("photo.jpg"), Path.Combine(guide.Folder, "photo.jpg"));
         await guide.RunNextAsync("For programs", Cancel);
         await using var terminal = await WindowsTerminal.ConnectAsync(
             server.Api.BaseAddress,

@@ -42,9 +42,9 @@ public sealed class KilledApiTests
         await api.RestartAsync(Cancel, settings);
 
         using var secondUse = await visitor.PostAsync((string)used["url"]!, content: null, Cancel);
-        await MeetingApi.IsErrorAsync(secondUse, HttpStatusCode.Gone, "Used");
+        await MeetingApi.AssertErrorAsync(secondUse, HttpStatusCode.Gone, "Used");
         using var revokedUse = await visitor.GetAsync((string)revoked["url"]!, Cancel);
-        await MeetingApi.IsErrorAsync(revokedUse, HttpStatusCode.Gone, "Revoked");
+        await MeetingApi.AssertErrorAsync(revokedUse, HttpStatusCode.Gone, "Revoked");
 
         var after = await PostAsync(admin, "/bbb/visio/meeting/", request with { idempotent_id = "2" });
         Assert.Equal(before.ToJsonString(), after.ToJsonString());
@@ -59,9 +59,9 @@ public sealed class KilledApiTests
 
     private static async Task<JsonNode> PostAsync(HttpClient client, string path, object body)
     {
-        using var answer = await client.PostAsJsonAsync(path, body, Cancel);
-        var envelope = await answer.ReadJsonAsync();
-        Assert.Equal((HttpStatusCode.OK, 0), (answer.StatusCode, (int)envelope["err"]!));
+        using var response = await client.PostAsJsonAsync(path, body, Cancel);
+        var envelope = await response.ReadJsonAsync();
+        Assert.Equal((HttpStatusCode.OK, 0), (response.StatusCode, (int)envelope["err"]!));
         return envelope["data"]!;
     }
 }

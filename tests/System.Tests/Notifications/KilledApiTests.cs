@@ -14,12 +14,12 @@ public sealed class KilledApiTests
     {
         await using var api = await PushProcess.StartAsync();
         var hold = new TaskCompletionSource();
-        api.Service.Answer = (_, _) => hold.Task;
+        api.Service.OnRequest = (_, _) => hold.Task;
         var users = Enumerable.Range(0, Recipients).Select(_ => PushFixture.NewUser()).ToList();
         var subscribers = users.Chunk(RecipientsPerDevice).Select(chunk => chunk[^1]).ToList();
         foreach (var user in subscribers)
         {
-            using var page = await api.PageOfAsync(user);
+            using var page = await api.CreateUserClientAsync(user);
             await api.SubscribeAsync(page);
         }
 
@@ -35,17 +35,17 @@ public sealed class KilledApiTests
         await api.Process.KillAsync();
         hold.SetResult();
         await api.RestartAsync();
-        await api.UntilAsync(id, body => (int)body["told"]! >= Recipients / 3);
+        await api.WaitUntilAsync(id, body => (int)body["told"]! >= Recipients / 3);
         await api.Process.KillAsync();
         await api.RestartAsync();
 
-        var message = await api.UntilAsync(id, body =>
+        var message = await api.WaitUntilAsync(id, body =>
             (bool)body["done"]! && (long?)body["counts"]!["sent"] == subscribers.Count
         );
         Assert.Equal((Recipients, Recipients), ((int)message["total"]!, (int)message["told"]!));
         foreach (var user in subscribers.Append(users[0]).Append(users[Recipients / 3]))
         {
-            using var page = await api.PageOfAsync(user);
+            using var page = await api.CreateUserClientAsync(user);
             Assert.Equal(1, (int)(await api.GetAsync(page, "/push/notifications"))["unread"]!);
         }
 

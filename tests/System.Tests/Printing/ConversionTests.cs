@@ -8,7 +8,7 @@ namespace Actors.SystemTests.Printing;
 /// <summary>Converts photos and office files with the real programs in their sandbox.</summary>
 public sealed class ConversionTests(ConvertingApi api) : IClassFixture<ConvertingApi>, IDisposable
 {
-    private const double Alike = 3;
+    private const double MaxDistance = 3;
     private readonly ScratchFolder _scratch = new(Prerequisite.Converter, Prerequisite.Poppler);
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -37,33 +37,33 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
 
         var pdf = await ConvertAsync(name, Samples.Read(name));
 
-        Assert.InRange(await _scratch.DistanceAsync(pdf, name), 0, Alike);
+        Assert.InRange(await _scratch.DistanceAsync(pdf, name), 0, MaxDistance);
         Assert.True(
             await _scratch.DistanceAsync(
                 pdf,
                 name.StartsWith("letter", StringComparison.Ordinal) ? "table.ods" : "letter.odt"
-            ) > Alike
+            ) > MaxDistance
         );
         Assert.Contains("(A4)", await _scratch.RunAsync("pdfinfo made.pdf"), StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Photo_ThatShallFill_HasNoMargin_WhateverItsName()
+    public async Task Photo_WithFill_HasNoMargin_RegardlessOfItsExtension()
     {
         var pdf = await ConvertAsync("photo.docx", Samples.Read("photo.jpg"), "?fill=true");
 
-        Assert.InRange(await _scratch.DistanceAsync(pdf, "photo.jpg.fill"), 0, Alike);
-        Assert.True(await _scratch.DistanceAsync(pdf, "photo.jpg") > Alike);
+        Assert.InRange(await _scratch.DistanceAsync(pdf, "photo.jpg.fill"), 0, MaxDistance);
+        Assert.True(await _scratch.DistanceAsync(pdf, "photo.jpg") > MaxDistance);
     }
 
     [Theory]
     [InlineData("windows-1252", "Chère Zoé")]
     [InlineData("windows-1251", "Привет, Иванов")]
     [InlineData("utf-16", "<html><b>Zoé Привет</b>")]
-    public async Task Text_OfOtherPrograms_IsPrintedAsWritten(string charset, string text)
+    public async Task Text_InOtherEncodings_IsPrintedVerbatim(string charset, string text)
     {
         Prerequisites.Require(Prerequisite.LibreOffice);
-        using var saved = Answers.Encode(text, "text/plain", charset);
+        using var saved = HttpTestExtensions.Encode(text, "text/plain", charset);
 
         var pdf = await ConvertAsync("a.txt", await saved.ReadAsByteArrayAsync(Cancel));
 
@@ -78,7 +78,7 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
         inside.Start();
         await _scratch.WriteAsync("secret.txt", "the-secret"u8.ToArray());
         var links = (
-            (string[])[$"file://{Samples.PathOf("photo.png")}", $"http://{inside.LocalEndpoint}/a.png"]
+            (string[])[$"file://{Samples.GetPath("photo.png")}", $"http://{inside.LocalEndpoint}/a.png"]
         ).Select(link =>
             $"""<text:p><draw:frame svg:width="9cm" svg:height="9cm"><draw:image xlink:href="{link}" xlink:type="simple" xlink:actuate="onLoad"/></draw:frame></text:p>"""
         );
@@ -100,9 +100,9 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
 
     /// <summary>Inspects the sandbox as a document that has compromised the converter could.</summary>
     [Fact]
-    public async Task Box_SeenFromInside_HasNoSecretsNoNetworkAndLimits()
+    public async Task Sandbox_FromInside_HasNoSecretsOrNetwork_AndEnforcesLimits()
     {
-        var seen = await InBoxAsync(
+        var seen = await RunInSandboxAsync(
             """
             { ls -A / /etc; cat /proc/*/environ /proc/net/dev; hostname; grep CapEff /proc/self/status; ulimit -v; touch /usr/x /x /dev/x; } >out.pdf 2>\&1; exit 0
             """
@@ -111,12 +111,12 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
         Assert.DoesNotMatch(@"(?m)^(home|root|opt|passwd|hosts)$|^ *(?!lo:)\w+: +\d+ +\d+", seen);
         Assert.Contains("box\nCapEff:\t0000000000000000\n2097152\n", seen, StringComparison.Ordinal);
         Assert.Equal(3, seen.Split("Read-only file system").Length - 1);
-        Assert.Equal("0", await InBoxAsync("echo begun >out.pdf; sleep 1000"));
-        Assert.Equal("0", await InBoxAsync(@"head -c 300M /dev/zero >out.pdf || exit 1"));
+        Assert.Equal("0", await RunInSandboxAsync("echo begun >out.pdf; sleep 1000"));
+        Assert.Equal("0", await RunInSandboxAsync(@"head -c 300M /dev/zero >out.pdf || exit 1"));
     }
 
     [Fact]
-    public async Task File_ThatIsNotWhatItSays_OrBroken_OrHuge_IsRefused_AndItsPinStaysFree()
+    public async Task File_UnsupportedCorruptOrTooLarge_IsRejected_AndItsPinStaysUsable()
     {
         Prerequisites.Require(Prerequisite.LibreOffice);
         // 60,000 by 60,000 pixels and interlaced, so the whole image must be held in memory.
@@ -147,12 +147,12 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
             await refused.ShouldBeProblemAsync((HttpStatusCode)status, code);
         }
 
-        using var taken = await PutAsync(pin, Samples.Read("photo.jpg"));
-        Assert.Equal(HttpStatusCode.NoContent, taken.StatusCode);
+        using var accepted = await PutAsync(pin, Samples.Read("photo.jpg"));
+        Assert.Equal(HttpStatusCode.NoContent, accepted.StatusCode);
     }
 
     [Fact]
-    public async Task Box_WhoseStartingThreadEnds_GoesOn()
+    public async Task Sandbox_WhenItsParentThreadExits_KeepsRunning()
     {
         System.Diagnostics.Process box = null!;
         var thread = new Thread(() =>
@@ -179,7 +179,7 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
     }
 
     [Fact]
-    public async Task Server_WhoseConverterLacksLibreOffice_SaysWhatItTakes()
+    public async Task Api_WhenTheConverterLacksLibreOffice_ReportsTheSupportedFormats()
     {
         var port = LoopbackPorts.Next();
         await _scratch.RunAsync($"sed 's/^has_office() .*/has_office() {{ false; }}/' '{Script}' >convert.sh");
@@ -200,7 +200,11 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
                 new ByteArrayContent(Samples.Read("letter.docx")),
                 Cancel
             );
-            using var taken = await client.PutAsync(document, new ByteArrayContent(Samples.Read("photo.jpg")), Cancel);
+            using var accepted = await client.PutAsync(
+                document,
+                new ByteArrayContent(Samples.Read("photo.jpg")),
+                Cancel
+            );
 
             Assert.EndsWith(
                 "pdf, jpeg, png, heic, webp.",
@@ -208,7 +212,7 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
                     (await refused.ShouldBeProblemAsync(HttpStatusCode.UnsupportedMediaType, "file_format"))["detail"],
                 StringComparison.Ordinal
             );
-            Assert.Equal(HttpStatusCode.NoContent, taken.StatusCode);
+            Assert.Equal(HttpStatusCode.NoContent, accepted.StatusCode);
             var printing = (await client.GetFromJsonAsync<JsonNode>("/readyz", Cancel))!["printing"]!;
             Assert.Equal(
                 """["LibreOffice Writer","LibreOffice Calc","LibreOffice Impress"]""",
@@ -253,7 +257,7 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
     /// <summary>
     /// Runs convert.sh with commands in place of the conversion and a three-second limit, and returns its output.
     /// </summary>
-    private Task<string> InBoxAsync(string commands) =>
+    private Task<string> RunInSandboxAsync(string commands) =>
         _scratch.RunAsync(
             $"""
             sed 's/^seconds=45/seconds=3/; s#^    --convert).*#--convert) {commands} ;;#' '{Script}' >convert.sh
@@ -262,14 +266,18 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
         );
 
     private Task<HttpResponseMessage> PutAsync(string pin, byte[] content, string query = "") =>
-        api.Anyone.PutAsync($"/api/print/files/{pin}/document{query}".ToUri(), new ByteArrayContent(content), Cancel);
+        api.Anonymous.PutAsync(
+            $"/api/print/files/{pin}/document{query}".ToUri(),
+            new ByteArrayContent(content),
+            Cancel
+        );
 
     /// <summary>Uploads a file and returns the PDF that a terminal receives.</summary>
     private async Task<byte[]> ConvertAsync(string name, byte[] content, string query = "")
     {
         var pin = await api.RegisterAsync(filename: name);
-        using var answer = await PutAsync(pin, content, query);
-        Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync(Cancel));
+        using var response = await PutAsync(pin, content, query);
+        Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync(Cancel));
         return (await api.FetchAsync(pin)).Content;
     }
 }

@@ -10,10 +10,10 @@ public sealed class ConverterSandboxTests : IDisposable
         perl -e 'for (1..300) { $p = fork // last; $p or sleep(20), exit; $n++ } print "started $n"' >out.pdf
         """;
 
-    private const string Nest = "if unshare -U true; then echo nested; else echo denied; fi >out.pdf";
+    private const string CreateUserNamespace = "if unshare -U true; then echo nested; else echo denied; fi >out.pdf";
 
     /// <summary>Sends a request and prints the response. It keeps the connection open, as the API does.</summary>
-    private const string Ask =
+    private const string SendRequest =
         "echo 'pdf 0 fit color' | socat -t 60 - UNIX-CONNECT:socket,shut-none,retry=300,interval=0.1";
 
     private readonly ScratchFolder _folder = new(Prerequisite.Converter);
@@ -26,9 +26,9 @@ public sealed class ConverterSandboxTests : IDisposable
     [InlineData("listen")]
     public async Task Conversion_ThatStartsHundredsOfProcesses_IsLimited(string mode)
     {
-        var answer = await ConvertAsync(mode, StartProcesses);
+        var response = await ConvertAsync(mode, StartProcesses);
 
-        Assert.InRange(int.Parse(answer.Split("started ")[1], CultureInfo.InvariantCulture), 64, 128);
+        Assert.InRange(int.Parse(response.Split("started ")[1], CultureInfo.InvariantCulture), 64, 128);
     }
 
     [Theory]
@@ -36,7 +36,7 @@ public sealed class ConverterSandboxTests : IDisposable
     [InlineData("box without root")]
     [InlineData("listen")]
     public async Task Conversion_ThatCreatesAUserNamespace_IsDenied(string mode) =>
-        Assert.Equal("7\ndenied", await ConvertAsync(mode, Nest));
+        Assert.Equal("7\ndenied", await ConvertAsync(mode, CreateUserNamespace));
 
     [Fact]
     public async Task Listener_WhenTheServerDisconnects_StopsTheConversionAndTakesTheNext()
@@ -44,15 +44,15 @@ public sealed class ConverterSandboxTests : IDisposable
         // The first conversion only ends when it is killed, and the script's own time limit is out of reach.
         await WriteScriptAsync($"cd {_folder.Folder}; mkdir started && sleep 600; echo next >$work/out.pdf");
 
-        var answer = await ListenAsync(
+        var response = await ListenAsync(
             $$"""
             { echo 'pdf 0 fit color'; until [ -d started ] || [ $SECONDS -gt 60 ]; do sleep 0.1; done; } |
                 socat -u - UNIX-CONNECT:socket,retry=300,interval=0.1
-            {{Ask}}
+            {{SendRequest}}
             """
         );
 
-        Assert.Equal("5\nnext", answer);
+        Assert.Equal("5\nnext", response);
     }
 
     /// <summary>Returns a command prefix that switches to a user that has no other processes.</summary>
@@ -68,7 +68,7 @@ public sealed class ConverterSandboxTests : IDisposable
         await WriteScriptAsync(commands);
         if (mode is "listen")
         {
-            return await ListenAsync(Ask);
+            return await ListenAsync(SendRequest);
         }
 
         var user = mode is "box" ? "" : AsNewUser();

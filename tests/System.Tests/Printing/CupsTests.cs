@@ -27,7 +27,7 @@ public sealed class CupsTests(ConvertingApi api) : IClassFixture<ConvertingApi>,
     {
         Prerequisites.Require(Prerequisite.Cups);
         var printer = await _ipp.NewPrinterAsync();
-        var photo = Samples.PathOf("photo.jpg");
+        var photo = Samples.GetPath("photo.jpg");
         await _scratch.WriteAsync("a.pdf", PdfBuilder.Pages(1));
         await _scratch.RunAsync(
             $"""
@@ -48,17 +48,17 @@ public sealed class CupsTests(ConvertingApi api) : IClassFixture<ConvertingApi>,
         TestContext.Current.TestOutputHelper!.WriteLine(report);
         Assert.DoesNotContain("[FAIL]", report, StringComparison.Ordinal);
         Assert.True(report.Split("[PASS]").Length > atLeast, report);
-        var jobs = await _ipp.JobsAsync(printer);
+        var jobs = await _ipp.ListJobsAsync(printer);
         Assert.NotEmpty(jobs);
         Assert.All(jobs, job => Assert.Null(job!["problem"]));
     }
 
     [Fact]
-    public async Task Cups_WithTheLineOfThePage_PrintsAndKeepsCopiesSidesColourAndPages()
+    public async Task Cups_WithTheDocumentedLpadminCommand_PrintsAndKeepsCopiesSidesColourAndPages()
     {
         Prerequisites.Require(Prerequisite.Cups);
         var printer = await _ipp.NewPrinterAsync();
-        var photos = string.Join(' ', Enumerable.Repeat($"'{Samples.PathOf("photo.jpg")}'", 3));
+        var photos = string.Join(' ', Enumerable.Repeat($"'{Samples.GetPath("photo.jpg")}'", 3));
         await _scratch.RunAsync(
             $$"""
             img2pdf --pagesize A4 -o three.pdf {{photos}}
@@ -78,7 +78,7 @@ public sealed class CupsTests(ConvertingApi api) : IClassFixture<ConvertingApi>,
             """
         );
 
-        var jobs = await _ipp.JobsAsync(printer);
+        var jobs = await _ipp.ListJobsAsync(printer);
         Assert.Equal(2, jobs.Count);
         Assert.EndsWith("Zoé’s essay", (string?)jobs[1]!["name"], StringComparison.Ordinal);
         var colour = await api.FetchAsync((string)jobs[0]!["pin"]!);
@@ -103,7 +103,7 @@ public sealed class CupsTests(ConvertingApi api) : IClassFixture<ConvertingApi>,
     {
         var printer = await _ipp.NewPrinterAsync();
         await _scratch.RunAsync(
-            $"img2pdf --pagesize A4 --auto-orient --border 5mm -o a.pdf '{Samples.PathOf("photo.jpg")}'; "
+            $"img2pdf --pagesize A4 --auto-orient --border 5mm -o a.pdf '{Samples.GetPath("photo.jpg")}'; "
                 + $"gs -q -r300 -sDEVICE={device} -o a.raster a.pdf"
         );
 
@@ -113,7 +113,7 @@ public sealed class CupsTests(ConvertingApi api) : IClassFixture<ConvertingApi>,
             new IppValues(IppTag.MediaType, "document-format", format)
         );
 
-        var (_, pdf) = await api.FetchAsync((string)Assert.Single(await _ipp.JobsAsync(printer))!["pin"]!);
+        var (_, pdf) = await api.FetchAsync((string)Assert.Single(await _ipp.ListJobsAsync(printer))!["pin"]!);
         Assert.InRange(await _scratch.DistanceAsync(pdf, "photo.jpg"), 0, 6);
     }
 }

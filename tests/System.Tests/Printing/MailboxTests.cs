@@ -21,7 +21,7 @@ public sealed class MailboxTests : IAsyncDisposable
     public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
-    public async Task Member_WithAConfirmedAddress_IsAnsweredWithPins_AndOtherSendersAreNot()
+    public async Task Message_FromAConfirmedAddress_GetsAReplyWithPins_AndOtherSendersGetNone()
     {
         Prerequisites.Require(Prerequisite.Converter);
         await _server.StartAsync();
@@ -40,15 +40,15 @@ public sealed class MailboxTests : IAsyncDisposable
             ("photo.jpg", Samples.Read("photo.jpg")),
             ("setup.exe", "MZ"u8.ToArray())
         );
-        var answer = await _server.NextMailAsync();
+        var reply = await _server.NextMailAsync();
 
-        Assert.Equal("""["ann@example.org"]""", answer["to"]!.ToJsonString());
+        Assert.Equal("""["ann@example.org"]""", reply["to"]!.ToJsonString());
         var printer = await _server.GetAsync(page);
         var pins = printer["jobs"]!.AsArray().Select(job => (string?)job!["pin"]).Reverse().ToList();
         Assert.Equal(("ann@example.org", 3), ((string?)printer["mail"]!["from"], pins.Count));
         Assert.Equal(
             $"PIN {pins[0]}: essay.pdf\n\nPIN {pins[1]}: photo.jpg\n\nsetup.exe: This kind of file cannot be printed. Send it as a PDF.",
-            ((string)answer["text"]!).ReplaceLineEndings("\n").Trim()
+            ((string)reply["text"]!).ReplaceLineEndings("\n").Trim()
         );
         Assert.Equal(2, (int)(await _server.GetAsync($"/api/print/files/{pins[0]}"))["pages"]!);
         await Eventually.TrueAsync(async () => await _server.CountAsync(SearchQuery.All) == 4);

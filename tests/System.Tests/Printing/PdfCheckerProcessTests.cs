@@ -6,7 +6,7 @@ namespace Actors.SystemTests.Printing;
 /// <summary>The processes that open uploaded files. A named pipe without a writer blocks such a process forever.</summary>
 public sealed class PdfCheckerProcessTests : IDisposable
 {
-    private static readonly TimeSpan s_allowed = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_timeLimit = TimeSpan.FromSeconds(5);
 
     private readonly ScratchFolder _scratch = new();
 
@@ -15,10 +15,10 @@ public sealed class PdfCheckerProcessTests : IDisposable
     public void Dispose() => _scratch.Dispose();
 
     [Fact]
-    public async Task FilesOfOnePerson_ThatNeverEnd_HoldUpNobodyElses()
+    public async Task CountPages_WhileOneUsersChecksHang_DoesNotBlockOtherUsers()
     {
         // The fake clock never advances, so no check times out.
-        using var checkers = new PdfCheckers(new FakeTimeProvider(), NullLogger<PdfCheckers>.Instance);
+        using var checkers = new PdfCheckerPool(new FakeTimeProvider(), NullLogger<PdfCheckerPool>.Instance);
         using var end = new CancellationTokenSource();
         await _scratch.WriteAsync("good.pdf", PdfBuilder.Pages(3));
         await _scratch.RunAsync("mkfifo {1..20}");
@@ -29,15 +29,15 @@ public sealed class PdfCheckerProcessTests : IDisposable
             .ToList();
 
         var good = checkers.CountPagesAsync(PathOf("good.pdf"), "ada", Cancel);
-        Assert.Equal(new PdfCheck(3), await good.WaitAsync(Poll.Timeout, Cancel));
+        Assert.Equal(new PdfCheckResult(3), await good.WaitAsync(Poll.Timeout, Cancel));
         Assert.DoesNotContain(held, file => file.IsCompleted);
         await end.CancelAsync();
     }
 
     [Fact]
-    public async Task Check_ThatNeverEnds_IsCancelledWhenTheClientLeaves()
+    public async Task Check_ThatHangs_IsCancelledWhenTheClientDisconnects()
     {
-        using var checkers = new PdfCheckers(TimeProvider.System, NullLogger<PdfCheckers>.Instance);
+        using var checkers = new PdfCheckerPool(TimeProvider.System, NullLogger<PdfCheckerPool>.Instance);
         using var leaving = new CancellationTokenSource();
         await _scratch.RunAsync("mkfifo endless");
         var check = checkers.CountPagesAsync(PathOf("endless"), "ada", leaving.Token);
@@ -48,20 +48,20 @@ public sealed class PdfCheckerProcessTests : IDisposable
     }
 
     [Fact]
-    public async Task CountPages_WithoutAnAnswer_SaysNothingOfTheFile()
+    public async Task CountPages_WhenTheCheckerDoesNotRespond_ThrowsTimeout()
     {
         var clock = new FakeTimeProvider();
         using var checker = PdfChecker.Start();
         await _scratch.RunAsync("mkfifo endless");
 
-        var counting = checker.CountPagesAsync(PathOf("endless"), s_allowed, clock, Cancel);
+        var counting = checker.CountPagesAsync(PathOf("endless"), s_timeLimit, clock, Cancel);
         clock.Advance(TimeSpan.FromMinutes(2));
 
         await Assert.ThrowsAsync<TimeoutException>(() => counting);
     }
 
     [Fact]
-    public async Task Checker_IsGivenNoSecretOfTheServer()
+    public async Task Checker_DoesNotInheritSecretEnvironmentVariables()
     {
         const string Secret = "s3cret-of-the-server";
         Environment.SetEnvironmentVariable("ACTORS_TEST_PASSWORD", Secret);
@@ -69,8 +69,8 @@ public sealed class PdfCheckerProcessTests : IDisposable
         Environment.SetEnvironmentVariable("ACTORS_TEST_PASSWORD", null);
         await _scratch.WriteAsync("good.pdf", PdfBuilder.Pages(1));
         Assert.Equal(
-            new PdfCheck(1),
-            await checker.CountPagesAsync(PathOf("good.pdf"), s_allowed, new FakeTimeProvider(), Cancel)
+            new PdfCheckResult(1),
+            await checker.CountPagesAsync(PathOf("good.pdf"), s_timeLimit, new FakeTimeProvider(), Cancel)
         );
 
         // The checkers of other tests are listed too, and may end at any moment.

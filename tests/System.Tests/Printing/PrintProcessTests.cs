@@ -8,16 +8,19 @@ public sealed class PrintProcessTests(KilledApi api) : IClassFixture<KilledApi>
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Upload_KilledRightAfter_IsThere()
+    public async Task Upload_JustBeforeTheKill_IsStored()
     {
-        using var answer = await api.Anyone.GetAsync($"/print/file/{api.UploadedPin}".ToUri(), Cancel);
+        using var response = await api.Anonymous.GetAsync($"/print/file/{api.UploadedPin}".ToUri(), Cancel);
 
-        var name = (string)(await answer.ReadJsonAsync())["filename"]!;
-        Assert.Equal(PdfBuilder.Pages(2), await api.Anyone.GetByteArrayAsync($"/print/static/{name}".ToUri(), Cancel));
+        var name = (string)(await response.ReadJsonAsync())["filename"]!;
+        Assert.Equal(
+            PdfBuilder.Pages(2),
+            await api.Anonymous.GetByteArrayAsync($"/print/static/{name}".ToUri(), Cancel)
+        );
     }
 
     [Fact]
-    public async Task Job_NotFetchedBeforeTheKill_ComesAgain()
+    public async Task Job_NotFetchedBeforeTheKill_IsRedelivered()
     {
         await using var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, api.UnfetchedTerminal, Cancel);
 
@@ -27,7 +30,7 @@ public sealed class PrintProcessTests(KilledApi api) : IClassFixture<KilledApi>
     }
 
     [Fact]
-    public async Task Kiosk_AfterTheKill_GetsWhatWasNotAcknowledgedAndNothingElse()
+    public async Task Kiosk_AfterTheKill_ReceivesOnlyUnacknowledgedJobs()
     {
         var (token, taken, left) = api.Kiosk;
 
@@ -48,7 +51,7 @@ public sealed class PrintProcessTests(KilledApi api) : IClassFixture<KilledApi>
         using var one = await api.TypePinAsync(token, await api.NewFileAsync(pages: 1, number: number));
         using var more = await api.TypePinAsync(token, await api.NewFileAsync(pages: 1, number: number));
 
-        await PrintApi.IsErrorAsync(again, HttpStatusCode.Forbidden, "5 sheets a month are allowed");
+        await PrintApi.AssertErrorAsync(again, HttpStatusCode.Forbidden, "5 sheets a month are allowed");
         Assert.Equal(HttpStatusCode.OK, one.StatusCode);
         Assert.Equal(HttpStatusCode.Forbidden, more.StatusCode);
     }
@@ -77,7 +80,7 @@ public sealed class PrintProcessTests(KilledApi api) : IClassFixture<KilledApi>
     }
 
     [Fact]
-    public async Task ContentThatContainsItself_IsAnsweredAndTheLogStaysQuiet()
+    public async Task Upload_WithSelfReferencingContent_SucceedsWithoutFloodingTheLog()
     {
         var before = api.Process.Output.Length;
 

@@ -33,7 +33,7 @@ internal sealed class ScratchFolder : IDisposable
         return double.Parse(
             await RunAsync(
                 "pdftoppm -r 16 -singlefile made.pdf made; "
-                    + $"vips subtract made.ppm '{Samples.PathOf($"expected/{expected}.png")}' a.v; "
+                    + $"vips subtract made.ppm '{Samples.GetPath($"expected/{expected}.png")}' a.v; "
                     + "vips abs a.v b.v; vips avg b.v"
             ),
             CultureInfo.InvariantCulture

@@ -23,7 +23,7 @@ public sealed class TcpRelayTests : IDisposable
     }
 
     [Fact]
-    public async Task Relay_Whole_PassesBothWaysAndTheEnd()
+    public async Task Relay_WithoutAFault_ForwardsDataAndShutdownBothWays()
     {
         var (client, server) = await ConnectAsync();
 
@@ -38,7 +38,7 @@ public sealed class TcpRelayTests : IDisposable
     }
 
     [Fact]
-    public async Task Cut_ThenHealed_HoldsBackAndLosesNothing()
+    public async Task Cut_ThenHealed_DelaysDataAndLosesNothing()
     {
         var (client, server) = await ConnectAsync();
 
@@ -47,7 +47,7 @@ public sealed class TcpRelayTests : IDisposable
         var received = ReceiveAsync(server);
         var late = new Socket(SocketType.Stream, ProtocolType.Tcp);
         await late.ConnectAsync(_relay.Endpoint, Cancel);
-        await AllowTimeToPassOnAsync();
+        await AllowTimeToForwardAsync();
         Assert.False(_server.Pending());
         Assert.False(received.IsCompleted);
 
@@ -57,7 +57,7 @@ public sealed class TcpRelayTests : IDisposable
     }
 
     [Fact]
-    public async Task Cut_OfAnotherProcess_PassesOurs()
+    public async Task Cut_ForAnotherProcess_StillForwardsForThisProcess()
     {
         _relay.Cut(1);
         var (client, server) = await ConnectAsync();
@@ -66,20 +66,20 @@ public sealed class TcpRelayTests : IDisposable
     }
 
     [Fact]
-    public async Task Cut_OfThisProcess_PassesNothing()
+    public async Task Cut_ForThisProcess_ForwardsNothing()
     {
         var (client, server) = await ConnectAsync();
         _relay.Cut(Environment.ProcessId);
         await client.SendAsync(new byte[] { 1 }, Cancel);
         var received = ReceiveAsync(server);
-        await AllowTimeToPassOnAsync();
+        await AllowTimeToForwardAsync();
         Assert.False(received.IsCompleted);
         _relay.Heal();
         Assert.Equal(1, await received);
     }
 
     [Fact]
-    public async Task Refuse_AConnection_EndsItAndNewOnes()
+    public async Task Refuse_WithAnOpenConnection_ResetsItAndNewConnections()
     {
         var (client, server) = await ConnectAsync();
 
@@ -91,7 +91,7 @@ public sealed class TcpRelayTests : IDisposable
     }
 
     /// <summary>Sends bytes through a second relay, which takes longer than a leaking relay would need for one byte.</summary>
-    private static async Task AllowTimeToPassOnAsync()
+    private static async Task AllowTimeToForwardAsync()
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();

@@ -44,7 +44,7 @@ public sealed class GpgBackupTests : IDisposable
     )]
     // A session key packet that names cipher 0 ("plaintext"), then a protected data packet with an unencrypted message.
     [InlineData(@"printf '\x8c\x04\x04\x00\x00\x08\xd2\xff\x00\x20\x00\x00\x01'; $gpg --store -z 0 plain")]
-    public async Task Restore_WithAPassphraseOfWhatItDoesNotAuthenticate_LeavesNothing(string command)
+    public async Task Restore_WithAPassphraseAndAnUnauthenticatedBackup_FailsAndWritesNothing(string command)
     {
         await File.WriteAllBytesAsync(Path.Combine(_folder.Path, "plain"), await BackupSample.CreateAsync(), Cancel);
         await new Shell(_folder.Path).RunAsync($"gpg='{Gpg}'; ({command}) >forged 2>/dev/null", Cancel);

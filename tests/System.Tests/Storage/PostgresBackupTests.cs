@@ -21,17 +21,17 @@ public sealed class PostgresBackupTests : BackupConformance
         var shared = await CreateAsync();
         var last = CreateSqlite();
         await using var serving = first.Open();
-        await BackupSample.FillAsync(serving, Rows.Next());
+        await BackupSample.FillAsync(serving, Rows.Create());
 
         await shared.RestoreAsync(await first.BackUpAsync());
         await last.RestoreAsync(await shared.BackUpAsync());
 
-        Assert.Contains(RowsOf(first), row => row.StartsWith("permit_alert ", StringComparison.Ordinal));
-        Assert.Equal(RowsOf(first), RowsOf(last));
+        Assert.Contains(ReadRows(first), row => row.StartsWith("permit_alert ", StringComparison.Ordinal));
+        Assert.Equal(ReadRows(first), ReadRows(last));
     }
 
     [Fact]
-    public async Task Restore_ThatPostgresChanges_IsNoticed_AndKeepsWhatWasThere()
+    public async Task Restore_WhenATriggerAltersRows_FailsAndKeepsTheExistingData()
     {
         var backup = await BackupSample.CreateAsync();
         var target = await CreateAsync();
@@ -50,9 +50,11 @@ public sealed class PostgresBackupTests : BackupConformance
                 );
         }
 
-        var problem = await Assert.ThrowsAsync<InvalidDataException>(() => target.RestoreAsync(backup, replace: true));
+        var exception = await Assert.ThrowsAsync<InvalidDataException>(() =>
+            target.RestoreAsync(backup, replace: true)
+        );
 
-        Assert.Contains("tally_event differs", problem.Message, StringComparison.Ordinal);
+        Assert.Contains("tally_event differs", exception.Message, StringComparison.Ordinal);
         await using var after = target.Open();
         Assert.Equal([1], await after.GetRequiredService<SettingStore>().ReadAsync("other", Cancel));
     }
@@ -63,13 +65,13 @@ public sealed class PostgresBackupTests : BackupConformance
         return CreateSqlite() with { Database = await server.CreateDatabaseAsync() };
     }
 
-    private static List<string> RowsOf(Installation installation)
+    private static List<string> ReadRows(Installation installation)
     {
         using var connection = installation.ConnectToSqlite();
         return
         [
             .. TableCopy
-                .NamesIn(connection)
+                .GetTableNames(connection)
                 .SelectMany(table =>
                     connection
                         .Query($"SELECT * FROM {table}")

@@ -6,7 +6,7 @@ namespace Actors.SystemTests.Storage;
 /// <summary>An empty database on the shared server. Databases are reused, because migrating one takes longer than most tests.</summary>
 public sealed class PostgresHarness : IStorageHarness
 {
-    private const string Empty = """
+    private const string ClearTablesSql = """
         DO $$
         DECLARE t text;
         BEGIN
@@ -33,7 +33,7 @@ public sealed class PostgresHarness : IStorageHarness
     public PostgresHarness()
     {
         _services = Open();
-        using var empty = _services.GetRequiredService<PostgresDatabase>().Grains.CreateCommand(Empty);
+        using var empty = _services.GetRequiredService<PostgresDatabase>().Grains.CreateCommand(ClearTablesSql);
         empty.ExecuteNonQuery();
     }
 
@@ -42,7 +42,7 @@ public sealed class PostgresHarness : IStorageHarness
     public T Service<T>()
         where T : notnull => _services.GetRequiredService<T>();
 
-    public T Another<T>()
+    public T ServiceInAnotherProcess<T>()
         where T : notnull => (_other ??= Open()).GetRequiredService<T>();
 
     public void Restart()

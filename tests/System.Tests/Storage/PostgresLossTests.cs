@@ -10,7 +10,7 @@ namespace Actors.SystemTests.Storage;
 /// </summary>
 public sealed class PostgresLossTests : IDisposable
 {
-    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan s_retryDelay = TimeSpan.FromMilliseconds(10);
 
     private readonly TemporaryFolder _folder = new();
 
@@ -52,23 +52,23 @@ public sealed class PostgresLossTests : IDisposable
         {
             while (!stop.IsCancellationRequested)
             {
-                var row = Rows.Next();
+                var row = Rows.Create();
                 try
                 {
                     Assert.NotNull(await log.AppendAsync(row));
                     acknowledged.Add(row.Scan.EventId);
                 }
-                catch (IOException failure)
+                catch (IOException exception)
                 {
-                    failed.Add(failure);
-                    await Task.Delay(s_pause, TimeProvider.System, Cancel);
+                    failed.Add(exception);
+                    await Task.Delay(s_retryDelay, TimeProvider.System, Cancel);
                 }
             }
         }
     }
 
     [Fact]
-    public async Task Append_WhileAnotherTransactionHoldsTheLog_FailsAndSaysWhy()
+    public async Task Append_WhileAnotherTransactionLocksTheLog_FailsWithTheReason()
     {
         var database = await NewAsync();
         await using var storage = Open(database);
@@ -78,22 +78,22 @@ public sealed class PostgresLossTests : IDisposable
         await using var transaction = await other.BeginTransactionAsync(Cancel);
         await ExecuteAsync(other, "UPDATE log_head SET place = place");
 
-        var failure = await Assert.ThrowsAsync<IOException>(() => log.AppendAsync(Rows.Next()));
+        var exception = await Assert.ThrowsAsync<IOException>(() => log.AppendAsync(Rows.Create()));
 
-        Assert.Contains("another transaction", failure.Message, StringComparison.Ordinal);
+        Assert.Contains("another transaction", exception.Message, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Write_ToADatabaseRestoredFromABackup_IsRefused()
+    public async Task Write_ToADatabaseRestoredFromABackup_IsRejected()
     {
         await using var server = await PostgresServer.StartAsync();
         await using var storage = Open(await server.CreateDatabaseAsync());
         var log = storage.GetRequiredService<ITallyLog>();
-        await log.AppendAsync(Rows.Next());
+        await log.AppendAsync(Rows.Create());
         await server.StopAsync();
         await server.BackUpAsync();
         await server.StartAgainAsync();
-        await AppendWhenBackAsync(log);
+        await AppendWithRetriesAsync(log);
         await server.StopAsync();
         await server.RestoreAsync();
         await server.StartAgainAsync();
@@ -106,12 +106,12 @@ public sealed class PostgresLossTests : IDisposable
     [InlineData("UPDATE storage_generation SET id = gen_random_uuid()", "another database")]
     [InlineData("UPDATE storage_generation SET counter = 0", "generation is 0")]
     [InlineData("DELETE FROM storage_generation", "empty")]
-    public async Task Write_ToADatabaseThatIsNotWhatItWas_IsRefused(string change, string expected)
+    public async Task Write_AfterTheStorageGenerationChanged_IsRejected(string change, string expected)
     {
         var database = await NewAsync();
         await using var storage = Open(database);
         var log = storage.GetRequiredService<ITallyLog>();
-        await log.AppendAsync(Rows.Next());
+        await log.AppendAsync(Rows.Create());
         await using (var other = new NpgsqlConnection(database + ";Pooling=false"))
         {
             await other.OpenAsync(Cancel);
@@ -131,20 +131,20 @@ public sealed class PostgresLossTests : IDisposable
     /// </summary>
     private static async Task<DatabaseRestoredException> UntilRefusedAsync(ITallyLog log)
     {
-        Exception? failure = null;
+        Exception? exception = null;
         await Poll.UntilAsync(IsRefusedAsync, Cancel);
-        return Assert.IsType<DatabaseRestoredException>(failure);
+        return Assert.IsType<DatabaseRestoredException>(exception);
 
         async Task<bool> IsRefusedAsync()
         {
-            failure = await Record.ExceptionAsync(() => log.AppendAsync(Rows.Next()));
-            return failure is DatabaseRestoredException or not (null or IOException);
+            exception = await Record.ExceptionAsync(() => log.AppendAsync(Rows.Create()));
+            return exception is DatabaseRestoredException or not (null or IOException);
         }
     }
 
-    private static Task AppendWhenBackAsync(ITallyLog log)
+    private static Task AppendWithRetriesAsync(ITallyLog log)
     {
-        var row = Rows.Next();
+        var row = Rows.Create();
         return Poll.UntilAsync(TryAppendAsync, Cancel);
 
         async Task<bool> TryAppendAsync()

@@ -5,7 +5,7 @@ namespace Actors.SystemTests.Storage;
 public sealed class PostgresSchemaTests
 {
     [Fact]
-    public async Task Open_ByTenAtOnceOnAnEmptyDatabase_MakesOneSchema()
+    public async Task Open_TenTimesConcurrentlyOnAnEmptyDatabase_CreatesOneSchema()
     {
         var server = await PostgresServer.SharedAsync();
         // Use a long connect timeout, so that a busy machine does not fail the test.
@@ -40,9 +40,9 @@ public sealed class PostgresSchemaTests
     }
 
     [Fact]
-    public async Task Open_OfANewerDatabase_IsRefused()
+    public async Task Open_WithANewerSchema_Throws()
     {
-        var options = await NewAsync();
+        var options = await CreateOptionsAsync();
         using (var source = PostgresSetup.Open(options))
         {
             Execute(source, "INSERT INTO schemaversions (scriptname, applied) VALUES ('999-later.sql', now())");
@@ -58,47 +58,50 @@ public sealed class PostgresSchemaTests
     [Theory]
     [InlineData("SET synchronous_commit = off", "synchronous_commit is off")]
     [InlineData("SET default_transaction_read_only = on", "read-only")]
-    public async Task Open_WithASettingThatBreaksPromises_IsRefused(string setting, string expected)
+    public async Task Open_WithANonDurableOrReadOnlySetting_Throws(string setting, string expected)
     {
         var server = await PostgresServer.SharedAsync();
         var connection = await server.CreateDatabaseAsync();
         var database = new NpgsqlConnectionStringBuilder(connection).Database!;
         await server.ExecuteAsync($"ALTER DATABASE {database} {setting}");
 
-        var problem = Assert.ThrowsAny<Exception>(() =>
+        var exception = Assert.ThrowsAny<Exception>(() =>
             PostgresSetup.Open(new PostgresOptions { ConnectionString = connection })
         );
 
-        Assert.Contains(expected, problem.Message, StringComparison.Ordinal);
+        Assert.Contains(expected, exception.Message, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Open_OfADatabaseOfAnotherEncoding_IsRefused()
+    public async Task Open_WithANonUtf8Database_Throws()
     {
         var server = await PostgresServer.SharedAsync();
         await server.ExecuteAsync("CREATE DATABASE latin ENCODING 'LATIN1' TEMPLATE template0");
 
-        var problem = Assert.Throws<InvalidDataException>(() =>
+        var exception = Assert.Throws<InvalidDataException>(() =>
             PostgresSetup.Open(new PostgresOptions { ConnectionString = server.ConnectionString("latin") })
         );
 
-        Assert.Contains("LATIN1", problem.Message, StringComparison.Ordinal);
+        Assert.Contains("LATIN1", exception.Message, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Open_BeforeTheServerIsThere_WaitsForIt()
+    public async Task Open_WhileTheDatabaseIsDown_WaitsForIt()
     {
         await using var late = await PostgresServer.StartAsync();
         var options = new PostgresOptions
         {
             ConnectionString = await late.CreateDatabaseAsync(),
-            StartPatience = TimeSpan.FromMinutes(4),
+            StartupTimeout = TimeSpan.FromMinutes(4),
         };
         await late.StopAsync();
-        var waits = new FirstLine();
-        var opening = Task.Run(() => PostgresSetup.Open(options, logger: waits), TestContext.Current.CancellationToken);
+        var startupLogger = new FirstEntryLogger();
+        var opening = Task.Run(
+            () => PostgresSetup.Open(options, logger: startupLogger),
+            TestContext.Current.CancellationToken
+        );
 
-        await waits.Written.WaitAsync(Poll.Timeout, TimeProvider.System, TestContext.Current.CancellationToken);
+        await startupLogger.Written.WaitAsync(Poll.Timeout, TimeProvider.System, TestContext.Current.CancellationToken);
         await late.StartAgainAsync();
 
         using var source = await opening;
@@ -108,13 +111,13 @@ public sealed class PostgresSchemaTests
     [Theory]
     [InlineData("Username=nobody")]
     [InlineData("Database=nowhere")]
-    public async Task Open_RefusedByTheServer_DoesNotWait(string wrong)
+    public async Task Open_WithAnUnknownUserOrDatabase_FailsWithoutRetrying(string wrong)
     {
         var server = await PostgresServer.SharedAsync();
         var options = new PostgresOptions
         {
             ConnectionString = $"{server.ConnectionString("postgres")};{wrong}",
-            StartPatience = TimeSpan.FromDays(1),
+            StartupTimeout = TimeSpan.FromDays(1),
             ConnectTimeoutSeconds = 60,
         };
 
@@ -122,9 +125,9 @@ public sealed class PostgresSchemaTests
     }
 
     [Fact]
-    public async Task Open_OfADatabaseOfTheOldKind_IsRefusedAndLeftAsItIs()
+    public async Task Open_WithALegacySchema_ThrowsAndChangesNothing()
     {
-        var options = await NewAsync();
+        var options = await CreateOptionsAsync();
         await using var before = NpgsqlDataSource.Create(options.ConnectionString);
         Execute(before, "CREATE TABLE storage_version (number integer)");
 
@@ -137,7 +140,7 @@ public sealed class PostgresSchemaTests
         Assert.Equal(1, Scalar<long>(before, "SELECT count(*) FROM pg_tables WHERE schemaname = 'public'"));
     }
 
-    private static async Task<PostgresOptions> NewAsync() =>
+    private static async Task<PostgresOptions> CreateOptionsAsync() =>
         new()
         {
             ConnectionString = await (await PostgresServer.SharedAsync()).CreateDatabaseAsync(),

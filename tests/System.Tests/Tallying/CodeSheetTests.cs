@@ -40,24 +40,24 @@ public sealed class CodeSheetTests(TallyApi api) : IClassFixture<TallyApi>, IAsy
                 + string.Join(
                     '\n',
                     Enumerable
-                        .Range(0, LabelFormat.Named(format).PerSheet)
+                        .Range(0, LabelFormat.GetByName(format).PerSheet)
                         .Select(i => $"{names[i % 4]};{i};Tarif réduit")
                 )
         );
 
         var scanned = await (await PrintAsync($"format={format}")).ScanAsync($"codes-{format}");
 
-        Assert.Equal(LabelFormat.Named(format).PerSheet, scanned.Length);
+        Assert.Equal(LabelFormat.GetByName(format).PerSheet, scanned.Length);
         Assert.Equal((await PeopleAsync()).Select(person => person.QrText).ToHashSet(), scanned.ToHashSet());
     }
 
     [Fact]
-    public async Task PrintCodes_HasNamesAndShortCodesInOrder_WithoutTheRevoked()
+    public async Task PrintCodes_WithARevokedCertificate_ListsTheOtherNamesAndShortCodesInOrder()
     {
         await ImportAsync("Name\nПётр Чайковский\nZoé Dvořák\nÉlise Nguyễn\nBob");
         var people = await PeopleAsync();
         await _campaign.RevokeAsync($"{people[0].Id}");
-        var zoe = $"The fair Zoé Dvořák {(await _campaign.LinksAsync($"{people[1].Id}")).Code} ";
+        var zoe = $"The fair Zoé Dvořák {(await _campaign.GetLinksAsync($"{people[1].Id}")).Code} ";
 
         Assert.Equal(
             [$"The fair Élise Nguyen {people[2].Code} ", $"{zoe}The fair Пётр Чайковский {people[3].Code} "],
@@ -70,9 +70,9 @@ public sealed class CodeSheetTests(TallyApi api) : IClassFixture<TallyApi>, IAsy
 
     private async Task ImportAsync(string csv)
     {
-        using var file = Answers.Encode(csv, "text/csv", "utf-8");
-        using var answer = await _campaign.Staff.PostAsync(Route("import"), file, Stop);
-        answer.EnsureSuccessStatusCode();
+        using var file = HttpTestExtensions.Encode(csv, "text/csv", "utf-8");
+        using var response = await _campaign.Staff.PostAsync(Route("import"), file, Stop);
+        response.EnsureSuccessStatusCode();
     }
 
     private async Task<Holder[]> PeopleAsync()

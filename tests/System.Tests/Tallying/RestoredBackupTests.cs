@@ -8,7 +8,7 @@ public sealed class RestoredBackupTests
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Sync_WithACursorOfAfterTheBackup_GetsEveryEvent()
+    public async Task Sync_WithACursorNewerThanTheBackup_ReturnsEveryEvent()
     {
         await using var server = await ApiProcess.StartAsync(Cancel);
         using var client = server.CreateClient();
@@ -43,8 +43,12 @@ public sealed class RestoredBackupTests
 
     private static async Task<(string Reader, string[] Certificates)> PrepareAsync(HttpClient client)
     {
-        using var made = await client.PutAsJsonAsync("/api/campaigns/fair".ToUri(), new { name = "The fair" }, Cancel);
-        made.EnsureSuccessStatusCode();
+        using var created = await client.PutAsJsonAsync(
+            "/api/campaigns/fair".ToUri(),
+            new { name = "The fair" },
+            Cancel
+        );
+        created.EnsureSuccessStatusCode();
         var certificates = new string[3];
         for (var i = 0; i < certificates.Length; i++)
         {
@@ -53,7 +57,7 @@ public sealed class RestoredBackupTests
                 new { data = new { name = "Ada" } },
                 Cancel
             );
-            certificates[i] = (string)(await TallyCampaign.DataAsync(certificate))["uuid"]!;
+            certificates[i] = (string)(await TallyCampaign.ReadDataAsync(certificate))["uuid"]!;
         }
 
         using var reader = await client.PostAsJsonAsync(
@@ -61,29 +65,29 @@ public sealed class RestoredBackupTests
             new { name = "Gate", enable_tallying = true },
             Cancel
         );
-        return ((string)(await TallyCampaign.DataAsync(reader))["uuid"]!, certificates);
+        return ((string)(await TallyCampaign.ReadDataAsync(reader))["uuid"]!, certificates);
     }
 
     private static async Task<string> ScanAsync(HttpClient client, string reader, string certificate)
     {
         var id = Guid.NewGuid().ToString();
-        using var answer = await client.PostAsJsonAsync(
+        using var response = await client.PostAsJsonAsync(
             $"/pointage/?uuid={reader}".ToUri(),
             new { events = new[] { TallyCampaign.Scan(certificate, id) } },
             Cancel
         );
-        Assert.Equal("first", (string?)(await TallyCampaign.DataAsync(answer))["outcomes"]![id]!["outcome"]);
+        Assert.Equal("first", (string?)(await TallyCampaign.ReadDataAsync(response))["outcomes"]![id]!["outcome"]);
         return id;
     }
 
     private static async Task<JsonNode> SyncAsync(HttpClient client, string reader, object since)
     {
-        using var answer = await client.PostAsJsonAsync(
+        using var response = await client.PostAsJsonAsync(
             $"/pointage/?uuid={reader}".ToUri(),
             new { events = Array.Empty<object>(), since },
             Cancel
         );
-        return await TallyCampaign.DataAsync(answer);
+        return await TallyCampaign.ReadDataAsync(response);
     }
 
     private static Task<string> RunAsync(ApiProcess server, string command) =>

@@ -95,7 +95,7 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Log_AtItsMostTalkative_HasNothingThatOpensSomething()
+    public async Task Log_AtDebugLevel_ContainsNoSecrets()
     {
         await using var server = await ApiProcess.StartAsync(
             Stop,
@@ -109,11 +109,11 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
             "true"
         );
         using var client = server.CreateClient();
-        foreach (var route in Routes.Of(api).Where(route => !s_exceptions.Contains(route.Pattern)))
+        foreach (var route in Routes.GetAll(api).Where(route => !s_exceptions.Contains(route.Pattern)))
         {
             using var request = new HttpRequestMessage(new HttpMethod(route.Method), route.Fill(ValueOf));
             request.Content = route.Method is "GET" ? null : new StringContent("{}", Encoding.UTF8, "application/json");
-            using var answer = await client.SendAsync(request, Stop);
+            using var response = await client.SendAsync(request, Stop);
         }
 
         using var last = await client.GetAsync("/nothing/the-last-line".ToUri(), Stop);

@@ -8,7 +8,7 @@ public sealed class TraceExportTests
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Scans_ThatShareCommits_EachHaveATraceToTheStatement_WithoutKeys()
+    public async Task Scans_ThatShareACommit_EachHaveATraceDownToTheSqlStatement_WithoutSecrets()
     {
         await using var collector = await TraceCollector.StartAsync();
         var metrics = $"127.0.0.1:{LoopbackPorts.Next()}";
@@ -74,8 +74,8 @@ public sealed class TraceExportTests
             )
         );
         // The statement that writes the batch's audit record joins the trace from outside, beyond the limit.
-        var mostChildren = collector.Spans.CountBy(span => span.Parent).Max(children => children.Value);
-        Assert.InRange(mostChildren, RequestSampler.MaxChildren, RequestSampler.MaxChildren + 1);
+        var maxChildren = collector.Spans.CountBy(span => span.Parent).Max(children => children.Value);
+        Assert.InRange(maxChildren, RequestSampler.MaxChildren, RequestSampler.MaxChildren + 1);
         Assert.All(collector.Spans.Where(span => span.Parent is ""), root =>
             Assert.Matches("^(GET$|PUT /|POST /)", root.Name)
         );

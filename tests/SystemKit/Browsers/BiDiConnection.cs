@@ -7,10 +7,10 @@ internal sealed class BiDiConnection : IAsyncDisposable
 {
     private const int BufferBytes = 64 << 10;
     private readonly ClientWebSocket _socket = new();
-    private readonly ConcurrentDictionary<int, TaskCompletionSource<JsonNode>> _asked = new();
-    private readonly SemaphoreSlim _turn = new(1, 1);
+    private readonly ConcurrentDictionary<int, TaskCompletionSource<JsonNode>> _pendingCommands = new();
+    private readonly SemaphoreSlim _sendLock = new(1, 1);
     private Task _listening = Task.CompletedTask;
-    private int _number;
+    private int _lastCommandId;
 
     private BiDiConnection() { }
 
@@ -24,30 +24,30 @@ internal sealed class BiDiConnection : IAsyncDisposable
 
     /// <summary>Sends a command and returns its result.</summary>
     /// <exception cref="InvalidOperationException">The browser returned an error or disconnected.</exception>
-    public async Task<JsonNode> AskAsync(string method, JsonObject parameters)
+    public async Task<JsonNode> SendCommandAsync(string method, JsonObject parameters)
     {
-        var number = Interlocked.Increment(ref _number);
-        var answer = new TaskCompletionSource<JsonNode>(TaskCreationOptions.RunContinuationsAsynchronously);
-        _asked[number] = answer;
+        var commandId = Interlocked.Increment(ref _lastCommandId);
+        var response = new TaskCompletionSource<JsonNode>(TaskCreationOptions.RunContinuationsAsynchronously);
+        _pendingCommands[commandId] = response;
         var text = JsonSerializer.SerializeToUtf8Bytes(
             new JsonObject
             {
-                ["id"] = number,
+                ["id"] = commandId,
                 ["method"] = method,
                 ["params"] = parameters,
             }
         );
-        await _turn.WaitAsync();
+        await _sendLock.WaitAsync();
         try
         {
             await _socket.SendAsync(text, WebSocketMessageType.Text, endOfMessage: true, CancellationToken.None);
         }
         finally
         {
-            _turn.Release();
+            _sendLock.Release();
         }
 
-        return await answer.Task;
+        return await response.Task;
     }
 
     public async ValueTask DisposeAsync()
@@ -55,7 +55,7 @@ internal sealed class BiDiConnection : IAsyncDisposable
         _socket.Abort();
         await _listening;
         _socket.Dispose();
-        _turn.Dispose();
+        _sendLock.Dispose();
     }
 
     private async Task ListenAsync()
@@ -72,37 +72,37 @@ internal sealed class BiDiConnection : IAsyncDisposable
                 await message.WriteAsync(buffer.AsMemory(0, received.Count));
                 if (received.EndOfMessage)
                 {
-                    Take(JsonNode.Parse(message.GetBuffer().AsSpan(0, (int)message.Length))!);
+                    HandleMessage(JsonNode.Parse(message.GetBuffer().AsSpan(0, (int)message.Length))!);
                     message.SetLength(0);
                 }
             }
         }
-        catch (Exception gone)
-            when (gone is WebSocketException or OperationCanceledException or ObjectDisposedException)
+        catch (Exception exception)
+            when (exception is WebSocketException or OperationCanceledException or ObjectDisposedException)
         {
             // The browser was closed.
         }
 
-        foreach (var waiting in _asked.Values)
+        foreach (var waiting in _pendingCommands.Values)
         {
             waiting.TrySetException(new InvalidOperationException("The browser has disconnected."));
         }
     }
 
-    private void Take(JsonNode message)
+    private void HandleMessage(JsonNode message)
     {
-        if ((int?)message["id"] is not { } number || !_asked.TryRemove(number, out var asked))
+        if ((int?)message["id"] is not { } commandId || !_pendingCommands.TryRemove(commandId, out var pending))
         {
             return;
         }
 
         if ((string?)message["type"] == "error")
         {
-            asked.SetException(new InvalidOperationException($"{message["error"]}: {message["message"]}"));
+            pending.SetException(new InvalidOperationException($"{message["error"]}: {message["message"]}"));
         }
         else
         {
-            asked.SetResult(message["result"]!);
+            pending.SetResult(message["result"]!);
         }
     }
 }

@@ -21,7 +21,7 @@ public sealed class Desk : IAsyncDisposable
     public ILocator Notice => Page.Locator("#notice");
 
     /// <summary>The open dialog or, if there is none, the page's main content.</summary>
-    private ILocator Front => Page.Locator("dialog[open], main:not(:has(dialog))");
+    private ILocator ActiveArea => Page.Locator("dialog[open], main:not(:has(dialog))");
 
     /// <summary>Opens a page of the console.</summary>
     /// <param name="token">The API key to sign in with, or null to stay signed out.</param>
@@ -41,7 +41,7 @@ public sealed class Desk : IAsyncDisposable
                 ViewportSize = new() { Width = 1280, Height = 800 },
             }
         );
-        context.SetDefaultTimeout(Phone.PatienceMs);
+        context.SetDefaultTimeout(Phone.TimeoutMs);
         if (token is not null)
         {
             await context.APIRequest.PostAsync(
@@ -57,7 +57,7 @@ public sealed class Desk : IAsyncDisposable
     }
 
     public ILocator Field(string label) =>
-        Front.GetByLabel(label, new() { Exact = true }).And(Page.Locator("input, select, textarea"));
+        ActiveArea.GetByLabel(label, new() { Exact = true }).And(Page.Locator("input, select, textarea"));
 
     /// <summary>Locates the table rows that contain a text.</summary>
     public ILocator Row(string text = "") => Main.Locator("tbody tr").Filter(new() { HasText = text });
@@ -67,9 +67,9 @@ public sealed class Desk : IAsyncDisposable
 
     /// <summary>Clicks the button or link with exactly this text.</summary>
     public Task ClickAsync(string words, ILocator? within = null) =>
-        (within ?? Front)
+        (within ?? ActiveArea)
             .GetByRole(AriaRole.Button, new() { Name = words, Exact = true })
-            .Or((within ?? Front).GetByRole(AriaRole.Link, new() { Name = words, Exact = true }))
+            .Or((within ?? ActiveArea).GetByRole(AriaRole.Link, new() { Name = words, Exact = true }))
             .ClickAsync();
 
     /// <summary>Follows a link in the menu.</summary>

@@ -41,8 +41,8 @@ public sealed partial class Firefox : IAsyncDisposable
         user_pref("permissions.default.camera", 1);
         """;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan s_waitTimeout = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(50);
 
     private readonly string _profile = Directory.CreateTempSubdirectory("actors-firefox-").FullName;
     private readonly Process _process;
@@ -105,7 +105,7 @@ public sealed partial class Firefox : IAsyncDisposable
             new Firefox(await host.WrapAsync(ProgramPath), port, CameraSettings),
             CancellationToken.None
         );
-        await firefox._connection.AskAsync(
+        await firefox._connection.SendCommandAsync(
             "browsingContext.setViewport",
             new JsonObject
             {
@@ -130,12 +130,17 @@ public sealed partial class Firefox : IAsyncDisposable
             };
             firefox._process.BeginErrorReadLine();
             firefox._connection = await BiDiConnection.OpenAsync(
-                new Uri(await address.Task.WaitAsync(Patience, cancellationToken) + "/session"),
+                new Uri(await address.Task.WaitAsync(s_waitTimeout, cancellationToken) + "/session"),
                 cancellationToken
             );
-            await firefox._connection.AskAsync("session.new", new JsonObject { ["capabilities"] = new JsonObject() });
+            await firefox._connection.SendCommandAsync(
+                "session.new",
+                new JsonObject { ["capabilities"] = new JsonObject() }
+            );
             firefox._page = (string)
-                (await firefox._connection.AskAsync("browsingContext.getTree", []))["contexts"]![0]!["context"]!;
+                (await firefox._connection.SendCommandAsync("browsingContext.getTree", []))["contexts"]![0]![
+                    "context"
+                ]!;
             return firefox;
         }
         catch
@@ -147,7 +152,7 @@ public sealed partial class Firefox : IAsyncDisposable
 
     /// <summary>Grants an origin permission to show notifications.</summary>
     public Task AllowNotificationsAsync(string origin) =>
-        _connection.AskAsync(
+        _connection.SendCommandAsync(
             "permissions.setPermission",
             new JsonObject
             {
@@ -159,7 +164,7 @@ public sealed partial class Firefox : IAsyncDisposable
 
     /// <summary>Opens a URL in the first tab.</summary>
     public Task GoToAsync(string url) =>
-        _connection.AskAsync(
+        _connection.SendCommandAsync(
             "browsingContext.navigate",
             new JsonObject
             {
@@ -170,9 +175,9 @@ public sealed partial class Firefox : IAsyncDisposable
         );
 
     /// <summary>Returns the URLs of all tabs.</summary>
-    public async Task<IReadOnlyList<string>> TabsAsync() =>
+    public async Task<IReadOnlyList<string>> GetTabUrlsAsync() =>
         [
-            .. (await _connection.AskAsync("browsingContext.getTree", []))["contexts"]!
+            .. (await _connection.SendCommandAsync("browsingContext.getTree", []))["contexts"]!
                 .AsArray()
                 .Select(context => (string)context!["url"]!),
         ];
@@ -194,23 +199,23 @@ public sealed partial class Firefox : IAsyncDisposable
     /// <summary>Waits until a JavaScript expression evaluates to the expected string.</summary>
     public async Task UntilAsync(string expression, string expected)
     {
-        var began = TimeProvider.System.GetTimestamp();
+        var startedAt = TimeProvider.System.GetTimestamp();
         while (await RunAsync(expression) is var found && found != expected)
         {
-            if (TimeProvider.System.GetElapsedTime(began) > Patience)
+            if (TimeProvider.System.GetElapsedTime(startedAt) > s_waitTimeout)
             {
-                var seconds = Patience.TotalSeconds.ToString(CultureInfo.InvariantCulture);
+                var seconds = s_waitTimeout.TotalSeconds.ToString(CultureInfo.InvariantCulture);
                 throw new TimeoutException($"Expected '{expected}' but got '{found}' after {seconds} s: {expression}");
             }
 
-            await Task.Delay(Pause, TimeProvider.System);
+            await Task.Delay(s_pollInterval, TimeProvider.System);
         }
     }
 
     /// <summary>Returns the visible notifications, each as "title|text".</summary>
-    public async Task<IReadOnlyList<string>> NotificationsAsync() =>
+    public async Task<IReadOnlyList<string>> GetNotificationsAsync() =>
         (
-            await InsideAsync(
+            await RunPrivilegedAsync(
                 "[...Services.wm.getEnumerator('alert:alert')]"
                     + ".map((shown) => `${shown.arguments[1]}|${shown.arguments[2]}`).join('\\n')"
             )
@@ -226,12 +231,12 @@ public sealed partial class Firefox : IAsyncDisposable
             ? "shown.onAlertClick()"
             : "shown.arguments[10].observe({ QueryInterface: ChromeUtils.generateQI(['nsIAlertAction']), "
                 + $"action: '{action}', title: '', iconURL: '' }}, 'alertclickcallback', shown.arguments[4])";
-        var answer = await InsideAsync(
+        var response = await RunPrivilegedAsync(
             "(() => { const shown = [...Services.wm.getEnumerator('alert:alert')]"
                 + $".find((one) => one.arguments[1] === '{title}'); "
                 + $"if (!shown) return 'none'; {press}; return 'clicked'; }})()"
         );
-        if (answer != "clicked")
+        if (response != "clicked")
         {
             throw new InvalidOperationException($"There is no notification '{title}'.");
         }
@@ -263,7 +268,7 @@ public sealed partial class Firefox : IAsyncDisposable
 
     private async Task<string?> RunAsync(string context, string expression)
     {
-        var answer = await _connection.AskAsync(
+        var response = await _connection.SendCommandAsync(
             "script.evaluate",
             new JsonObject
             {
@@ -273,19 +278,19 @@ public sealed partial class Firefox : IAsyncDisposable
                 ["userActivation"] = true,
             }
         );
-        if (answer["exceptionDetails"] is { } details)
+        if (response["exceptionDetails"] is { } details)
         {
             throw new InvalidOperationException($"{details["text"]} in {expression}");
         }
 
-        return answer["result"]!["value"]?.ToString();
+        return response["result"]!["value"]?.ToString();
     }
 
     /// <summary>Evaluates a JavaScript expression in the browser's privileged (chrome) window.</summary>
-    private async Task<string> InsideAsync(string expression)
+    private async Task<string> RunPrivilegedAsync(string expression)
     {
         var windows = (
-            await _connection.AskAsync("browsingContext.getTree", new JsonObject { ["moz:scope"] = "chrome" })
+            await _connection.SendCommandAsync("browsingContext.getTree", new JsonObject { ["moz:scope"] = "chrome" })
         )["contexts"]!.AsArray();
         var window = windows.First(context =>
             ((string)context!["url"]!).EndsWith("browser.xhtml", StringComparison.Ordinal)

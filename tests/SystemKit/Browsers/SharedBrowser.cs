@@ -25,13 +25,13 @@ internal static class SharedBrowser
 
     private static async Task<IBrowser> LaunchAsync()
     {
-        Assertions.SetDefaultExpectTimeout(Phone.PatienceMs);
+        Assertions.SetDefaultExpectTimeout(Phone.TimeoutMs);
         var playwright = await Phone.GetDriverAsync();
         return await playwright.Chromium.LaunchAsync(
             new()
             {
                 ExecutablePath = Phone.HeadlessShellPath,
-                Args = [.. Phone.ArgumentsFor(cameras: 0), .. Phone.NoLocalNetwork],
+                Args = [.. Phone.GetArguments(cameras: 0), .. Phone.NoLocalNetwork],
             }
         );
     }

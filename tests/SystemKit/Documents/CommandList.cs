@@ -21,16 +21,16 @@ public static class CommandList
     public static bool IsExcepted(string commands) =>
         commands
             .Split('\n')
-            .All(line => Exceptions.Keys.Any(beginning => line.StartsWith(beginning, StringComparison.Ordinal)));
+            .All(line => Exceptions.Keys.Any(prefix => line.StartsWith(prefix, StringComparison.Ordinal)));
 
     /// <summary>
     /// Records that a block ran. Each block has its own file, because several test processes contribute to the list.
     /// </summary>
     internal static void Record(CommandBlock block, IEnumerable<string> replaced)
     {
-        var comparison = block.Answer is null ? "" : ", output compared";
+        var comparison = block.ExpectedOutput is null ? "" : ", output compared";
         var replacements = string.Concat(replaced.Select(example => $", `{example}` replaced"));
-        Replace(RecordOf(block), $"ran{comparison}{replacements}");
+        WriteAtomically(GetRecordPath(block), $"ran{comparison}{replacements}");
     }
 
     internal static void Write()
@@ -40,7 +40,10 @@ public static class CommandList
             .SelectMany(guide => guide.Blocks)
             .Where(block => !IsExcepted(block.Commands))
             .Select(block =>
-                (Block: block, Outcome: File.Exists(RecordOf(block)) ? File.ReadAllText(RecordOf(block)) : null)
+                (
+                    Block: block,
+                    Outcome: File.Exists(GetRecordPath(block)) ? File.ReadAllText(GetRecordPath(block)) : null
+                )
             )
             .ToList();
         string[] lines =
@@ -50,17 +53,17 @@ public static class CommandList
                 + "those of the deployment tests need `.ci/run --deployment`. No test runs:",
             .. Exceptions.Select(exception => $"- `{exception.Key}`: {exception.Value}"),
             .. blocks.Select(row =>
-                $"\n**{row.Block.Place}**, {row.Block.Sections.LastOrDefault()}: {row.Outcome ?? "NOT RUN"}\n"
+                $"\n**{row.Block.Location}**, {row.Block.Sections.LastOrDefault()}: {row.Outcome ?? "NOT RUN"}\n"
                 + $"```sh\n{row.Block.Commands}\n```"
             ),
         ];
-        Replace(Path.Combine(s_results, "executed-commands.md"), string.Join('\n', lines) + '\n');
+        WriteAtomically(Path.Combine(s_results, "executed-commands.md"), string.Join('\n', lines) + '\n');
     }
 
-    private static string RecordOf(CommandBlock block) =>
+    private static string GetRecordPath(CommandBlock block) =>
         Path.Combine(s_results, "executed", $"{block.Document.Replace('/', '_')}.{block.Line}");
 
-    private static void Replace(string path, string text)
+    private static void WriteAtomically(string path, string text)
     {
         var draft = $"{path}.{Guid.NewGuid():N}";
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);

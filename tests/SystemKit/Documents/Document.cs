@@ -14,8 +14,8 @@ namespace Actors.SystemKit;
 /// <param name="folder">The working directory; an empty temporary one by default.</param>
 public sealed class Document(string name, string? folder = null) : IAsyncDisposable
 {
-    private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(9);
-    private readonly List<CommandBlock> _left = [.. new MarkdownFile(name).Blocks];
+    private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(9);
+    private readonly List<CommandBlock> _remainingBlocks = [.. new MarkdownFile(name).Blocks];
     private readonly DirectoryInfo _temporary = CreateTemporaryFolder();
     private readonly Dictionary<string, string> _exported = [];
     private Process? _bash;
@@ -38,19 +38,20 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
     public string Bash { get; init; } = "bash";
 
     /// <summary>Runs all blocks that have not run yet.</summary>
-    public Task<string> RunToEndAsync(CancellationToken cancellationToken) => RunAsync([.. _left], cancellationToken);
+    public Task<string> RunToEndAsync(CancellationToken cancellationToken) =>
+        RunAsync([.. _remainingBlocks], cancellationToken);
 
     /// <summary>Runs the remaining blocks that come before a heading.</summary>
     public Task<string> RunUntilAsync(string section, CancellationToken cancellationToken) =>
-        RunAsync(_left[.._left.IndexOf(In(section)[0])], cancellationToken);
+        RunAsync(_remainingBlocks[.._remainingBlocks.IndexOf(GetRemainingBlocks(section)[0])], cancellationToken);
 
     /// <summary>Runs the remaining blocks under a heading.</summary>
     public Task<string> RunSectionAsync(string section, CancellationToken cancellationToken) =>
-        RunAsync(In(section), cancellationToken);
+        RunAsync(GetRemainingBlocks(section), cancellationToken);
 
     /// <summary>Runs the next block under a heading.</summary>
     public Task<string> RunNextAsync(string section, CancellationToken cancellationToken) =>
-        RunAsync(In(section)[..1], cancellationToken);
+        RunAsync(GetRemainingBlocks(section)[..1], cancellationToken);
 
     /// <summary>Stops the session's servers with SIGTERM, newest first, and waits for them to exit.</summary>
     public Task StopServersAsync(CancellationToken cancellationToken) => TypeAsync("_stop", cancellationToken);
@@ -82,9 +83,9 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
 
     private static string Quote(string text) => $"'{text.Replace("'", @"'\''", StringComparison.Ordinal)}'";
 
-    private List<CommandBlock> In(string section)
+    private List<CommandBlock> GetRemainingBlocks(string section)
     {
-        var blocks = _left.FindAll(block => block.Sections.Contains(section));
+        var blocks = _remainingBlocks.FindAll(block => block.Sections.Contains(section));
         if (blocks.Count == 0)
         {
             throw new InvalidOperationException($"{name} has no commands left below a heading '{section}'.");
@@ -104,21 +105,23 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
             var commands = replaced.Aggregate(block.Commands, (text, pair) =>
                 text.Replace(pair.Key, pair.Value, StringComparison.Ordinal)
             );
-            var output = await SendAsync(block.Place, commands, cancellationToken);
+            var output = await SendAsync(block.Location, commands, cancellationToken);
             if (block.MissingFrom(output) is { } missing)
             {
-                throw new InvalidOperationException($"{block.Place} shows '{missing}', but the answer was:\n{output}");
+                throw new InvalidOperationException(
+                    $"{block.Location} shows '{missing}', but the answer was:\n{output}"
+                );
             }
 
             CommandList.Record(block, replaced.Select(pair => pair.Key));
-            _left.Remove(block);
+            _remainingBlocks.Remove(block);
             outputs.Add(output);
         }
 
         return string.Join('\n', outputs);
     }
 
-    private async Task<string> SendAsync(string place, string commands, CancellationToken cancellationToken)
+    private async Task<string> SendAsync(string location, string commands, CancellationToken cancellationToken)
     {
         _bash ??= await StartAsync(cancellationToken);
         foreach (var (variable, value) in Variables.Except(_exported).ToList())
@@ -128,12 +131,12 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
         }
 
         await _bash.StandardInput.WriteLineAsync($"_run {Quote(commands)} </dev/null".AsMemory(), cancellationToken);
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        patience.CancelAfter(s_patience);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        timeout.CancelAfter(s_timeout);
         var lines = new List<string>();
         try
         {
-            while (await _bash.StandardOutput.ReadLineAsync(patience.Token) is { } line and not "@@failed")
+            while (await _bash.StandardOutput.ReadLineAsync(timeout.Token) is { } line and not "@@failed")
             {
                 if (line == "@@done")
                 {
@@ -143,17 +146,19 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
                 lines.Add(line);
             }
         }
-        catch (OperationCanceledException failure)
+        catch (OperationCanceledException exception)
         {
-            throw new TimeoutException($"{place} did not end:\n{commands}\n{string.Join('\n', lines)}", failure);
+            throw new TimeoutException($"{location} did not end:\n{commands}\n{string.Join('\n', lines)}", exception);
         }
 
-        throw new InvalidOperationException($"{place} failed ({lines.LastOrDefault()}):\n{string.Join('\n', lines)}");
+        throw new InvalidOperationException(
+            $"{location} failed ({lines.LastOrDefault()}):\n{string.Join('\n', lines)}"
+        );
     }
 
     private async Task<Process> StartAsync(CancellationToken cancellationToken)
     {
-        var beginning = await File.ReadAllTextAsync(
+        var prelude = await File.ReadAllTextAsync(
             Repository.PathOf("tests/SystemKit/Documents/session.sh"),
             cancellationToken
         );
@@ -169,7 +174,7 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
             }
         )!;
         await bash.StandardInput.WriteLineAsync(
-            $"_state={Quote(_temporary.FullName)}/session\n{beginning}{programs}".AsMemory(),
+            $"_state={Quote(_temporary.FullName)}/session\n{prelude}{programs}".AsMemory(),
             cancellationToken
         );
         return bash;

@@ -15,11 +15,11 @@ public sealed class BrowserPushService : IAsyncDisposable
 {
     private const string Protocol = "push-notification";
     private const string Endpoints = "/wpush/";
-    private const int MaxMessage = 64 << 10;
+    private const int MaxMessageBytes = 64 << 10;
     private const int Dispatched = 100;
 
     private readonly ConcurrentDictionary<string, ConcurrentQueue<JsonObject>> _waiting = new(StringComparer.Ordinal);
-    private readonly SemaphoreSlim _turn = new(1, 1);
+    private readonly SemaphoreSlim _sendLock = new(1, 1);
     private WebApplication? _app;
     private WebSocket? _browser;
     private string _browserId = NewId();
@@ -34,13 +34,13 @@ public sealed class BrowserPushService : IAsyncDisposable
     public bool IsCutOff { get; private set; }
 
     /// <summary>Protocol errors by the sender, and messages that the browser could not read.</summary>
-    public ConcurrentQueue<string> Wrong { get; } = new();
+    public ConcurrentQueue<string> Errors { get; } = new();
 
     /// <summary>The number of messages that the browser has decrypted and dispatched to a service worker.</summary>
     public int Dispatches { get; private set; }
 
     /// <summary>The number of messages that the service has accepted.</summary>
-    public int Taken { get; private set; }
+    public int AcceptedCount { get; private set; }
 
     /// <summary>Starts the service.</summary>
     public static async Task<BrowserPushService> StartAsync()
@@ -50,7 +50,7 @@ public sealed class BrowserPushService : IAsyncDisposable
         builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, service.Port));
         service._app = builder.Build();
         service._app.UseWebSockets();
-        service._app.MapPost(Endpoints + "{channel}", service.TakeAsync);
+        service._app.MapPost(Endpoints + "{channel}", service.AcceptMessageAsync);
         service._app.Map("/", service.ServeAsync);
         await service._app.StartAsync();
         return service;
@@ -84,12 +84,12 @@ public sealed class BrowserPushService : IAsyncDisposable
             await app.DisposeAsync();
         }
 
-        _turn.Dispose();
+        _sendLock.Dispose();
     }
 
     private static string NewId() => Guid.NewGuid().ToString("n");
 
-    private async Task TakeAsync(HttpContext http, string channel)
+    private async Task AcceptMessageAsync(HttpContext http, string channel)
     {
         using var body = new MemoryStream();
         await http.Request.Body.CopyToAsync(body);
@@ -106,12 +106,12 @@ public sealed class BrowserPushService : IAsyncDisposable
         );
         if (proof.Problem is { } problem)
         {
-            Wrong.Enqueue(problem);
+            Errors.Enqueue(problem);
             http.Response.StatusCode = StatusCodes.Status401Unauthorized;
             return;
         }
 
-        Taken++;
+        AcceptedCount++;
         var version = Interlocked.Increment(ref _version).ToString(CultureInfo.InvariantCulture);
         var message = new JsonObject
         {
@@ -137,7 +137,7 @@ public sealed class BrowserPushService : IAsyncDisposable
 
         using var browser = await http.WebSockets.AcceptWebSocketAsync(Protocol);
         _browser = browser;
-        var buffer = new byte[MaxMessage];
+        var buffer = new byte[MaxMessageBytes];
         try
         {
             while (
@@ -145,18 +145,18 @@ public sealed class BrowserPushService : IAsyncDisposable
                     is { MessageType: not WebSocketMessageType.Close } received
             )
             {
-                await AnswerAsync(JsonNode.Parse(buffer.AsSpan(0, received.Count))!.AsObject());
+                await HandleRequestAsync(JsonNode.Parse(buffer.AsSpan(0, received.Count))!.AsObject());
             }
         }
-        catch (Exception gone) when (gone is WebSocketException or OperationCanceledException)
+        catch (Exception exception) when (exception is WebSocketException or OperationCanceledException)
         {
             // The connection was cut, or the browser was closed.
         }
     }
 
-    private async Task AnswerAsync(JsonObject asked)
+    private async Task HandleRequestAsync(JsonObject request)
     {
-        switch ((string?)asked["messageType"])
+        switch ((string?)request["messageType"])
         {
             case "hello":
                 await SendAsync(
@@ -176,7 +176,7 @@ public sealed class BrowserPushService : IAsyncDisposable
 
                 break;
             case "register":
-                var channel = (string)asked["channelID"]!;
+                var channel = (string)request["channelID"]!;
                 _waiting.TryAdd(channel, new ConcurrentQueue<JsonObject>());
                 await SendAsync(
                     new JsonObject
@@ -189,21 +189,21 @@ public sealed class BrowserPushService : IAsyncDisposable
                 );
                 break;
             case "unregister":
-                _waiting.TryRemove((string)asked["channelID"]!, out _);
+                _waiting.TryRemove((string)request["channelID"]!, out _);
                 await SendAsync(
                     new JsonObject
                     {
                         ["messageType"] = "unregister",
                         ["status"] = 200,
-                        ["channelID"] = (string)asked["channelID"]!,
+                        ["channelID"] = (string)request["channelID"]!,
                     }
                 );
                 break;
             case "ack":
-                asked["updates"]!.AsArray().ToList().ForEach(update => Acknowledge(update!));
+                request["updates"]!.AsArray().ToList().ForEach(update => Acknowledge(update!));
                 break;
             case "nack":
-                Wrong.Enqueue(asked.ToJsonString());
+                Errors.Enqueue(request.ToJsonString());
                 break;
             case "broadcast_subscribe":
                 await SendAsync(new JsonObject { ["broadcasts"] = new JsonObject() });
@@ -222,7 +222,7 @@ public sealed class BrowserPushService : IAsyncDisposable
         }
         else
         {
-            Wrong.Enqueue(update.ToJsonString());
+            Errors.Enqueue(update.ToJsonString());
         }
 
         if (_waiting.TryGetValue((string)update["channelID"]!, out var waiting))
@@ -243,7 +243,7 @@ public sealed class BrowserPushService : IAsyncDisposable
     /// </summary>
     private async Task SendAsync(JsonObject message)
     {
-        await _turn.WaitAsync();
+        await _sendLock.WaitAsync();
         try
         {
             if (_browser is { State: WebSocketState.Open } browser)
@@ -262,7 +262,7 @@ public sealed class BrowserPushService : IAsyncDisposable
         }
         finally
         {
-            _turn.Release();
+            _sendLock.Release();
         }
     }
 }

@@ -13,12 +13,12 @@ public sealed class Door(HttpClient admin, string campaign) : IDisposable
     public static async Task<Door> OpenAsync(HttpClient admin, string campaign, CancellationToken cancellationToken)
     {
         var door = new Door(admin, campaign);
-        using var answer = await door._client.PutAsJsonAsync(
+        using var response = await door._client.PutAsJsonAsync(
             $"/api/campaigns/{campaign}",
             new { name = "Concert" },
             cancellationToken
         );
-        answer.EnsureSuccessStatusCode();
+        response.EnsureSuccessStatusCode();
         return door;
     }
 
@@ -49,12 +49,12 @@ public sealed class Door(HttpClient admin, string campaign) : IDisposable
     /// <summary>Revokes the reader with the given URL, as staff do for a lost phone.</summary>
     public async Task EndReaderAsync(Uri reader, CancellationToken cancellationToken)
     {
-        using var answer = await _client.PostAsync(
+        using var response = await _client.PostAsync(
             new Uri($"/api/campaigns/{campaign}/readers/{reader.Segments[^1]}/end", UriKind.Relative),
             null,
             cancellationToken
         );
-        answer.EnsureSuccessStatusCode();
+        response.EnsureSuccessStatusCode();
     }
 
     /// <summary>Creates a certificate and returns its UUID and the text of its QR code.</summary>
@@ -107,7 +107,7 @@ public sealed class Door(HttpClient admin, string campaign) : IDisposable
     {
         var id = Guid.NewGuid().ToString();
         var timestamp = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000d;
-        var answer = await PostAsync(
+        var response = await PostAsync(
             $"tally/{reader.Segments[^1]}",
             new
             {
@@ -126,7 +126,7 @@ public sealed class Door(HttpClient admin, string campaign) : IDisposable
             },
             cancellationToken
         );
-        return answer.GetProperty("outcomes").GetProperty(id).GetProperty("outcome").GetString()!;
+        return response.GetProperty("outcomes").GetProperty(id).GetProperty("outcome").GetString()!;
     }
 
     /// <summary>Returns the first 1,000 events of the campaign's log.</summary>
@@ -140,33 +140,33 @@ public sealed class Door(HttpClient admin, string campaign) : IDisposable
     }
 
     /// <summary>Sets the campaign's capacity.</summary>
-    public async Task LimitAsync(int capacity, CancellationToken cancellationToken)
+    public async Task SetCapacityAsync(int capacity, CancellationToken cancellationToken)
     {
-        using var answer = await _client.PutAsJsonAsync(
+        using var response = await _client.PutAsJsonAsync(
             $"/api/campaigns/{campaign}",
             new { name = "Concert", capacity },
             cancellationToken
         );
-        answer.EnsureSuccessStatusCode();
+        response.EnsureSuccessStatusCode();
     }
 
     /// <summary>Revokes a certificate.</summary>
     public async Task RevokeAsync(string certificate, CancellationToken cancellationToken)
     {
-        using var answer = await _client.PostAsync(
+        using var response = await _client.PostAsync(
             new Uri($"/api/campaigns/{campaign}/certificates/{certificate}/revoke", UriKind.Relative),
             null,
             cancellationToken
         );
-        answer.EnsureSuccessStatusCode();
+        response.EnsureSuccessStatusCode();
     }
 
     public void Dispose() => _client.Dispose();
 
     private async Task<JsonElement> PostAsync(string route, object body, CancellationToken cancellationToken)
     {
-        using var answer = await _client.PostAsJsonAsync($"/qrcode/{campaign}/{route}", body, cancellationToken);
-        answer.EnsureSuccessStatusCode();
-        return (await answer.Content.ReadFromJsonAsync<JsonElement>(cancellationToken)).GetProperty("data");
+        using var response = await _client.PostAsJsonAsync($"/qrcode/{campaign}/{route}", body, cancellationToken);
+        response.EnsureSuccessStatusCode();
+        return (await response.Content.ReadFromJsonAsync<JsonElement>(cancellationToken)).GetProperty("data");
     }
 }

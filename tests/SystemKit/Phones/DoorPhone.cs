@@ -71,13 +71,13 @@ public sealed class DoorPhone : IAsyncDisposable
     /// <summary>Waits until a JavaScript expression is true in the page.</summary>
     public async Task UntilAsync(string condition)
     {
-        var began = TimeProvider.System.GetTimestamp();
+        var startedAt = TimeProvider.System.GetTimestamp();
         while (await RunAsync($"!!({condition})") != "true")
         {
-            if (TimeProvider.System.GetElapsedTime(began).TotalMilliseconds > Phone.PatienceMs)
+            if (TimeProvider.System.GetElapsedTime(startedAt).TotalMilliseconds > Phone.TimeoutMs)
             {
                 var pageText = await RunAsync("document.body.innerText");
-                var log = string.Join('\n', Chromium?.Diary.TakeLast(10) ?? []);
+                var log = string.Join('\n', Chromium?.BrowserLog.TakeLast(10) ?? []);
                 throw new TimeoutException($"Timed out waiting for: {condition}\nThe page shows:\n{pageText}\n{log}");
             }
 
@@ -112,7 +112,7 @@ public sealed class DoorPhone : IAsyncDisposable
             })
             """
         );
-        await PictureAsync(picture);
+        await SaveScreenshotAsync(picture);
         await RunAsync(
             $"new Promise(resolve => {{ const answer = {Element("answer")}; if (!answer.open) resolve(); answer.onclose = resolve; answer.close(); }})"
         );
@@ -122,7 +122,7 @@ public sealed class DoorPhone : IAsyncDisposable
     /// <summary>
     /// Points the camera at the QR code on another phone's screen and waits until this phone has read it.
     /// </summary>
-    public async Task LookAtAsync(DoorPhone other)
+    public async Task ScanScreenOfAsync(DoorPhone other)
     {
         await other.UntilAsync("document.querySelector('#pairing-code svg')?.checkVisibility()");
         var drawing = await other.RunAsync(
@@ -164,8 +164,8 @@ public sealed class DoorPhone : IAsyncDisposable
         await TouchAsync("doors-list");
         await TouchAsync("doors-add");
         await other.TouchAsync("start");
-        await other.LookAtAsync(this);
-        await LookAtAsync(other);
+        await other.ScanScreenOfAsync(this);
+        await ScanScreenOfAsync(other);
         await Task.WhenAll(StopCameraAsync(), other.StopCameraAsync());
     }
 
@@ -209,8 +209,8 @@ public sealed class DoorPhone : IAsyncDisposable
     /// <summary>
     /// Saves a screenshot of Chromium in the folder named by ACTORS_PICTURES, if that variable is set.
     /// </summary>
-    public Task PictureAsync(string? name) =>
-        name is null || Chromium is null ? Task.CompletedTask : Chromium.PictureAsync(name);
+    public Task SaveScreenshotAsync(string? name) =>
+        name is null || Chromium is null ? Task.CompletedTask : Chromium.SaveScreenshotAsync(name);
 
     public ValueTask DisposeAsync() => Chromium?.DisposeAsync() ?? _firefox?.DisposeAsync() ?? ValueTask.CompletedTask;
 

@@ -13,7 +13,7 @@ public static class Film
 
     // The page decodes every frame, so a video without a code uses a low frame rate to save CPU time.
     private const int EmptyFramesPerSecond = 2;
-    private const byte Table = 96;
+    private const byte Background = 96;
     private const byte White = 235;
     private const byte Black = 20;
     private const byte NoColour = 128;
@@ -45,7 +45,7 @@ public static class Film
     private static byte[] Draw(string? text)
     {
         var picture = new byte[Width * Height];
-        Array.Fill(picture, Table);
+        Array.Fill(picture, Background);
         if (text is null)
         {
             return picture;

@@ -9,7 +9,7 @@ public sealed class Phone : IAsyncDisposable
     /// The timeout for page actions and expectations, in milliseconds. It is long so that a busy machine does not fail
     /// tests.
     /// </summary>
-    public static readonly float PatienceMs =
+    public static readonly float TimeoutMs =
         1_000 * float.Parse(Environment.GetEnvironmentVariable("ACTORS_PATIENCE") ?? "120");
 
     /// <summary>
@@ -79,7 +79,7 @@ public sealed class Phone : IAsyncDisposable
     public IPage Page { get; private set; } = null!;
 
     /// <summary>Console messages, page errors and failed requests, for the message of a failed test.</summary>
-    public ConcurrentQueue<string> Diary { get; } = new();
+    public ConcurrentQueue<string> BrowserLog { get; } = new();
 
     /// <summary>
     /// The path of the video that the camera plays. Its extension (.y4m or .mjpeg) selects the format.
@@ -93,7 +93,7 @@ public sealed class Phone : IAsyncDisposable
     public static async Task<Phone> CreateAsync(string film = "film.y4m", WifiHost? host = null)
     {
         RequireChromium();
-        Assertions.SetDefaultExpectTimeout(PatienceMs);
+        Assertions.SetDefaultExpectTimeout(TimeoutMs);
         return new(await GetDriverAsync(), film, host);
     }
 
@@ -158,15 +158,15 @@ public sealed class Phone : IAsyncDisposable
             );
         }
 
-        Browser.SetDefaultTimeout(PatienceMs);
-        Browser.Console += (_, message) => Diary.Enqueue($"{message.Type}: {message.Text}");
-        Browser.WebError += (_, error) => Diary.Enqueue($"error: {error.Error}");
-        Browser.RequestFailed += (_, request) => Diary.Enqueue($"failed: {request.Url} {request.Failure}");
+        Browser.SetDefaultTimeout(TimeoutMs);
+        Browser.Console += (_, message) => BrowserLog.Enqueue($"{message.Type}: {message.Text}");
+        Browser.WebError += (_, error) => BrowserLog.Enqueue($"error: {error.Error}");
+        Browser.RequestFailed += (_, request) => BrowserLog.Enqueue($"failed: {request.Url} {request.Failure}");
         Page = Browser.Pages.Count > 0 ? Browser.Pages[0] : await Browser.NewPageAsync();
     }
 
     /// <summary>Saves a screenshot in the folder named by ACTORS_PICTURES, if that variable is set.</summary>
-    public Task PictureAsync(string name)
+    public Task SaveScreenshotAsync(string name)
     {
         var folder = Environment.GetEnvironmentVariable("ACTORS_PICTURES");
         return folder is null
@@ -192,7 +192,7 @@ public sealed class Phone : IAsyncDisposable
     }
 
     /// <summary>Returns the command-line arguments for a browser with the given number of cameras.</summary>
-    internal static string[] ArgumentsFor(int cameras) =>
+    internal static string[] GetArguments(int cameras) =>
         [
             "--no-sandbox",
             "--disable-gpu",
@@ -219,12 +219,12 @@ public sealed class Phone : IAsyncDisposable
             {
                 ExecutablePath = _host is null ? program : await _host.WrapAsync(program),
                 Headless = true,
-                Timeout = PatienceMs,
+                Timeout = TimeoutMs,
                 ViewportSize = viewport,
                 HasTouch = true,
                 Locale = locale,
                 Permissions = cameras > 0 ? ["camera"] : [],
-                Args = [.. ArgumentsFor(cameras), .. film, .. network],
+                Args = [.. GetArguments(cameras), .. film, .. network],
             }
         );
     }

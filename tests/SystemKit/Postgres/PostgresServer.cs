@@ -9,7 +9,7 @@ namespace Actors.SystemKit;
 /// </summary>
 public sealed class PostgresServer : IAsyncDisposable
 {
-    private static readonly Lock s_gate = new();
+    private static readonly Lock s_lock = new();
     private static Task<PostgresServer>? s_shared;
 
     private readonly string _folder = Directory.CreateTempSubdirectory("actors-postgres-").FullName;
@@ -25,7 +25,7 @@ public sealed class PostgresServer : IAsyncDisposable
     /// <summary>Returns the server that all tests in this process share. Tests must not stop or restart it.</summary>
     public static Task<PostgresServer> SharedAsync()
     {
-        lock (s_gate)
+        lock (s_lock)
         {
             return s_shared ??= StartAsync();
         }
@@ -112,12 +112,12 @@ public sealed class PostgresServer : IAsyncDisposable
         if (Environment.IsPrivilegedProcess)
         {
             // initdb and postgres refuse to run as root.
-            await RunPlainAsync("chown", User, _folder);
+            await RunAsCurrentUserAsync("chown", User, _folder);
         }
 
         // The watchdog waits for its standard input to close, which happens however this process exits. It runs in its
         // own session, so it survives a signal sent to this process group.
-        var start = Start(
+        var start = CreateStartInfo(
             "sh",
             [
                 "-c",
@@ -126,13 +126,13 @@ public sealed class PostgresServer : IAsyncDisposable
                 _folder,
             ]
         );
-        var apart = new ProcessStartInfo("setsid", ["--wait", start.FileName, .. start.ArgumentList])
+        var watchdogStart = new ProcessStartInfo("setsid", ["--wait", start.FileName, .. start.ArgumentList])
         {
             WorkingDirectory = _folder,
             RedirectStandardInput = true,
             UseShellExecute = false,
         };
-        _watchdog = Process.Start(apart)!;
+        _watchdog = Process.Start(watchdogStart)!;
         await RunAsync(
             PostgresPrograms.Find("initdb"),
             "-D",
@@ -154,12 +154,12 @@ public sealed class PostgresServer : IAsyncDisposable
             ? "postgres"
             : "nobody";
 
-    private Task RunAsync(string program, params string[] arguments) => RunAsync(Start(program, arguments));
+    private Task RunAsync(string program, params string[] arguments) => RunAsync(CreateStartInfo(program, arguments));
 
-    private Task RunPlainAsync(string program, params string[] arguments) =>
+    private Task RunAsCurrentUserAsync(string program, params string[] arguments) =>
         RunAsync(new ProcessStartInfo(program, arguments));
 
-    private ProcessStartInfo Start(string program, string[] arguments) =>
+    private ProcessStartInfo CreateStartInfo(string program, string[] arguments) =>
         Environment.IsPrivilegedProcess
             ? new ProcessStartInfo("runuser", ["-u", User, "--", program, .. arguments]) { WorkingDirectory = _folder }
             : new ProcessStartInfo(program, arguments) { WorkingDirectory = _folder };

@@ -10,11 +10,11 @@ public sealed class ApiProcess : IAsyncDisposable
     /// <summary>The admin token that every started process is given.</summary>
     public const string AdminToken = "act_test-admin-token-for-loopback-only";
 
-    private static readonly TimeSpan StartTimeout = TimeSpan.FromMinutes(4);
+    private static readonly TimeSpan s_startTimeout = TimeSpan.FromMinutes(4);
     private readonly StringBuilder _output = new();
     private Process? _process;
-    private string? _copy;
-    private bool _makesToken;
+    private string? _copyPath;
+    private bool _generatesToken;
 
     private ApiProcess()
     {
@@ -27,7 +27,7 @@ public sealed class ApiProcess : IAsyncDisposable
     public string DataPath { get; }
 
     /// <summary>The folder that contains the program.</summary>
-    public string ProgramPath => _copy ?? Path.GetDirectoryName(Programs.PathOf(Programs.Api))!;
+    public string ProgramPath => _copyPath ?? Path.GetDirectoryName(Programs.PathOf(Programs.Api))!;
 
     /// <summary>The address that the process listens on.</summary>
     public Uri BaseAddress { get; }
@@ -79,7 +79,7 @@ public sealed class ApiProcess : IAsyncDisposable
         params string[] arguments
     )
     {
-        var api = new ApiProcess { _makesToken = true };
+        var api = new ApiProcess { _generatesToken = true };
         await api.RestartAsync(cancellationToken, arguments);
         return api;
     }
@@ -97,7 +97,7 @@ public sealed class ApiProcess : IAsyncDisposable
             File.Copy(file, target);
         }
 
-        var api = new ApiProcess { _copy = copy };
+        var api = new ApiProcess { _copyPath = copy };
         await api.RestartAsync(cancellationToken);
         return api;
     }
@@ -121,7 +121,7 @@ public sealed class ApiProcess : IAsyncDisposable
             BaseAddress.ToString(),
             "--Data:Path",
             DataPath,
-            .. _makesToken ? (string[])[] : ["--Admin:Token", AdminToken],
+            .. _generatesToken ? (string[])[] : ["--Admin:Token", AdminToken],
             .. arguments,
         ];
         foreach (var argument in all)
@@ -197,9 +197,9 @@ public sealed class ApiProcess : IAsyncDisposable
         await KillAsync();
         _process?.Dispose();
         Directory.Delete(DataPath, recursive: true);
-        if (_copy is not null)
+        if (_copyPath is not null)
         {
-            Directory.Delete(_copy, recursive: true);
+            Directory.Delete(_copyPath, recursive: true);
         }
     }
 
@@ -209,14 +209,14 @@ public sealed class ApiProcess : IAsyncDisposable
     private async Task WaitUntilReadyAsync(CancellationToken cancellationToken)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        timeout.CancelAfter(StartTimeout);
+        timeout.CancelAfter(s_startTimeout);
         using var client = CreateClient(admin: false);
         while (true)
         {
             try
             {
-                using var answer = await client.GetAsync(new Uri("/readyz", UriKind.Relative), timeout.Token);
-                if (answer.IsSuccessStatusCode)
+                using var response = await client.GetAsync(new Uri("/readyz", UriKind.Relative), timeout.Token);
+                if (response.IsSuccessStatusCode)
                 {
                     return;
                 }
@@ -225,16 +225,19 @@ public sealed class ApiProcess : IAsyncDisposable
             {
                 // The process is not listening yet.
             }
-            catch (HttpRequestException failure)
+            catch (HttpRequestException exception)
             {
                 throw new InvalidOperationException(
                     $"The api ended with code {_process?.ExitCode} before it was ready. It printed:\n{Output}",
-                    failure
+                    exception
                 );
             }
-            catch (OperationCanceledException failure)
+            catch (OperationCanceledException exception)
             {
-                throw new TimeoutException($"The api was not ready in {StartTimeout}. It printed:\n{Output}", failure);
+                throw new TimeoutException(
+                    $"The api was not ready in {s_startTimeout}. It printed:\n{Output}",
+                    exception
+                );
             }
 
             await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, timeout.Token);

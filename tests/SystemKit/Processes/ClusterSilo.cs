@@ -7,7 +7,7 @@ public sealed class ClusterSilo : IAsyncDisposable
     /// The address that other nodes connect to. Relays forward it to the same ports on
     /// <see cref="IPAddress.Loopback"/>.
     /// </summary>
-    private static readonly IPAddress s_dialed = IPAddress.Parse("127.0.0.2");
+    private static readonly IPAddress s_advertisedAddress = IPAddress.Parse("127.0.0.2");
 
     private readonly IPEndPoint _listen = new(IPAddress.Loopback, LoopbackPorts.Next());
     private readonly IPEndPoint _gateway = new(IPAddress.Loopback, LoopbackPorts.Next());
@@ -24,8 +24,8 @@ public sealed class ClusterSilo : IAsyncDisposable
         Database = databaseRelay;
         _settings = settings;
         _silo = new SupervisedSilo(StartProcessAsync);
-        Network = TcpRelay.Start(_listen, new IPEndPoint(s_dialed, _listen.Port));
-        Gateway = TcpRelay.Start(_gateway, new IPEndPoint(s_dialed, _gateway.Port));
+        Network = TcpRelay.Start(_listen, new IPEndPoint(s_advertisedAddress, _listen.Port));
+        Gateway = TcpRelay.Start(_gateway, new IPEndPoint(s_advertisedAddress, _gateway.Port));
     }
 
     /// <summary>The silo's name, which is the endpoint that other silos connect to.</summary>
@@ -44,7 +44,7 @@ public sealed class ClusterSilo : IAsyncDisposable
         ];
 
     /// <summary>The silo and gateway endpoints that the process listens on, behind the relays.</summary>
-    public IPEndPoint[] Listens => [_listen, _gateway];
+    public IPEndPoint[] ListenEndpoints => [_listen, _gateway];
 
     /// <summary>The relay through which other silos reach this silo.</summary>
     public TcpRelay Network { get; }

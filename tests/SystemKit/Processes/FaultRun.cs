@@ -49,7 +49,8 @@ public sealed class FaultRun : IAsyncDisposable
 
     /// <summary>Waits until every door has had more scans acknowledged.</summary>
     /// <param name="by">Waits only for the doors that use this API process.</param>
-    public Task WaitUntilServedAsync(ApiProcess? by = null) => _load.UntilServedAsync(Scans, Cancel, by?.BaseAddress);
+    public Task WaitUntilServedAsync(ApiProcess? by = null) =>
+        _load.WaitForAcknowledgementsAsync(Scans, Cancel, by?.BaseAddress);
 
     /// <summary>
     /// Waits until the cluster has recovered and serves all doors, then stops the load and checks its history: no
@@ -58,7 +59,7 @@ public sealed class FaultRun : IAsyncDisposable
     /// <returns>The totals of the run.</returns>
     public async Task<string> AssertRecoveredAsync()
     {
-        await _cluster.UntilWholeAsync(Cancel);
+        await _cluster.UntilHealthyAsync(Cancel);
         await WaitUntilServedAsync();
         await _load.StopAsync(Cancel);
 
@@ -70,7 +71,7 @@ public sealed class FaultRun : IAsyncDisposable
             throw new InvalidOperationException($"The history has violations:\n{report}");
         }
 
-        if (!history.Answers.Any(answer => answer is { IsOnline: true, Outcome: AnsweredScan.First }))
+        if (!history.Responses.Any(answer => answer is { IsOnline: true, Outcome: ObservedScan.First }))
         {
             throw new InvalidOperationException($"No online scan was answered as first:\n{report}");
         }

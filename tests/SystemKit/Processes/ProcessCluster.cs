@@ -8,8 +8,8 @@ namespace Actors.SystemKit;
 /// </summary>
 public sealed class ProcessCluster : IAsyncDisposable
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(4);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan s_waitTimeout = TimeSpan.FromMinutes(4);
 
     private ProcessCluster(PostgresServer server, string database, int silos, int apis, string[] settings)
     {
@@ -17,11 +17,15 @@ public sealed class ProcessCluster : IAsyncDisposable
         Database = database;
         Silos =
         [
-            .. Enumerable.Range(0, silos).Select(_ => Relayed((text, relay) => new ClusterSilo(text, relay, settings))),
+            .. Enumerable
+                .Range(0, silos)
+                .Select(_ => CreateWithDatabaseRelay((text, relay) => new ClusterSilo(text, relay, settings))),
         ];
         Apis =
         [
-            .. Enumerable.Range(0, apis).Select(_ => Relayed((text, relay) => new ClusterApi(text, relay, settings))),
+            .. Enumerable
+                .Range(0, apis)
+                .Select(_ => CreateWithDatabaseRelay((text, relay) => new ClusterApi(text, relay, settings))),
         ];
     }
 
@@ -53,7 +57,7 @@ public sealed class ProcessCluster : IAsyncDisposable
         {
             await Task.WhenAll(cluster.Silos.Select(silo => silo.StartAsync(cancellationToken)));
             await Task.WhenAll(cluster.Apis.Select(api => api.StartAsync(cancellationToken)));
-            await cluster.UntilWholeAsync(cancellationToken);
+            await cluster.UntilHealthyAsync(cancellationToken);
             return cluster;
         }
         catch
@@ -64,7 +68,7 @@ public sealed class ProcessCluster : IAsyncDisposable
     }
 
     /// <summary>Reads the membership table, without dead silos.</summary>
-    public async Task<ImmutableArray<ClusterMemberRow>> MembersAsync(CancellationToken cancellationToken)
+    public async Task<ImmutableArray<ClusterMemberRow>> GetMembersAsync(CancellationToken cancellationToken)
     {
         await using var connection = new NpgsqlConnection(Database + ";Pooling=false");
         await connection.OpenAsync(cancellationToken);
@@ -93,9 +97,9 @@ public sealed class ProcessCluster : IAsyncDisposable
     /// <summary>Waits until the membership table satisfies a condition.</summary>
     public Task UntilMembersAsync(
         Func<ImmutableArray<ClusterMemberRow>, bool> condition,
-        string what,
+        string description,
         CancellationToken cancellationToken
-    ) => UntilAsync(async token => condition(await MembersAsync(token)), what, cancellationToken);
+    ) => UntilAsync(async token => condition(await GetMembersAsync(token)), description, cancellationToken);
 
     /// <summary>Waits until the other silos have declared this one dead.</summary>
     public Task UntilEvictedAsync(ClusterSilo silo, CancellationToken cancellationToken) =>
@@ -131,12 +135,12 @@ public sealed class ProcessCluster : IAsyncDisposable
     /// <summary>
     /// Waits until every silo is an active member with a recent heartbeat and every API process is ready.
     /// </summary>
-    public async Task UntilWholeAsync(CancellationToken cancellationToken)
+    public async Task UntilHealthyAsync(CancellationToken cancellationToken)
     {
         var names = Silos.Select(silo => silo.Name).Order(StringComparer.Ordinal).ToList();
         await UntilMembersAsync(
             members =>
-                members.All(member => member is { Status: SiloStatus.Active, IsSeen: true })
+                members.All(member => member is { Status: SiloStatus.Active, HasRecentHeartbeat: true })
                 && members
                     .Select(member => member.Id)
                     .Order(StringComparer.Ordinal)
@@ -150,8 +154,8 @@ public sealed class ProcessCluster : IAsyncDisposable
             await UntilAsync(
                 async token =>
                 {
-                    using var answer = await client.GetAsync(new Uri("/readyz", UriKind.Relative), token);
-                    return answer.IsSuccessStatusCode;
+                    using var response = await client.GetAsync(new Uri("/readyz", UriKind.Relative), token);
+                    return response.IsSuccessStatusCode;
                 },
                 "every API process is ready",
                 cancellationToken
@@ -176,36 +180,36 @@ public sealed class ProcessCluster : IAsyncDisposable
 
     private async Task UntilAsync(
         Func<CancellationToken, Task<bool>> condition,
-        string what,
+        string description,
         CancellationToken cancellationToken
     )
     {
-        using var bound = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        bound.CancelAfter(Patience);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        timeout.CancelAfter(s_waitTimeout);
         try
         {
-            while (!await condition(bound.Token))
+            while (!await condition(timeout.Token))
             {
-                await Task.Delay(Pause, TimeProvider.System, bound.Token);
+                await Task.Delay(s_pollInterval, TimeProvider.System, timeout.Token);
             }
         }
-        catch (OperationCanceledException late) when (!cancellationToken.IsCancellationRequested)
+        catch (OperationCanceledException exception) when (!cancellationToken.IsCancellationRequested)
         {
-            var members = string.Join("; ", await MembersAsync(cancellationToken));
+            var members = string.Join("; ", await GetMembersAsync(cancellationToken));
             throw new TimeoutException(
-                $"Timed out after {Patience.TotalSeconds} s waiting until {what}. Members: {members}.\n"
+                $"Timed out after {s_waitTimeout.TotalSeconds} s waiting until {description}. Members: {members}.\n"
                     + string.Join('\n', Silos.Select(silo => $"--- {silo.Name}\n{silo.Process.Output}")),
-                late
+                exception
             );
         }
     }
 
-    private T Relayed<T>(Func<string, TcpRelay, T> make)
+    private T CreateWithDatabaseRelay<T>(Func<string, TcpRelay, T> create)
     {
         var settings = new NpgsqlConnectionStringBuilder(Database);
         var relay = TcpRelay.Start(new IPEndPoint(IPAddress.Loopback, settings.Port), LoopbackPorts.Next());
         settings.Port = relay.Endpoint.Port;
-        return make(settings.ConnectionString, relay);
+        return create(settings.ConnectionString, relay);
     }
 }
 
@@ -213,5 +217,5 @@ public sealed class ProcessCluster : IAsyncDisposable
 /// <param name="Id">The silo's address and port.</param>
 /// <param name="Generation">The Orleans generation, which changes with each restart.</param>
 /// <param name="Status">Joining, active or leaving.</param>
-/// <param name="IsSeen">Whether the silo wrote a heartbeat in the last 15 seconds.</param>
-public sealed record ClusterMemberRow(string Id, int Generation, SiloStatus Status, bool IsSeen);
+/// <param name="HasRecentHeartbeat">Whether the silo wrote a heartbeat in the last 15 seconds.</param>
+public sealed record ClusterMemberRow(string Id, int Generation, SiloStatus Status, bool HasRecentHeartbeat);

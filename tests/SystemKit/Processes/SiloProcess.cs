@@ -10,7 +10,7 @@ public sealed class SiloProcess : IAsyncDisposable
     private readonly List<(string Text, TaskCompletionSource Seen)> _awaited = [];
     private readonly string _folder;
     private readonly Process _process;
-    private volatile bool _isToEnd;
+    private volatile bool _isStopRequested;
 
     /// <summary>Standard output and standard error. The last lines can arrive after the process has exited.</summary>
     private int _openStreams = 2;
@@ -93,10 +93,10 @@ public sealed class SiloProcess : IAsyncDisposable
 
     /// <summary>Waits until the silo has joined the cluster.</summary>
     public Task WaitUntilActiveAsync(CancellationToken cancellationToken) =>
-        PrintsAsync(ActiveMark).WaitAsync(cancellationToken);
+        WaitForOutputAsync(ActiveMark).WaitAsync(cancellationToken);
 
     /// <summary>Completes when the output contains these words; fails if the process exits without printing them.</summary>
-    public Task PrintsAsync(string words)
+    public Task WaitForOutputAsync(string words)
     {
         var seen = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         lock (_output)
@@ -111,7 +111,7 @@ public sealed class SiloProcess : IAsyncDisposable
     /// <summary>Kills the process with SIGKILL.</summary>
     public async Task KillAsync()
     {
-        _isToEnd = true;
+        _isStopRequested = true;
         if (!_process.HasExited)
         {
             _process.Kill();
@@ -125,7 +125,7 @@ public sealed class SiloProcess : IAsyncDisposable
     /// </exception>
     public async Task LeaveAsync()
     {
-        _isToEnd = true;
+        _isStopRequested = true;
         await SignalAsync("TERM");
         await _process.WaitForExitAsync();
         if (_process.ExitCode != 0)
@@ -141,17 +141,17 @@ public sealed class SiloProcess : IAsyncDisposable
     public Task ThawAsync() => SignalAsync("CONT");
 
     /// <summary>Waits for the process to exit and returns its exit code.</summary>
-    public async Task<int> EndsAsync(CancellationToken cancellationToken)
+    public async Task<int> WaitForExitAsync(CancellationToken cancellationToken)
     {
         await _process.WaitForExitAsync(cancellationToken);
         return _process.ExitCode;
     }
 
     /// <summary>Waits for the process to exit and returns whether the exit was unexpected.</summary>
-    internal async Task<bool> EndsByItselfAsync()
+    internal async Task<bool> WaitForCrashAsync()
     {
         await _process.WaitForExitAsync();
-        return !_isToEnd;
+        return !_isStopRequested;
     }
 
     public async ValueTask DisposeAsync()

@@ -6,15 +6,15 @@ namespace Actors.SystemKit;
 /// <param name="start">Starts a process and waits until it has joined the cluster.</param>
 public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> start) : IAsyncDisposable
 {
-    private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_retryDelay = TimeSpan.FromSeconds(1);
 
-    private readonly SemaphoreSlim _turn = new(1);
+    private readonly SemaphoreSlim _replaceLock = new(1);
     private SiloProcess? _process;
-    private volatile bool _isOver;
-    private string _earlier = "";
+    private volatile bool _isDisposed;
+    private string _earlierOutput = "";
 
     /// <summary>The output of the current and all earlier processes.</summary>
-    public string Output => _earlier + Process.Output;
+    public string Output => _earlierOutput + Process.Output;
 
     /// <summary>The number of unexpected exits.</summary>
     public int Crashes { get; private set; }
@@ -31,7 +31,7 @@ public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> st
 
     public async ValueTask DisposeAsync()
     {
-        _isOver = true;
+        _isDisposed = true;
         if (_process is { } process)
         {
             await process.DisposeAsync();
@@ -40,33 +40,33 @@ public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> st
 
     /// <summary>Replaces a process, unless a concurrent call has already replaced it.</summary>
     private async Task ReplaceAsync(
-        SiloProcess? before,
+        SiloProcess? previous,
         Func<CancellationToken, Task<SiloProcess>> startNext,
         CancellationToken cancellationToken
     )
     {
-        await _turn.WaitAsync(cancellationToken);
+        await _replaceLock.WaitAsync(cancellationToken);
         try
         {
-            if (_isOver || _process != before)
+            if (_isDisposed || _process != previous)
             {
                 return;
             }
 
-            if (before is not null)
+            if (previous is not null)
             {
-                await before.KillAsync();
+                await previous.KillAsync();
             }
 
             var next = await startNext(cancellationToken);
             _process = next;
-            if (before is not null)
+            if (previous is not null)
             {
-                _earlier += before.Output;
-                await before.DisposeAsync();
+                _earlierOutput += previous.Output;
+                await previous.DisposeAsync();
             }
 
-            if (_isOver)
+            if (_isDisposed)
             {
                 await next.DisposeAsync();
                 return;
@@ -76,7 +76,7 @@ public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> st
         }
         finally
         {
-            _turn.Release();
+            _replaceLock.Release();
         }
     }
 
@@ -88,17 +88,17 @@ public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> st
             {
                 return await start(cancellationToken);
             }
-            catch (InvalidOperationException) when (!_isOver)
+            catch (InvalidOperationException) when (!_isDisposed)
             {
                 // The process exited before it joined the cluster.
-                await Task.Delay(s_pause, TimeProvider.System, cancellationToken);
+                await Task.Delay(s_retryDelay, TimeProvider.System, cancellationToken);
             }
         }
     }
 
     private async Task SuperviseAsync(SiloProcess process)
     {
-        if (await process.EndsByItselfAsync())
+        if (await process.WaitForCrashAsync())
         {
             Crashes++;
             await ReplaceAsync(process, RetryStartAsync, CancellationToken.None);

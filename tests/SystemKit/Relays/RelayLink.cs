@@ -11,13 +11,13 @@ internal sealed class RelayLink(Socket client) : IDisposable
         NoDelay = true,
     };
     private volatile TaskCompletionSource? _held;
-    private long _passed;
+    private long _bytesForwarded;
 
     /// <summary>The client's local port.</summary>
     public int ClientPort { get; } = ((IPEndPoint)client.RemoteEndPoint!).Port;
 
     /// <summary>The number of bytes forwarded, in both directions.</summary>
-    public long Passed => Volatile.Read(ref _passed);
+    public long BytesForwarded => Volatile.Read(ref _bytesForwarded);
 
     /// <summary>Stops forwarding until <see cref="Release"/> is called.</summary>
     public void Hold() =>
@@ -43,11 +43,11 @@ internal sealed class RelayLink(Socket client) : IDisposable
         try
         {
             client.NoDelay = true;
-            await PassableAsync();
+            await WaitUntilReleasedAsync();
             await _server.ConnectAsync(target);
             await Task.WhenAll(PumpAsync(client, _server), PumpAsync(_server, client));
         }
-        catch (Exception failure) when (failure is SocketException or ObjectDisposedException)
+        catch (Exception exception) when (exception is SocketException or ObjectDisposedException)
         {
             // When one end fails, the finally block resets the other.
         }
@@ -65,14 +65,14 @@ internal sealed class RelayLink(Socket client) : IDisposable
             while (true)
             {
                 var count = await from.ReceiveAsync(buffer);
-                await PassableAsync();
+                await WaitUntilReleasedAsync();
                 if (count == 0)
                 {
                     to.Shutdown(SocketShutdown.Send);
                     return;
                 }
 
-                Interlocked.Add(ref _passed, count);
+                Interlocked.Add(ref _bytesForwarded, count);
                 for (var sent = 0; sent < count; )
                 {
                     sent += await to.SendAsync(buffer.AsMemory(sent, count - sent));
@@ -81,12 +81,12 @@ internal sealed class RelayLink(Socket client) : IDisposable
         }
         catch (SocketException)
         {
-            await PassableAsync();
+            await WaitUntilReleasedAsync();
             Dispose();
         }
     }
 
-    private async Task PassableAsync()
+    private async Task WaitUntilReleasedAsync()
     {
         while (_held is { } held)
         {

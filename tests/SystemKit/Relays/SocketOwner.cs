@@ -8,11 +8,11 @@ internal static class SocketOwner
     private const int InodeColumn = 9;
 
     /// <summary>Returns whether a process owns the socket with the given local and remote ports.</summary>
-    public static bool IsOf(int processId, int port, int remotePort) =>
-        Inode(port, remotePort) is { } inode
-        && Sockets(processId).Contains($"socket:[{inode}]", StringComparer.Ordinal);
+    public static bool IsOwnedBy(int processId, int port, int remotePort) =>
+        FindInode(port, remotePort) is { } inode
+        && ListFileDescriptorTargets(processId).Contains($"socket:[{inode}]", StringComparer.Ordinal);
 
-    private static string? Inode(int port, int remotePort)
+    private static string? FindInode(int port, int remotePort)
     {
         var (local, remote) = ($":{port:X4}", $":{remotePort:X4}");
         return new[] { "/proc/net/tcp6", "/proc/net/tcp" }
@@ -26,7 +26,7 @@ internal static class SocketOwner
             ?[InodeColumn];
     }
 
-    private static IEnumerable<string?> Sockets(int processId)
+    private static IEnumerable<string?> ListFileDescriptorTargets(int processId)
     {
         try
         {

@@ -39,13 +39,13 @@ public sealed class TcpRelay : IDisposable
     }
 
     /// <summary>Returns the bytes forwarded, in both directions, over a process's open connections.</summary>
-    public long PassedFor(int process)
+    public long GetBytesForwarded(int process)
     {
         lock (_lock)
         {
             return _links
-                .Where(link => SocketOwner.IsOf(process, link.ClientPort, Endpoint.Port))
-                .Sum(link => link.Passed);
+                .Where(link => SocketOwner.IsOwnedBy(process, link.ClientPort, Endpoint.Port))
+                .Sum(link => link.BytesForwarded);
         }
     }
 
@@ -60,14 +60,14 @@ public sealed class TcpRelay : IDisposable
 
     /// <summary>Silently stops traffic in both directions, as if a cable had been pulled.</summary>
     /// <param name="processes">The IDs of the processes whose connections are affected. Empty means all.</param>
-    public void Cut(params int[] processes) => Begin(Fault.Silent, processes);
+    public void Cut(params int[] processes) => SetFault(Fault.Silent, processes);
 
     /// <summary>Resets open and new connections, as a rejecting firewall does.</summary>
     /// <param name="processes">The IDs of the processes whose connections are affected. Empty means all.</param>
-    public void Refuse(params int[] processes) => Begin(Fault.Refused, processes);
+    public void Refuse(params int[] processes) => SetFault(Fault.Refused, processes);
 
     /// <summary>Ends the fault and forwards the data that was held back.</summary>
-    public void Heal() => Begin(Fault.None, []);
+    public void Heal() => SetFault(Fault.None, []);
 
     public void Dispose()
     {
@@ -78,7 +78,7 @@ public sealed class TcpRelay : IDisposable
         }
     }
 
-    private void Begin(Fault fault, int[] processes)
+    private void SetFault(Fault fault, int[] processes)
     {
         if (processes.Length > 0)
         {
@@ -105,8 +105,8 @@ public sealed class TcpRelay : IDisposable
             {
                 _ = RunAsync(await _listener.AcceptAsync());
             }
-            catch (Exception failure)
-                when (failure
+            catch (Exception exception)
+                when (exception
                         is ObjectDisposedException
                             or SocketException { SocketErrorCode: SocketError.OperationAborted }
                 )
@@ -148,7 +148,7 @@ public sealed class TcpRelay : IDisposable
 
     private void Apply(RelayLink link)
     {
-        if (_fault is Fault.None || !Concerns(link))
+        if (_fault is Fault.None || !IsAffected(link))
         {
             link.Release();
         }
@@ -162,9 +162,9 @@ public sealed class TcpRelay : IDisposable
         }
     }
 
-    private bool Concerns(RelayLink link) =>
+    private bool IsAffected(RelayLink link) =>
         _processes.Length == 0
-        || Array.Exists(_processes, process => SocketOwner.IsOf(process, link.ClientPort, Endpoint.Port));
+        || Array.Exists(_processes, process => SocketOwner.IsOwnedBy(process, link.ClientPort, Endpoint.Port));
 
     private enum Fault
     {

@@ -35,7 +35,7 @@ public static class QrText
             );
             if (message.VerifyEmbedded(key))
             {
-                return Claims(new CborReader(message.Content!.Value, CborConformanceMode.Canonical));
+                return ReadClaims(new CborReader(message.Content!.Value, CborConformanceMode.Canonical));
             }
         }
 
@@ -48,15 +48,15 @@ public static class QrText
                 .SelectMany(part =>
                 {
                     var value = part.Select(
-                            (character, place) =>
-                                Alphabet.IndexOf(character, StringComparison.Ordinal) * (int)Math.Pow(45, place)
+                            (character, position) =>
+                                Alphabet.IndexOf(character, StringComparison.Ordinal) * (int)Math.Pow(45, position)
                         )
                         .Sum();
                     return part.Length == 3 ? (byte[])[(byte)(value >> 8), (byte)value] : [(byte)value];
                 }),
         ];
 
-    private static CertificateClaims Claims(CborReader reader)
+    private static CertificateClaims ReadClaims(CborReader reader)
     {
         var id = Guid.Empty;
         var issuedAt = 0L;

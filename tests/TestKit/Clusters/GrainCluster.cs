@@ -109,7 +109,7 @@ public sealed class GrainCluster : IAsyncDisposable
     }
 
     /// <summary>Waits until a reminder that has fired is scheduled for its next tick.</summary>
-    public Task ReminderSettledAsync(IAddressable grain, string name)
+    public Task WaitForReminderScheduledAsync(IAddressable grain, string name)
     {
         var reminders = Services.GetRequiredService<IReminderTable>();
         return Poll.UntilAsync(IsSettledAsync, CancellationToken.None);
@@ -124,17 +124,17 @@ public sealed class GrainCluster : IAsyncDisposable
                 next += row.Period;
             }
 
-            return Clock.IsAwaited(next, ReminderClock.TimerState);
+            return Clock.HasTimerDueAt(next, ReminderClock.TimerState);
         }
     }
 
     /// <summary>Stops the silos gracefully, or kills them.</summary>
-    public async Task StopAsync(bool orderly = true)
+    public async Task StopAsync(bool graceful = true)
     {
         await _cluster.StopClusterClientAsync();
         foreach (var silo in _cluster.Silos)
         {
-            if (orderly)
+            if (graceful)
             {
                 await _cluster.StopSiloAsync(silo);
             }
@@ -159,9 +159,9 @@ public sealed class GrainCluster : IAsyncDisposable
     }
 
     /// <summary>Stops the silos and starts new ones.</summary>
-    public async Task RestartAsync(bool orderly = true)
+    public async Task RestartAsync(bool graceful = true)
     {
-        await StopAsync(orderly);
+        await StopAsync(graceful);
         await StartAgainAsync();
     }
 

@@ -12,7 +12,7 @@ public sealed class TestClock() : FakeTimeProvider(new DateTimeOffset(2026, 1, 5
 
     /// <summary>Returns whether a timer is due at this time, allowing for Task.Delay's rounding to 1 ms.</summary>
     /// <param name="state">If given, only timers that were created with this state count.</param>
-    public bool IsAwaited(DateTimeOffset time, object? state = null) =>
+    public bool HasTimerDueAt(DateTimeOffset time, object? state = null) =>
         _waiting.Any(timer =>
             (state is null || timer.Key.State == state) && timer.Value <= time && timer.Value > time.AddMilliseconds(-1)
         );

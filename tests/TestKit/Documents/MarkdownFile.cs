@@ -67,16 +67,16 @@ public sealed class MarkdownFile
 
 /// <summary>A fenced code block marked <c>sh</c>.</summary>
 /// <param name="Sections">The enclosing headings, outermost first.</param>
-/// <param name="Answer">The expected output: the <c>text</c> or <c>json</c> block directly after it, if any.</param>
+/// <param name="ExpectedOutput">The expected output: the <c>text</c> or <c>json</c> block directly after it, if any.</param>
 public sealed partial record CommandBlock(
     string Document,
     int Line,
     ImmutableArray<string> Sections,
     string Commands,
-    FencedCodeBlock? Answer
+    FencedCodeBlock? ExpectedOutput
 )
 {
-    public string Place => $"{Document}:{Line}";
+    public string Location => $"{Document}:{Line}";
 
     [GeneratedRegex(@"\d+([.,]\d+)*", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
     private static partial Regex Number { get; }
@@ -87,21 +87,23 @@ public sealed partial record CommandBlock(
     /// </summary>
     public string? MissingFrom(string output)
     {
-        var rest = Loose(output);
-        foreach (var part in Answer?.Lines.ToString().Split('\n', '…') ?? [])
+        var rest = Normalize(output);
+        foreach (var part in ExpectedOutput?.Lines.ToString().Split('\n', '…') ?? [])
         {
-            var at = rest.IndexOf(Loose(part), StringComparison.Ordinal);
+            var at = rest.IndexOf(Normalize(part), StringComparison.Ordinal);
             if (at < 0)
             {
                 return part;
             }
 
-            rest = rest[(at + Loose(part).Length)..];
+            rest = rest[(at + Normalize(part).Length)..];
         }
 
         return null;
     }
 
-    private string Loose(string text) =>
-        string.Concat((Answer?.Info == "text" ? Number.Replace(text, "0") : text).Where(c => !char.IsWhiteSpace(c)));
+    private string Normalize(string text) =>
+        string.Concat(
+            (ExpectedOutput?.Info == "text" ? Number.Replace(text, "0") : text).Where(c => !char.IsWhiteSpace(c))
+        );
 }

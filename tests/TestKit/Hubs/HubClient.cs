@@ -9,9 +9,9 @@ namespace Actors.TestKit;
 /// <summary>A SignalR client for tests and load runs. It connects over a WebSocket, without negotiation.</summary>
 public sealed class HubClient : IAsyncDisposable
 {
-    private const string Closing = "The server closed the connection with the following error: ";
+    private const string CloseMessagePrefix = "The server closed the connection with the following error: ";
 
-    private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(4);
+    private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(4);
 
     private static readonly string[] s_methods =
     [
@@ -43,10 +43,10 @@ public sealed class HubClient : IAsyncDisposable
             connection.On<JsonElement>(method, argument => _events.Writer.TryWrite(new(method, argument)));
         }
 
-        connection.Closed += failure =>
+        connection.Closed += exception =>
         {
-            Reason = failure is HubException { Message: var words }
-                ? words.Replace(Closing, "", StringComparison.Ordinal)
+            Reason = exception is HubException { Message: var message }
+                ? message.Replace(CloseMessagePrefix, "", StringComparison.Ordinal)
                 : null;
             _events.Writer.TryComplete();
             return Task.CompletedTask;
@@ -62,20 +62,20 @@ public sealed class HubClient : IAsyncDisposable
     /// <summary>Connects to a hub.</summary>
     /// <param name="address">The hub's URL, including the query string.</param>
     /// <param name="cancellationToken">Cancels the attempt.</param>
-    /// <param name="dial">Opens the WebSocket, for example on a TestServer. Null opens a real network socket.</param>
+    /// <param name="webSocketFactory">Opens the WebSocket, for example on a TestServer. Null opens a real network socket.</param>
     public static async Task<HubClient> ConnectAsync(
         Uri address,
         CancellationToken cancellationToken,
-        Func<Uri, CancellationToken, Task<WebSocket>>? dial = null
+        Func<Uri, CancellationToken, Task<WebSocket>>? webSocketFactory = null
     )
     {
         var connection = new HubConnectionBuilder()
             .WithUrl(address, HttpTransportType.WebSockets, options =>
             {
                 options.SkipNegotiation = true;
-                options.WebSocketFactory = dial is null
+                options.WebSocketFactory = webSocketFactory is null
                     ? null
-                    : async (context, cancelled) => await dial(context.Uri, cancelled);
+                    : async (context, cancelled) => await webSocketFactory(context.Uri, cancelled);
             })
             .Build();
         var client = new HubClient(connection);
@@ -100,7 +100,7 @@ public sealed class HubClient : IAsyncDisposable
     ) =>
         await _connection
             .InvokeCoreAsync<JsonElement?>(method, arguments, cancellationToken)
-            .WaitAsync(s_patience, cancellationToken)
+            .WaitAsync(s_timeout, cancellationToken)
         ?? default;
 
     /// <summary>Closes the connection.</summary>

@@ -31,7 +31,7 @@ public sealed class BbbDouble : IAsyncDisposable
     public IReadOnlyDictionary<string, BbbConference> Conferences => _conferences;
 
     /// <summary>Returns how many times an API call was received.</summary>
-    public int CallsOf(string call) => _calls.GetValueOrDefault(call);
+    public int GetCallCount(string call) => _calls.GetValueOrDefault(call);
 
     /// <summary>Creates and starts a server.</summary>
     public static async Task<BbbDouble> StartAsync()
@@ -46,7 +46,7 @@ public sealed class BbbDouble : IAsyncDisposable
     {
         _conferences.Clear();
         _app = LoopbackServer.Create(_port);
-        _app.Map("/bigbluebutton/api/{call}", AnswerAsync);
+        _app.Map("/bigbluebutton/api/{call}", HandleCallAsync);
         _app.Map("/bigbluebutton/api", VersionAsync);
         await _app.StartAsync();
     }
@@ -72,7 +72,7 @@ public sealed class BbbDouble : IAsyncDisposable
         )
         {
             using var http = new HttpClient();
-            using var answer = await http.GetAsync(
+            using var response = await http.GetAsync(
                 new Uri(QueryHelpers.AddQueryString(callback, "recordingmarks", "false"))
             );
         }
@@ -98,7 +98,7 @@ public sealed class BbbDouble : IAsyncDisposable
 
     private async Task VersionAsync(HttpContext http)
     {
-        if (!await FailAsync(http))
+        if (!await TrySimulateFaultAsync(http))
         {
             http.Response.Headers.Date = (TimeProvider.System.GetUtcNow() + ClockSkew).ToString(
                 "R",
@@ -116,17 +116,17 @@ public sealed class BbbDouble : IAsyncDisposable
         }
     }
 
-    private async Task AnswerAsync(HttpContext http, string call)
+    private async Task HandleCallAsync(HttpContext http, string call)
     {
         _calls.AddOrUpdate(call, 1, static (_, count) => count + 1);
-        if (await FailAsync(http))
+        if (await TrySimulateFaultAsync(http))
         {
             return;
         }
 
         var raw = http.Request.QueryString.Value?.TrimStart('?') ?? "";
         var person = "";
-        var answer = IsSigned(call, raw)
+        var response = IsSigned(call, raw)
             ? call switch
             {
                 "create" => Create(http.Request),
@@ -145,10 +145,10 @@ public sealed class BbbDouble : IAsyncDisposable
                 _ => Failed("unsupportedRequest", "This request is not supported."),
             }
             : Failed("checksumError", "You did not pass the checksum security check");
-        if (answer is not null)
+        if (response is not null)
         {
             http.Response.ContentType = "text/xml;charset=utf-8";
-            await http.Response.WriteAsync(answer.ToString());
+            await http.Response.WriteAsync(response.ToString());
             return;
         }
 
@@ -159,7 +159,7 @@ public sealed class BbbDouble : IAsyncDisposable
         );
     }
 
-    private async Task<bool> FailAsync(HttpContext http)
+    private async Task<bool> TrySimulateFaultAsync(HttpContext http)
     {
         switch (Fault)
         {
@@ -225,7 +225,7 @@ public sealed class BbbDouble : IAsyncDisposable
                 + Secret
         );
 #pragma warning disable CA5350 // The protocol allows SHA-1.
-        var right = given.Length switch
+        var expected = given.Length switch
         {
             40 => SHA1.HashData(text),
             64 => SHA256.HashData(text),
@@ -235,9 +235,9 @@ public sealed class BbbDouble : IAsyncDisposable
         };
 #pragma warning restore CA5350
         return (ChecksumLength == 0 || given.Length == ChecksumLength)
-            && right.Length > 0
+            && expected.Length > 0
             && CryptographicOperations.FixedTimeEquals(
-                Encoding.ASCII.GetBytes(Convert.ToHexStringLower(right)),
+                Encoding.ASCII.GetBytes(Convert.ToHexStringLower(expected)),
                 Encoding.ASCII.GetBytes(given)
             );
     }
@@ -259,7 +259,7 @@ public sealed class BbbDouble : IAsyncDisposable
             return Failed("validationError", "Meeting name must be between 2 and 64 characters");
         }
 
-        var made = new BbbConference(
+        var created = new BbbConference(
             id,
             name,
             parameters.GetValueOrDefault("attendeePW", RandomNumberGenerator.GetHexString(8)),
@@ -267,15 +267,15 @@ public sealed class BbbDouble : IAsyncDisposable
             NextCreateTime(),
             parameters
         );
-        var present = _conferences.GetOrAdd(id, made);
-        if (present == made)
+        var existing = _conferences.GetOrAdd(id, created);
+        if (existing == created)
         {
-            return Describe(present);
+            return Describe(existing);
         }
 
         var passwordsMatch =
-            parameters.GetValueOrDefault("attendeePW") == present.AttendeePassword
-            && parameters.GetValueOrDefault("moderatorPW") == present.ModeratorPassword;
+            parameters.GetValueOrDefault("attendeePW") == existing.AttendeePassword
+            && parameters.GetValueOrDefault("moderatorPW") == existing.ModeratorPassword;
         if (!passwordsMatch)
         {
             return Failed(
@@ -285,7 +285,7 @@ public sealed class BbbDouble : IAsyncDisposable
         }
 
         return Describe(
-            present,
+            existing,
             new XElement("messageKey", "duplicateWarning"),
             new XElement("message", "This conference was already in existence and may currently be in progress.")
         );

@@ -57,7 +57,7 @@ public sealed class PushDevice : IDisposable
             throw new InvalidDataException("The header does not describe a single record with a P-256 sender key.");
         }
 
-        using var theirs = ECDiffieHellman.Create(
+        using var senderKey = ECDiffieHellman.Create(
             new ECParameters
             {
                 Curve = ECCurve.NamedCurves.nistP256,
@@ -66,7 +66,7 @@ public sealed class PushDevice : IDisposable
         );
         var secret = HKDF.DeriveKey(
             HashAlgorithmName.SHA256,
-            _key.DeriveRawSecretAgreement(theirs.PublicKey),
+            _key.DeriveRawSecretAgreement(senderKey.PublicKey),
             32,
             Auth,
             [.. "WebPush: info\0"u8, .. P256dh, .. sender]

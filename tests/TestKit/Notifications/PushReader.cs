@@ -6,14 +6,14 @@ namespace Actors.TestKit;
 /// <summary>Decrypts push messages with an independent implementation (npm http_ece) in a Node.js process.</summary>
 public sealed class PushReader : IAsyncDisposable
 {
-    private readonly SemaphoreSlim _turn = new(1, 1);
+    private readonly SemaphoreSlim _gate = new(1, 1);
     private Process? _process;
 
     /// <summary>Returns the plaintext that the browser would receive.</summary>
     /// <exception cref="InvalidDataException">The body cannot be decrypted.</exception>
     public async Task<byte[]> ReadAsync(PushDevice device, byte[] body, CancellationToken cancellationToken)
     {
-        var question = JsonSerializer.Serialize(
+        var request = JsonSerializer.Serialize(
             new
             {
                 privateKey = device.PrivateKey,
@@ -21,22 +21,22 @@ public sealed class PushReader : IAsyncDisposable
                 body = Base64Url.EncodeToString(body),
             }
         );
-        await _turn.WaitAsync(cancellationToken);
+        await _gate.WaitAsync(cancellationToken);
         try
         {
             _process ??= Node.Start("tests/node/push-reader.mjs");
-            await _process.StandardInput.WriteLineAsync(question.AsMemory(), cancellationToken);
+            await _process.StandardInput.WriteLineAsync(request.AsMemory(), cancellationToken);
             await _process.StandardInput.FlushAsync(cancellationToken);
             var line = await _process.StandardOutput.ReadLineAsync(cancellationToken)
                 ?? throw new InvalidOperationException("The push reader process exited.");
-            var answer = JsonNode.Parse(line)!;
-            return (string?)answer["text"] is { } text
+            var response = JsonNode.Parse(line)!;
+            return (string?)response["text"] is { } text
                 ? Base64Url.DecodeFromChars(text)
-                : throw new InvalidDataException((string?)answer["error"]);
+                : throw new InvalidDataException((string?)response["error"]);
         }
         finally
         {
-            _turn.Release();
+            _gate.Release();
         }
     }
 
@@ -50,6 +50,6 @@ public sealed class PushReader : IAsyncDisposable
             process.Dispose();
         }
 
-        _turn.Dispose();
+        _gate.Dispose();
     }
 }

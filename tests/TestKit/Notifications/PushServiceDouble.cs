@@ -30,7 +30,7 @@ public sealed class PushServiceDouble : IAsyncDisposable
     {
         _transport = transport;
         _time = time;
-        Certificate = transport is PushTransport.Tls ? MakeCertificate() : null;
+        Certificate = transport is PushTransport.Tls ? CreateCertificate() : null;
     }
 
     /// <summary>The port on 127.0.0.1.</summary>
@@ -43,13 +43,13 @@ public sealed class PushServiceDouble : IAsyncDisposable
     public string Origin => Certificate is null ? $"http://127.0.0.1:{Port}" : $"https://{Host}:{Port}";
 
     /// <summary>Overrides the response, given the subscription's path. If null, the status is 201.</summary>
-    public Func<string, HttpResponse, Task>? Answer { get; set; }
+    public Func<string, HttpResponse, Task>? OnRequest { get; set; }
 
     /// <summary>The number of requests received so far.</summary>
     public int Requests => _requests;
 
     /// <summary>The reasons why invalid requests were rejected.</summary>
-    public ConcurrentQueue<string> Wrong { get; } = new();
+    public ConcurrentQueue<string> Rejections { get; } = new();
 
     /// <summary>Creates and starts a push service.</summary>
     /// <param name="transport">The protocol to serve.</param>
@@ -68,7 +68,7 @@ public sealed class PushServiceDouble : IAsyncDisposable
     public async Task StartAgainAsync()
     {
         _app = LoopbackServer.Create(Port, Listen);
-        _app.MapPost("/push/{id}", TakeAsync);
+        _app.MapPost("/push/{id}", HandlePushAsync);
         await _app.StartAsync();
     }
 
@@ -94,7 +94,7 @@ public sealed class PushServiceDouble : IAsyncDisposable
     }
 
     /// <summary>Removes a subscription, so that later pushes to it get status 410.</summary>
-    public void End(PushDevice device) => _devices.TryRemove(device.Endpoint.AbsolutePath, out _);
+    public void Unsubscribe(PushDevice device) => _devices.TryRemove(device.Endpoint.AbsolutePath, out _);
 
     /// <summary>Waits for the next accepted message.</summary>
     public ValueTask<PushedMessage> NextAsync(CancellationToken cancellationToken) =>
@@ -115,7 +115,7 @@ public sealed class PushServiceDouble : IAsyncDisposable
         Certificate?.Dispose();
     }
 
-    private static X509Certificate2 MakeCertificate()
+    private static X509Certificate2 CreateCertificate()
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest($"CN={Host}", key, HashAlgorithmName.SHA256);
@@ -154,7 +154,7 @@ public sealed class PushServiceDouble : IAsyncDisposable
         }
     }
 
-    private async Task TakeAsync(HttpContext http)
+    private async Task HandlePushAsync(HttpContext http)
     {
         Interlocked.Increment(ref _requests);
         using var body = new MemoryStream();
@@ -171,18 +171,18 @@ public sealed class PushServiceDouble : IAsyncDisposable
             header => header.Value.ToString(),
             StringComparer.Ordinal
         );
-        if (Check(headers, body.Length) is { } wrong)
+        if (Check(headers, body.Length) is { } problem)
         {
-            Wrong.Enqueue(wrong);
+            Rejections.Enqueue(problem);
             http.Response.StatusCode = StatusCodes.Status400BadRequest;
             return;
         }
 
         var text = device.Decrypt(body.ToArray());
         http.Response.StatusCode = StatusCodes.Status201Created;
-        if (Answer is { } answer)
+        if (OnRequest is { } onRequest)
         {
-            await answer(path, http.Response);
+            await onRequest(path, http.Response);
         }
 
         if (http.Response.StatusCode == StatusCodes.Status201Created)

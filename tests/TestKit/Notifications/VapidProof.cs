@@ -22,7 +22,7 @@ public sealed partial record VapidProof(
 {
     private const int PointBytes = 65;
     private const int CoordinateBytes = 32;
-    private static readonly TimeSpan Longest = TimeSpan.FromHours(24);
+    private static readonly TimeSpan s_maxLifetime = TimeSpan.FromHours(24);
 
     /// <summary>Parses and validates a header.</summary>
     /// <param name="authorization">The header, or null.</param>
@@ -62,7 +62,7 @@ public sealed partial record VapidProof(
             return proof with { Problem = "it has ended" };
         }
 
-        return expires > now + Longest ? proof with { Problem = "it lasts longer than 24 hours" } : proof;
+        return expires > now + s_maxLifetime ? proof with { Problem = "it lasts longer than 24 hours" } : proof;
     }
 
     private static JsonNode Json(string part) => JsonNode.Parse(Base64Url.DecodeFromChars(part))!;

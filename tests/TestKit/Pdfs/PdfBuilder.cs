@@ -202,8 +202,8 @@ public sealed class PdfBuilder
     /// <summary>Creates a decompression bomb: an object stream that expands to the given number of bytes.</summary>
     public static byte[] Bomb(long length)
     {
-        using var packed = new MemoryStream();
-        using (var zlib = new ZLibStream(packed, CompressionLevel.SmallestSize, leaveOpen: true))
+        using var compressed = new MemoryStream();
+        using (var zlib = new ZLibStream(compressed, CompressionLevel.SmallestSize, leaveOpen: true))
         {
             zlib.Write("4 0 "u8);
             var blank = new byte[1 << 20];
@@ -219,7 +219,7 @@ public sealed class PdfBuilder
         body.Write("%PDF-1.5\n"u8);
         var first = body.Position;
         body.Write(Text("1 0 obj\n"));
-        body.Write(Stream("/Type /ObjStm /N 1 /First 4 /Filter /FlateDecode", packed.ToArray()));
+        body.Write(Stream("/Type /ObjStm /N 1 /First 4 /Filter /FlateDecode", compressed.ToArray()));
         body.Write("\nendobj\n"u8);
         var table = body.Position;
         body.Write(Text("2 0 obj\n"));
@@ -233,11 +233,11 @@ public sealed class PdfBuilder
         return body.ToArray();
     }
 
-    private static byte[] WithFirstContent(int pages, byte[] packed)
+    private static byte[] WithFirstContent(int pages, byte[] compressed)
     {
         var pdf = new PdfBuilder();
         pdf.AddPages(pages);
-        pdf._objects[FirstContent - 1] = Stream(Flate, packed);
+        pdf._objects[FirstContent - 1] = Stream(Flate, compressed);
         return pdf.ToBytes();
     }
 
@@ -277,13 +277,13 @@ public sealed class PdfBuilder
 
     private static byte[] Deflate(byte[] content)
     {
-        using var packed = new MemoryStream();
-        using (var zlib = new ZLibStream(packed, CompressionLevel.Fastest, leaveOpen: true))
+        using var compressed = new MemoryStream();
+        using (var zlib = new ZLibStream(compressed, CompressionLevel.Fastest, leaveOpen: true))
         {
             zlib.Write(content);
         }
 
-        return packed.ToArray();
+        return compressed.ToArray();
     }
 
     private int Add(byte[] content)

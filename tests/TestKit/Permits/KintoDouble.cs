@@ -37,7 +37,7 @@ public sealed class KintoDouble : IAsyncDisposable
     public static async Task<KintoDouble> StartAsync()
     {
         var server = new KintoDouble();
-        server._app.MapGet("/v1/buckets/ds_collector/collections/dossiers/records", server.AnswerAsync);
+        server._app.MapGet("/v1/buckets/ds_collector/collections/dossiers/records", server.HandleRequestAsync);
         await server._app.StartAsync();
         return server;
     }
@@ -66,7 +66,7 @@ public sealed class KintoDouble : IAsyncDisposable
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => _app.DisposeAsync();
 
-    private async Task AnswerAsync(HttpContext http)
+    private async Task HandleRequestAsync(HttpContext http)
     {
         int before;
         lock (_lock)

@@ -21,7 +21,7 @@ public sealed class SampleDossier
 
     /// <summary>Changes the dossier's number, keeping its procedure.</summary>
     /// <param name="number">The new number.</param>
-    public SampleDossier Numbered(long number)
+    public SampleDossier WithNumber(long number)
     {
         Json["id"] = $"r{number}";
         Json["ds_key"] = $"123-{number}";
@@ -32,7 +32,7 @@ public sealed class SampleDossier
     /// <summary>Changes the dossier's state.</summary>
     /// <param name="state">The source system's name for the state.</param>
     /// <param name="since">The time at which the dossier entered the state.</param>
-    public SampleDossier In(string state, DateTimeOffset since)
+    public SampleDossier WithState(string state, DateTimeOffset since)
     {
         var time = since.ToUnixTimeMilliseconds();
         Json["metadata"]!["state"] = state;
@@ -48,7 +48,7 @@ public sealed class SampleDossier
     }
 
     /// <summary>Sets the permit's start and end dates. Null clears a date.</summary>
-    public SampleDossier Lasting(DateOnly? starts, DateOnly? ends)
+    public SampleDossier WithDates(DateOnly? starts, DateOnly? ends)
     {
         Json["ds_data"]!["champs_private"]![0]!["value"] = starts?.ToString(
             "yyyy-MM-dd",

@@ -9,7 +9,7 @@ namespace Actors.TestKit;
 public sealed class WindowsTerminal : IAsyncDisposable
 {
     /// <summary>Longer than anything a test waits for.</summary>
-    private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(4);
+    private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(4);
 
     private readonly byte[] _buffer = new byte[128 * 1024];
     private readonly ClientWebSocket _socket = new();
@@ -52,7 +52,7 @@ public sealed class WindowsTerminal : IAsyncDisposable
     {
         var result = await _socket
             .ReceiveAsync(new ArraySegment<byte>(_buffer), cancellationToken)
-            .WaitAsync(s_patience, cancellationToken);
+            .WaitAsync(s_timeout, cancellationToken);
         if (result.MessageType is WebSocketMessageType.Close)
         {
             return null;
@@ -105,7 +105,7 @@ public sealed class WindowsTerminal : IAsyncDisposable
     }
 
     /// <summary>Submits a PIN, as when a user types it at the terminal.</summary>
-    public Task<HttpResponseMessage> AskAsync(string pin, CancellationToken cancellationToken) =>
+    public Task<HttpResponseMessage> SubmitPinAsync(string pin, CancellationToken cancellationToken) =>
         _http.GetAsync(new Uri($"/print/file/{pin}", UriKind.Relative), cancellationToken);
 
     /// <summary>Drops the connection without a close handshake, as in a power failure.</summary>

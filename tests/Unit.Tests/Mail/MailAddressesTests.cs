@@ -30,6 +30,6 @@ public sealed class MailAddressesTests
         Assert.DoesNotContain(["a@\uD800.example", "\uDC00@example.org", "a@b\0.example"], MailAddresses.IsValid);
 
     [Fact]
-    public void Parse_NameAndAddress_AreTakenApart() =>
+    public void Parse_NameAndAddress_ReturnsBoth() =>
         Assert.Equal(new MailParty("c@example.org", "The counter"), MailAddresses.Parse("The counter <c@example.org>"));
 }

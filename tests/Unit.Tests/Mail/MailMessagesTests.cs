@@ -4,15 +4,15 @@ namespace Actors.Unit.Tests.Mail;
 
 public sealed class MailMessagesTests
 {
-    private static readonly DateTimeOffset Date = new(2026, 11, 22, 9, 5, 1, TimeSpan.FromHours(1));
-    private static readonly MailParty From = new("counter@example.org", "Le guichet, accueil");
-    private static readonly FormatOptions FormatOptions = NewFormat();
-    private static readonly OutgoingMail Mail = new("mail-1", [new("ada@example.org", "Ada")], "Bonjour", "Texte");
+    private static readonly DateTimeOffset s_date = new(2026, 11, 22, 9, 5, 1, TimeSpan.FromHours(1));
+    private static readonly MailParty s_from = new("counter@example.org", "Le guichet, accueil");
+    private static readonly FormatOptions s_formatOptions = NewFormat();
+    private static readonly OutgoingMail s_mail = new("mail-1", [new("ada@example.org", "Ada")], "Bonjour", "Texte");
 
     [Fact]
     public void Write_PlainMail_HasItsHeaders()
     {
-        var text = Write(Mail, From);
+        var text = Write(s_mail, s_from);
 
         Assert.Contains("Date: Sun, 22 Nov 2026 08:05:01 +0000\r\n", text, StringComparison.Ordinal);
         Assert.Contains("From: \"Le guichet, accueil\" <counter@example.org>\r\n", text, StringComparison.Ordinal);
@@ -22,12 +22,12 @@ public sealed class MailMessagesTests
     }
 
     [Fact]
-    public void Write_SameMail_GivesTheSameBytes() => Assert.Equal(Write(Mail, From), Write(Mail, From));
+    public void Write_SameMail_GivesTheSameBytes() => Assert.Equal(Write(s_mail, s_from), Write(s_mail, s_from));
 
     [Fact]
     public void Write_AnyMail_IsAsciiInShortLines()
     {
-        var mail = Mail with
+        var mail = s_mail with
         {
             Subject = string.Concat(Enumerable.Repeat("Réunion d'été 🎉 ", 20)),
             Text = new string('é', 500) + "\n" + new string(' ', 200) + "\n.\n",
@@ -36,7 +36,7 @@ public sealed class MailMessagesTests
             To = [.. Enumerable.Range(0, 30).Select(i => new MailParty($"someone{i}@example.org", $"Prénom Nom {i}"))],
         };
 
-        foreach (var line in Write(mail, From).Split("\r\n"))
+        foreach (var line in Write(mail, s_from).Split("\r\n"))
         {
             Assert.True(line.Length <= 100, line);
             Assert.All(line, c => Assert.True(c is >= ' ' and < '\x7F' or '\t', line));
@@ -49,20 +49,20 @@ public sealed class MailMessagesTests
     [InlineData("Hi\rBcc: evil@example.org")]
     public void Write_SubjectWithLineBreaks_AddsNoHeader(string subject)
     {
-        var text = Write(Mail with { Subject = subject }, From with { Name = subject });
+        var text = Write(s_mail with { Subject = subject }, s_from with { Name = subject });
 
         Assert.DoesNotContain("\nBcc", text, StringComparison.Ordinal);
         Assert.DoesNotContain("\rBcc", text, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Write_AttachmentNameWithTricks_StaysOneParameter()
+    public void Write_HeaderInjectionInAttachmentName_StaysOneParameter()
     {
-        var mail = Mail with
+        var mail = s_mail with
         {
             Attachments = [new("a\"; x=\r\nBcc: e@x.org/../été.pdf", "text/html\r\nBcc: e@x.org", "x"u8.ToArray())],
         };
-        var text = Write(mail, From);
+        var text = Write(mail, s_from);
 
         Assert.DoesNotContain("\nBcc", text, StringComparison.Ordinal);
         Assert.Contains("application/octet-stream", text, StringComparison.Ordinal);
@@ -79,7 +79,7 @@ public sealed class MailMessagesTests
     private static string Write(OutgoingMail mail, MailParty from)
     {
         using var bytes = new MemoryStream();
-        MailMessages.Make(mail, from, Date).WriteTo(FormatOptions, bytes);
+        MailMessages.Create(mail, from, s_date).WriteTo(s_formatOptions, bytes);
         return Encoding.Latin1.GetString(bytes.ToArray());
     }
 }

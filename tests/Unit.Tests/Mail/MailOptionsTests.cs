@@ -5,26 +5,26 @@ namespace Actors.Unit.Tests.Mail;
 public sealed class MailOptionsTests
 {
     [Fact]
-    public void Refusals_Defaults_AreNone() => Assert.Empty(new MailOptions().Problems());
+    public void Validate_Defaults_AreAccepted() => Assert.Empty(new MailOptions().Validate());
 
     [Fact]
-    public void Refusals_HostWithoutSender_NamesFrom() =>
+    public void Validate_HostWithoutSender_NamesFrom() =>
         Assert.Contains(
             "Mail:From",
-            Assert.Single(new MailOptions { Host = "mail.example.org" }.Problems()),
+            Assert.Single(new MailOptions { Host = "mail.example.org" }.Validate()),
             StringComparison.Ordinal
         );
 
     [Fact]
-    public void Refusals_UserWithoutPassword_NamesPassword() =>
+    public void Validate_UserWithoutPassword_NamesPassword() =>
         Assert.Contains(
             "Mail:Password",
-            Assert.Single(new MailOptions { User = "u" }.Problems()),
+            Assert.Single(new MailOptions { User = "u" }.Validate()),
             StringComparison.Ordinal
         );
 
     [Fact]
-    public void Refusals_PasswordInTheClear_IsRefused() =>
+    public void Validate_PasswordWithoutTls_IsRejected() =>
         Assert.Contains(
             "Mail:Security",
             Assert.Single(
@@ -35,7 +35,7 @@ public sealed class MailOptionsTests
                     User = "u",
                     Password = "p",
                     Security = MailSecurity.None,
-                }.Problems()
+                }.Validate()
             ),
             StringComparison.Ordinal
         );
@@ -43,10 +43,10 @@ public sealed class MailOptionsTests
     [Theory]
     [InlineData("nobody")]
     [InlineData("a@example.org\nBcc: b@example.org")]
-    public void Refusals_SenderThatIsNoAddress_IsNamed(string from) =>
+    public void Validate_InvalidSender_NamesFrom(string from) =>
         Assert.Contains(
             "Mail:From",
-            Assert.Single(new MailOptions { From = from }.Problems()),
+            Assert.Single(new MailOptions { From = from }.Validate()),
             StringComparison.Ordinal
         );
 
@@ -79,15 +79,15 @@ public sealed class MailOptionsTests
     [Theory]
     [InlineData(MailSecurity.None, true)]
     [InlineData(MailSecurity.Tls, false)]
-    public void Refusals_SecurityAgainstUseTls_IsRefused(MailSecurity security, bool useTls) =>
+    public void Validate_SecurityContradictsUseTls_IsRejected(MailSecurity security, bool useTls) =>
         Assert.Contains(
             "contradict",
-            Assert.Single(new MailOptions { Security = security, UseTls = useTls }.Problems()),
+            Assert.Single(new MailOptions { Security = security, UseTls = useTls }.Validate()),
             StringComparison.Ordinal
         );
 
     [Fact]
-    public void Read_NamesOfTheSeed_AreTheSettings()
+    public void Read_LegacyNames_SetTheOptions()
     {
         var services = new ServiceCollection();
         var arguments = new[]

@@ -2,19 +2,20 @@ namespace Actors.Unit.Tests.Mail;
 
 public sealed class MailRetryTests
 {
-    private static readonly DateTimeOffset Now = DateTimeOffset.UnixEpoch;
+    private static readonly DateTimeOffset s_now = DateTimeOffset.UnixEpoch;
 
     [Theory]
     [InlineData(1, 48, 72)]
     [InlineData(2, 96, 144)]
     [InlineData(10, 2880, 4320)]
-    public void Next_AfterATry_IsLaterEachTimeWithinAFifth(int tries, int least, int most)
+    public void Next_AfterAnAttempt_BacksOffWithTwentyPercentJitter(int tries, int minSeconds, int maxSeconds)
     {
-        var pause = (MailRetry.Next(tries, Now)!.Value - Now).TotalSeconds;
+        var pause = (MailRetry.GetNextAttempt(tries, s_now)!.Value - s_now).TotalSeconds;
 
-        Assert.InRange(pause, least, most);
+        Assert.InRange(pause, minSeconds, maxSeconds);
     }
 
     [Fact]
-    public void Next_AfterTheLastTry_IsNever() => Assert.Null(MailRetry.Next(MailRetry.MaxTries, Now));
+    public void Next_AfterTheLastAttempt_ReturnsNull() =>
+        Assert.Null(MailRetry.GetNextAttempt(MailRetry.MaxTries, s_now));
 }

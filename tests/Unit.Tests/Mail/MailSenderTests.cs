@@ -4,13 +4,13 @@ namespace Actors.Unit.Tests.Mail;
 
 public sealed class MailSenderTests : IDisposable
 {
-    private static readonly object Account = new { user = "actors", password = "pass word" };
+    private static readonly object s_account = new { user = "actors", password = "pass word" };
     private readonly string _authority = Path.GetTempFileName();
     private readonly FakeTimeProvider _time = new();
     private readonly MailSignal _signal = new();
     private readonly MailStore _store = TestStorage.Open<MailStore>();
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Send_StartTlsAndPlain_ArrivesWhole()
@@ -76,7 +76,7 @@ public sealed class MailSenderTests : IDisposable
     }
 
     [Fact]
-    public async Task Send_ServerWithoutStartTls_WaitsAndSaysWhy()
+    public async Task Send_ServerWithoutStartTls_StaysQueuedWithTheReason()
     {
         await using var server = await MailServer.StartAsync(_authority, new { disabled = new[] { "STARTTLS" } });
         await QueueAsync(Plain("m1", "ada@example.org"));
@@ -89,7 +89,7 @@ public sealed class MailSenderTests : IDisposable
     }
 
     [Fact]
-    public async Task Send_CertificateOfAnotherAuthority_WaitsAndSaysWhy()
+    public async Task Send_UntrustedCertificate_RecordsTheReason()
     {
         await using var server = await MailServer.StartAsync(_authority);
         await QueueAsync(Plain("m1", "ada@example.org"));
@@ -106,9 +106,9 @@ public sealed class MailSenderTests : IDisposable
     }
 
     [Fact]
-    public async Task Send_WithoutTheAccountThatTheServerWants_WaitsForBetterSettings()
+    public async Task Send_MissingCredentials_StaysQueued()
     {
-        await using var server = await MailServer.StartAsync(_authority, Account);
+        await using var server = await MailServer.StartAsync(_authority, s_account);
         await QueueAsync(Plain("m1", "ada@example.org"));
 
         await SendAsync(Options(server));
@@ -117,9 +117,9 @@ public sealed class MailSenderTests : IDisposable
     }
 
     [Fact]
-    public async Task Send_WrongPassword_WaitsForBetterSettings()
+    public async Task Send_WrongPassword_StaysQueued()
     {
-        await using var server = await MailServer.StartAsync(_authority, Account);
+        await using var server = await MailServer.StartAsync(_authority, s_account);
         await QueueAsync(Plain("m1", "ada@example.org"));
         var options = Options(server, withAccount: true);
         options.Password = "wrong";
@@ -164,7 +164,7 @@ public sealed class MailSenderTests : IDisposable
     }
 
     [Fact]
-    public async Task Send_ServerAway_KeepsTheWholeBatch()
+    public async Task Send_MailServerUnreachable_DefersTheWholeBatch()
     {
         var options = new MailOptions
         {
@@ -193,7 +193,7 @@ public sealed class MailSenderTests : IDisposable
     }
 
     [Fact]
-    public async Task Enqueue_AddressThatIsACommand_IsRefused() =>
+    public async Task Enqueue_SmtpInjectionInAddress_IsRejected() =>
         await Assert.ThrowsAsync<ArgumentException>(() => QueueAsync(Plain("m1", "a@example.org>\r\nDATA")));
 
     public void Dispose() => File.Delete(_authority);
@@ -226,14 +226,14 @@ public sealed class MailSenderTests : IDisposable
         };
 
     private Task QueueAsync(OutgoingMail mail) =>
-        new MailQueue(_store, _signal, _time).EnqueueAsync(mail, Stop).AsTask();
+        new MailQueue(_store, _signal, _time).EnqueueAsync(mail, Cancel).AsTask();
 
     private async Task<int> SendAsync(MailOptions options)
     {
         using var sender = new MailSender(_store, options, _signal, _time, NullLogger<MailSender>.Instance);
-        return await sender.SendDueAsync(Stop);
+        return await sender.SendDueAsync(Cancel);
     }
 
     private async Task<QueuedMail> ReadAsync(string id, string recipient) =>
-        (await _store.ReadAsync($"{id}>{recipient}", Stop))!;
+        (await _store.ReadAsync($"{id}>{recipient}", Cancel))!;
 }

@@ -43,19 +43,19 @@ public sealed class BbbAnswerTests
         """;
 
     [Fact]
-    public void Read_OfCreate_HasWhatItSays()
+    public void Read_CreateResponse_ReturnsItsValues()
     {
-        var answer = Read(Created);
+        var response = Read(Created);
 
-        Assert.True(answer.IsSuccess);
-        Assert.Equal("duplicateWarning", answer.MessageKey);
-        Assert.Equal("This conference was already in existence & may be in progress.", answer.Message);
-        Assert.Contains(new MeetingParameter("createTime", "1531155809613"), answer.Values);
-        Assert.DoesNotContain(answer.Values, value => value.Name == "returncode");
+        Assert.True(response.IsSuccess);
+        Assert.Equal("duplicateWarning", response.MessageKey);
+        Assert.Equal("This conference was already in existence & may be in progress.", response.Message);
+        Assert.Contains(new MeetingParameter("createTime", "1531155809613"), response.Values);
+        Assert.DoesNotContain(response.Values, value => value.Name == "returncode");
     }
 
     [Fact]
-    public void Read_OfGetMeetings_HasTheConferencesAndNotWhatIsInThem() =>
+    public void Read_GetMeetingsResponse_IgnoresNestedElements() =>
         Assert.Equal(
             [new BbbMeeting("Demo Meeting", Running: true, 2, 1), new BbbMeeting("other", Running: false, 0, 0)],
             Read(Meetings).Meetings.Select(meeting => meeting with { Attendees = [] })
@@ -71,10 +71,10 @@ public sealed class BbbAnswerTests
         """<!DOCTYPE r [<!ENTITY a "aaaa"><!ENTITY b "&a;&a;">]><response><returncode>SUCCESS</returncode><x>&b;</x></response>"""
     )]
     [InlineData("""<!DOCTYPE r SYSTEM "file:///etc/passwd"><response><returncode>SUCCESS</returncode></response>""")]
-    public void Read_OfWhatIsNoAnswer_SaysSo(string text) => Assert.Throws<IOException>(() => Read(text));
+    public void Read_InvalidResponse_ThrowsIOException(string text) => Assert.Throws<IOException>(() => Read(text));
 
     [Fact]
-    public void Read_OfADeepAnswer_IsRefused()
+    public void Read_DeeplyNestedResponse_IsRejected()
     {
         var opening = string.Concat(Enumerable.Repeat("<x>", 100_000));
         var closing = string.Concat(Enumerable.Repeat("</x>", 100_000));
@@ -85,17 +85,17 @@ public sealed class BbbAnswerTests
 
     /// <summary>Fuzzes the parser with mutated responses. Each must either parse or throw IOException.</summary>
     [Fact]
-    public void Read_OfBrokenAnswers_IsAnAnswerOrNonsense()
+    public void Read_MutatedResponses_ParseOrThrowIOException()
     {
         var random = new Random(6);
         byte[][] samples = [Encoding.UTF8.GetBytes(Created), Encoding.UTF8.GetBytes(Meetings)];
         var read = 0;
         for (var run = 0; run < FuzzRuns; run++)
         {
-            var bytes = Break(samples[run % samples.Length], random);
+            var bytes = Mutate(samples[run % samples.Length], random);
             try
             {
-                BbbAnswer.Read(new MemoryStream(bytes));
+                BbbResponse.Read(new MemoryStream(bytes));
                 read++;
             }
             catch (IOException)
@@ -107,7 +107,7 @@ public sealed class BbbAnswerTests
         Assert.InRange(read, 1, FuzzRuns - 1);
     }
 
-    private static byte[] Break(byte[] sample, Random random)
+    private static byte[] Mutate(byte[] sample, Random random)
     {
         var bytes = sample.ToList();
         for (var change = random.Next(1, 4); change > 0; change--)
@@ -133,5 +133,5 @@ public sealed class BbbAnswerTests
         return [.. bytes];
     }
 
-    private static BbbAnswer Read(string text) => BbbAnswer.Read(new MemoryStream(Encoding.UTF8.GetBytes(text)));
+    private static BbbResponse Read(string text) => BbbResponse.Read(new MemoryStream(Encoding.UTF8.GetBytes(text)));
 }

@@ -5,11 +5,11 @@ namespace Actors.Unit.Tests.Meetings;
 /// <summary>Tests invitations with a real SMTP server and an independent iCalendar parser.</summary>
 public sealed class InvitationTests : IDisposable
 {
-    private static readonly Guid Meeting = Guid.Parse("11111111-2222-3333-4444-555555555555");
-    private static readonly DateTimeOffset Made = new(2026, 11, 20, 8, 0, 0, TimeSpan.Zero);
-    private static readonly string Name = "Rendez-vous ; dossier, n° 7 — " + new string('é', 60);
+    private static readonly Guid s_meeting = Guid.Parse("11111111-2222-3333-4444-555555555555");
+    private static readonly DateTimeOffset s_createdAt = new(2026, 11, 20, 8, 0, 0, TimeSpan.Zero);
+    private static readonly string s_name = "Rendez-vous ; dossier, n° 7 — " + new string('é', 60);
 
-    private static readonly string Metadata =
+    private static readonly string s_metadata =
         """{"start":"2027-03-28T01:30:00Z","duration":"45","place":"Mairie, salle 2; étage 1","prepare":["pièce d'identité","RIB"]}""";
 
     private readonly string _authority = Path.GetTempFileName();
@@ -18,11 +18,11 @@ public sealed class InvitationTests : IDisposable
     private readonly MailStore _store = TestStorage.Open<MailStore>();
 
     [Fact]
-    public async Task Invitation_IsAnAppointmentInAnybodysCalendar()
+    public async Task Invitation_ContainsAValidCalendarEvent()
     {
-        var mail = await SendAsync(Invite(Metadata));
+        var mail = await SendAsync(Invite(s_metadata));
 
-        Assert.Equal("Rendez-vous : " + Name, (string)mail["subject"]!);
+        Assert.Equal("Rendez-vous : " + s_name, (string)mail["subject"]!);
         var (text, html) = ((string)mail["text"]!, (string)mail["html"]!);
         Assert.All([text, html], body =>
             Assert.Contains("https://counter.example.org/bbb/visio/", body, StringComparison.Ordinal)
@@ -44,7 +44,7 @@ public sealed class InvitationTests : IDisposable
                 ((string)appointment["start"]!, (string)appointment["end"]!)
             );
             Assert.Equal(
-                (Name, "Mairie, salle 2; étage 1"),
+                (s_name, "Mairie, salle 2; étage 1"),
                 ((string)appointment["summary"]!, (string)appointment["location"]!)
             );
             Assert.Equal(
@@ -58,10 +58,10 @@ public sealed class InvitationTests : IDisposable
     }
 
     [Fact]
-    public async Task Cancellation_TakesTheSameAppointmentAway()
+    public async Task Cancellation_CancelsTheSameCalendarEvent()
     {
-        var invited = (await SendAsync(Invite(Metadata)))["appointments"]![0]!;
-        var cancelled = await SendAsync(Invite(Metadata) with { Sequence = 1, IsCancelled = true });
+        var invited = (await SendAsync(Invite(s_metadata)))["appointments"]![0]!;
+        var cancelled = await SendAsync(Invite(s_metadata) with { Sequence = 1, IsCancelled = true });
 
         Assert.StartsWith("Annulé : ", (string)cancelled["subject"]!, StringComparison.Ordinal);
         Assert.DoesNotContain("https://", (string)cancelled["text"]!, StringComparison.Ordinal);
@@ -78,7 +78,7 @@ public sealed class InvitationTests : IDisposable
     }
 
     [Fact]
-    public async Task Invitation_InEnglish_OfTheWindowOfTheLink()
+    public async Task Invitation_InEnglish_UsesTheLinksValidityPeriod()
     {
         var invitation = Invite("{}");
         var mail = await SendAsync(
@@ -88,8 +88,8 @@ public sealed class InvitationTests : IDisposable
                 {
                     Locale = "en",
                     IsSingle = true,
-                    NotBefore = Made.AddDays(3),
-                    NotAfter = Made.AddDays(3).AddHours(1),
+                    NotBefore = s_createdAt.AddDays(3),
+                    NotAfter = s_createdAt.AddDays(3).AddHours(1),
                 },
             }
         );
@@ -111,10 +111,10 @@ public sealed class InvitationTests : IDisposable
     [Fact]
     public async Task Send_Repeated_IsOneMail()
     {
-        var invitations = Make();
-        await invitations.SendAsync(Invite(Metadata), CancellationToken.None);
-        await invitations.SendAsync(Invite(Metadata), CancellationToken.None);
-        await invitations.SendAsync(Invite(Metadata) with { Sequence = 1 }, CancellationToken.None);
+        var invitations = CreateInvitations();
+        await invitations.SendAsync(Invite(s_metadata), CancellationToken.None);
+        await invitations.SendAsync(Invite(s_metadata), CancellationToken.None);
+        await invitations.SendAsync(Invite(s_metadata) with { Sequence = 1 }, CancellationToken.None);
 
         Assert.Equal(
             2,
@@ -131,14 +131,14 @@ public sealed class InvitationTests : IDisposable
 
     private static Invitation Invite(string metadata) =>
         new(
-            Meeting,
+            s_meeting,
             1,
             0,
             IsCancelled: false,
             new MeetingContent(
                 "visio",
                 "form-1",
-                Name,
+                s_name,
                 [],
                 [],
                 [],
@@ -159,12 +159,12 @@ public sealed class InvitationTests : IDisposable
                 NotAfter: null,
                 "fr"
             ),
-            Made,
-            Made,
+            s_createdAt,
+            s_createdAt,
             Url
         );
 
-    private Invitations Make() =>
+    private Invitations CreateInvitations() =>
         new(
             new MailQueue(_store, _signal, _time),
             new MailOptions { From = "Le guichet <counter@example.org>" },
@@ -174,7 +174,7 @@ public sealed class InvitationTests : IDisposable
     private async Task<JsonNode> SendAsync(Invitation invitation)
     {
         await using var server = await MailServer.StartAsync(_authority);
-        await Make().SendAsync(invitation, CancellationToken.None);
+        await CreateInvitations().SendAsync(invitation, CancellationToken.None);
         var options = new MailOptions
         {
             Host = "127.0.0.1",

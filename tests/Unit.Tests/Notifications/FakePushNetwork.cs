@@ -12,33 +12,33 @@ internal sealed class FakePushNetwork : IPushNetwork
     public Func<string, IPAddress[]> Resolve { get; set; } = static _ => [IPAddress.Loopback];
 
     /// <summary>The addresses that refuse connections.</summary>
-    public HashSet<IPAddress> Dead { get; } = [];
+    public HashSet<IPAddress> RefusingAddresses { get; } = [];
 
     /// <summary>Whether connection attempts hang until they are canceled.</summary>
-    public bool IsSilent { get; set; }
+    public bool Hangs { get; set; }
 
     /// <summary>The host names that were resolved.</summary>
-    public List<string> Asked { get; } = [];
+    public List<string> ResolvedHosts { get; } = [];
 
     /// <summary>The endpoints of all connection attempts.</summary>
     public ConcurrentQueue<IPEndPoint> Dialed { get; } = [];
 
     public Task<IPAddress[]> ResolveAsync(string host, CancellationToken cancellationToken)
     {
-        Asked.Add(host);
+        ResolvedHosts.Add(host);
         return Task.FromResult(Resolve(host));
     }
 
-    public async ValueTask<Stream> ConnectAsync(IPEndPoint end, CancellationToken cancellationToken)
+    public async ValueTask<Stream> ConnectAsync(IPEndPoint endPoint, CancellationToken cancellationToken)
     {
-        Dialed.Enqueue(end);
-        if (IsSilent)
+        Dialed.Enqueue(endPoint);
+        if (Hangs)
         {
             await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, cancellationToken);
         }
 
-        return Dead.Contains(end.Address)
+        return RefusingAddresses.Contains(endPoint.Address)
             ? throw new SocketException((int)SocketError.ConnectionRefused)
-            : await _real.ConnectAsync(new IPEndPoint(IPAddress.Loopback, end.Port), cancellationToken);
+            : await _real.ConnectAsync(new IPEndPoint(IPAddress.Loopback, endPoint.Port), cancellationToken);
     }
 }

@@ -15,23 +15,23 @@ public sealed class PushConnectorTests : IAsyncLifetime
     public ValueTask DisposeAsync() => _service!.DisposeAsync();
 
     [Fact]
-    public async Task Connect_NameThatIsPrivateTheNextTime_ConnectsToWhatWasJudged()
+    public async Task Connect_DnsRebinding_ConnectsOnlyToTheValidatedAddress()
     {
-        _network.Resolve = _ => _network.Asked.Count == 1 ? [s_public] : [s_private];
+        _network.Resolve = _ => _network.ResolvedHosts.Count == 1 ? [s_public] : [s_private];
 
         await ConnectAsync();
         Assert.Equal([s_public], Dialed);
 
         await Assert.ThrowsAsync<SocketException>(ConnectAsync);
         Assert.Equal([s_public], Dialed);
-        Assert.Equal(2, _network.Asked.Count);
+        Assert.Equal(2, _network.ResolvedHosts.Count);
     }
 
     [Fact]
     public async Task Connect_PrivateAddressAmongPublicOnes_IsNeverTried()
     {
         _network.Resolve = _ => [s_private, s_public, IPAddress.Loopback, s_otherPublic];
-        _network.Dead.UnionWith([s_public, s_otherPublic]);
+        _network.RefusingAddresses.UnionWith([s_public, s_otherPublic]);
 
         await Assert.ThrowsAsync<HttpRequestException>(ConnectAsync);
 
@@ -39,10 +39,10 @@ public sealed class PushConnectorTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Connect_FirstAddressThatDoesNotAnswer_TriesTheNext()
+    public async Task Connect_FirstAddressRefuses_TriesTheNext()
     {
         _network.Resolve = _ => [s_otherPublic, s_public];
-        _network.Dead.Add(s_otherPublic);
+        _network.RefusingAddresses.Add(s_otherPublic);
 
         await ConnectAsync();
 
@@ -63,12 +63,12 @@ public sealed class PushConnectorTests : IAsyncLifetime
             )
         );
 
-        Assert.Empty(_network.Asked);
+        Assert.Empty(_network.ResolvedHosts);
         Assert.Empty(_network.Dialed);
     }
 
     [Fact]
-    public async Task Connect_NameThatIsNone_FailsAsTheNetworkDoes()
+    public async Task Connect_UnknownHost_ThrowsSocketException()
     {
         _network.Resolve = static _ => throw new SocketException((int)SocketError.HostNotFound);
         await Assert.ThrowsAsync<SocketException>(ConnectAsync);

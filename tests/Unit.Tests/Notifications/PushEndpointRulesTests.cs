@@ -12,7 +12,7 @@ public sealed class PushEndpointRulesTests
     [InlineData("https://push.example.org:8443/x")]
     [InlineData("https://8.8.8.8/x")]
     [InlineData("https://[2606:4700:4700::1111]/x")]
-    public void IsAllowed_PublicServices_Are(string endpoint)
+    public void IsAllowed_PublicService_ReturnsTrue(string endpoint)
     {
         Assert.True(Rules().IsAllowed(endpoint, out var uri, out var reason));
         Assert.Equal(endpoint, uri.OriginalString);
@@ -53,7 +53,7 @@ public sealed class PushEndpointRulesTests
     [InlineData("https://[fe80::1]/x")]
     [InlineData("https://[fd00:ec2::254]/x")]
     [InlineData("https://[64:ff9b::a9fe:a9fe]/x")]
-    public void IsAllowed_Others_AreNot(string endpoint)
+    public void IsAllowed_InvalidOrPrivateEndpoint_ReturnsFalse(string endpoint)
     {
         Assert.False(Rules().IsAllowed(endpoint, out var uri, out var reason));
         Assert.Null(uri);
@@ -61,7 +61,7 @@ public sealed class PushEndpointRulesTests
     }
 
     [Fact]
-    public void IsAllowed_LongerThanTheLimit_IsNot()
+    public void IsAllowed_LongerThanTheLimit_ReturnsFalse()
     {
         const string Start = "https://push.example.org/";
 
@@ -75,7 +75,7 @@ public sealed class PushEndpointRulesTests
     [InlineData("https://10.0.0.1/x", true)]
     [InlineData("ftp://127.0.0.1/x", false)]
     [InlineData("http://user@127.0.0.1/x", false)]
-    public void IsAllowed_WherePrivateOnesAre_TakesThemToo(string endpoint, bool expected) =>
+    public void IsAllowed_PrivateEndpointsEnabled_AcceptsThem(string endpoint, bool expected) =>
         Assert.Equal(
             expected,
             Rules(new PushOptions { AllowPrivateEndpoints = true }).IsAllowed(endpoint, out _, out _)
@@ -87,7 +87,7 @@ public sealed class PushEndpointRulesTests
     [InlineData("https://evilpush.apple.com/x", false)]
     [InlineData("https://push.apple.com.evil.example/x", false)]
     [InlineData("https://apple.com/x", false)]
-    public void IsAllowed_WhereHostsAreNamed_TakesTheseAndThoseBelow(string endpoint, bool expected) =>
+    public void IsAllowed_WithAllowedHosts_AcceptsOnlyThoseAndTheirSubdomains(string endpoint, bool expected) =>
         Assert.Equal(
             expected,
             Rules(new PushOptions { AllowedHosts = ["push.apple.com"] }).IsAllowed(endpoint, out _, out _)
@@ -147,8 +147,8 @@ public sealed class PushEndpointRulesTests
     [InlineData("fe80::1", false)]
     [InlineData("fec0::1", false)]
     [InlineData("ff02::1", false)]
-    public void PublicAddresses_Include_IsByTheRegistries(string address, bool expected) =>
-        Assert.Equal(expected, PublicAddresses.Include(IPAddress.Parse(address)));
+    public void PublicAddresses_FollowTheIanaRegistries(string address, bool expected) =>
+        Assert.Equal(expected, PublicAddresses.IsPublic(IPAddress.Parse(address)));
 
     private static PushEndpointRules Rules(PushOptions? settings = null) =>
         new(Options.Create(settings ?? new PushOptions()));

@@ -18,14 +18,14 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
     [InlineData(2_744)]
     [InlineData(3_992)]
     [InlineData(3_993)]
-    public async Task Send_OfAnyLength_IsReadByABrowserThatIsNotOurs(int length)
+    public async Task Send_AnyPayloadLength_IsDecryptedByAnIndependentImplementation(int length)
     {
-        await using var plant = await PushPlant.StartAsync();
-        var device = plant.Service.Subscribe();
+        await using var harness = await PushSenderHarness.StartAsync();
+        var device = harness.Service.Subscribe();
         // The payload is printable because the test double reads it as text.
         var payload = RandomNumberGenerator.GetItems("abcdefghijklmnopqrstuvwxyz0123456789"u8, length);
 
-        var answer = await plant.SendAsync(
+        var result = await harness.SendAsync(
             new PushMessage(
                 device.Endpoint,
                 device.P256dh,
@@ -37,20 +37,20 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
             )
         );
 
-        Assert.Equal(new PushAnswer(PushAnswerKind.Accepted, Status: 201, RetryAfter: null, Detail: null), answer);
-        var push = await plant.Service.NextAsync(Cancel);
+        Assert.Equal(new PushResponse(PushAnswerKind.Accepted, Status: 201, RetryAfter: null, Detail: null), result);
+        var push = await harness.Service.NextAsync(Cancel);
         Assert.Equal(payload, await reader.ReadAsync(device, push.Body, Cancel));
-        var stranger = plant.Service.Subscribe();
-        await Assert.ThrowsAsync<InvalidDataException>(() => reader.ReadAsync(stranger, push.Body, Cancel));
+        var otherDevice = harness.Service.Subscribe();
+        await Assert.ThrowsAsync<InvalidDataException>(() => reader.ReadAsync(otherDevice, push.Body, Cancel));
     }
 
     [Fact]
-    public async Task Send_HasTheHeadersOfTheStandards()
+    public async Task Send_SetsTheStandardHeaders()
     {
-        await using var plant = await PushPlant.StartAsync();
+        await using var harness = await PushSenderHarness.StartAsync();
 
-        await plant.SendAsync(
-            plant.Message() with
+        await harness.SendAsync(
+            harness.Message() with
             {
                 TtlSeconds = 2_419_200,
                 Urgency = "high",
@@ -58,31 +58,31 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
             }
         );
 
-        var push = await plant.Service.NextAsync(Cancel);
+        var push = await harness.Service.NextAsync(Cancel);
         Assert.Equal("2419200", push.Headers["ttl"]);
         Assert.Equal("high", push.Headers["urgency"]);
         Assert.Equal("Ab-_0123456789Ab-_0123456789Ab-_", push.Headers["topic"]);
         Assert.Equal("aes128gcm", push.Headers["content-encoding"]);
         Assert.Equal("application/octet-stream", push.Headers["content-type"]);
         Assert.Equal(
-            (await plant.Keys.GetAsync(Cancel)).PublicKey,
-            VapidProof.Read(push.Headers["authorization"], plant.Service.Origin, TimeProvider.System.GetUtcNow()).Key
+            (await harness.Keys.GetAsync(Cancel)).PublicKey,
+            VapidProof.Read(push.Headers["authorization"], harness.Service.Origin, TimeProvider.System.GetUtcNow()).Key
         );
         Assert.Equal(
             ["authorization", "content-encoding", "content-length", "content-type", "host", "topic", "ttl", "urgency"],
             push.Headers.Keys.Order(StringComparer.Ordinal)
         );
-        Assert.Empty(plant.Service.Wrong);
+        Assert.Empty(harness.Service.Rejections);
     }
 
     [Fact]
-    public async Task Send_WithoutUrgencyAndTopic_LeavesThemToTheService()
+    public async Task Send_WithoutUrgencyAndTopic_OmitsThoseHeaders()
     {
-        await using var plant = await PushPlant.StartAsync();
+        await using var harness = await PushSenderHarness.StartAsync();
 
-        await plant.SendAsync(plant.Message());
+        await harness.SendAsync(harness.Message());
 
-        var push = await plant.Service.NextAsync(Cancel);
+        var push = await harness.Service.NextAsync(Cancel);
         Assert.DoesNotContain(push.Headers.Keys, name => name is "urgency" or "topic");
     }
 
@@ -112,27 +112,27 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
     [InlineData(504, PushAnswerKind.Retry)]
     [InlineData(507, PushAnswerKind.Retry)]
     [InlineData(599, PushAnswerKind.Retry)]
-    public async Task Send_EveryStatus_IsJudged(int status, PushAnswerKind kind)
+    public async Task Send_EveryStatus_IsClassified(int status, PushAnswerKind kind)
     {
-        await using var plant = await PushPlant.StartAsync();
-        plant.Answer(status);
+        await using var harness = await PushSenderHarness.StartAsync();
+        harness.RespondWith(status);
 
-        var answer = await plant.SendAsync(plant.Message());
+        var result = await harness.SendAsync(harness.Message());
 
-        Assert.Equal((kind, kind is PushAnswerKind.Accepted ? 201 : status), (answer.Kind, answer.Status));
-        Assert.Equal(1, plant.Service.Requests);
+        Assert.Equal((kind, kind is PushAnswerKind.Accepted ? 201 : status), (result.Kind, result.Status));
+        Assert.Equal(1, harness.Service.Requests);
     }
 
     [Fact]
     public async Task Send_ToASubscriptionThatEnded_IsGone()
     {
-        await using var plant = await PushPlant.StartAsync();
-        var device = plant.Service.Subscribe();
-        plant.Service.End(device);
+        await using var harness = await PushSenderHarness.StartAsync();
+        var device = harness.Service.Subscribe();
+        harness.Service.Unsubscribe(device);
 
-        var answer = await plant.SendAsync(plant.Message() with { Endpoint = device.Endpoint });
+        var result = await harness.SendAsync(harness.Message() with { Endpoint = device.Endpoint });
 
-        Assert.Equal((PushAnswerKind.Gone, 410), (answer.Kind, answer.Status));
+        Assert.Equal((PushAnswerKind.Gone, 410), (result.Kind, result.Status));
     }
 
     [Theory]
@@ -150,13 +150,13 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
     [InlineData("", null)]
     [InlineData("99999999999999999999999", null)]
     [InlineData(null, null)]
-    public async Task Send_ToAServiceThatWantsToBeLeftAlone_SaysForHowLong(string? header, int? seconds)
+    public async Task Send_RetryAfterHeader_ReturnsTheDelay(string? header, int? seconds)
     {
-        await using var plant = await PushPlant.StartAsync();
-        plant.Answer(429, header);
-        var limited = await plant.SendAsync(plant.Message());
-        plant.Answer(503, header);
-        var down = await plant.SendAsync(plant.Message());
+        await using var harness = await PushSenderHarness.StartAsync();
+        harness.RespondWith(429, header);
+        var limited = await harness.SendAsync(harness.Message());
+        harness.RespondWith(503, header);
+        var down = await harness.SendAsync(harness.Message());
 
         var expected = seconds is { } known ? TimeSpan.FromSeconds(known) : (TimeSpan?)null;
         Assert.Equal((PushAnswerKind.Retry, expected), (limited.Kind, limited.RetryAfter));
@@ -171,63 +171,63 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
     [InlineData(308)]
     public async Task Send_ToAServiceThatRedirects_DoesNotFollow(int status)
     {
-        await using var plant = await PushPlant.StartAsync();
+        await using var harness = await PushSenderHarness.StartAsync();
         await using var inside = await PushServiceDouble.StartAsync();
-        plant.Answer(status, location: inside.Subscribe().Endpoint.AbsoluteUri);
+        harness.RespondWith(status, location: inside.Subscribe().Endpoint.AbsoluteUri);
 
-        var answer = await plant.SendAsync(plant.Message());
+        var result = await harness.SendAsync(harness.Message());
 
         Assert.Equal(
             (PushAnswerKind.Wrong, status, "a redirect is not followed"),
-            (answer.Kind, answer.Status, answer.Detail)
+            (result.Kind, result.Status, result.Detail)
         );
         Assert.Equal(0, inside.Requests);
     }
 
     [Fact]
-    public async Task Send_ToAServiceThatIsSilent_GivesUpAfterTenSeconds()
+    public async Task Send_NoResponse_TimesOutAfterTenSeconds()
     {
-        await using var plant = await PushPlant.StartAsync();
-        var asked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        plant.Service.Answer = async (_, response) =>
+        await using var harness = await PushSenderHarness.StartAsync();
+        var requestReceived = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        harness.Service.OnRequest = async (_, response) =>
         {
-            asked.SetResult();
+            requestReceived.SetResult();
             await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, response.HttpContext.RequestAborted);
         };
 
-        var sending = plant.SendAsync(plant.Message());
-        await asked.Task.WaitAsync(Cancel);
-        plant.Time.Advance(TimeSpan.FromMilliseconds(9_999));
+        var sending = harness.SendAsync(harness.Message());
+        await requestReceived.Task.WaitAsync(Cancel);
+        harness.Time.Advance(TimeSpan.FromMilliseconds(9_999));
         Assert.False(sending.IsCompleted);
-        plant.Time.Advance(TimeSpan.FromMilliseconds(1));
+        harness.Time.Advance(TimeSpan.FromMilliseconds(1));
 
         Assert.Equal(
-            new PushAnswer(PushAnswerKind.Retry, Status: 0, RetryAfter: null, "no response within 10 seconds"),
+            new PushResponse(PushAnswerKind.Retry, Status: 0, RetryAfter: null, "no response within 10 seconds"),
             await sending
         );
     }
 
     [Fact]
-    public async Task Send_ToAServiceThatCloses_IsToBeRepeated()
+    public async Task Send_ConnectionAborted_ReturnsRetry()
     {
-        await using var plant = await PushPlant.StartAsync();
-        plant.Service.Answer = (_, response) =>
+        await using var harness = await PushSenderHarness.StartAsync();
+        harness.Service.OnRequest = (_, response) =>
         {
             response.HttpContext.Abort();
             return Task.CompletedTask;
         };
 
-        var answer = await plant.SendAsync(plant.Message());
+        var result = await harness.SendAsync(harness.Message());
 
-        Assert.Equal((PushAnswerKind.Retry, 0), (answer.Kind, answer.Status));
-        Assert.Equal(1, plant.Service.Requests);
+        Assert.Equal((PushAnswerKind.Retry, 0), (result.Kind, result.Status));
+        Assert.Equal(1, harness.Service.Requests);
     }
 
     [Fact]
-    public async Task Send_ToAServiceWhoseAnswerNeverEnds_DoesNotReadIt()
+    public async Task Send_EndlessResponseBody_DoesNotReadIt()
     {
-        await using var plant = await PushPlant.StartAsync();
-        plant.Service.Answer = static async (_, response) =>
+        await using var harness = await PushSenderHarness.StartAsync();
+        harness.Service.OnRequest = static async (_, response) =>
         {
             response.StatusCode = StatusCodes.Status202Accepted;
             while (!response.HttpContext.RequestAborted.IsCancellationRequested)
@@ -236,63 +236,63 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
             }
         };
 
-        var answer = await plant.SendAsync(plant.Message());
+        var result = await harness.SendAsync(harness.Message());
 
-        Assert.Equal(PushAnswerKind.Accepted, answer.Kind);
-        plant.Answer(201);
-        Assert.Equal(PushAnswerKind.Accepted, (await plant.SendAsync(plant.Message())).Kind);
+        Assert.Equal(PushAnswerKind.Accepted, result.Kind);
+        harness.RespondWith(201);
+        Assert.Equal(PushAnswerKind.Accepted, (await harness.SendAsync(harness.Message())).Kind);
     }
 
     [Fact]
-    public async Task Send_ToAServiceThatIsNotThere_IsToBeRepeated()
+    public async Task Send_ConnectionRefused_ReturnsRetry()
     {
-        await using var plant = await PushPlant.StartAsync();
-        var message = plant.Message();
-        await plant.Service.KillAsync();
+        await using var harness = await PushSenderHarness.StartAsync();
+        var message = harness.Message();
+        await harness.Service.KillAsync();
 
         // The loopback address now refuses the connection.
-        var answer = await plant.SendAsync(message);
+        var result = await harness.SendAsync(message);
 
-        Assert.Equal((PushAnswerKind.Retry, 0, "ConnectionError"), (answer.Kind, answer.Status, answer.Detail));
-        await plant.Service.StartAgainAsync();
-        Assert.Equal(PushAnswerKind.Accepted, (await plant.SendAsync(message)).Kind);
+        Assert.Equal((PushAnswerKind.Retry, 0, "ConnectionError"), (result.Kind, result.Status, result.Detail));
+        await harness.Service.StartAgainAsync();
+        Assert.Equal(PushAnswerKind.Accepted, (await harness.SendAsync(message)).Kind);
     }
 
     [Fact]
-    public async Task Send_ToANameThatIsNone_IsToBeRepeated()
+    public async Task Send_UnknownHost_ReturnsRetry()
     {
-        await using var plant = await PushPlant.StartAsync();
-        plant.Network.Resolve = static _ => throw new SocketException((int)SocketError.HostNotFound);
+        await using var harness = await PushSenderHarness.StartAsync();
+        harness.Network.Resolve = static _ => throw new SocketException((int)SocketError.HostNotFound);
 
-        var answer = await plant.SendAsync(
-            plant.Message() with
+        var result = await harness.SendAsync(
+            harness.Message() with
             {
                 Endpoint = new Uri("https://nowhere.example.test/push/secret"),
             }
         );
 
-        Assert.Equal((PushAnswerKind.Retry, 0), (answer.Kind, answer.Status));
-        Assert.DoesNotContain("nowhere", answer.Detail, StringComparison.Ordinal);
+        Assert.Equal((PushAnswerKind.Retry, 0), (result.Kind, result.Status));
+        Assert.DoesNotContain("nowhere", result.Detail, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Send_ToWhatSpeaksNoHttp_IsToBeRepeated()
+    public async Task Send_NonHttpResponse_ReturnsRetry()
     {
-        await using var plant = await PushPlant.StartAsync();
+        await using var harness = await PushSenderHarness.StartAsync();
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
         var port = ((IPEndPoint)listener.LocalEndpoint).Port;
         var speaking = SpeakAsync();
 
-        var answer = await plant.SendAsync(
-            plant.Message() with
+        var result = await harness.SendAsync(
+            harness.Message() with
             {
                 Endpoint = new Uri(string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{port}/push/secret")),
             }
         );
 
-        Assert.Equal((PushAnswerKind.Retry, 0), (answer.Kind, answer.Status));
-        Assert.DoesNotContain("secret", answer.Detail, StringComparison.Ordinal);
+        Assert.Equal((PushAnswerKind.Retry, 0), (result.Kind, result.Status));
+        Assert.DoesNotContain("secret", result.Detail, StringComparison.Ordinal);
         await speaking;
 
         async Task SpeakAsync()
@@ -305,189 +305,192 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
     }
 
     [Fact]
-    public async Task Send_CancelledBefore_Throws()
+    public async Task Send_AlreadyCanceled_Throws()
     {
-        await using var plant = await PushPlant.StartAsync();
+        await using var harness = await PushSenderHarness.StartAsync();
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
-            plant.Sender.SendAsync(plant.Message(), new CancellationToken(canceled: true))
+            harness.Sender.SendAsync(harness.Message(), new CancellationToken(canceled: true))
         );
 
-        Assert.Equal(0, plant.Service.Requests);
+        Assert.Equal(0, harness.Service.Requests);
     }
 
     [Fact]
-    public async Task Send_CancelledMeanwhile_Throws()
+    public async Task Send_CanceledDuringTheRequest_Throws()
     {
-        await using var plant = await PushPlant.StartAsync();
+        await using var harness = await PushSenderHarness.StartAsync();
         using var stop = new CancellationTokenSource();
-        plant.Service.Answer = async (_, response) =>
+        harness.Service.OnRequest = async (_, response) =>
         {
             await stop.CancelAsync();
             await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, response.HttpContext.RequestAborted);
         };
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
-            plant.Sender.SendAsync(plant.Message(), stop.Token)
+            harness.Sender.SendAsync(harness.Message(), stop.Token)
         );
     }
 
     [Fact]
-    public async Task Send_WithKeysThatAreNone_IsWrongAndNotSent()
+    public async Task Send_InvalidKeysOrOversizedPayload_FailsWithoutARequest()
     {
-        await using var plant = await PushPlant.StartAsync();
+        await using var harness = await PushSenderHarness.StartAsync();
 
         Assert.Equal(
             (PushAnswerKind.Wrong, 0),
-            KindOf(await plant.SendAsync(plant.Message() with { P256dh = new byte[65] }))
+            Summarize(await harness.SendAsync(harness.Message() with { P256dh = new byte[65] }))
         );
         Assert.Equal(
             (PushAnswerKind.Wrong, 0),
-            KindOf(await plant.SendAsync(plant.Message() with { Auth = new byte[15] }))
+            Summarize(await harness.SendAsync(harness.Message() with { Auth = new byte[15] }))
         );
-        Assert.Equal((PushAnswerKind.Wrong, 0), KindOf(await plant.SendAsync(plant.Message(new string('x', 3_994)))));
+        Assert.Equal(
+            (PushAnswerKind.Wrong, 0),
+            Summarize(await harness.SendAsync(harness.Message(new string('x', 3_994))))
+        );
 
-        Assert.Equal(0, plant.Service.Requests);
+        Assert.Equal(0, harness.Service.Requests);
     }
 
     [Theory]
     [InlineData("ftp://127.0.0.1/x")]
     [InlineData("http://user@127.0.0.1/x")]
     [InlineData("/x")]
-    public async Task Send_ToWhatIsNoEndpoint_IsForbidden(string endpoint)
+    public async Task Send_InvalidEndpoint_IsForbidden(string endpoint)
     {
-        await using var plant = await PushPlant.StartAsync();
+        await using var harness = await PushSenderHarness.StartAsync();
 
-        var answer = await plant.SendAsync(
-            plant.Message() with
+        var result = await harness.SendAsync(
+            harness.Message() with
             {
                 Endpoint = new Uri(endpoint, UriKind.RelativeOrAbsolute),
             }
         );
 
-        Assert.Equal(PushAnswerKind.Forbidden, answer.Kind);
-        Assert.Empty(plant.Network.Dialed);
+        Assert.Equal(PushAnswerKind.Forbidden, result.Kind);
+        Assert.Empty(harness.Network.Dialed);
     }
 
     [Fact]
-    public async Task Send_WherePrivateEndpointsAreNotAllowedAnyMore_IsForbidden()
+    public async Task Send_PrivateEndpointsDisabled_IsForbidden()
     {
-        await using var plant = await PushPlant.StartAsync(allowPrivate: false);
+        await using var harness = await PushSenderHarness.StartAsync(allowPrivate: false);
 
-        Assert.Equal(PushAnswerKind.Forbidden, (await plant.SendAsync(plant.Message())).Kind);
+        Assert.Equal(PushAnswerKind.Forbidden, (await harness.SendAsync(harness.Message())).Kind);
 
-        Assert.Empty(plant.Network.Dialed);
-        Assert.Equal(0, plant.Service.Requests);
+        Assert.Empty(harness.Network.Dialed);
+        Assert.Equal(0, harness.Service.Requests);
     }
 
     [Fact]
-    public async Task Send_ToANameThatLeadsInside_IsAnsweredAsOneThatDoesNotExist()
+    public async Task Send_HostResolvesToPrivateAddresses_FailsLikeAnUnknownHost()
     {
-        await using var plant = await PushPlant.StartAsync(PushTransport.Tls, allowPrivate: false);
-        plant.Network.Resolve = static _ =>
+        await using var harness = await PushSenderHarness.StartAsync(PushTransport.Tls, allowPrivate: false);
+        harness.Network.Resolve = static _ =>
             [IPAddress.Loopback, IPAddress.Parse("10.0.0.1"), IPAddress.Parse("fe80::1")];
 
-        var inside = await plant.SendAsync(plant.Message());
-        plant.Network.Resolve = static _ => throw new SocketException((int)SocketError.HostNotFound);
+        var inside = await harness.SendAsync(harness.Message());
+        harness.Network.Resolve = static _ => throw new SocketException((int)SocketError.HostNotFound);
 
-        Assert.Equal(await plant.SendAsync(plant.Message()), inside);
-        Assert.Empty(plant.Network.Dialed);
-        Assert.Equal(0, plant.Service.Requests);
+        Assert.Equal(await harness.SendAsync(harness.Message()), inside);
+        Assert.Empty(harness.Network.Dialed);
+        Assert.Equal(0, harness.Service.Requests);
     }
 
     [Fact]
-    public async Task Send_ToANameThatChanges_ConnectsToTheAddressThatWasJudged()
+    public async Task Send_DnsRebinding_ConnectsToTheValidatedAddress()
     {
-        await using var plant = await PushPlant.StartAsync(PushTransport.Tls, allowPrivate: false);
-        var judged = IPAddress.Parse("93.184.215.14");
-        plant.Network.Resolve = _ => plant.Network.Asked.Count == 1 ? [judged] : [IPAddress.Loopback];
+        await using var harness = await PushSenderHarness.StartAsync(PushTransport.Tls, allowPrivate: false);
+        var validated = IPAddress.Parse("93.184.215.14");
+        harness.Network.Resolve = _ => harness.Network.ResolvedHosts.Count == 1 ? [validated] : [IPAddress.Loopback];
 
-        Assert.Equal(PushAnswerKind.Accepted, (await plant.SendAsync(plant.Message())).Kind);
+        Assert.Equal(PushAnswerKind.Accepted, (await harness.SendAsync(harness.Message())).Kind);
 
-        Assert.Equal([new IPEndPoint(judged, plant.Service.Port)], plant.Network.Dialed);
-        Assert.Equal([PushServiceDouble.Host], plant.Network.Asked);
+        Assert.Equal([new IPEndPoint(validated, harness.Service.Port)], harness.Network.Dialed);
+        Assert.Equal([PushServiceDouble.Host], harness.Network.ResolvedHosts);
     }
 
     [Fact]
     public async Task Send_OverTls_IsHttp2OnSharedConnections()
     {
-        await using var plant = await PushPlant.StartAsync(PushTransport.Tls);
-        await plant.SendAsync(plant.Message());
-        await plant.Service.NextAsync(Cancel);
+        await using var harness = await PushSenderHarness.StartAsync(PushTransport.Tls);
+        await harness.SendAsync(harness.Message());
+        await harness.Service.NextAsync(Cancel);
 
-        var answers = await Task.WhenAll(Enumerable.Range(0, 50).Select(_ => plant.SendAsync(plant.Message())));
+        var results = await Task.WhenAll(Enumerable.Range(0, 50).Select(_ => harness.SendAsync(harness.Message())));
 
-        Assert.All(answers, answer => Assert.Equal(PushAnswerKind.Accepted, answer.Kind));
-        for (var i = 0; i < answers.Length; i++)
+        Assert.All(results, result => Assert.Equal(PushAnswerKind.Accepted, result.Kind));
+        for (var i = 0; i < results.Length; i++)
         {
-            Assert.Equal("HTTP/2", (await plant.Service.NextAsync(Cancel)).Protocol);
+            Assert.Equal("HTTP/2", (await harness.Service.NextAsync(Cancel)).Protocol);
         }
 
         // While the first connection is opening, .NET may open others.
-        Assert.InRange(plant.Network.Dialed.Count, 1, 5);
-        Assert.Empty(plant.Service.Wrong);
+        Assert.InRange(harness.Network.Dialed.Count, 1, 5);
+        Assert.Empty(harness.Service.Rejections);
     }
 
     [Theory]
     [InlineData(PushTransport.Clear, "HTTP/1.1")]
     [InlineData(PushTransport.ClearHttp2, "HTTP/2")]
-    public async Task Send_InClear_IsHttp11UnlessTheSettingSaysOtherwise(PushTransport transport, string protocol)
+    public async Task Send_WithoutTls_UsesHttp11UnlessConfiguredOtherwise(PushTransport transport, string protocol)
     {
-        await using var plant = await PushPlant.StartAsync(transport);
+        await using var harness = await PushSenderHarness.StartAsync(transport);
 
-        Assert.Equal(PushAnswerKind.Accepted, (await plant.SendAsync(plant.Message())).Kind);
+        Assert.Equal(PushAnswerKind.Accepted, (await harness.SendAsync(harness.Message())).Kind);
 
-        Assert.Equal(protocol, (await plant.Service.NextAsync(Cancel)).Protocol);
+        Assert.Equal(protocol, (await harness.Service.NextAsync(Cancel)).Protocol);
     }
 
     [Fact]
-    public async Task Send_ToACertificateThatNobodyTrusts_IsToBeRepeated()
+    public async Task Send_UntrustedCertificate_ReturnsRetry()
     {
-        await using var plant = await PushPlant.StartAsync(PushTransport.Tls, trusts: false);
+        await using var harness = await PushSenderHarness.StartAsync(PushTransport.Tls, trustsCertificate: false);
 
         Assert.Equal(
-            new PushAnswer(PushAnswerKind.Retry, Status: 0, RetryAfter: null, "SecureConnectionError"),
-            await plant.SendAsync(plant.Message())
+            new PushResponse(PushAnswerKind.Retry, Status: 0, RetryAfter: null, "SecureConnectionError"),
+            await harness.SendAsync(harness.Message())
         );
-        Assert.Equal(0, plant.Service.Requests);
+        Assert.Equal(0, harness.Service.Requests);
     }
 
     [Fact]
-    public async Task Send_ToACertificateOfAnotherName_IsToBeRepeated()
+    public async Task Send_CertificateNameMismatch_ReturnsRetry()
     {
-        await using var plant = await PushPlant.StartAsync(PushTransport.Tls);
-        var message = plant.Message();
+        await using var harness = await PushSenderHarness.StartAsync(PushTransport.Tls);
+        var message = harness.Message();
 
-        var answer = await plant.SendAsync(
+        var result = await harness.SendAsync(
             message with
             {
                 Endpoint = new UriBuilder(message.Endpoint) { Host = "other.example.test" }.Uri,
             }
         );
 
-        Assert.Equal((PushAnswerKind.Retry, "SecureConnectionError"), (answer.Kind, answer.Detail));
+        Assert.Equal((PushAnswerKind.Retry, "SecureConnectionError"), (result.Kind, result.Detail));
     }
 
     [Fact]
-    public async Task Send_AfterTheServiceRefusedOurToken_MakesANewOne()
+    public async Task Send_AfterTheTokenIsRejected_CreatesANewOne()
     {
-        await using var plant = await PushPlant.StartAsync();
-        await plant.SendAsync(plant.Message());
-        await plant.SendAsync(plant.Message());
-        plant.Answer(403);
-        Assert.Equal((PushAnswerKind.Refused, 403), KindOf(await plant.SendAsync(plant.Message())));
-        plant.Answer(201);
-        await plant.SendAsync(plant.Message());
+        await using var harness = await PushSenderHarness.StartAsync();
+        await harness.SendAsync(harness.Message());
+        await harness.SendAsync(harness.Message());
+        harness.RespondWith(403);
+        Assert.Equal((PushAnswerKind.Refused, 403), Summarize(await harness.SendAsync(harness.Message())));
+        harness.RespondWith(201);
+        await harness.SendAsync(harness.Message());
 
         var tokens = new List<string>();
         for (var i = 0; i < 3; i++)
         {
-            tokens.Add((await plant.Service.NextAsync(Cancel)).Headers["authorization"]);
+            tokens.Add((await harness.Service.NextAsync(Cancel)).Headers["authorization"]);
         }
 
         Assert.Equal(tokens[0], tokens[1]);
         Assert.NotEqual(tokens[1], tokens[2]);
     }
 
-    private static (PushAnswerKind Kind, int Status) KindOf(PushAnswer answer) => (answer.Kind, answer.Status);
+    private static (PushAnswerKind Kind, int Status) Summarize(PushResponse result) => (result.Kind, result.Status);
 }

@@ -13,7 +13,7 @@ public sealed class VapidKeysTests
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Get_PairThatOpensslMade_IsTakenAsItIs()
+    public async Task Get_OpensslKeyPair_IsUsedUnchanged()
     {
         Assert.Empty(Problems(PublicFile, PrivateFile));
 
@@ -27,7 +27,7 @@ public sealed class VapidKeysTests
     }
 
     [Fact]
-    public void Refusals_OfAPairInPlainBase64WithPadding_AreNone() =>
+    public void Validate_PaddedStandardBase64_IsAccepted() =>
         Assert.Empty(
             Problems(
                 s_public.Replace('-', '+').Replace('_', '/') + "=",
@@ -36,7 +36,7 @@ public sealed class VapidKeysTests
         );
 
     [Fact]
-    public async Task Get_WithoutSettings_IsMadeOnceForAllProcesses()
+    public async Task Get_WithoutSettings_GeneratesOnePairForAllProcesses()
     {
         var store = TestStorage.Open<SettingStore>();
 
@@ -55,20 +55,20 @@ public sealed class VapidKeysTests
     }
 
     [Fact]
-    public async Task Get_StoredKeyThatIsNone_SaysWhich()
+    public async Task Get_InvalidStoredKey_ThrowsNamingTheKey()
     {
         var store = TestStorage.Open<SettingStore>();
         await store.GetOrCreateAsync("vapid-key", () => new byte[32], Cancel);
 
-        var failure = await Assert.ThrowsAsync<InvalidDataException>(async () =>
+        var exception = await Assert.ThrowsAsync<InvalidDataException>(async () =>
             await Keys(new PushOptions(), store).GetAsync(Cancel)
         );
 
-        Assert.Contains("vapid-key", failure.Message, StringComparison.Ordinal);
+        Assert.Contains("vapid-key", exception.Message, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Refusals_OfAPairThatDoesNotMatch_NameTheSetting()
+    public void Validate_MismatchedPair_NamesTheSetting()
     {
         var other = VapidKeyPair.Create();
 
@@ -83,7 +83,7 @@ public sealed class VapidKeysTests
     [InlineData("AAAA", "Push:PublicKey must be 65 bytes")]
     [InlineData("not base64!", "Push:PublicKey must be 65 bytes")]
     [InlineData("iDScyJc6Xqha9v9k1pmCVf-0QlLjGyzVuSmYrhd8Xgo", "Push:PublicKey must be 65 bytes")]
-    public void Refusals_OfAMalformedPublicKey_NameTheSetting(string key, string problem) =>
+    public void Validate_MalformedPublicKey_NamesTheSetting(string key, string problem) =>
         Assert.StartsWith(problem, Assert.Single(Problems(key, PrivateFile)), StringComparison.Ordinal);
 
     [Theory]
@@ -92,14 +92,14 @@ public sealed class VapidKeysTests
     [InlineData("%%%", "Push:PrivateKey must be a key of P-256")]
     [InlineData("AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA", "Push:PrivateKey must be a key of P-256")]
     [InlineData("__________________________________________8", "Push:PrivateKey must be a key of P-256")]
-    public void Refusals_OfAMalformedPrivateKey_NameTheSetting(string key, string problem) =>
+    public void Validate_MalformedPrivateKey_NamesTheSetting(string key, string problem) =>
         Assert.StartsWith(problem, Assert.Single(Problems(PublicFile, key)), StringComparison.Ordinal);
 
     [Theory]
     [InlineData("it@example.org")]
     [InlineData("http://example.org")]
     [InlineData("tel:112")]
-    public void Refusals_OfASubjectThatIsNoAddress_NameTheSetting(string subject) =>
+    public void Validate_InvalidSubject_NamesTheSetting(string subject) =>
         Assert.StartsWith(
             "Push:Subject must be",
             Assert.Single(Read($"--Push:Subject={subject}").Problems),
@@ -107,7 +107,7 @@ public sealed class VapidKeysTests
         );
 
     [Fact]
-    public async Task AddPushSending_AfterTheSettings_GivesAll()
+    public async Task AddPushSending_WithSettings_RegistersAllServices()
     {
         var (services, problems) = Read(
             "--Push:AllowPrivateEndpoints=true",

@@ -8,21 +8,21 @@ public sealed class VapidSubjectCheckTests
     [InlineData("mailto:it@example.org")]
     [InlineData(null, "Push:Subject is not set")]
     [InlineData("mailto:it@localhost", "Push:Subject is mailto:it@localhost")]
-    public async Task Start_WarnsOfASubjectThatNobodyReaches(string? subject, params string[] expected)
+    public async Task Start_MissingOrUnreachableSubject_LogsAWarning(string? subject, params string[] expected)
     {
-        var log = new Lines();
+        var logger = new RecordingLogger();
 
-        await new VapidSubjectCheck(Options.Create(new PushOptions { Subject = subject }), log).StartAsync(
+        await new VapidSubjectCheck(Options.Create(new PushOptions { Subject = subject }), logger).StartAsync(
             TestContext.Current.CancellationToken
         );
 
-        Assert.Equal(expected.Length, log.Warnings.Count);
-        Assert.All(expected.Zip(log.Warnings), pair =>
+        Assert.Equal(expected.Length, logger.Warnings.Count);
+        Assert.All(expected.Zip(logger.Warnings), pair =>
             Assert.StartsWith(pair.First, pair.Second, StringComparison.Ordinal)
         );
     }
 
-    private sealed class Lines : ILogger<VapidSubjectCheck>
+    private sealed class RecordingLogger : ILogger<VapidSubjectCheck>
     {
         public List<string> Warnings { get; } = [];
 

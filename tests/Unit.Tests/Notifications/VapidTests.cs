@@ -11,7 +11,7 @@ public sealed class VapidTests
     private readonly FakeTimeProvider _time = new(s_exampleEnds.AddHours(-12));
 
     [Fact]
-    public void Proof_ExampleOfTheStandard_IsRight()
+    public void Proof_Rfc8292Example_IsValid()
     {
         var proof = VapidProof.Read(Example, Origin, _time.GetUtcNow());
 
@@ -39,7 +39,7 @@ public sealed class VapidTests
     }
 
     [Fact]
-    public void Cache_UntilShortlyBeforeTheEndOfAToken_HasIt()
+    public void Cache_KeepsATokenUntilShortlyBeforeItExpires()
     {
         var cache = new VapidTokenCache(_time);
         cache.Put(Origin, _time.GetUtcNow().AddHours(12), "first");
@@ -51,12 +51,12 @@ public sealed class VapidTests
         Assert.Null(cache.Get(Origin));
 
         cache.Put(Origin, _time.GetUtcNow().AddHours(12), "second");
-        cache.Forget(Origin);
+        cache.Evict(Origin);
         Assert.Null(cache.Get(Origin));
     }
 
     [Fact]
-    public void Cache_OfMoreOriginsThanAreKept_HasTheLast()
+    public void Cache_OverCapacity_KeepsTheNewestOrigin()
     {
         var cache = new VapidTokenCache(_time);
         for (var i = 0; i < 1_010; i++)
@@ -76,8 +76,8 @@ public sealed class VapidTests
     [InlineData("https://bücher.example/a", "https://xn--bcher-kva.example")]
     [InlineData("http://127.0.0.1:5000/a", "http://127.0.0.1:5000")]
     [InlineData("https://[2606:4700::1111]/a", "https://[2606:4700::1111]")]
-    public void OriginOf_AnEndpoint_IsAsItsServiceWritesIt(string endpoint, string origin) =>
-        Assert.Equal(origin, PushSender.OriginOf(new Uri(endpoint)));
+    public void Origin_OfAnEndpoint_IsNormalized(string endpoint, string origin) =>
+        Assert.Equal(origin, PushSender.GetOrigin(new Uri(endpoint)));
 
     [Theory]
     [InlineData("mailto:it@example.org", true)]
@@ -90,7 +90,7 @@ public sealed class VapidTests
     [InlineData("https://portal", false)]
     [InlineData("https://10.0.0.1", false)]
     [InlineData("https://portal.local/", false)]
-    [InlineData(VapidSubject.None, false)]
-    public void LooksReachable_OfASubject_IsWhatApplesServiceThinks(string? subject, bool expected) =>
+    [InlineData(VapidSubject.Placeholder, false)]
+    public void LooksReachable_MatchesApplesSubjectRules(string? subject, bool expected) =>
         Assert.Equal(expected, VapidSubject.LooksReachable(subject));
 }

@@ -22,12 +22,15 @@ public sealed class AlertRulesTests
     [InlineData("2024-02-29", "2025-03-01", "103")]
     [InlineData("2027-02-28", "2028-02-28", "")]
     [InlineData("2027-02-28", "2028-02-29", "103")]
-    public void Accepted_ByItsDays(string? starts, string? ends, string codes) =>
-        Assert.Equal(codes, Codes(Rules.Case(DossierState.Closed) with { Starts = Day(starts), Ends = Day(ends) }));
+    public void Accepted_MissingOrInvalidDates_RaiseAlerts(string? starts, string? ends, string codes) =>
+        Assert.Equal(
+            codes,
+            Codes(Rules.CreateDossier(DossierState.Closed) with { Starts = Day(starts), Ends = Day(ends) })
+        );
 
     [Fact]
-    public void Accepted_AsAnIntroduction_HasNoDays() =>
-        Assert.Equal("", Codes(Rules.Case(DossierState.Closed) with { IsIntroduction = true }));
+    public void Accepted_AsAnIntroduction_NeedsNoDates() =>
+        Assert.Equal("", Codes(Rules.CreateDossier(DossierState.Closed) with { IsIntroduction = true }));
 
     [Theory]
     [InlineData(DossierState.Closed, "104")]
@@ -35,9 +38,9 @@ public sealed class AlertRulesTests
     [InlineData(DossierState.WithoutContinuation, "300")]
     [InlineData(DossierState.Received, "")]
     [InlineData(DossierState.Unknown, "")]
-    public void Decided_ThenTheApplicantWrote(DossierState state, string codes)
+    public void Decided_ApplicantWritesAfterward_RaisesAnAlert(DossierState state, string codes)
     {
-        var record = Rules.Case(state) with
+        var record = Rules.CreateDossier(state) with
         {
             Starts = new DateOnly(2026, 1, 1),
             Ends = new DateOnly(2026, 6, 30),
@@ -64,12 +67,12 @@ public sealed class AlertRulesTests
     // The limit is seven days of wall-clock time.
     [InlineData("2026-12-10T12:00", "400")]
     [InlineData("2026-12-10T12:01", "")]
-    public void Received_ForSevenDays(string since, string codes)
+    public void Received_ForSevenDays_RaisesAnAlert(string since, string codes)
     {
-        Assert.Equal(codes, Codes(Rules.Case(DossierState.Received) with { ReceivedAt = Rules.Paris(since) }));
+        Assert.Equal(codes, Codes(Rules.CreateDossier(DossierState.Received) with { ReceivedAt = Rules.Paris(since) }));
         Assert.Equal(
             codes.Replace("400", "500", StringComparison.Ordinal),
-            Codes(Rules.Case(DossierState.Initiated) with { InitiatedAt = Rules.Paris(since) })
+            Codes(Rules.CreateDossier(DossierState.Initiated) with { InitiatedAt = Rules.Paris(since) })
         );
     }
 
@@ -80,19 +83,31 @@ public sealed class AlertRulesTests
     // 2:30 does not exist on 29 March.
     [InlineData("2026-03-22T02:30", "2026-03-29T03:30")]
     [InlineData("2028-02-25T12:00", "2028-03-03T12:00")]
-    public void Received_TheLimitIsByTheClock(string since, string limit)
+    public void Received_DeadlineUsesLocalTime(string since, string limit)
     {
         var findings = Rules
-            .Of()
-            .Judge(Rules.Case(DossierState.Received) with { ReceivedAt = Rules.Paris(since) }, Rules.Paris(since));
+            .Create()
+            .Evaluate(
+                Rules.CreateDossier(DossierState.Received) with
+                {
+                    ReceivedAt = Rules.Paris(since),
+                },
+                Rules.Paris(since)
+            );
 
-        Assert.Equal(Rules.Paris(limit), findings.NextLook);
+        Assert.Equal(Rules.Paris(limit), findings.NextDeadline);
         Assert.Empty(findings.Codes);
         Assert.Equal(
             [AlertCode.ReceivedTooLong],
             Rules
-                .Of()
-                .Judge(Rules.Case(DossierState.Received) with { ReceivedAt = Rules.Paris(since) }, Rules.Paris(limit))
+                .Create()
+                .Evaluate(
+                    Rules.CreateDossier(DossierState.Received) with
+                    {
+                        ReceivedAt = Rules.Paris(since),
+                    },
+                    Rules.Paris(limit)
+                )
                 .Codes
         );
     }
@@ -107,30 +122,42 @@ public sealed class AlertRulesTests
     // Ascension is on 14 May, Whit Monday on 25 May, and Easter Monday on 6 April.
     [InlineData("2026-05-13T09:00", "2026-05-26T09:00")]
     [InlineData("2026-04-03T09:00", "2026-04-15T09:00")]
-    public void Received_WithWorkingDays(string since, string limit) =>
+    public void Received_WithWorkingDays_SkipsWeekendsAndHolidays(string since, string limit) =>
         Assert.Equal(
             Rules.Paris(limit),
             Rules
-                .Of(options => options.WorkingDays = true)
-                .Judge(Rules.Case(DossierState.Received) with { ReceivedAt = Rules.Paris(since) }, Rules.Paris(since))
-                .NextLook
+                .Create(options => options.WorkingDays = true)
+                .Evaluate(
+                    Rules.CreateDossier(DossierState.Received) with
+                    {
+                        ReceivedAt = Rules.Paris(since),
+                    },
+                    Rules.Paris(since)
+                )
+                .NextDeadline
         );
 
     [Fact]
-    public void Received_WithAHolidayOfTheSettings() =>
+    public void Received_WithAConfiguredHoliday_SkipsIt() =>
         Assert.Equal(
             Rules.Paris("2027-01-04T09:00"),
             Rules
-                .Of(options => (options.WorkingDays, options.Holidays) = (true, ["2026-12-24"]))
-                .Judge(Rules.Case(DossierState.Received) with { ReceivedAt = Rules.Paris("2026-12-21T09:00") }, s_now)
-                .NextLook
+                .Create(options => (options.WorkingDays, options.Holidays) = (true, ["2026-12-24"]))
+                .Evaluate(
+                    Rules.CreateDossier(DossierState.Received) with
+                    {
+                        ReceivedAt = Rules.Paris("2026-12-21T09:00"),
+                    },
+                    s_now
+                )
+                .NextDeadline
         );
 
     [Fact]
-    public void Received_WhileTheApplicantHasToAnswer_TheDelayStops()
+    public void Received_WhileAwaitingTheApplicant_PausesTheDeadline()
     {
         // The staff write after two days, and the applicant replies ten days later.
-        var record = Rules.Case(DossierState.Received) with
+        var record = Rules.CreateDossier(DossierState.Received) with
         {
             ReceivedAt = Rules.Paris("2026-12-01T12:00"),
             Messages = [Message(isOurs: true, Rules.Paris("2026-12-03T12:00"))],
@@ -140,16 +167,19 @@ public sealed class AlertRulesTests
             Messages = record.Messages.Add(Message(isOurs: false, Rules.Paris("2026-12-13T12:00"))),
         };
 
-        Assert.Null(Rules.Of().Judge(record, s_now).NextLook);
-        Assert.Empty(Rules.Of().Judge(record, s_now.AddYears(1)).Codes);
-        Assert.Equal(Rules.Paris("2026-12-18T12:00"), Rules.Of().Judge(answered, s_now).NextLook);
-        Assert.Equal([AlertCode.ReceivedTooLong], Rules.Of().Judge(answered, Rules.Paris("2026-12-18T12:00")).Codes);
+        Assert.Null(Rules.Create().Evaluate(record, s_now).NextDeadline);
+        Assert.Empty(Rules.Create().Evaluate(record, s_now.AddYears(1)).Codes);
+        Assert.Equal(Rules.Paris("2026-12-18T12:00"), Rules.Create().Evaluate(answered, s_now).NextDeadline);
+        Assert.Equal(
+            [AlertCode.ReceivedTooLong],
+            Rules.Create().Evaluate(answered, Rules.Paris("2026-12-18T12:00")).Codes
+        );
     }
 
     [Fact]
-    public void Received_AskedBeforeItWasTakenUp_StopsFromThenOn()
+    public void Received_QuestionSentBeforeReceipt_CountsFromTheReply()
     {
-        var record = Rules.Case(DossierState.Received) with
+        var record = Rules.CreateDossier(DossierState.Received) with
         {
             ReceivedAt = Rules.Paris("2026-12-10T12:00"),
             Messages =
@@ -159,25 +189,25 @@ public sealed class AlertRulesTests
             ],
         };
 
-        Assert.Equal(Rules.Paris("2026-12-19T12:00"), Rules.Of().Judge(record, s_now).NextLook);
+        Assert.Equal(Rules.Paris("2026-12-19T12:00"), Rules.Create().Evaluate(record, s_now).NextDeadline);
     }
 
     [Fact]
-    public void Received_AskedAfterTheDelayWasOver_StaysTooLong()
+    public void Received_QuestionSentAfterTheDeadline_KeepsTheAlert()
     {
-        var record = Rules.Case(DossierState.Received) with
+        var record = Rules.CreateDossier(DossierState.Received) with
         {
             ReceivedAt = Rules.Paris("2026-12-01T12:00"),
             Messages = [Message(isOurs: true, Rules.Paris("2026-12-09T12:00"))],
         };
 
-        Assert.Equal([AlertCode.ReceivedTooLong], Rules.Of().Judge(record, s_now).Codes);
+        Assert.Equal([AlertCode.ReceivedTooLong], Rules.Create().Evaluate(record, s_now).Codes);
     }
 
     private static DossierMessages Message(bool isOurs, DateTimeOffset at) => new(isOurs, at, at);
 
     private static string Codes(Dossier record) =>
-        string.Join(' ', Rules.Of().Judge(record, s_now).Codes.Select(code => (int)code));
+        string.Join(' ', Rules.Create().Evaluate(record, s_now).Codes.Select(code => (int)code));
 
     private static DateOnly? Day(string? text) =>
         text is null ? null : DateOnly.Parse(text, CultureInfo.InvariantCulture);

@@ -26,7 +26,7 @@ public sealed class DossierReaderTests
     }
 
     [Fact]
-    public void Read_Messages_OfOneSideAreOne_AndThoseOfTheSystemNone()
+    public void Read_Messages_MergesConsecutiveOnesAndSkipsSystemMessages()
     {
         var record = Read(dossier =>
             dossier["ds_data"]!["commentaires"] = JsonNode.Parse(
@@ -62,14 +62,14 @@ public sealed class DossierReaderTests
     [InlineData("01/07/2027 10:00")]
     [InlineData("2027-07-01T10:00")]
     [InlineData("2027-07-01 09:00:00 +0100")]
-    public void Read_ATime_HasTheDayFirst_AndTheOrganisationsZone(string time) =>
+    public void Read_Timestamp_UsesDayFirstOrderAndTheConfiguredTimeZone(string time) =>
         Assert.Equal(At("2027-07-01T08:00Z"), Read(dossier => dossier["metadata"]!["processed_at"] = time).ProcessedAt);
 
     [Theory]
     [InlineData("Date de début APT ")]
     [InlineData("Date de  début\u00a0APT")]
     [InlineData("date de de\u0301but apt :")]
-    public void Read_ALabelAsPeopleWriteIt_IsTheField(string label) =>
+    public void Read_LabelVariant_MatchesTheField(string label) =>
         Assert.Equal(
             new DateOnly(2026, 1, 15),
             Read(dossier => dossier["ds_data"]!["champs_private"]![0]!["type_de_champ"]!["libelle"] = label).Starts
@@ -90,7 +90,7 @@ public sealed class DossierReaderTests
     [InlineData("/metadata/group", "null", "aucun groupe")]
     [InlineData("/ds_data/commentaires", "[{\"email\":\"a@b\",\"created_at\":\"hier\"}]", "« hier »")]
     [InlineData("/ds_data/email", "\"\\ud800\"", "Unicode")]
-    public void Read_WhatCannotBe_IsKeptWithAFault(string path, string value, string fault)
+    public void Read_InvalidValue_RecordsAFault(string path, string value, string fault)
     {
         var record = Read(dossier => Replace(dossier, path, value));
 
@@ -99,7 +99,7 @@ public sealed class DossierReaderTests
     }
 
     [Fact]
-    public void Read_AFieldThatIsThereTwice_TheFirstCounts()
+    public void Read_DuplicateField_UsesTheFirst()
     {
         var record = Read(dossier =>
             dossier["ds_data"]!["champs"]!
@@ -164,32 +164,34 @@ public sealed class DossierReaderTests
     private static IEnumerable<string> Paths(JsonNode node, string path) =>
         node switch
         {
-            JsonObject parent => parent.SelectMany(member => Below(member.Value, $"{path}/{member.Key}")),
-            JsonArray list => list.SelectMany((item, i) => Below(item, $"{path}/{i}")),
+            JsonObject parent => parent.SelectMany(member =>
+                GetPathAndDescendants(member.Value, $"{path}/{member.Key}")
+            ),
+            JsonArray list => list.SelectMany((item, i) => GetPathAndDescendants(item, $"{path}/{i}")),
             _ => [],
         };
 
-    private static IEnumerable<string> Below(JsonNode? node, string path) =>
+    private static IEnumerable<string> GetPathAndDescendants(JsonNode? node, string path) =>
         node is null ? [path] : [path, .. Paths(node, path)];
 
     private static Dossier Read(Action<JsonNode> change)
     {
         var dossier = new SampleDossier().Json;
         change(dossier);
-        using var document = JsonDocument.Parse(Raw(dossier));
+        using var document = JsonDocument.Parse(Serialize(dossier));
         return s_reader.Read(document.RootElement).Record!;
     }
 
     // JsonNode cannot hold lone surrogates or overflowing numbers, so placeholders stand in for them until the node is
     // serialized.
-    private static readonly Dictionary<string, string> s_marks = new(StringComparer.Ordinal);
+    private static readonly Dictionary<string, string> s_placeholders = new(StringComparer.Ordinal);
 
     private static void Replace(JsonNode dossier, string path, string value)
     {
-        var mark = $"mark-{value.GetHashCode(StringComparison.Ordinal)}";
-        lock (s_marks)
+        var placeholder = $"mark-{value.GetHashCode(StringComparison.Ordinal)}";
+        lock (s_placeholders)
         {
-            s_marks[mark] = value;
+            s_placeholders[placeholder] = value;
         }
 
         var names = path.Split('/')[1..];
@@ -201,19 +203,19 @@ public sealed class DossierReaderTests
             );
         if (parent is JsonArray items)
         {
-            items[int.Parse(names[^1], System.Globalization.CultureInfo.InvariantCulture)] = mark;
+            items[int.Parse(names[^1], System.Globalization.CultureInfo.InvariantCulture)] = placeholder;
         }
         else
         {
-            parent[names[^1]] = mark;
+            parent[names[^1]] = placeholder;
         }
     }
 
-    private static string Raw(JsonNode dossier)
+    private static string Serialize(JsonNode dossier)
     {
-        lock (s_marks)
+        lock (s_placeholders)
         {
-            return s_marks.Aggregate(dossier.ToJsonString(), (text, pair) =>
+            return s_placeholders.Aggregate(dossier.ToJsonString(), (text, pair) =>
                 text.Replace($"\"{pair.Key}\"", pair.Value, StringComparison.Ordinal)
             );
         }
@@ -223,7 +225,7 @@ public sealed class DossierReaderTests
     {
         var node = new SampleDossier().Json;
         Replace(node, path, value);
-        return Raw(node);
+        return Serialize(node);
     }
 
     private static DateTimeOffset At(string time) =>

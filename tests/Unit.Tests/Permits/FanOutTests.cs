@@ -3,13 +3,13 @@ namespace Actors.Unit.Tests.Permits;
 /// <summary>Tests bounded concurrent runs in which some items fail.</summary>
 public sealed class FanOutTests
 {
-    private const int AtOnce = 16;
+    private const int MaxConcurrency = 16;
 
     [Fact]
-    public async Task Run_InWhichSomeFail_DoesAllTheOthersAndTellsTheFirst()
+    public async Task Run_SomeItemsFail_ProcessesTheRestAndReportsTheFirstFailure()
     {
         var done = 0;
-        var calls = new FanOut(AtOnce);
+        var calls = new FanOut(MaxConcurrency);
 
         await calls.RunAsync(
             [.. Enumerable.Range(0, 1_000)],
@@ -22,8 +22,8 @@ public sealed class FanOutTests
             TestContext.Current.CancellationToken
         );
 
-        var failure = Assert.Throws<InvalidOperationException>(() => calls.End());
-        Assert.Equal("2 éléments ont échoué, le premier ainsi : broken", failure.Message);
+        var exception = Assert.Throws<InvalidOperationException>(() => calls.Complete());
+        Assert.Equal("2 éléments ont échoué, le premier ainsi : broken", exception.Message);
         Assert.Equal(1_998, done);
 
         async Task<bool> CallAsync(bool fails)
@@ -34,11 +34,11 @@ public sealed class FanOutTests
     }
 
     [Fact]
-    public async Task Run_InWhichOneFails_ThrowsWhatItThrew()
+    public async Task Run_OneItemFails_RethrowsItsException()
     {
         var calls = FanOut.CountAsync(
             [1, 2],
-            AtOnce,
+            MaxConcurrency,
             item => item == 1 ? throw new IOException("one") : Task.FromResult(true),
             TestContext.Current.CancellationToken
         );
@@ -47,15 +47,15 @@ public sealed class FanOutTests
     }
 
     [Fact]
-    public async Task Run_InAnOutage_IsGivenUp()
+    public async Task Run_DuringAnOutage_StopsEarly()
     {
-        var asked = 0;
+        var attempts = 0;
         var calls = FanOut.CountAsync(
             [.. Enumerable.Range(0, 100_000)],
-            AtOnce,
+            MaxConcurrency,
             async _ =>
             {
-                Interlocked.Increment(ref asked);
+                Interlocked.Increment(ref attempts);
                 await Task.Yield();
                 throw new IOException("No space left on device.");
             },
@@ -63,7 +63,7 @@ public sealed class FanOutTests
         );
 
         await Assert.ThrowsAsync<InvalidOperationException>(() => calls);
-        Assert.InRange(asked, FanOut.MaxFailures, FanOut.MaxFailures + AtOnce);
+        Assert.InRange(attempts, FanOut.MaxFailures, FanOut.MaxFailures + MaxConcurrency);
     }
 
     [Fact]
@@ -72,7 +72,7 @@ public sealed class FanOutTests
         var reached = false;
         var calls = FanOut.CountAsync(
             [.. Enumerable.Range(0, 501)],
-            AtOnce,
+            MaxConcurrency,
             item =>
             {
                 reached |= item == 500;
@@ -86,12 +86,12 @@ public sealed class FanOutTests
     }
 
     [Fact]
-    public async Task Run_WithoutAFailure_CountsWhatWasSomething() =>
+    public async Task Run_WithoutFailures_CountsTrueResults() =>
         Assert.Equal(
             5,
             await FanOut.CountAsync(
                 [.. Enumerable.Range(0, 10)],
-                AtOnce,
+                MaxConcurrency,
                 item => Task.FromResult(item % 2 == 0),
                 TestContext.Current.CancellationToken
             )

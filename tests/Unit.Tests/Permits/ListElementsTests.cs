@@ -28,14 +28,16 @@ public sealed class ListElementsTests
     [InlineData("""{"data":[{"a":1}""")]
     [InlineData("[1]")]
     [InlineData("<html>}")]
-    public async Task Read_WhatIsNone_IsAnOutage(string text) =>
+    public async Task Read_MalformedBody_ThrowsIOException(string text) =>
         await Assert.ThrowsAsync<IOException>(() => ReadAsync(text, 5, maxBytes: 1_000));
 
     private static async Task<List<string>> ReadAsync(string text, int size, int maxBytes)
     {
         var found = new List<string>();
-        await using var body = new PieceStream(Encoding.UTF8.GetBytes(text), size);
-        await foreach (var element in ListElements.ReadAsync(body, maxBytes, TestContext.Current.CancellationToken))
+        await using var body = new ChunkedStream(Encoding.UTF8.GetBytes(text), size);
+        await foreach (
+            var element in JsonArrayStreamReader.ReadAsync(body, maxBytes, TestContext.Current.CancellationToken)
+        )
         {
             found.Add(Encoding.UTF8.GetString(element.Span));
         }
@@ -44,7 +46,7 @@ public sealed class ListElementsTests
     }
 
     /// <summary>A stream that returns at most the given number of bytes per read.</summary>
-    private sealed class PieceStream(byte[] bytes, int size) : MemoryStream(bytes)
+    private sealed class ChunkedStream(byte[] bytes, int size) : MemoryStream(bytes)
     {
         public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>
             base.ReadAsync(buffer[..Math.Min(size, buffer.Length)], cancellationToken);

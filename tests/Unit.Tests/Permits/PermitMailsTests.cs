@@ -13,9 +13,9 @@ public sealed class PermitMailsTests : IDisposable
     private readonly MailStore _store = TestStorage.Open<MailStore>();
     private readonly PermitOptions _options = new();
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    private static Dossier Case { get; } =
+    private static Dossier AcceptedDossier { get; } =
         new()
         {
             Key = "1234-567890",
@@ -28,11 +28,11 @@ public sealed class PermitMailsTests : IDisposable
         };
 
     [Fact]
-    public async Task SendAlert_TooLong_TellsApplicantAndInstructors()
+    public async Task SendAlert_TooLong_MailsApplicantAndInstructors()
     {
         await using var server = await MailServer.StartAsync(_authority);
 
-        Assert.True(await Mails.SendAlertAsync(Case, Alert(code: AlertCode.TooLong), Stop));
+        Assert.True(await Mails.SendAlertAsync(AcceptedDossier, Alert(code: AlertCode.TooLong), Cancel));
         Assert.Equal(2, await SendAsync(server));
 
         var mails = new[] { await server.NextMailAsync(), await server.NextMailAsync() };
@@ -53,18 +53,18 @@ public sealed class PermitMailsTests : IDisposable
     }
 
     [Fact]
-    public async Task SendAlert_Repeated_GoesOutOnceUntilItIsOpenedAnew()
+    public async Task SendAlert_Repeated_IsSentOnceUntilTheAlertReopens()
     {
         await using var server = await MailServer.StartAsync(_authority);
         var alert = Alert(code: AlertCode.TooLong);
-        var record = Case with { Instructors = [] };
+        var record = AcceptedDossier with { Instructors = [] };
 
-        Assert.True(await Mails.SendAlertAsync(record, alert, Stop));
-        Assert.True(await Mails.SendAlertAsync(record, alert, Stop));
+        Assert.True(await Mails.SendAlertAsync(record, alert, Cancel));
+        Assert.True(await Mails.SendAlertAsync(record, alert, Cancel));
         Assert.Equal(1, await SendAsync(server));
-        Assert.True(await Mails.SendAlertAsync(record, alert, Stop));
+        Assert.True(await Mails.SendAlertAsync(record, alert, Cancel));
         Assert.Equal(0, await SendAsync(server));
-        Assert.True(await Mails.SendAlertAsync(record, alert with { OpenedAt = alert.OpenedAt.AddDays(1) }, Stop));
+        Assert.True(await Mails.SendAlertAsync(record, alert with { OpenedAt = alert.OpenedAt.AddDays(1) }, Cancel));
         Assert.Equal(1, await SendAsync(server));
     }
 
@@ -72,26 +72,34 @@ public sealed class PermitMailsTests : IDisposable
     [InlineData(AlertCode.MessageAfterAcceptance)]
     [InlineData(AlertCode.MessageAfterRefusal)]
     [InlineData(AlertCode.ReceivedTooLong)]
-    public async Task SendAlert_KindThatIsNotTold_IsFalse(AlertCode code) =>
-        Assert.False(await Mails.SendAlertAsync(Case, Alert(code: code), Stop));
+    public async Task SendAlert_CodeWithoutAMail_ReturnsFalse(AlertCode code) =>
+        Assert.False(await Mails.SendAlertAsync(AcceptedDossier, Alert(code: code), Cancel));
 
     [Fact]
-    public async Task SendAlert_AddressesThatNoServerTakes_AreLeftOut()
+    public async Task SendAlert_InvalidAddresses_AreSkipped()
     {
         await using var server = await MailServer.StartAsync(_authority);
 
         Assert.False(
-            await Mails.SendAlertAsync(Case with { Email = "ada", Instructors = ["a@b>\r\nDATA", ""] }, Alert(), Stop)
+            await Mails.SendAlertAsync(
+                AcceptedDossier with
+                {
+                    Email = "ada",
+                    Instructors = ["a@b>\r\nDATA", ""],
+                },
+                Alert(),
+                Cancel
+            )
         );
         Assert.True(
             await Mails.SendAlertAsync(
-                Case with
+                AcceptedDossier with
                 {
                     Email = null,
                     Instructors = ["nobody at all", "agent@direccte.gouv.fr"],
                 },
                 Alert(),
-                Stop
+                Cancel
             )
         );
         Assert.Equal(1, await SendAsync(server));
@@ -106,8 +114,8 @@ public sealed class PermitMailsTests : IDisposable
         _options.ReportRecipient = "head@example.org; nobody@example.org, none";
         var report = Report(Count(7, ("Malienne", 7)), refused: Count(2));
 
-        Assert.True(await Mails.SendReportAsync(report, Stop));
-        Assert.True(await Mails.SendReportAsync(report, Stop));
+        Assert.True(await Mails.SendReportAsync(report, Cancel));
+        Assert.True(await Mails.SendReportAsync(report, Cancel));
         Assert.Equal(2, await SendAsync(server));
 
         var mail = await server.NextMailAsync();
@@ -116,7 +124,7 @@ public sealed class PermitMailsTests : IDisposable
             ((string)mail["to"]![0]!, (string)mail["subject"]!)
         );
         using var workbook = new MemoryStream();
-        await ReportSheet.WriteAsync(report, workbook, Stop);
+        await ReportSheet.WriteAsync(report, workbook, Cancel);
         var file = Assert.Single(mail["attachments"]!.AsArray())!;
         Assert.Equal(
             ("WIF_2026-02_ud75.xlsx", "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"),
@@ -139,8 +147,8 @@ public sealed class PermitMailsTests : IDisposable
         await using var server = await MailServer.StartAsync(_authority);
         _options.ReportRecipient = "head@example.org";
 
-        Assert.True(await Mails.SendReportAsync(Report(), Stop));
-        Assert.True(await Mails.SendReportAsync(Report() with { Revision = 2 }, Stop));
+        Assert.True(await Mails.SendReportAsync(Report(), Cancel));
+        Assert.True(await Mails.SendReportAsync(Report() with { Revision = 2 }, Cancel));
 
         Assert.Equal(2, await SendAsync(server));
     }
@@ -148,8 +156,8 @@ public sealed class PermitMailsTests : IDisposable
     [Fact]
     public async Task Send_NoRecipientSet_IsFalse()
     {
-        Assert.False(await Mails.SendReportAsync(Report(), Stop));
-        Assert.False(await Mails.SendDashboardAsync(Week("x"), Stop));
+        Assert.False(await Mails.SendReportAsync(Report(), Cancel));
+        Assert.False(await Mails.SendDashboardAsync(Week("x"), Cancel));
     }
 
     [Fact]
@@ -159,7 +167,7 @@ public sealed class PermitMailsTests : IDisposable
         await using var server = await MailServer.StartAsync(_authority);
         _options.DashboardRecipient = "head@example.org";
 
-        Assert.True(await Mails.SendDashboardAsync(Week(Name), Stop));
+        Assert.True(await Mails.SendDashboardAsync(Week(Name), Cancel));
         await SendAsync(server);
 
         var mail = await server.NextMailAsync();
@@ -174,19 +182,19 @@ public sealed class PermitMailsTests : IDisposable
     }
 
     [Fact]
-    public async Task Send_AllRecipientsRefused_EndsWithoutAnotherTry()
+    public async Task Send_AllRecipientsRejected_IsNotRetried()
     {
         await using var server = await MailServer.StartAsync(_authority);
 
         Assert.True(
             await Mails.SendAlertAsync(
-                Case with
+                AcceptedDossier with
                 {
                     Email = "nobody1@example.org",
                     Instructors = ["nobody2@example.org"],
                 },
                 Alert(),
-                Stop
+                Cancel
             )
         );
         Assert.Equal(2, await SendAsync(server));
@@ -196,9 +204,9 @@ public sealed class PermitMailsTests : IDisposable
     }
 
     [Fact]
-    public async Task Send_ServerThatHangs_IsGivenUpAndTheMailGoesLater()
+    public async Task Send_MailServerHangs_TimesOutAndRetries()
     {
-        Assert.True(await Mails.SendAlertAsync(Case with { Instructors = [] }, Alert(), Stop));
+        Assert.True(await Mails.SendAlertAsync(AcceptedDossier with { Instructors = [] }, Alert(), Cancel));
         using var silent = new TcpListener(IPAddress.Loopback, 0);
         silent.Start();
         var options = Options(((IPEndPoint)silent.LocalEndpoint).Port);
@@ -241,8 +249,8 @@ public sealed class PermitMailsTests : IDisposable
     private async Task<int> SendAsync(MailOptions options)
     {
         using var sender = new MailSender(_store, options, _signal, _time, NullLogger<MailSender>.Instance);
-        return await sender.SendDueAsync(Stop);
+        return await sender.SendDueAsync(Cancel);
     }
 
-    private async Task<MailState> StateAsync(string id) => (await _store.ReadAsync(id, Stop))!.State;
+    private async Task<MailState> StateAsync(string id) => (await _store.ReadAsync(id, Cancel))!.State;
 }

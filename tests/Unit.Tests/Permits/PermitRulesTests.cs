@@ -3,7 +3,7 @@ namespace Actors.Unit.Tests.Permits;
 /// <summary>Tests the permit data that the public can look up.</summary>
 public sealed class PermitRulesTests
 {
-    private static readonly Dossier s_accepted = Rules.Case(DossierState.Closed) with
+    private static readonly Dossier s_accepted = Rules.CreateDossier(DossierState.Closed) with
     {
         Number = 456_789,
         BirthDate = new DateOnly(1990, 12, 10),
@@ -28,27 +28,29 @@ public sealed class PermitRulesTests
     [InlineData("2026-01-15", true)]
     [InlineData("2026-07-14", true)]
     [InlineData("2026-07-15", false)]
-    public void HoldsOn_FromTheFirstToTheLastDay(string day, bool holds) =>
+    public void Validity_IncludesTheFirstAndLastDay(string day, bool isValid) =>
         Assert.Equal(
-            holds,
-            PermitRules.Of(s_accepted)!.HoldsOn(DateOnly.Parse(day, System.Globalization.CultureInfo.InvariantCulture))
+            isValid,
+            PermitRules
+                .CreatePermit(s_accepted)!
+                .IsValidOn(DateOnly.Parse(day, System.Globalization.CultureInfo.InvariantCulture))
         );
 
     [Fact]
-    public void HoldsOn_AnIntroduction_AlwaysDoes() =>
+    public void Validity_OfAnIntroduction_IsUnlimited() =>
         Assert.True(
             PermitRules
-                .Of(s_accepted with { IsIntroduction = true, Starts = null, Ends = null })!
-                .HoldsOn(new DateOnly(2100, 1, 1))
+                .CreatePermit(s_accepted with { IsIntroduction = true, Starts = null, Ends = null })!
+                .IsValidOn(new DateOnly(2100, 1, 1))
         );
 
     [Fact]
-    public void Of_WhatIsNoPermit_IsNone()
+    public void Permit_FromARefusedOrIncompleteDossier_IsNull()
     {
-        Assert.Null(PermitRules.Of(s_accepted with { State = DossierState.Refused }));
-        Assert.Null(PermitRules.Of(s_accepted with { BirthDate = null }));
-        Assert.Null(PermitRules.Of(s_accepted with { Number = null }));
-        Assert.Null(PermitRules.Of(s_accepted with { Ends = null }));
-        Assert.Null(PermitRules.Of(s_accepted with { Ends = new DateOnly(2026, 1, 14) }));
+        Assert.Null(PermitRules.CreatePermit(s_accepted with { State = DossierState.Refused }));
+        Assert.Null(PermitRules.CreatePermit(s_accepted with { BirthDate = null }));
+        Assert.Null(PermitRules.CreatePermit(s_accepted with { Number = null }));
+        Assert.Null(PermitRules.CreatePermit(s_accepted with { Ends = null }));
+        Assert.Null(PermitRules.CreatePermit(s_accepted with { Ends = new DateOnly(2026, 1, 14) }));
     }
 }

@@ -6,33 +6,33 @@ namespace Actors.Unit.Tests.Permits;
 public sealed class PermitSettingsTests
 {
     [Fact]
-    public void Refusals_OfTheDefaults_AreNone() => Assert.Empty(new PermitOptions().Problems());
+    public void Validate_Defaults_AreAccepted() => Assert.Empty(new PermitOptions().Validate());
 
     [Fact]
-    public void Refusals_SeveralRecipients_AreNone() =>
+    public void Validate_SeveralRecipients_AreAccepted() =>
         Assert.Empty(
             new PermitOptions
             {
                 ReportRecipient = "ada@example.org, The office <office@example.org>; ",
                 DashboardRecipient = "grace@example.org",
-            }.Problems()
+            }.Validate()
         );
 
     [Theory]
     [InlineData("ada@example.org grace@example.org", "ada@example.org grace@example.org")]
     [InlineData("ada@example.org,office", "office")]
-    public void Refusals_RecipientThatCannotBeWrittenTo_IsNamed(string recipients, string wrong)
+    public void Validate_InvalidRecipient_IsNamed(string recipients, string wrong)
     {
         Assert.Equal(
             [
                 $"Permits:MONTHLY_REPORT_EMAIL_RECIPIENT has '{wrong}', which is not a valid email address. "
                     + "Separate multiple addresses with commas.",
             ],
-            new PermitOptions { ReportRecipient = recipients }.Problems()
+            new PermitOptions { ReportRecipient = recipients }.Validate()
         );
         Assert.StartsWith(
             $"Permits:DASHBOARD_EMAIL_RECIPIENT has '{wrong}'",
-            Assert.Single(new PermitOptions { DashboardRecipient = recipients }.Problems()),
+            Assert.Single(new PermitOptions { DashboardRecipient = recipients }.Validate()),
             StringComparison.Ordinal
         );
     }
@@ -40,7 +40,7 @@ public sealed class PermitSettingsTests
     [Theory]
     [InlineData("MONTHLY_REPORT_EMAIL_RECEPIENT")]
     [InlineData("Permits:MONTHLY_REPORT_EMAIL_RECEPIENT")]
-    public void Recipient_AsTheSeedSpellsIt_IsRead(string name)
+    public void Recipient_LegacyMisspelledName_IsRead(string name)
     {
         var services = new ServiceCollection();
         var configuration = new ConfigurationBuilder().AddCommandLine([$"--{name}=ada@example.org"]).Build();

@@ -6,10 +6,10 @@ internal static class Rules
     public static WorkCalendar Calendar(Action<PermitOptions>? configure = null) =>
         new(Options(configure), new OptionsWrapper<PublicOptions>(new()));
 
-    public static AlertRules Of(Action<PermitOptions>? configure = null) =>
+    public static AlertRules Create(Action<PermitOptions>? configure = null) =>
         new(Calendar(configure), Options(configure));
 
-    public static Dossier Case(DossierState state) =>
+    public static Dossier CreateDossier(DossierState state) =>
         new()
         {
             Key = "123-456789",

@@ -16,12 +16,12 @@ public sealed class PageRangesTests
     [InlineData("007", 1, 7, "007")]
     [InlineData("1-1000000000", 1_000_000_000, 1_000_000_000, "1-1000000000")]
     [InlineData("99999999999999999999", 1, int.MaxValue, "99999999999999999999")]
-    public void Parse_Pages_CountsThem(string text, long count, int last, string kept)
+    public void Parse_Pages_CountsThem(string text, long count, int last, string normalized)
     {
         var ranges = PageRanges.Parse(text);
 
         Assert.NotNull(ranges);
-        Assert.Equal((count, last, kept), (ranges.Count, ranges.Last, ranges.Text));
+        Assert.Equal((count, last, normalized), (ranges.Count, ranges.Last, ranges.Text));
     }
 
     [Theory]
@@ -41,10 +41,10 @@ public sealed class PageRangesTests
     [InlineData("+1")]
     [InlineData("1.0")]
     [InlineData("١")]
-    public void Parse_AnythingElse_IsNoPages(string text) => Assert.Null(PageRanges.Parse(text));
+    public void Parse_InvalidText_ReturnsNull(string text) => Assert.Null(PageRanges.Parse(text));
 
     [Fact]
-    public void Parse_TooLong_IsNoPages()
+    public void Parse_TooLong_ReturnsNull()
     {
         Assert.NotNull(PageRanges.Parse(new string('1', PageRanges.MaxLength)));
         Assert.Null(PageRanges.Parse(new string('1', PageRanges.MaxLength + 1)));
@@ -63,15 +63,15 @@ public sealed class PageRangesTests
         int copies,
         bool twoSided,
         long sheets
-    ) => Assert.Equal(sheets, PageRanges.Sheets(pages, new PrintOptions(text, copies, twoSided)));
+    ) => Assert.Equal(sheets, PageRanges.CountSheets(pages, new PrintOptions(text, copies, twoSided)));
 
     [Fact]
-    public void Parse_ManyInputs_AgreesWithExpandingThem()
+    public void Parse_RandomInputs_MatchTheReferenceImplementation()
     {
         const string Alphabet = "0123456789,,--  1\tx";
         var random = new Random(4);
         Span<char> text = stackalloc char[14];
-        var taken = 0;
+        var accepted = 0;
         for (var i = 0; i < Inputs; i++)
         {
             var length = random.Next(text.Length + 1);
@@ -86,12 +86,12 @@ public sealed class PageRangesTests
             Assert.True((expected is null) == (ranges is null), input);
             if (ranges is not null)
             {
-                taken++;
+                accepted++;
                 Assert.True((ranges.Count, ranges.Last) == expected, input);
             }
         }
 
-        Assert.InRange(taken, Inputs / 20, Inputs);
+        Assert.InRange(accepted, Inputs / 20, Inputs);
     }
 
     // A naive reference implementation of the parser.

@@ -6,7 +6,7 @@ namespace Actors.Unit.Tests.Settings;
 public sealed class SettingTableTests
 {
     [Fact]
-    public void Read_OfServersAndPools_HasThemByTheirNames()
+    public void Read_ServersAndPools_AreKeyedByName()
     {
         var (options, problems) = Read(
             ("Bbb:Servers:one:Url", "https://one.example.org/bigbluebutton/"),
@@ -25,10 +25,10 @@ public sealed class SettingTableTests
             (options!.Servers["one"].Weight, options.Servers["one"].Secret, options.Servers["one"].Algorithm)
         );
         Assert.Equal(BbbAlgorithm.Sha512, options.Servers["two"].Algorithm);
-        Assert.Equal(["one", "two"], options.ServersOf("all"));
-        Assert.Equal(["two"], options.ServersOf("items"));
-        Assert.Equal(["one"], options.ServersOf("one"));
-        Assert.Empty(options.ServersOf("three"));
+        Assert.Equal(["one", "two"], options.GetServerNames("all"));
+        Assert.Equal(["two"], options.GetServerNames("items"));
+        Assert.Equal(["one"], options.GetServerNames("one"));
+        Assert.Empty(options.GetServerNames("three"));
     }
 
     [Theory]
@@ -38,7 +38,7 @@ public sealed class SettingTableTests
     [InlineData("Bbb:Servers:two:Secret", "s", "Bbb:Servers:two needs both Url and Secret")]
     [InlineData("Bbb:Pools:all", "one,three", "names the server three")]
     [InlineData("Bbb:Pools:a b", "one", "'a b'")]
-    public void Read_OfWhatIsWrong_NamesIt(string name, string value, string expected)
+    public void Read_InvalidEntry_NamesTheProblem(string name, string value, string expected)
     {
         var (_, problems) = Read(
             ("Bbb:Servers:one:Url", "https://one.example.org/"),

@@ -53,7 +53,7 @@ public sealed class SettingsCatalogTests
     [InlineData("Address", "example.org", "address")]
     [InlineData("Address", "ftp://example.org", "address")]
     [InlineData("Color", "7", "red or blue")]
-    public void Read_IllTypedValue_IsNamedWithWhatIsExpected(string name, string value, string expected)
+    public void Read_ValueOfTheWrongType_NamesTheSettingAndExpectedType(string name, string value, string expected)
     {
         var problem = Assert.Single(Read($"--Sample:{name}={value}").Problems);
 
@@ -66,7 +66,7 @@ public sealed class SettingsCatalogTests
         Assert.Contains("Sample:Number", Assert.Single(Read("--Sample:Number=11").Problems), StringComparison.Ordinal);
 
     [Fact]
-    public void Read_RuleAcrossSettings_IsAsked() =>
+    public void Read_CustomValidation_IsApplied() =>
         Assert.Equal("Sample:Text is forbidden.", Assert.Single(Read("--Sample:Text=forbidden").Problems));
 
     [Theory]
@@ -74,7 +74,7 @@ public sealed class SettingsCatalogTests
     [InlineData("Smple:Number", "Did you mean Sample:Number?")]
     [InlineData("Sample:Number:0", "Sample:Number:0")]
     [InlineData("Elsewhere:Thing", "--Elsewhere:Thing is not a setting")]
-    public void Read_UnknownArgument_IsNamedAndPerhapsGuessed(string name, string expected) =>
+    public void Read_UnknownArgument_IsReportedWithASuggestion(string name, string expected) =>
         Assert.Contains(expected, Assert.Single(Read($"--{name}=1").Problems), StringComparison.Ordinal);
 
     [Fact]
@@ -82,14 +82,14 @@ public sealed class SettingsCatalogTests
         Assert.Empty(Read("--Logging:LogLevel:Default=Debug").Problems);
 
     [Fact]
-    public void Read_SectionNameWithoutValue_SaysNothing() =>
+    public void Read_SectionNameWithoutValue_IsIgnored() =>
         Assert.Empty(Read("--Sample=", "--Sample:Number=1").Problems);
 
     [Theory]
     [InlineData("--Sample:Word=x")]
     [InlineData("--SAMPLE_TEXT=x")]
     [InlineData("--Sample:Text=x", "--SAMPLE_TEXT=x ", "--Sample:Word=")]
-    public void Read_OtherNameOfASetting_IsTheSetting(params string[] arguments)
+    public void Read_Alias_SetsTheSetting(params string[] arguments)
     {
         var (options, problems) = Read(arguments);
 
@@ -98,7 +98,7 @@ public sealed class SettingsCatalogTests
     }
 
     [Fact]
-    public void Read_NamesOfOneSettingThatDiffer_AreRefusedWithoutWhatTheySay()
+    public void Read_ConflictingAliases_AreRejectedWithoutRevealingValues()
     {
         var problem = Assert.Single(Read("--Sample:Word=secret1", "--SAMPLE_TEXT=secret2").Problems);
 
@@ -125,7 +125,7 @@ public sealed class SettingsCatalogTests
     }
 
     [Fact]
-    public void Read_EnvironmentOfOthers_IsNotJudged()
+    public void Read_UnrelatedEnvironmentVariables_AreIgnored()
     {
         // The prefix, which the provider strips, keeps these variables from other tests and theirs from this one.
         var prefix = $"T{Guid.NewGuid():N}_";
@@ -166,12 +166,12 @@ public sealed class SettingsCatalogTests
 
         public Color Color { get; set; }
 
-        [AlsoNamed("Sample:Word", "SAMPLE_TEXT")]
+        [AlternativeNames("Sample:Word", "SAMPLE_TEXT")]
         public string? Text { get; set; }
 
         public IReadOnlyList<string> Items { get; set; } = [];
 
-        public IEnumerable<string> Problems()
+        public IEnumerable<string> Validate()
         {
             if (Text == "forbidden")
             {

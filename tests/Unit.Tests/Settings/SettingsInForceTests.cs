@@ -16,12 +16,12 @@ public sealed class SettingsInForceTests
     [InlineData("Kestrel:Certificates:Default:Password", "hush", "*")]
     public void Value_ThatMayBeSecret_IsMasked(string name, string value, string shown) =>
         Assert.Equal(
-            shown.Replace("*", SettingsInForce.Mask, StringComparison.Ordinal),
+            shown.Replace("*", EffectiveSettings.Mask, StringComparison.Ordinal),
             Read(new ConfigurationBuilder().AddCommandLine([$"--{name}={value}"]))[name].Value
         );
 
     [Fact]
-    public void Source_IsTheOneThatWon_UnderTheNameThatWasGiven()
+    public void Source_IsTheEffectiveOne_WithTheNameAsGiven()
     {
         var (file, prefix) = (Path.GetTempFileName(), $"T{Guid.NewGuid():N}_");
         File.WriteAllText(file, """{"Mail":{"From":"file@example.org","Timeout":"00:00:07","Enabled":false}}""");
@@ -34,14 +34,21 @@ public sealed class SettingsInForceTests
         );
         File.Delete(file);
 
-        Assert.Equal(("00:00:07", new(SettingSourceKind.File, file)), Of("Mail:Timeout"));
-        Assert.Equal(("smtp.example.org", new(SettingSourceKind.Environment, "MAIL_HOST")), Of("Mail:Host"));
-        Assert.Equal(("argument@example.org", new(SettingSourceKind.CommandLine, "--Mail:From")), Of("Mail:From"));
-        Assert.Equal(("true", null), Of("Mail:Enabled"));
-        Assert.Equal(("465", null), Of("Mail:Port"));
-        Assert.Equal((null, null), Of("Mail:Password"));
+        Assert.Equal(("00:00:07", new(SettingSourceKind.File, file)), GetValueAndSource("Mail:Timeout"));
+        Assert.Equal(
+            ("smtp.example.org", new(SettingSourceKind.Environment, "MAIL_HOST")),
+            GetValueAndSource("Mail:Host")
+        );
+        Assert.Equal(
+            ("argument@example.org", new(SettingSourceKind.CommandLine, "--Mail:From")),
+            GetValueAndSource("Mail:From")
+        );
+        Assert.Equal(("true", null), GetValueAndSource("Mail:Enabled"));
+        Assert.Equal(("465", null), GetValueAndSource("Mail:Port"));
+        Assert.Equal((null, null), GetValueAndSource("Mail:Password"));
 
-        (string?, SettingSource?) Of(string name) => (settings[name].Value, settings[name].Sources.SingleOrDefault());
+        (string?, SettingSource?) GetValueAndSource(string name) =>
+            (settings[name].Value, settings[name].Sources.SingleOrDefault());
     }
 
     private static Dictionary<string, SettingInfo> Read(IConfigurationBuilder configuration)
@@ -54,7 +61,7 @@ public sealed class SettingsInForceTests
                 .AddFramework("Kestrel")
                 .Read(configuration.Build(), services)
         );
-        return services.Find<SettingsInForce>().All.ToDictionary(setting => setting.Name);
+        return services.Find<EffectiveSettings>().All.ToDictionary(setting => setting.Name);
     }
 
     private sealed class LaterOptions : ISettings

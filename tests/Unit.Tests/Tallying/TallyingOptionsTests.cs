@@ -8,7 +8,7 @@ public sealed class TallyingOptionsTests
     public void Validate_Defaults_AreAllowed() => Assert.True(Validate(_ => { }));
 
     [Fact]
-    public void Validate_BeyondABound_IsRefused()
+    public void Validate_OutOfRange_IsRejected()
     {
         Assert.False(Validate(o => o.FanOut = 0));
         Assert.False(Validate(o => o.PushPageSize = 1_001));

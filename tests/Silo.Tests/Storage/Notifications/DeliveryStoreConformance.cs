@@ -10,7 +10,7 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
     private DeliveryStore Deliveries => Storage.Service<DeliveryStore>();
 
     [Fact]
-    public async Task ReadDue_IsByLaneThenTime_WithWhatItSays()
+    public async Task ReadDue_OrdersByPriorityThenTime_AndIncludesTheContent()
     {
         await AddAsync(
             Sample.Delivery("n1", "bulk", priority: DeliveryPriority.Bulk, minutes: -9),
@@ -39,7 +39,7 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
     }
 
     [Fact]
-    public async Task Queues_AreThoseWithSomethingDue()
+    public async Task Queues_ReturnsThoseWithDueDeliveries()
     {
         var third = new PushQueueKey("https://third.example.org", 7);
         await AddAsync(
@@ -51,27 +51,27 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
 
         Assert.Equal(
             [s_other, Sample.Queue],
-            (await Deliveries.QueuesAsync(Sample.Noon, 10, Cancel)).OrderBy(
+            (await Deliveries.ListDueQueuesAsync(Sample.Noon, 10, Cancel)).OrderBy(
                 queue => queue.Origin,
                 StringComparer.Ordinal
             )
         );
-        Assert.Single(await Deliveries.QueuesAsync(Sample.Noon, 1, Cancel));
-        Assert.Equal(Sample.Noon.AddMinutes(-1), await Deliveries.NextDueAsync(Sample.Queue, Cancel));
-        Assert.Equal(Sample.Noon.AddMinutes(3), await Deliveries.NextDueAsync(third, Cancel));
-        Assert.Null(await Deliveries.NextDueAsync(Sample.Queue with { Part = 5 }, Cancel));
+        Assert.Single(await Deliveries.ListDueQueuesAsync(Sample.Noon, 1, Cancel));
+        Assert.Equal(Sample.Noon.AddMinutes(-1), await Deliveries.GetNextDueAsync(Sample.Queue, Cancel));
+        Assert.Equal(Sample.Noon.AddMinutes(3), await Deliveries.GetNextDueAsync(third, Cancel));
+        Assert.Null(await Deliveries.GetNextDueAsync(Sample.Queue with { Part = 5 }, Cancel));
         Assert.Equal(
             [new QueueLength(s_other.Origin, 1, Sample.Noon), new QueueLength(Sample.Queue.Origin, 2, Sample.Noon)],
-            await Deliveries.LengthsAsync(Sample.Noon, 10, Cancel)
+            await Deliveries.ListQueueLengthsAsync(Sample.Noon, 10, Cancel)
         );
         Assert.Contains(
             new QueueLength(third.Origin, 1, Sample.Noon.AddMinutes(3)),
-            await Deliveries.LengthsAsync(Sample.Noon.AddMinutes(4), 10, Cancel)
+            await Deliveries.ListQueueLengthsAsync(Sample.Noon.AddMinutes(4), 10, Cancel)
         );
     }
 
     [Fact]
-    public async Task Record_CountsAttempts_AndEndsOnce()
+    public async Task Record_CountsAttempts_AndKeepsTheFirstFinalState()
     {
         var (again, never) = (Sample.Delivery("n1", "again"), Sample.Delivery("n1", "never"));
         await AddAsync(again, never);
@@ -83,7 +83,7 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
             ],
             Cancel
         );
-        Assert.Equal(Sample.Noon.AddMinutes(10), await Deliveries.NextDueAsync(Sample.Queue, Cancel));
+        Assert.Equal(Sample.Noon.AddMinutes(10), await Deliveries.GetNextDueAsync(Sample.Queue, Cancel));
         Assert.Equal(
             1,
             Assert
@@ -125,20 +125,20 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
         );
         Assert.Equal(
             [new DeviceSuccess("again", Sample.Noon.AddMinutes(10))],
-            await Deliveries.LastSuccessAsync("ada", Cancel)
+            await Deliveries.ListLastSuccessesAsync("ada", Cancel)
         );
         Assert.Equal(
             [new DeliveryCount(DeliveryState.Sent, 1), new DeliveryCount(DeliveryState.Expired, 1)],
             await Deliveries.CountAsync("n1", Cancel)
         );
-        Assert.Null(await Deliveries.NextDueAsync(Sample.Queue, Cancel));
+        Assert.Null(await Deliveries.GetNextDueAsync(Sample.Queue, Cancel));
     }
 
     [Fact]
-    public async Task Redirect_MovesWhatWaits_AndNothingElse()
+    public async Task Redirect_MovesOnlyPendingDeliveries()
     {
-        var (waits, sent) = (Sample.Delivery("n1", "d1"), Sample.Delivery("n2", "d1"));
-        await AddAsync(waits, Sample.Delivery("n1", "d2"));
+        var (pending, sent) = (Sample.Delivery("n1", "d1"), Sample.Delivery("n2", "d1"));
+        await AddAsync(pending, Sample.Delivery("n1", "d2"));
         await AddAsync(sent);
         await Deliveries.RecordAsync([Sample.Result(sent, DeliveryState.Sent, 201, 0)], Cancel);
 
@@ -156,7 +156,7 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
     }
 
     [Fact]
-    public async Task Cancel_EndsWhatWaits()
+    public async Task Cancel_EndsPendingDeliveries()
     {
         await AddAsync(Sample.Delivery("n1", "d1"), Sample.Delivery("n1", "d2"));
         await Storage
@@ -180,15 +180,15 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
     {
         await AddAsync(Sample.Delivery("n1", "d1"));
 
-        Assert.True(await Deliveries.ShownAsync("n1", "d1", Sample.Noon, Cancel));
-        Assert.True(await Deliveries.ShownAsync("n1", "d1", Sample.Noon.AddMinutes(1), Cancel));
-        Assert.False(await Deliveries.ShownAsync("n1", "d2", Sample.Noon, Cancel));
+        Assert.True(await Deliveries.MarkShownAsync("n1", "d1", Sample.Noon, Cancel));
+        Assert.True(await Deliveries.MarkShownAsync("n1", "d1", Sample.Noon.AddMinutes(1), Cancel));
+        Assert.False(await Deliveries.MarkShownAsync("n1", "d2", Sample.Noon, Cancel));
 
         Assert.Equal(Sample.Noon, Assert.Single(await Deliveries.ListAsync("n1", 10, Cancel)).Shown);
     }
 
     [Fact]
-    public async Task Delete_TakesWhatIsOld_SoManyAtATime()
+    public async Task Delete_RemovesOldRowsInBatches()
     {
         await AddAsync([
             .. Enumerable
@@ -202,7 +202,7 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
     }
 
     [Fact]
-    public async Task FormerOwners_AreAllButTheLast_AlsoFromBeforeTheUpgrade()
+    public async Task FormerOwners_ExcludeTheCurrentOwner_AndIncludeMigratedRows()
     {
         var endpoint = Sample.Target("phone", Sample.Queue).Endpoint;
         await AddAsync(Sample.Delivery("n1", "phone"), Sample.Delivery("n1", "desk"));
@@ -218,13 +218,16 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
         Storage.Restart();
 
         await Deliveries.ClaimEndpointAsync("bob", "borrowed", endpoint, Cancel);
-        Assert.Equal(("ada", "phone"), Assert.Single(await Deliveries.FormerOwnersAsync(endpoint, Cancel)));
+        Assert.Equal(("ada", "phone"), Assert.Single(await Deliveries.ListFormerOwnersAsync(endpoint, Cancel)));
         await Deliveries.ClaimEndpointAsync("ada", "phone", endpoint, Cancel);
-        Assert.Equal(("bob", "borrowed"), Assert.Single(await Deliveries.FormerOwnersAsync(endpoint, Cancel)));
-        Assert.Equal([("ada", "phone", endpoint), ("bob", "borrowed", endpoint)], await Deliveries.SharedAsync(Cancel));
+        Assert.Equal(("bob", "borrowed"), Assert.Single(await Deliveries.ListFormerOwnersAsync(endpoint, Cancel)));
+        Assert.Equal(
+            [("ada", "phone", endpoint), ("bob", "borrowed", endpoint)],
+            await Deliveries.ListSharedDevicesAsync(Cancel)
+        );
         await Deliveries.ReleaseEndpointAsync("bob", "borrowed", Cancel);
-        Assert.Empty(await Deliveries.SharedAsync(Cancel));
-        Assert.Empty(await Deliveries.FormerOwnersAsync(endpoint, Cancel));
+        Assert.Empty(await Deliveries.ListSharedDevicesAsync(Cancel));
+        Assert.Empty(await Deliveries.ListFormerOwnersAsync(endpoint, Cancel));
     }
 
     private async Task AddAsync(params NewDelivery[] deliveries)

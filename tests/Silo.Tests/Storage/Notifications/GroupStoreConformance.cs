@@ -6,7 +6,7 @@ public abstract class GroupStoreConformance<THarness> : StorageConformance<THarn
     private GroupStore Groups => Storage.Service<GroupStore>();
 
     [Fact]
-    public async Task List_IsInTheOrderOfBytes_InParts()
+    public async Task List_InPages_ReturnsMembersInByteOrder()
     {
         // Characters outside the BMP sort last in UTF-8 byte order, but not in UTF-16.
         string[] users = ["A", "Z", "a", "é", "漢", "\uFF21", "😀"];
@@ -15,9 +15,9 @@ public abstract class GroupStoreConformance<THarness> : StorageConformance<THarn
         Storage.Restart();
 
         var listed = new List<string>();
-        while (await Groups.ListAsync("g", listed.LastOrDefault(), until: null, 2, Cancel) is { IsEmpty: false } part)
+        while (await Groups.ListAsync("g", listed.LastOrDefault(), until: null, 2, Cancel) is { IsEmpty: false } page)
         {
-            listed.AddRange(part);
+            listed.AddRange(page);
         }
 
         Assert.Equal(users, listed);
@@ -25,7 +25,7 @@ public abstract class GroupStoreConformance<THarness> : StorageConformance<THarn
     }
 
     [Fact]
-    public async Task Replace_KeepsTheTimeOfThoseWhoStay()
+    public async Task Replace_KeepsTheJoinTimeOfRemainingMembers()
     {
         await Groups.ReplaceAsync("g", ["ada", "grace"], Sample.Noon, Cancel);
 
@@ -38,7 +38,7 @@ public abstract class GroupStoreConformance<THarness> : StorageConformance<THarn
     }
 
     [Fact]
-    public async Task Remove_TellsHowManyThereWere()
+    public async Task Remove_ReturnsTheNumberRemoved()
     {
         await Groups.AddAsync("g", ["ada", "grace", "ada"], Sample.Noon, Cancel);
 
@@ -47,7 +47,7 @@ public abstract class GroupStoreConformance<THarness> : StorageConformance<THarn
     }
 
     [Fact]
-    public async Task Replace_OfManyMembers_IsWhole()
+    public async Task Replace_ManyMembers_ReplacesAll()
     {
         await Groups.ReplaceAsync("g", Sample.Users(20_000), Sample.Noon, Cancel);
         await Groups.ReplaceAsync("g", [.. Sample.Users(30_000).Skip(10_000)], Sample.Noon, Cancel);

@@ -12,10 +12,10 @@ public abstract class MessageStoreConformance<THarness> : StorageConformance<THa
         await Messages.AddAsync(message, ["ada", "Žofie 漢字"], Cancel);
         Storage.Restart();
 
-        var kept = await Messages.AddAsync(message with { Fingerprint = [9], Total = 1 }, ["grace"], Cancel);
+        var stored = await Messages.AddAsync(message with { Fingerprint = [9], Total = 1 }, ["grace"], Cancel);
 
-        Assert.Equal(message.Fingerprint, kept.Fingerprint);
-        Assert.Equal(["ada", "Žofie 漢字"], await Messages.UsersAsync("m1", 0, 10, Cancel));
+        Assert.Equal(message.Fingerprint, stored.Fingerprint);
+        Assert.Equal(["ada", "Žofie 漢字"], await Messages.ListRecipientsAsync("m1", 0, 10, Cancel));
         var read = (await Messages.ReadAsync("m1", Cancel))!;
         Assert.Equal(
             (message.Created, message.Due, null, null, 2, message.Progress),
@@ -26,9 +26,9 @@ public abstract class MessageStoreConformance<THarness> : StorageConformance<THa
     }
 
     [Fact]
-    public async Task Add_ByManyAtOnce_OneWins()
+    public async Task Add_Concurrently_OnlyOneSucceeds()
     {
-        var kept = await Task.WhenAll(
+        var stored = await Task.WhenAll(
             Enumerable
                 .Range(0, 20)
                 .Select(i =>
@@ -38,28 +38,28 @@ public abstract class MessageStoreConformance<THarness> : StorageConformance<THa
                 )
         );
 
-        var winner = Assert.Single(kept.Select(message => message.Fingerprint[0]).Distinct());
-        Assert.Equal([$"user-{winner}"], await Messages.UsersAsync("m1", 0, 10, Cancel));
+        var winner = Assert.Single(stored.Select(message => message.Fingerprint[0]).Distinct());
+        Assert.Equal([$"user-{winner}"], await Messages.ListRecipientsAsync("m1", 0, 10, Cancel));
     }
 
     [Fact]
-    public async Task Users_OfALongList_AreReadInParts()
+    public async Task Users_LongList_IsReadInPages()
     {
         var users = Sample.Users(100_000);
         await Messages.AddAsync(Sample.Message("m1", total: users.Length), users, Cancel);
 
         var read = new List<string>();
-        while (await Messages.UsersAsync("m1", read.Count, 700, Cancel) is { IsEmpty: false } part)
+        while (await Messages.ListRecipientsAsync("m1", read.Count, 700, Cancel) is { IsEmpty: false } page)
         {
-            read.AddRange(part);
+            read.AddRange(page);
         }
 
         Assert.Equal(users, read);
-        Assert.Empty(await Messages.UsersAsync("m2", 0, 10, Cancel));
+        Assert.Empty(await Messages.ListRecipientsAsync("m2", 0, 10, Cancel));
     }
 
     [Fact]
-    public async Task Unfinished_AreThoseThatAreDue_TheEarliestFirst()
+    public async Task Unfinished_ReturnsDueMessagesEarliestFirst()
     {
         foreach (
             var (id, minutes, done) in ((string, int, bool)[])
@@ -69,12 +69,12 @@ public abstract class MessageStoreConformance<THarness> : StorageConformance<THa
             await Messages.AddAsync(Sample.Message(id, minutes, user: "ada", done: done), [], Cancel);
         }
 
-        Assert.Equal(["early", "now"], await Messages.UnfinishedAsync(Sample.Noon.AddMinutes(5), 2, Cancel));
+        Assert.Equal(["early", "now"], await Messages.ListUnfinishedAsync(Sample.Noon.AddMinutes(5), 2, Cancel));
         await Messages.AdvanceAsync("early", new MessageProgress(1, "ada", IsDone: true), Cancel);
         Storage.Restart();
         await Messages.AdvanceAsync("early", new MessageProgress(0, null, IsDone: false), Cancel);
 
-        Assert.Equal(["now", "late"], await Messages.UnfinishedAsync(Sample.Noon.AddMinutes(5), 9, Cancel));
+        Assert.Equal(["now", "late"], await Messages.ListUnfinishedAsync(Sample.Noon.AddMinutes(5), 9, Cancel));
         Assert.Equal(
             new MessageProgress(1, "ada", IsDone: true),
             (await Messages.ReadAsync("early", Cancel))!.Progress
@@ -82,7 +82,7 @@ public abstract class MessageStoreConformance<THarness> : StorageConformance<THa
     }
 
     [Fact]
-    public async Task Delete_TakesWhatIsDoneAndOld_SoManyAtATime()
+    public async Task Delete_RemovesOldFinishedMessagesInBatches()
     {
         for (var i = 0; i < 5; i++)
         {
@@ -94,7 +94,7 @@ public abstract class MessageStoreConformance<THarness> : StorageConformance<THa
         Assert.Equal(0, await Messages.DeleteAsync(Sample.Noon.AddMinutes(4), 2, Cancel));
 
         Assert.Null(await Messages.ReadAsync("m0", Cancel));
-        Assert.Empty(await Messages.UsersAsync("m0", 0, 10, Cancel));
+        Assert.Empty(await Messages.ListRecipientsAsync("m0", 0, 10, Cancel));
         Assert.NotNull(await Messages.ReadAsync("m1", Cancel));
         Assert.NotNull(await Messages.ReadAsync("m4", Cancel));
     }

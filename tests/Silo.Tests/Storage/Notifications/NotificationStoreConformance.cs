@@ -35,7 +35,7 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
     }
 
     [Fact]
-    public async Task Add_ByManyAtOnce_OneWins()
+    public async Task Add_Concurrently_OnlyOneSucceeds()
     {
         await AddMessagesAsync("n1");
 
@@ -53,7 +53,7 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
     }
 
     [Fact]
-    public async Task List_InParts_IsWholeAndTheNewestFirst()
+    public async Task List_InPages_ReturnsAllNewestFirst()
     {
         string[] ids = ["a", "b", "c", "d", "e"];
         await AddMessagesAsync(ids);
@@ -71,19 +71,19 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
         var listed = new List<string>();
         NotificationCursor? before = null;
         while (
-            await Notifications.ListAsync("ada", isNew: false, before, Sample.Noon, 2, Cancel)
-                is { IsEmpty: false } part
+            await Notifications.ListAsync("ada", unreadOnly: false, before, Sample.Noon, 2, Cancel)
+                is { IsEmpty: false } page
         )
         {
-            listed.AddRange(part.Select(item => item.Notification.Id));
-            before = new NotificationCursor(part[^1].Notification.Created, part[^1].Notification.Id);
+            listed.AddRange(page.Select(item => item.Notification.Id));
+            before = new NotificationCursor(page[^1].Notification.Created, page[^1].Notification.Id);
         }
 
         Assert.Equal(["e", "d", "c", "b", "a"], listed);
     }
 
     [Fact]
-    public async Task List_LeavesOutWhatIsForgottenAndOver()
+    public async Task List_ExcludesForgottenAndExpiredNotifications()
     {
         await AddMessagesAsync("new", "acked", "forgotten", "over");
         foreach (var id in (string[])["new", "acked", "forgotten"])
@@ -98,13 +98,13 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
         Assert.Equal(["over", "new", "acked"], await IdsAsync(isNew: false, 4));
         Assert.Equal(["over", "new"], await IdsAsync(isNew: true, 4));
         Assert.Equal(["new"], await IdsAsync(isNew: true, 5));
-        Assert.Equal(1, await Notifications.CountNewAsync("ada", Sample.Noon.AddMinutes(5), 10, Cancel));
-        Assert.Equal(1, await Notifications.CountNewAsync("ada", Sample.Noon, 1, Cancel));
+        Assert.Equal(1, await Notifications.CountUnreadAsync("ada", Sample.Noon.AddMinutes(5), 10, Cancel));
+        Assert.Equal(1, await Notifications.CountUnreadAsync("ada", Sample.Noon, 1, Cancel));
         Assert.NotNull(await Notifications.ReadAsync("ada", "forgotten", Cancel));
     }
 
     [Fact]
-    public async Task Mark_OnlyGrows_AndKeepsTheFirstTime()
+    public async Task Mark_NeverMovesBackward_AndKeepsTheFirstTimestamp()
     {
         await AddMessagesAsync("n1");
         await Notifications.AddAsync(Sample.Notification("ada", "n1"), [], Cancel);
@@ -120,7 +120,7 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
     }
 
     [Fact]
-    public async Task Mark_EndsWhatWasNotSent_AndQueuesRemovals_Once()
+    public async Task Mark_ExpiresUnsentDeliveries_AndQueuesRemovalsOnce()
     {
         await AddMessagesAsync("n1");
         var (waiting, sent) = (Sample.Delivery("n1", "d1"), Sample.Delivery("n1", "d2"));
@@ -149,7 +149,7 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
     }
 
     [Fact]
-    public async Task Delete_TakesWhatIsOld_SoManyAtATime()
+    public async Task Delete_RemovesOldRowsInBatches()
     {
         string[] ids = ["a", "b", "c", "d"];
         await AddMessagesAsync(ids);

@@ -4,9 +4,9 @@ public abstract class PushHistoryConformance<THarness> : StorageConformance<THar
     where THarness : IStorageHarness, new()
 {
     [Fact]
-    public async Task MessageOfAnEarlierVersion_IsFound_WithItsFatesAndItsPeople()
+    public async Task Message_FromAnEarlierVersion_IsListedWithOutcomesAndRecipients()
     {
-        var (history, lists, deliveries) = (
+        var (history, notifications, deliveries) = (
             Storage.Service<PushHistory>(),
             Storage.Service<NotificationStore>(),
             Storage.Service<DeliveryStore>()
@@ -28,25 +28,28 @@ public abstract class PushHistoryConformance<THarness> : StorageConformance<THar
             (DeliveryState.Retrying, 403, PushFate.KeysRefused),
             (DeliveryState.Expired, 0, PushFate.Expired),
         ];
-        var sent = cases.Select(one => Sample.Delivery("m", $"{one.Fate}")).ToImmutableArray();
-        await lists.AddAsync(Sample.Notification("ada", "m"), sent, Cancel);
-        await lists.AddAsync(
+        var sent = cases.Select(testCase => Sample.Delivery("m", $"{testCase.Fate}")).ToImmutableArray();
+        await notifications.AddAsync(Sample.Notification("ada", "m"), sent, Cancel);
+        await notifications.AddAsync(
             new("lin", "m.lin", "m", Sample.Noon, ValidTo: null, [new("d", "Phone", PushFate.DeviceOff)]),
             [],
             Cancel
         );
         await deliveries.RecordAsync(
-            [.. sent.Zip(cases, (delivery, one) => Sample.Result(delivery, one.State, one.Status, 1))],
+            [.. sent.Zip(cases, (delivery, testCase) => Sample.Result(delivery, testCase.State, testCase.Status, 1))],
             Cancel
         );
-        await deliveries.ShownAsync("m", "Shown", Sample.Noon, Cancel);
+        await deliveries.MarkShownAsync("m", "Shown", Sample.Noon, Cancel);
         await deliveries.ClaimEndpointAsync("ada", "Sent", "https://push.example.org/1", Cancel);
 
         var message = Assert.Single((await history.ListMessagesAsync(new("ecole PARENTS", "summary"), Cancel)).Items);
 
         Assert.Equal(new MessageReport(message, 2, 2, 2), await history.FindAsync(message.Reference, Cancel));
         var received = Assert.Single((await history.ListReceivedAsync("ada", new("fermee"), Cancel)).Items);
-        Assert.Equal(cases.Select(one => one.Fate).Order(), received.Devices.Select(device => device.Fate).Order());
+        Assert.Equal(
+            cases.Select(testCase => testCase.Fate).Order(),
+            received.Devices.Select(device => device.Fate).Order()
+        );
         var missed = Assert.Single(
             (await history.ListRecipientsAsync(message.Reference, undelivered: true, new(), Cancel)).Items
         );
@@ -57,7 +60,7 @@ public abstract class PushHistoryConformance<THarness> : StorageConformance<THar
         Assert.Equal([new ListedUser("ada", 1)], (await history.ListUsersAsync(new("AD"), Cancel)).Items);
         Assert.Equal([new ListedGroup("parents", 2)], (await history.ListGroupsAsync(new(Limit: 1), Cancel)).Items);
         Assert.Equal(
-            [Assert.Single(await history.ListGroupsOfAsync("lin", Cancel))],
+            [Assert.Single(await history.ListUserGroupsAsync("lin", Cancel))],
             (await history.ListMembersAsync("parents", new("li", "added"), Cancel)).Items
         );
     }

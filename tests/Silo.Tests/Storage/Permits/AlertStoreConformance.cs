@@ -6,7 +6,7 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
     private AlertStore Alerts => Storage.Service<AlertStore>();
 
     [Fact]
-    public async Task List_IsByTimeThenKeyThenCode_InParts()
+    public async Task List_InPages_OrdersByTimeKeyAndCode()
     {
         await AddAsync(
             "b",
@@ -22,9 +22,9 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
         Storage.Restart();
 
         var listed = new List<PermitAlert>();
-        while (await Alerts.ListAsync(new AlertFilter(), listed.LastOrDefault(), 2, Cancel) is { IsEmpty: false } part)
+        while (await Alerts.ListAsync(new AlertFilter(), listed.LastOrDefault(), 2, Cancel) is { IsEmpty: false } page)
         {
-            listed.AddRange(part);
+            listed.AddRange(page);
         }
 
         Assert.Equal(["b 101", "a 500", "b 100", "b 103", "a 100"], listed.Select(Name));
@@ -32,7 +32,7 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
     }
 
     [Fact]
-    public async Task List_IsOfWhatIsAskedFor()
+    public async Task List_WithAFilter_ReturnsMatchingAlerts()
     {
         await AddAsync(
             "a",
@@ -61,7 +61,7 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
     }
 
     [Fact]
-    public async Task Count_IsOfOpenOnes_ByDepartment()
+    public async Task Count_CountsOpenAlertsByDepartment()
     {
         await AddAsync(
             "a",
@@ -74,14 +74,14 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
 
         Assert.Equal(
             [("01", 1L), ("75", 3L)],
-            (await Alerts.CountAsync(Cancel)).Select(count => (count.Key, count.Value)).Order()
+            (await Alerts.CountOpenAsync(Cancel)).Select(count => (count.Key, count.Value)).Order()
         );
     }
 
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task Search_FiltersByWhatTheStaffDid(bool isOfEarlierVersion)
+    public async Task Search_FiltersByHandledAndSnoozed(bool isOfEarlierVersion)
     {
         await AddAsync(
             "a",
@@ -118,7 +118,7 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
         Assert.True(
             await Storage
                 .Service<DossierStore>()
-                .WriteAsync(Sample.Case(key, group: alerts[0].Group, alerts: [.. alerts]), Cancel)
+                .WriteAsync(Sample.Minimal(key, group: alerts[0].Group, alerts: [.. alerts]), Cancel)
         );
 }
 

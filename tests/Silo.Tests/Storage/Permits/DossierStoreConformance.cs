@@ -3,7 +3,7 @@ namespace Actors.Silo.Tests.Storage.Permits;
 public abstract class DossierStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
-    private DossierStore Cases => Storage.Service<DossierStore>();
+    private DossierStore Dossiers => Storage.Service<DossierStore>();
 
     [Fact]
     public async Task SearchFaulty_ByDepartment_CountsOnlyThoseWithFaults()
@@ -14,8 +14,8 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
             {
                 Sample.Full("a"),
                 Sample.Full("b"),
-                Sample.Case("c"),
-                Sample.Case("d", group: Sample.Ain, faults: ["?"]),
+                Sample.Minimal("c"),
+                Sample.Minimal("d", group: Sample.Ain, faults: ["?"]),
             }
         )
         {
@@ -28,23 +28,23 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
     }
 
     [Fact]
-    public async Task Write_ThenRead_IsTheSame()
+    public async Task Write_ThenRead_RoundTrips()
     {
-        var (full, bare) = (Sample.Full("44107-1"), Sample.Case("44107-2"));
-        Assert.True(await Cases.WriteAsync(full, Cancel));
-        Assert.True(await Cases.WriteAsync(bare, Cancel));
+        var (full, bare) = (Sample.Full("44107-1"), Sample.Minimal("44107-2"));
+        Assert.True(await Dossiers.WriteAsync(full, Cancel));
+        Assert.True(await Dossiers.WriteAsync(bare, Cancel));
         Storage.Restart();
 
-        Assert.Equal(Sample.Text(full), Sample.Text(await Cases.ReadAsync("44107-1", Cancel)));
-        Assert.Equal(Sample.Text(bare), Sample.Text(await Cases.ReadAsync("44107-2", Cancel)));
-        Assert.Null(await Cases.ReadAsync("44107-3", Cancel));
+        Assert.Equal(Sample.ToJson(full), Sample.ToJson(await Dossiers.ReadAsync("44107-1", Cancel)));
+        Assert.Equal(Sample.ToJson(bare), Sample.ToJson(await Dossiers.ReadAsync("44107-2", Cancel)));
+        Assert.Null(await Dossiers.ReadAsync("44107-3", Cancel));
     }
 
     [Fact]
     public async Task Write_TheNextVersion_ReplacesAlertsAndPermit()
     {
         var first = Sample.Full("1-1");
-        await Cases.WriteAsync(first, Cancel);
+        await Dossiers.WriteAsync(first, Cancel);
         var second = first with
         {
             Version = 2,
@@ -60,12 +60,12 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
         };
         var third = second with { Version = 3, Alerts = [], Permit = null };
 
-        Assert.True(await Cases.WriteAsync(second, Cancel));
-        Assert.Equal(Sample.Text(second), Sample.Text(await Cases.ReadAsync("1-1", Cancel)));
+        Assert.True(await Dossiers.WriteAsync(second, Cancel));
+        Assert.Equal(Sample.ToJson(second), Sample.ToJson(await Dossiers.ReadAsync("1-1", Cancel)));
         Assert.Equal(8, (await Storage.Service<PermitStore>().FindAsync(8, Cancel))?.Number);
         Assert.Null(await Storage.Service<PermitStore>().FindAsync(first.Permit!.Number, Cancel));
-        Assert.True(await Cases.WriteAsync(third, Cancel));
-        Assert.Equal(Sample.Text(third), Sample.Text(await Cases.ReadAsync("1-1", Cancel)));
+        Assert.True(await Dossiers.WriteAsync(third, Cancel));
+        Assert.Equal(Sample.ToJson(third), Sample.ToJson(await Dossiers.ReadAsync("1-1", Cancel)));
         Assert.Empty(await Storage.Service<AlertStore>().ListAsync(new AlertFilter(), after: null, 10, Cancel));
         Assert.Null(await Storage.Service<PermitStore>().FindAsync(8, Cancel));
     }
@@ -75,15 +75,15 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(4)]
-    public async Task Write_AnotherVersionThanTheNext_ChangesNothing(long version)
+    public async Task Write_UnexpectedVersion_ChangesNothing(long version)
     {
         var second = Sample.Full("1-1") with { Version = 2 };
-        await Cases.WriteAsync(second with { Version = 1 }, Cancel);
-        await Cases.WriteAsync(second, Cancel);
+        await Dossiers.WriteAsync(second with { Version = 1 }, Cancel);
+        await Dossiers.WriteAsync(second, Cancel);
 
         Assert.False(
-            await Cases.WriteAsync(
-                Sample.Case(
+            await Dossiers.WriteAsync(
+                Sample.Minimal(
                     "1-1",
                     version,
                     alerts: [Sample.Alert("1-1", AlertCode.EndMissing)],
@@ -93,21 +93,21 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
             )
         );
 
-        Assert.Equal(Sample.Text(second), Sample.Text(await Cases.ReadAsync("1-1", Cancel)));
+        Assert.Equal(Sample.ToJson(second), Sample.ToJson(await Dossiers.ReadAsync("1-1", Cancel)));
     }
 
     [Fact]
-    public async Task Write_AsIfThereWereOneBefore_WritesNothing()
+    public async Task Write_UpdateOfAMissingDossier_WritesNothing()
     {
-        Assert.False(await Cases.WriteAsync(Sample.Full("1-1") with { Version = 2 }, Cancel));
+        Assert.False(await Dossiers.WriteAsync(Sample.Full("1-1") with { Version = 2 }, Cancel));
 
-        Assert.Null(await Cases.ReadAsync("1-1", Cancel));
+        Assert.Null(await Dossiers.ReadAsync("1-1", Cancel));
         Assert.Empty(await Storage.Service<AlertStore>().ListAsync(new AlertFilter(), after: null, 10, Cancel));
         Assert.Null(await Storage.Service<PermitStore>().FindAsync(Sample.Full("1-1").Permit!.Number, Cancel));
     }
 
     [Fact]
-    public async Task Write_OfTheSameVersionByMany_IsOneOfThem()
+    public async Task Write_SameVersionConcurrently_OnlyOneSucceeds()
     {
         foreach (var version in (long[])[1, 2])
         {
@@ -115,9 +115,9 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
                 Enumerable
                     .Range(0, 20)
                     .Select(i =>
-                        Cases
+                        Dossiers
                             .WriteAsync(
-                                Sample.Case(
+                                Sample.Minimal(
                                     "1-1",
                                     version,
                                     source: $"{i}",
@@ -132,14 +132,14 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
 
             var winner = Array.IndexOf(written, true);
             Assert.Single(written, isWritten => isWritten);
-            var stored = (await Cases.ReadAsync("1-1", Cancel))!;
+            var stored = (await Dossiers.ReadAsync("1-1", Cancel))!;
             Assert.Equal(($"{winner}", winner), (stored.Record.SourceId, stored.Permit!.Number));
             Assert.Equal(Sample.Noon.AddMinutes(winner), Assert.Single(stored.Alerts).OpenedAt);
         }
     }
 
     [Fact]
-    public async Task Write_OfManyAtOnce_IsEachOfThem()
+    public async Task Write_ManyDossiersConcurrently_StoresAll()
     {
         foreach (var version in (long[])[1, 2])
         {
@@ -147,9 +147,9 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
                 Enumerable
                     .Range(0, 500)
                     .Select(i =>
-                        Cases
+                        Dossiers
                             .WriteAsync(
-                                Sample.Case(
+                                Sample.Minimal(
                                     $"{i}",
                                     version,
                                     alerts: i % 3 == 0
@@ -168,7 +168,7 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
 
         for (var i = 0; i < 500; i += 7)
         {
-            var stored = (await Cases.ReadAsync($"{i}", Cancel))!;
+            var stored = (await Dossiers.ReadAsync($"{i}", Cancel))!;
             Assert.Equal(
                 (2, i % 3 == 0 ? 2 : 0, i % 2 == 0 ? i * 2 : null),
                 (stored.Version, stored.Alerts.Length, stored.Permit?.Number)
@@ -177,101 +177,101 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
     }
 
     [Fact]
-    public async Task Delete_TakesAlertsAndPermit_IfItIsThisVersion()
+    public async Task Delete_MatchingVersion_AlsoRemovesAlertsAndPermit()
     {
-        await Cases.WriteAsync(Sample.Full("1-1"), Cancel);
-        await Cases.WriteAsync(Sample.Full("1-2"), Cancel);
+        await Dossiers.WriteAsync(Sample.Full("1-1"), Cancel);
+        await Dossiers.WriteAsync(Sample.Full("1-2"), Cancel);
 
-        Assert.False(await Cases.DeleteAsync("1-1", 2, Cancel));
-        Assert.NotNull((await Cases.ReadAsync("1-1", Cancel))!.Permit);
-        Assert.True(await Cases.DeleteAsync("1-1", 1, Cancel));
-        Assert.False(await Cases.DeleteAsync("1-1", 1, Cancel));
+        Assert.False(await Dossiers.DeleteAsync("1-1", 2, Cancel));
+        Assert.NotNull((await Dossiers.ReadAsync("1-1", Cancel))!.Permit);
+        Assert.True(await Dossiers.DeleteAsync("1-1", 1, Cancel));
+        Assert.False(await Dossiers.DeleteAsync("1-1", 1, Cancel));
 
-        Assert.Null(await Cases.ReadAsync("1-1", Cancel));
+        Assert.Null(await Dossiers.ReadAsync("1-1", Cancel));
         var alerts = await Storage.Service<AlertStore>().ListAsync(new AlertFilter(), after: null, 10, Cancel);
         Assert.Equal(["1-2", "1-2"], alerts.Select(alert => alert.Key));
         Assert.Equal(
             "1-2",
             (await Storage.Service<PermitStore>().FindAsync(Sample.Full("1-1").Permit!.Number, Cancel))?.Key
         );
-        Assert.True(await Cases.WriteAsync(Sample.Case("1-1"), Cancel));
-        Assert.Equal(Sample.Text(Sample.Case("1-1")), Sample.Text(await Cases.ReadAsync("1-1", Cancel)));
+        Assert.True(await Dossiers.WriteAsync(Sample.Minimal("1-1"), Cancel));
+        Assert.Equal(Sample.ToJson(Sample.Minimal("1-1")), Sample.ToJson(await Dossiers.ReadAsync("1-1", Cancel)));
     }
 
     [Fact]
-    public async Task Due_IsTheEarliestFirst()
+    public async Task Due_ReturnsEarliestFirst()
     {
         await AddAsync(
-            Sample.Case("late", look: 2),
-            Sample.Case("early", look: -5),
-            Sample.Case("never"),
-            Sample.Case("now", look: 0),
-            Sample.Case("future", look: 3)
+            Sample.Minimal("late", nextCheck: 2),
+            Sample.Minimal("early", nextCheck: -5),
+            Sample.Minimal("never"),
+            Sample.Minimal("now", nextCheck: 0),
+            Sample.Minimal("future", nextCheck: 3)
         );
 
-        Assert.Equal(["early", "now", "late"], await Cases.DueAsync(Sample.Noon.AddMinutes(2), 10, Cancel));
-        Assert.Equal(["early", "now"], await Cases.DueAsync(Sample.Noon.AddMinutes(2), 2, Cancel));
-        await Cases.WriteAsync(Sample.Case("early", version: 2), Cancel);
-        Assert.Equal(["now"], await Cases.DueAsync(Sample.Noon, 10, Cancel));
+        Assert.Equal(["early", "now", "late"], await Dossiers.ListDueKeysAsync(Sample.Noon.AddMinutes(2), 10, Cancel));
+        Assert.Equal(["early", "now"], await Dossiers.ListDueKeysAsync(Sample.Noon.AddMinutes(2), 2, Cancel));
+        await Dossiers.WriteAsync(Sample.Minimal("early", version: 2), Cancel);
+        Assert.Equal(["now"], await Dossiers.ListDueKeysAsync(Sample.Noon, 10, Cancel));
     }
 
     [Fact]
-    public async Task Find_IsBySource_TheFirstOfSeveral()
+    public async Task Find_SeveralDossiersWithOneSourceId_ReturnsTheFirst()
     {
         await AddAsync(
-            Sample.Case("2", source: "s1"),
-            Sample.Case("1", source: "s1"),
-            Sample.Case("0"),
-            Sample.Case("3", source: "s2")
+            Sample.Minimal("2", source: "s1"),
+            Sample.Minimal("1", source: "s1"),
+            Sample.Minimal("0"),
+            Sample.Minimal("3", source: "s2")
         );
 
-        Assert.Equal("1", await Cases.FindAsync("s1", Cancel));
-        Assert.Null(await Cases.FindAsync("S2", Cancel));
+        Assert.Equal("1", await Dossiers.FindKeyBySourceIdAsync("s1", Cancel));
+        Assert.Null(await Dossiers.FindKeyBySourceIdAsync("S2", Cancel));
     }
 
     [Fact]
-    public async Task Keys_AreInTheOrderOfBytes_InParts()
+    public async Task Keys_InPages_AreInByteOrder()
     {
         // Characters outside the BMP sort last in UTF-8 byte order, but not in UTF-16.
         string[] keys = ["1-10", "1-2", "A", "a", "é", "\uFF21", "😀"];
-        await AddAsync([.. keys.Reverse().Select(key => Sample.Case(key))]);
+        await AddAsync([.. keys.Reverse().Select(key => Sample.Minimal(key))]);
 
         var listed = new List<string>();
-        while (await Cases.KeysAsync(listed.LastOrDefault(), 2, Cancel) is { IsEmpty: false } part)
+        while (await Dossiers.ListKeysAsync(listed.LastOrDefault(), 2, Cancel) is { IsEmpty: false } page)
         {
-            listed.AddRange(part);
+            listed.AddRange(page);
         }
 
         Assert.Equal(keys, listed);
     }
 
     [Fact]
-    public async Task Processed_IsByTimeThenKey()
+    public async Task Processed_OrdersByTimeThenKey()
     {
         await AddAsync(
-            Sample.Case("d", processed: 3),
-            Sample.Case("b", processed: 1),
-            Sample.Case("a", processed: 1, group: Sample.Ain),
-            Sample.Case("c", processed: 1),
-            Sample.Case("open"),
-            Sample.Case("before", processed: -1),
-            Sample.Case("until", processed: 4),
+            Sample.Minimal("d", processed: 3),
+            Sample.Minimal("b", processed: 1),
+            Sample.Minimal("a", processed: 1, group: Sample.Ain),
+            Sample.Minimal("c", processed: 1),
+            Sample.Minimal("open"),
+            Sample.Minimal("before", processed: -1),
+            Sample.Minimal("until", processed: 4),
             Sample.Full("full")
         );
         var (from, until) = (Sample.Noon, Sample.Noon.AddMinutes(4));
 
         Assert.Equal(
             ["a", "b", "c", "d"],
-            (await Cases.ProcessedAsync(group: null, from, until, Cancel)).Select(processed => processed.Key)
+            (await Dossiers.ListProcessedAsync(group: null, from, until, Cancel)).Select(processed => processed.Key)
         );
         Assert.Equal(
             ["b", "c", "d"],
-            (await Cases.ProcessedAsync("75", from, until, Cancel)).Select(processed => processed.Key)
+            (await Dossiers.ListProcessedAsync("75", from, until, Cancel)).Select(processed => processed.Key)
         );
-        Assert.Empty(await Cases.ProcessedAsync("7", from, until, Cancel));
+        Assert.Empty(await Dossiers.ListProcessedAsync("7", from, until, Cancel));
         Assert.Equal(
-            (await Cases.ProcessedAsync(group: null, DateTimeOffset.UnixEpoch, until, Cancel))[0].ProcessedAt,
-            await Cases.FirstProcessedAsync(Cancel)
+            (await Dossiers.ListProcessedAsync(group: null, DateTimeOffset.UnixEpoch, until, Cancel))[0].ProcessedAt,
+            await Dossiers.GetFirstProcessedAtAsync(Cancel)
         );
         var record = Sample.Full("full").Record;
         Assert.Equal(
@@ -287,18 +287,23 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
                 record.Nationality
             ),
             Assert.Single(
-                await Cases.ProcessedAsync("75", record.ProcessedAt.Value, record.ProcessedAt.Value.AddTicks(1), Cancel)
+                await Dossiers.ListProcessedAsync(
+                    "75",
+                    record.ProcessedAt.Value,
+                    record.ProcessedAt.Value.AddTicks(1),
+                    Cancel
+                )
             )
         );
     }
 
     [Fact]
-    public async Task Write_TextsThatNoIndexHolds_AreListedWithoutTheirEnds()
+    public async Task Write_TextTooLongToIndex_IsTruncatedInLists()
     {
         var random = new Random(1);
         var text = new string([.. Enumerable.Range(0, 9_000).Select(_ => (char)random.Next('\u4E00', '\u9FFF'))]);
         var (long1, long2) = ("0123\0" + text, $"{text[..199]}😀");
-        var written = Sample.Case(
+        var written = Sample.Minimal(
             "a",
             processed: 0,
             source: long1,
@@ -308,42 +313,47 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
         written = written with { Record = written.Record with { Nationality = long1 } };
         await AddAsync(written);
 
-        Assert.Equal(Sample.Text(written), Sample.Text(await Cases.ReadAsync("a", Cancel)));
-        var listed = Assert.Single(await Cases.ProcessedAsync("75", Sample.Noon, Sample.Noon.AddDays(1), Cancel));
+        Assert.Equal(Sample.ToJson(written), Sample.ToJson(await Dossiers.ReadAsync("a", Cancel)));
+        var listed = Assert.Single(
+            await Dossiers.ListProcessedAsync("75", Sample.Noon, Sample.Noon.AddDays(1), Cancel)
+        );
         Assert.Equal(("0123" + text[..196], text[..199]), (listed.Nationality, listed.Group.Label));
-        Assert.Equal("a", await Cases.FindAsync(long1, Cancel));
-        Assert.Equal([text], Assert.Single(await Cases.FaultyAsync(after: null, 1, Cancel)).Faults);
+        Assert.Equal("a", await Dossiers.FindKeyBySourceIdAsync(long1, Cancel));
+        Assert.Equal([text], Assert.Single(await Dossiers.ListFaultyAsync(after: null, 1, Cancel)).Faults);
     }
 
     [Fact]
-    public async Task Faulty_AreThoseWithFaults()
+    public async Task Faulty_ReturnsDossiersWithFaults()
     {
         await AddAsync(
-            Sample.Case("c", faults: ["Third."]),
-            Sample.Case("b"),
-            Sample.Case("a", faults: ["First.", "Second, “with” marks."]),
-            Sample.Case("d", faults: ["Fourth."])
+            Sample.Minimal("c", faults: ["Third."]),
+            Sample.Minimal("b"),
+            Sample.Minimal("a", faults: ["First.", "Second, “with” marks."]),
+            Sample.Minimal("d", faults: ["Fourth."])
         );
 
-        var listed = await Cases.FaultyAsync(after: null, 2, Cancel);
+        var listed = await Dossiers.ListFaultyAsync(after: null, 2, Cancel);
 
         Assert.Equal(["a", "c"], listed.Select(faulty => faulty.Key));
         Assert.Equal((Sample.Paris, Sample.Noon), (listed[0].Group, listed[0].SavedAt));
         Assert.Equal(["First.", "Second, “with” marks."], listed[0].Faults);
-        Assert.Equal(["d"], (await Cases.FaultyAsync("c", 10, Cancel)).Select(faulty => faulty.Key));
-        await Cases.WriteAsync(Sample.Case("a", version: 2), Cancel);
-        Assert.Equal(["c", "d"], (await Cases.FaultyAsync(after: null, 10, Cancel)).Select(faulty => faulty.Key));
+        Assert.Equal(["d"], (await Dossiers.ListFaultyAsync("c", 10, Cancel)).Select(faulty => faulty.Key));
+        await Dossiers.WriteAsync(Sample.Minimal("a", version: 2), Cancel);
+        Assert.Equal(
+            ["c", "d"],
+            (await Dossiers.ListFaultyAsync(after: null, 10, Cancel)).Select(faulty => faulty.Key)
+        );
     }
 
     [Fact]
-    public async Task Count_IsByDepartmentAndState()
+    public async Task Count_GroupsByDepartmentAndState()
     {
         await AddAsync(
-            Sample.Case("a", state: DossierState.Closed),
-            Sample.Case("b", state: DossierState.Received),
-            Sample.Case("c", state: DossierState.Closed),
-            Sample.Case("d", group: Sample.Ain, state: DossierState.Refused),
-            Sample.Case("e", group: new DossierGroup("", ""))
+            Sample.Minimal("a", state: DossierState.Closed),
+            Sample.Minimal("b", state: DossierState.Received),
+            Sample.Minimal("c", state: DossierState.Closed),
+            Sample.Minimal("d", group: Sample.Ain, state: DossierState.Refused),
+            Sample.Minimal("e", group: new DossierGroup("", ""))
         );
 
         Assert.Equal(
@@ -353,27 +363,30 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
                 new DossierCount(Sample.Paris, DossierState.Received, 1),
                 new DossierCount(Sample.Paris, DossierState.Closed, 2),
             ],
-            await Cases.CountAsync(Cancel)
+            await Dossiers.CountAsync(Cancel)
         );
-        await Cases.WriteAsync(Sample.Case("a", version: 2, group: Sample.Ain, state: DossierState.Closed), Cancel);
-        await Cases.WriteAsync(Sample.Case("c", version: 2, state: DossierState.Closed), Cancel);
-        await Cases.DeleteAsync("e", 1, Cancel);
-        await Cases.DeleteAsync("b", 1, Cancel);
+        await Dossiers.WriteAsync(
+            Sample.Minimal("a", version: 2, group: Sample.Ain, state: DossierState.Closed),
+            Cancel
+        );
+        await Dossiers.WriteAsync(Sample.Minimal("c", version: 2, state: DossierState.Closed), Cancel);
+        await Dossiers.DeleteAsync("e", 1, Cancel);
+        await Dossiers.DeleteAsync("b", 1, Cancel);
         Assert.Equal(
             [
                 new DossierCount(Sample.Ain, DossierState.Closed, 1),
                 new DossierCount(Sample.Ain, DossierState.Refused, 1),
                 new DossierCount(Sample.Paris, DossierState.Closed, 1),
             ],
-            await Cases.CountAsync(Cancel)
+            await Dossiers.CountAsync(Cancel)
         );
     }
 
-    private async Task AddAsync(params StoredDossier[] cases)
+    private async Task AddAsync(params StoredDossier[] dossiers)
     {
-        foreach (var added in cases)
+        foreach (var added in dossiers)
         {
-            Assert.True(await Cases.WriteAsync(added, Cancel));
+            Assert.True(await Dossiers.WriteAsync(added, Cancel));
         }
     }
 }

@@ -6,19 +6,19 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
     private PermitStore Permits => Storage.Service<PermitStore>();
 
     [Fact]
-    public async Task Find_IsByNumber_TheLastOfSeveral()
+    public async Task Find_SeveralPermitsWithOneNumber_ReturnsTheLast()
     {
         var permit = Sample.Permit("b", 7, new DateOnly(2026, 12, 31));
         await AddAsync(permit, Sample.Permit("a", 7), Sample.Permit("c", 8));
         Storage.Restart();
 
-        Assert.Equal(Sample.Text(permit), Sample.Text(await Permits.FindAsync(7, Cancel)));
+        Assert.Equal(Sample.ToJson(permit), Sample.ToJson(await Permits.FindAsync(7, Cancel)));
         Assert.Equal("c", (await Permits.FindAsync(8, Cancel))?.Key);
         Assert.Null(await Permits.FindAsync(9, Cancel));
     }
 
     [Fact]
-    public async Task Delete_TakesWhatIsOver_SoManyAtATime()
+    public async Task Delete_RemovesExpiredPermitsInBatches()
     {
         var last = new DateOnly(2026, 3, 1);
         await AddAsync([
@@ -26,9 +26,9 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
             Sample.Permit("introduction", 9),
         ]);
 
-        Assert.Equal(2, await Permits.DeleteAsync(last.AddDays(3), 2, Cancel));
-        Assert.Equal(1, await Permits.DeleteAsync(last.AddDays(3), 2, Cancel));
-        Assert.Equal(0, await Permits.DeleteAsync(last.AddDays(3), 2, Cancel));
+        Assert.Equal(2, await Permits.DeleteExpiredAsync(last.AddDays(3), 2, Cancel));
+        Assert.Equal(1, await Permits.DeleteExpiredAsync(last.AddDays(3), 2, Cancel));
+        Assert.Equal(0, await Permits.DeleteExpiredAsync(last.AddDays(3), 2, Cancel));
 
         Assert.Null(await Permits.FindAsync(2, Cancel));
         Assert.Null((await Storage.Service<DossierStore>().ReadAsync("2", Cancel))!.Permit);
@@ -37,7 +37,7 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
     }
 
     [Fact]
-    public async Task Lookups_AreTheLatestFirst_InParts()
+    public async Task Lookups_ArePagedNewestFirst()
     {
         for (var i = 0; i < 5; i++)
         {
@@ -45,39 +45,39 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
         }
 
         Storage.Restart();
-        var first = await Permits.LookupsAsync(number: null, before: null, 3, Cancel);
-        var second = await Permits.LookupsAsync(number: null, first[^1].Place, 3, Cancel);
+        var first = await Permits.ListLookupsAsync(number: null, before: null, 3, Cancel);
+        var second = await Permits.ListLookupsAsync(number: null, first[^1].Position, 3, Cancel);
 
         Assert.Equal(
             [Lookup(4), Lookup(3), Lookup(2), Lookup(1), Lookup(0)],
-            first.Concat(second).Select(placed => placed.Lookup)
+            first.Concat(second).Select(row => row.Lookup)
         );
         Assert.Equal(
             [Lookup(4), Lookup(2), Lookup(0)],
-            (await Permits.LookupsAsync(0, before: null, 10, Cancel)).Select(placed => placed.Lookup)
+            (await Permits.ListLookupsAsync(0, before: null, 10, Cancel)).Select(row => row.Lookup)
         );
         Assert.Equal(
             [Lookup(0)],
-            (await Permits.LookupsAsync(0, first[^1].Place, 10, Cancel)).Select(placed => placed.Lookup)
+            (await Permits.ListLookupsAsync(0, first[^1].Position, 10, Cancel)).Select(row => row.Lookup)
         );
     }
 
     [Fact]
-    public async Task AddLookup_ByManyAtOnce_IsEachOfThem()
+    public async Task AddLookup_Concurrently_StoresAll()
     {
         await Task.WhenAll(Enumerable.Range(0, 500).Select(i => Permits.AddLookupAsync(Lookup(i), Cancel).AsTask()));
 
-        var listed = await Permits.LookupsAsync(number: null, before: null, 1_000, Cancel);
+        var listed = await Permits.ListLookupsAsync(number: null, before: null, 1_000, Cancel);
 
         Assert.Equal(
             Enumerable.Range(0, 500).Select(Lookup),
-            listed.Select(placed => placed.Lookup).OrderBy(lookup => lookup.At)
+            listed.Select(row => row.Lookup).OrderBy(lookup => lookup.At)
         );
-        Assert.Equal(500, listed.Select(placed => placed.Place).Distinct().Count());
+        Assert.Equal(500, listed.Select(row => row.Position).Distinct().Count());
     }
 
     [Fact]
-    public async Task DeleteLookups_TakesWhatIsOld_SoManyAtATime()
+    public async Task DeleteLookups_RemovesOldRowsInBatches()
     {
         for (var i = 0; i < 5; i++)
         {
@@ -88,7 +88,7 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
         Assert.Equal(1, await Permits.DeleteLookupsAsync(Sample.Noon.AddMinutes(3), 2, Cancel));
         Assert.Equal(
             [Lookup(4), Lookup(3)],
-            (await Permits.LookupsAsync(number: null, before: null, 10, Cancel)).Select(placed => placed.Lookup)
+            (await Permits.ListLookupsAsync(number: null, before: null, 10, Cancel)).Select(row => row.Lookup)
         );
     }
 
@@ -99,7 +99,7 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
         foreach (var permit in permits)
         {
             Assert.True(
-                await Storage.Service<DossierStore>().WriteAsync(Sample.Case(permit.Key, permit: permit), Cancel)
+                await Storage.Service<DossierStore>().WriteAsync(Sample.Minimal(permit.Key, permit: permit), Cancel)
             );
         }
     }

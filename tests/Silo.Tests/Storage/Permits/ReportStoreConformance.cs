@@ -8,26 +8,26 @@ public abstract class ReportStoreConformance<THarness> : StorageConformance<THar
     private ReportStore Reports => Storage.Service<ReportStore>();
 
     [Fact]
-    public async Task Write_TheNextRevision_TakesThePlaceOfTheOneBefore()
+    public async Task Write_NextRevision_ReplacesThePreviousOne()
     {
         var first = Report(s_march, Sample.Paris, revision: 1, "a");
         var second = Report(s_march, Sample.Paris, revision: 2, "b");
         Assert.True(await Reports.WriteAsync(first, Cancel));
         Storage.Restart();
-        Assert.Equal(Sample.Text(first), Sample.Text(await Reports.ReadAsync("75", s_march, Cancel)));
+        Assert.Equal(Sample.ToJson(first), Sample.ToJson(await Reports.ReadAsync("75", s_march, Cancel)));
 
         Assert.False(await Reports.WriteAsync(first, Cancel));
         Assert.False(await Reports.WriteAsync(second with { Revision = 3 }, Cancel));
         Assert.True(await Reports.WriteAsync(second, Cancel));
         Assert.False(await Reports.WriteAsync(Report(s_march, Sample.Ain, revision: 2), Cancel));
 
-        Assert.Equal(Sample.Text(second), Sample.Text(await Reports.ReadAsync("75", s_march, Cancel)));
+        Assert.Equal(Sample.ToJson(second), Sample.ToJson(await Reports.ReadAsync("75", s_march, Cancel)));
         Assert.Null(await Reports.ReadAsync("01", s_march, Cancel));
         Assert.Null(await Reports.ReadAsync("75", s_march.AddMonths(1), Cancel));
     }
 
     [Fact]
-    public async Task Write_OfTheSameRevisionByMany_IsOneOfThem()
+    public async Task Write_SameRevisionConcurrently_OnlyOneSucceeds()
     {
         foreach (var revision in (int[])[1, 2])
         {
@@ -46,7 +46,7 @@ public abstract class ReportStoreConformance<THarness> : StorageConformance<THar
     }
 
     [Fact]
-    public async Task MarkMailed_IsOfThisRevision_AndKeepsTheFirstTime()
+    public async Task MarkMailed_AppliesToOneRevision_AndKeepsTheFirstTimestamp()
     {
         await Reports.WriteAsync(Report(s_march, Sample.Paris, revision: 1), Cancel);
 
@@ -60,7 +60,7 @@ public abstract class ReportStoreConformance<THarness> : StorageConformance<THar
     }
 
     [Fact]
-    public async Task List_IsByMonthThenDepartment()
+    public async Task List_OrdersByMonthThenDepartment()
     {
         foreach (
             var (months, group) in ((int, DossierGroup)[])

@@ -6,7 +6,7 @@ public abstract class RunStoreConformance<THarness> : StorageConformance<THarnes
     private RunStore Runs => Storage.Service<RunStore>();
 
     [Fact]
-    public async Task Write_OfAKnownRun_TakesItsPlace()
+    public async Task Write_ExistingRun_ReplacesIt()
     {
         var run = Run("alerts", 0);
         await Runs.WriteAsync(run, Cancel);
@@ -25,7 +25,7 @@ public abstract class RunStoreConformance<THarness> : StorageConformance<THarnes
     }
 
     [Fact]
-    public async Task List_IsOfOneSchedule_TheLatestFirst()
+    public async Task List_ReturnsOneSchedulesRunsNewestFirst()
     {
         ScheduleRun[] runs = [Run("alerts", 1), Run("alerts", 3), Run("reports", 4), Run("alerts", 2)];
         foreach (var run in runs)
@@ -38,7 +38,7 @@ public abstract class RunStoreConformance<THarness> : StorageConformance<THarnes
     }
 
     [Fact]
-    public async Task Delete_TakesWhatIsOld_SoManyAtATime()
+    public async Task Delete_RemovesOldRowsInBatches()
     {
         for (var i = 0; i < 5; i++)
         {

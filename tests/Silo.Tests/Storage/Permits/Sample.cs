@@ -8,12 +8,12 @@ internal static class Sample
     public static readonly DossierGroup Ain = new("01", "Ain (01)");
 
     /// <summary>Creates a minimal dossier with only the given values.</summary>
-    public static StoredDossier Case(
+    public static StoredDossier Minimal(
         string key,
         long version = 1,
         DossierState state = DossierState.Initiated,
         DossierGroup? group = null,
-        int? look = null,
+        int? nextCheck = null,
         int? processed = null,
         string? source = null,
         ImmutableArray<string>? faults = null,
@@ -32,7 +32,7 @@ internal static class Sample
             },
             version,
             Noon,
-            look is { } next ? Noon.AddMinutes(next) : null,
+            nextCheck is { } next ? Noon.AddMinutes(next) : null,
             Certificate: null,
             alerts ?? [],
             permit
@@ -118,5 +118,5 @@ internal static class Sample
         );
 
     /// <summary>Serializes a record for comparison, because records compare their lists by reference.</summary>
-    public static string Text<T>(T value) => JsonSerializer.Serialize(value);
+    public static string ToJson<T>(T value) => JsonSerializer.Serialize(value);
 }

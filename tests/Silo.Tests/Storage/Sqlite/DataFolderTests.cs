@@ -14,15 +14,15 @@ public sealed class DataFolderTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public void Open_ByASecondServer_IsRefusedWithFolderAndProcess()
+    public void Open_ByASecondProcess_FailsNamingTheFolderAndProcess()
     {
         using var server = SqliteDatabase.Open(DataPath);
 
-        var problem = Assert.Throws<DataFolderInUseException>(() => SqliteDatabase.Open(DataPath));
+        var exception = Assert.Throws<DataFolderInUseException>(() => SqliteDatabase.Open(DataPath));
 
-        Assert.Equal(Environment.ProcessId, problem.ProcessId);
-        Assert.Contains(DataPath, problem.Message, StringComparison.Ordinal);
-        Assert.Contains($"process {Environment.ProcessId}", problem.Message, StringComparison.Ordinal);
+        Assert.Equal(Environment.ProcessId, exception.ProcessId);
+        Assert.Contains(DataPath, exception.Message, StringComparison.Ordinal);
+        Assert.Contains($"process {Environment.ProcessId}", exception.Message, StringComparison.Ordinal);
         server.Dispose();
         SqliteDatabase.Open(DataPath).Dispose();
     }
@@ -40,7 +40,7 @@ public sealed class DataFolderTests : IDisposable
     }
 
     [Fact]
-    public async Task Open_ByTenCommandsAtOnce_MakesOneSchemaAndOneFirstToken()
+    public async Task Open_ByTenConcurrentCommands_CreatesOneSchemaAndOneFirstToken()
     {
         var inserted = await Task.WhenAll(
             Enumerable
@@ -64,7 +64,7 @@ public sealed class DataFolderTests : IDisposable
 
     [Fact]
     [UnsupportedOSPlatform("windows")]
-    public async Task Open_OfANewFolder_IsForItsOwnerAlone()
+    public async Task Open_NewFolder_IsAccessibleOnlyToItsOwner()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "On Windows a folder inherits the permissions of its parent.");
         await using var server = Open(exclusive: true);
@@ -109,7 +109,7 @@ public sealed class DataFolderTests : IDisposable
     }
 
     [Fact]
-    public void Open_OfAFileThatIsNoDatabase_IsAnIOException()
+    public void Open_FileIsNotADatabase_ThrowsIOException()
     {
         SqliteDatabase.Open(DataPath).Dispose();
         File.WriteAllText(Path.Combine(DataPath, "actors.db"), new string('x', 10_000));

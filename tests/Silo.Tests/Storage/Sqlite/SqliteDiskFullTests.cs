@@ -24,20 +24,20 @@ public sealed class SqliteDiskFullTests : IDisposable
     public async Task Append_WhenFull_FailsClearlyAndIsUnhealthyUntilThereIsRoom()
     {
         var written = new List<Guid>();
-        using (var tables = new SqliteTables(_database.TablesConnection, new StorageHealth(), MaxPages))
+        using (var tables = new SqliteTables(_database.TablesConnectionString, new StorageHealth(), MaxPages))
         {
             using var log = new TallyLog(tables, TimeProvider.System);
             while (tables.Problem is null)
             {
-                var row = Rows.Next();
+                var row = Rows.Create();
                 try
                 {
                     await log.AppendAsync(row);
                     written.Add(row.Scan.EventId);
                 }
-                catch (IOException full)
+                catch (IOException exception)
                 {
-                    Assert.Contains("Nothing was written", full.Message, StringComparison.Ordinal);
+                    Assert.Contains("Nothing was written", exception.Message, StringComparison.Ordinal);
                 }
             }
 
@@ -46,13 +46,13 @@ public sealed class SqliteDiskFullTests : IDisposable
             Assert.NotNull(await log.FindAsync(written[0]));
         }
 
-        using var room = new SqliteTables(_database.TablesConnection, new StorageHealth());
-        using var again = new TallyLog(room, TimeProvider.System);
-        Assert.True(await room.ProbeAsync(Cancel));
+        using var unlimitedTables = new SqliteTables(_database.TablesConnectionString, new StorageHealth());
+        using var reopenedLog = new TallyLog(unlimitedTables, TimeProvider.System);
+        Assert.True(await unlimitedTables.ProbeAsync(Cancel));
         Assert.Equal(
             written,
-            (await again.ReadAsync("expo", 0, 1_000, Cancel)).Events.Select(tallied => tallied.EventId)
+            (await reopenedLog.ReadAsync("expo", 0, 1_000, Cancel)).Events.Select(tallied => tallied.EventId)
         );
-        Assert.NotNull(await again.AppendAsync(Rows.Next()));
+        Assert.NotNull(await reopenedLog.AppendAsync(Rows.Create()));
     }
 }

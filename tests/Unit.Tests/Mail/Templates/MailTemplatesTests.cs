@@ -8,7 +8,7 @@ public sealed class MailTemplatesTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Names))]
-    public void Render_ShippedTemplate_SaysSomethingInBothForms(string name)
+    public void Render_BuiltInTemplate_ProducesTextAndHtml(string name)
     {
         var mail = Render(name);
 
@@ -26,7 +26,7 @@ public sealed class MailTemplatesTests : IDisposable
         );
 
     [Fact]
-    public void Render_OwnFile_StandsInForTheShippedOne()
+    public void Render_CustomFile_OverridesTheBuiltInTemplate()
     {
         Write("alert-100.txt", "Subject: Dossier {{ dossier }}\n\nUn mot.\n");
 
@@ -44,7 +44,7 @@ public sealed class MailTemplatesTests : IDisposable
     [InlineData("alert-100.html", "<p>\n{% if dossier %}\n</p>", 3)]
     [InlineData("dashboard.html", "\n\n{% for group in groups %}{{ group.nme }}{% endfor %}", 3)]
     [InlineData("frame.html", "{{ content }}\n{{ dossier | upcse }}", 2)]
-    public void Refusals_BrokenTemplate_NamesFileAndLine(string file, string text, int line)
+    public void Validate_BrokenTemplate_NamesFileAndLine(string file, string text, int line)
     {
         Write(file, text);
 
@@ -56,7 +56,7 @@ public sealed class MailTemplatesTests : IDisposable
     }
 
     [Fact]
-    public void Refusals_TemplateThatDoesNotEnd_IsRefused()
+    public void Validate_RunawayLoop_IsRejected()
     {
         Write("alert-100.html", "{% for i in (1..100000) %}{% for j in (1..100000) %}{{ i }}{% endfor %}{% endfor %}");
 
@@ -64,7 +64,7 @@ public sealed class MailTemplatesTests : IDisposable
     }
 
     [Fact]
-    public void Refusals_FileOfNoMail_NamesThoseThatThereAre()
+    public void Validate_UnknownTemplateFile_ListsTheValidNames()
     {
         Write("alert-104.txt", "Subject: x\n\nx");
         Write("README.md", "Ours.");
@@ -73,10 +73,10 @@ public sealed class MailTemplatesTests : IDisposable
     }
 
     [Fact]
-    public void Refusals_NoFolder_NamesTheSetting() =>
+    public void Validate_MissingFolder_NamesTheSetting() =>
         Assert.StartsWith(
             "Mail:Templates",
-            Assert.Single(new MailOptions { Templates = Path.Combine(_folder, "none") }.Problems()),
+            Assert.Single(new MailOptions { Templates = Path.Combine(_folder, "none") }.Validate()),
             StringComparison.Ordinal
         );
 
@@ -85,7 +85,7 @@ public sealed class MailTemplatesTests : IDisposable
     private RenderedMail Render(string name) =>
         new MailTemplates(new MailOptions { Templates = _folder }).Render(name, MailTemplates.Find(name)!.Example());
 
-    private IEnumerable<string> Problems() => new MailOptions { Templates = _folder }.Problems();
+    private IEnumerable<string> Problems() => new MailOptions { Templates = _folder }.Validate();
 
     private void Write(string file, string text) => File.WriteAllText(Path.Combine(_folder, file), text);
 }

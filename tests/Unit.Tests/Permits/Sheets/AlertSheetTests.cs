@@ -17,10 +17,10 @@ public sealed class AlertSheetTests
         "E1=Lien",
     ];
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Write_Alerts_IsARowForEach()
+    public async Task Write_Alerts_WritesOneRowEach()
     {
         using var book = await WriteAsync(
             PermitExamples.Alert(),
@@ -53,7 +53,7 @@ public sealed class AlertSheetTests
     }
 
     [Fact]
-    public async Task Write_NoAlerts_IsAHeader()
+    public async Task Write_NoAlerts_WritesOnlyTheHeader()
     {
         using var book = await WriteAsync();
 
@@ -61,17 +61,17 @@ public sealed class AlertSheetTests
     }
 
     [Fact]
-    public async Task Write_MoreAlertsThanASheetTakes_BeginsAnother()
+    public async Task Write_MoreAlertsThanTheRowLimit_StartsAnotherSheet()
     {
-        const int OnTheFirst = 1_048_575;
+        const int MaxAlertsPerSheet = 1_048_575;
         using var file = new MemoryStream();
         await AlertSheet.WriteAsync(
             Enumerable
-                .Range(1, OnTheFirst + 2)
+                .Range(1, MaxAlertsPerSheet + 2)
                 .Select(number => s_alert with { Key = $"1-{number}" })
                 .ToAsyncEnumerable(),
             file,
-            Stop
+            Cancel
         );
 
         file.Position = 0;
@@ -103,7 +103,7 @@ public sealed class AlertSheetTests
     }
 
     [Fact]
-    public async Task Write_CharactersThatXmlHasNot_AreLeftOut()
+    public async Task Write_InvalidXmlCharacters_AreRemoved()
     {
         using var book = await WriteAsync(
             PermitExamples.Alert() with
@@ -118,13 +118,13 @@ public sealed class AlertSheetTests
     [Theory]
     [InlineData("12/../34-5\"6", "https://www.demarches-simplifiees.fr/procedures/12%2F..%2F34/dossiers/5%226")]
     [InlineData("987", "https://www.demarches-simplifiees.fr/procedures//dossiers/987")]
-    public void Link_KeyThatIsNone_LeadsNowhereElse(string key, string expected) =>
-        Assert.Equal(expected, DossierLinks.Of(key));
+    public void Link_MalformedKey_IsEscaped(string key, string expected) =>
+        Assert.Equal(expected, DossierLinks.GetUrl(key));
 
     [Fact]
     public void Texts_EveryCode_HasOne() =>
         Assert.All(Enum.GetValues<AlertCode>(), code => Assert.NotEmpty(AlertTexts.French(code)));
 
     private static Task<WrittenBook> WriteAsync(params PermitAlert[] alerts) =>
-        WrittenBook.OfAsync(output => AlertSheet.WriteAsync(alerts.ToAsyncEnumerable(), output, Stop));
+        WrittenBook.CreateAsync(output => AlertSheet.WriteAsync(alerts.ToAsyncEnumerable(), output, Cancel));
 }

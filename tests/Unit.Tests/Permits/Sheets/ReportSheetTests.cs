@@ -110,8 +110,10 @@ public sealed class ReportSheetTests
 
     [Fact]
     public void FileName_Report_NamesMonthAndDepartment() =>
-        Assert.Equal("WIF_2026-02_ud75.xlsx", ReportSheet.FileName(Report().Report));
+        Assert.Equal("WIF_2026-02_ud75.xlsx", ReportSheet.GetFileName(Report().Report));
 
     private static Task<WrittenBook> WriteAsync(StoredReport report) =>
-        WrittenBook.OfAsync(output => ReportSheet.WriteAsync(report, output, TestContext.Current.CancellationToken));
+        WrittenBook.CreateAsync(output =>
+            ReportSheet.WriteAsync(report, output, TestContext.Current.CancellationToken)
+        );
 }

@@ -20,7 +20,7 @@ internal sealed class WrittenBook : IDisposable
 
     public IEnumerable<string> SheetNames => _book.Worksheets.Select(sheet => sheet.Name);
 
-    public static async Task<WrittenBook> OfAsync(Func<Stream, Task> write)
+    public static async Task<WrittenBook> CreateAsync(Func<Stream, Task> write)
     {
         var file = new MemoryStream();
         // Kestrel allows only asynchronous writes.

@@ -2,8 +2,8 @@ namespace Actors.Unit.Tests.Tallying.Certificates;
 
 public sealed class CertificateTextTests : IDisposable
 {
-    private static readonly DateTimeOffset Now = DateTimeOffset.FromUnixTimeSeconds(1_700_000_000);
-    private static readonly CertificateClaims Claims = new(
+    private static readonly DateTimeOffset s_now = DateTimeOffset.FromUnixTimeSeconds(1_700_000_000);
+    private static readonly CertificateClaims s_claims = new(
         Guid.Parse("6f9619ff-8b86-d011-b42d-00c04fc964ff"),
         1_699_999_000,
         1_600_000_000,
@@ -21,18 +21,18 @@ public sealed class CertificateTextTests : IDisposable
     }
 
     [Fact]
-    public void Sign_Claims_IsReadByWhoeverHasTheKey()
+    public void Sign_Claims_VerifyOnlyWithTheMatchingKey()
     {
-        var text = CertificateText.Sign(ClaimsCodec.Encode(Claims), _key);
-        var read = QrText.Read(text, [SigningKeys.Describe(_other, Now), SigningKeys.Describe(_key, Now)])!;
+        var text = CertificateText.Sign(ClaimsCodec.Encode(s_claims), _key);
+        var read = QrText.Read(text, [SigningKeys.Describe(_other, s_now), SigningKeys.Describe(_key, s_now)])!;
 
-        Assert.Equal(Claims.Data, read.Data);
-        Assert.Equal(Claims with { Data = [] }, read with { Data = [] });
-        Assert.Null(QrText.Read(text, [SigningKeys.Describe(_other, Now)]));
+        Assert.Equal(s_claims.Data, read.Data);
+        Assert.Equal(s_claims with { Data = [] }, read with { Data = [] });
+        Assert.Null(QrText.Read(text, [SigningKeys.Describe(_other, s_now)]));
         Assert.Null(
             QrText.Read(
                 text,
-                [SigningKeys.Describe(_other, Now) with { KeyId = SigningKeys.Describe(_key, Now).KeyId }]
+                [SigningKeys.Describe(_other, s_now) with { KeyId = SigningKeys.Describe(_key, s_now).KeyId }]
             )
         );
     }
@@ -40,8 +40,8 @@ public sealed class CertificateTextTests : IDisposable
     [Fact]
     public void Sign_LargestData_FitsAQrCode()
     {
-        var claims = Claims with { Data = [new("k", new string('v', CertificateLimits.MaxDataBytes - 7))] };
-        Assert.Equal(CertificateLimits.MaxDataBytes, ClaimsCodec.DataLength(claims.Data));
+        var claims = s_claims with { Data = [new("k", new string('v', CertificateLimits.MaxDataBytes - 7))] };
+        Assert.Equal(CertificateLimits.MaxDataBytes, ClaimsCodec.GetDataLength(claims.Data));
         // The largest QR code holds 2,420 characters in alphanumeric mode with error correction level Q.
         Assert.InRange(CertificateText.Sign(ClaimsCodec.Encode(claims), _key).Length, 2_000, 2_420);
     }

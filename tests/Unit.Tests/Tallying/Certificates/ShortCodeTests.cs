@@ -3,7 +3,7 @@ namespace Actors.Unit.Tests.Tallying.Certificates;
 public sealed class ShortCodeTests
 {
     private static readonly CertificateSecret s_secret = new([.. Enumerable.Range(0, 32).Select(i => (byte)i)]);
-    private static readonly Guid Certificate = Guid.Parse("6f9619ff-8b86-d011-b42d-00c04fc964ff");
+    private static readonly Guid s_certificate = Guid.Parse("6f9619ff-8b86-d011-b42d-00c04fc964ff");
 
     /// <summary>
     /// The expected values were computed independently with Python's HMAC-SHA-256, base32 and base64.
@@ -11,18 +11,18 @@ public sealed class ShortCodeTests
     [Theory]
     [InlineData("6f9619ff-8b86-d011-b42d-00c04fc964ff", "C6TJ02TT", "CM_aCZbLPVzAHkWnVGeVdA")]
     [InlineData("00000000-0000-0000-0000-000000000000", "6SV62F5Q", "lxAwZg_ts2AAZgHuua8JIg")]
-    public void CodeAndKey_OfAKnownUuidUnderAKnownSecret_AreThese(string uuid, string code, string key)
+    public void CodeAndKey_KnownUuidAndSecret_MatchTheReferenceValues(string uuid, string code, string key)
     {
         var certificate = Guid.Parse(uuid);
-        Assert.Equal((code, key), (s_secret.CodeOf(certificate), s_secret.KeyOf(certificate)));
-        Assert.True(s_secret.IsKeyOf(certificate, key));
-        Assert.False(s_secret.IsKeyOf(certificate, key[..^1]));
+        Assert.Equal((code, key), (s_secret.GetShortCode(certificate), s_secret.GetAccessKey(certificate)));
+        Assert.True(s_secret.VerifyAccessKey(certificate, key));
+        Assert.False(s_secret.VerifyAccessKey(certificate, key[..^1]));
     }
 
     [Fact]
-    public void TryParse_AsPrinted_ReadsItBack()
+    public void TryParse_FormattedCode_RoundTrips()
     {
-        var code = s_secret.CodeOf(Certificate);
+        var code = s_secret.GetShortCode(s_certificate);
         Assert.True(ShortCode.TryParse(ShortCode.Format(code), out var read));
         Assert.Equal(code, read);
     }
@@ -31,7 +31,7 @@ public sealed class ShortCodeTests
     [InlineData("  o1Il-0abC ", "01110ABC")]
     [InlineData("ZZZZZZZZ", "ZZZZZZZZ")]
     [InlineData("Z-Z Z-Z\tZZ ZZ", "ZZZZZZZZ")]
-    public void TryParse_TypedCarelessly_IsUnderstood(string typed, string code)
+    public void TryParse_LookalikesAndSeparators_AreNormalized(string typed, string code)
     {
         Assert.True(ShortCode.TryParse(typed, out var read));
         Assert.Equal(code, read);
@@ -45,8 +45,8 @@ public sealed class ShortCodeTests
     [InlineData("ABCDEFGU")]
     [InlineData("ABCDEFGé")]
     [InlineData("ABCDEFG\0")]
-    public void TryParse_Otherwise_Refuses(string? typed) => Assert.False(ShortCode.TryParse(typed, out _));
+    public void TryParse_InvalidText_ReturnsFalse(string? typed) => Assert.False(ShortCode.TryParse(typed, out _));
 
     [Fact]
-    public void TryParse_HugeText_Refuses() => Assert.False(ShortCode.TryParse(new string('-', 1_000_000), out _));
+    public void TryParse_HugeText_ReturnsFalse() => Assert.False(ShortCode.TryParse(new string('-', 1_000_000), out _));
 }

@@ -4,8 +4,8 @@ namespace Actors.Unit.Tests.Tallying.Scans;
 
 public sealed class ExitRulesTests
 {
-    private static readonly DateTimeOffset Noon = new(2026, 1, 5, 12, 0, 0, TimeSpan.Zero);
-    private static readonly CertificateInfo Good = new(
+    private static readonly DateTimeOffset s_noon = new(2026, 1, 5, 12, 0, 0, TimeSpan.Zero);
+    private static readonly CertificateInfo s_validCertificate = new(
         Guid.NewGuid(),
         "fair",
         [],
@@ -20,7 +20,7 @@ public sealed class ExitRulesTests
     private VisitState _stay = new();
 
     [Fact]
-    public void Exit_OfWhoIsInside_EndsTheStayAndTheNextScanIsAFirst()
+    public void Exit_WhileInside_EndsTheStayAndAllowsReentry()
     {
         var entry = Event(0);
         Assert.Equal(ScanOutcome.First, Decide(entry));
@@ -36,7 +36,7 @@ public sealed class ExitRulesTests
     }
 
     [Fact]
-    public void Exit_BeforeTheEntry_IsOfNobodyInside()
+    public void Exit_BeforeTheEntry_ReturnsAbsent()
     {
         Decide(Event(10));
         Assert.Equal(ScanOutcome.Absent, Decide(Event(9, TallyEventType.Exit)));
@@ -47,28 +47,30 @@ public sealed class ExitRulesTests
     [InlineData(-5)]
     [InlineData(5)]
     [InlineData(10)]
-    public void Scan_ThatComesLateOfAStayThatIsOver_OpensNoOther(int seconds)
+    public void Scan_ArrivesLateForAClosedStay_OpensNoNewStay(int seconds)
     {
         var entry = Event(0);
         Decide(entry);
         Decide(Event(10, TallyEventType.Exit));
-        var late = VisitRules.Decide(Good, _stay, Event(seconds));
+        var late = VisitRules.Decide(s_validCertificate, _stay, Event(seconds));
         Assert.Equal((ScanOutcome.Duplicate, entry.EventId), (late.Answer.Outcome, late.Answer.First!.EventId));
         Assert.Null(late.Next);
     }
 
     [Fact]
-    public void Exit_WithACertificateThatRanOut_IsAllowed()
+    public void Exit_WithAnExpiredCertificate_IsAllowed()
     {
         Decide(Event(0));
-        var expired = Good with { ValidityEnd = Noon.AddSeconds(5) };
+        var expired = s_validCertificate with { ValidityEnd = s_noon.AddSeconds(5) };
         Assert.Equal(
             ScanOutcome.Left,
             VisitRules.Decide(expired, _stay, Event(10, TallyEventType.Exit)).Answer.Outcome
         );
         Assert.Equal(
             ScanOutcome.Foreign,
-            VisitRules.Decide(Good with { Campaign = "other" }, _stay, Event(10, TallyEventType.Exit)).Answer.Outcome
+            VisitRules
+                .Decide(s_validCertificate with { Campaign = "other" }, _stay, Event(10, TallyEventType.Exit))
+                .Answer.Outcome
         );
     }
 
@@ -96,7 +98,7 @@ public sealed class ExitRulesTests
     }
 
     [Fact]
-    public void Undo_OfWhatDoesNotCount_ChangesNoCount()
+    public void Undo_OfADuplicate_ReturnsUnchanged()
     {
         Decide(Event(0));
         var seen = Event(1);
@@ -106,7 +108,7 @@ public sealed class ExitRulesTests
     }
 
     [Fact]
-    public void Undo_OfAnEarlierScanThatWon_GivesTheLoserItsPlaceBack()
+    public void Undo_OfAnEarlierOfflineScan_RestoresThePreviousFirstScan()
     {
         var (online, offline) = (Event(10), Event(5));
         Decide(online);
@@ -117,7 +119,7 @@ public sealed class ExitRulesTests
     }
 
     [Fact]
-    public void Undo_OfBothScansOfAStay_LeavesNobody()
+    public void Undo_OfBothScansOfAStay_RemovesTheStay()
     {
         var (online, offline) = (Event(10), Event(5));
         Decide(online);
@@ -129,7 +131,7 @@ public sealed class ExitRulesTests
 
     [Fact]
     [SuppressMessage("Security", "CA5394", Justification = "Seeded, so that a failure can be repeated.")]
-    public void Decide_AnyHistory_CountsWhoIsInside()
+    public void Decide_AnyHistory_KeepsTheInsideCountConsistent()
     {
         var random = new Random(41);
         for (var round = 0; round < 2_000; round++)
@@ -163,11 +165,11 @@ public sealed class ExitRulesTests
 
     private ScanOutcome Decide(Scan scan)
     {
-        var decision = VisitRules.Decide(Good, _stay, scan);
+        var decision = VisitRules.Decide(s_validCertificate, _stay, scan);
         _stay = decision.Next ?? _stay;
         return decision.Answer.Outcome;
     }
 
     private static Scan Event(int seconds, TallyEventType type = TallyEventType.Seen, Guid? related = null) =>
-        new(Guid.NewGuid(), Guid.NewGuid(), "Gate", "fair", Noon.AddSeconds(seconds), type, related);
+        new(Guid.NewGuid(), Guid.NewGuid(), "Gate", "fair", s_noon.AddSeconds(seconds), type, related);
 }

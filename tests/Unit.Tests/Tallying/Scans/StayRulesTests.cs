@@ -4,8 +4,8 @@ namespace Actors.Unit.Tests.Tallying.Scans;
 
 public sealed class StayRulesTests
 {
-    private static readonly DateTimeOffset Noon = new(2026, 1, 5, 12, 0, 0, TimeSpan.Zero);
-    private static readonly CertificateInfo Good = new(
+    private static readonly DateTimeOffset s_noon = new(2026, 1, 5, 12, 0, 0, TimeSpan.Zero);
+    private static readonly CertificateInfo s_validCertificate = new(
         Guid.NewGuid(),
         "fair",
         [],
@@ -22,12 +22,12 @@ public sealed class StayRulesTests
     [InlineData(0, ScanOutcome.First)]
     [InlineData(59, ScanOutcome.First)]
     [InlineData(60, ScanOutcome.Expired)]
-    public void Decide_AroundTheValidity_JudgesTheTimeOfTheScan(int minutes, ScanOutcome expected)
+    public void Decide_NearTheValidityBounds_UsesTheScanTime(int minutes, ScanOutcome expected)
     {
-        var definition = Good with { ValidityStart = Noon, ValidityEnd = Noon.AddHours(1) };
+        var definition = s_validCertificate with { ValidityStart = s_noon, ValidityEnd = s_noon.AddHours(1) };
         Assert.Equal(
             expected,
-            VisitRules.Decide(definition, new VisitState(), Scan(Noon.AddMinutes(minutes))).Answer.Outcome
+            VisitRules.Decide(definition, new VisitState(), Scan(s_noon.AddMinutes(minutes))).Answer.Outcome
         );
     }
 
@@ -37,13 +37,13 @@ public sealed class StayRulesTests
         var cases = new (CertificateInfo? Definition, VisitState Visit, ScanOutcome Outcome)[]
         {
             (null, new VisitState(), ScanOutcome.Unknown),
-            (Good with { Campaign = "other" }, new VisitState(), ScanOutcome.Foreign),
-            (Good with { Revoked = true }, new VisitState(), ScanOutcome.Revoked),
-            (Good, new VisitState { Revoked = true }, ScanOutcome.Revoked),
+            (s_validCertificate with { Campaign = "other" }, new VisitState(), ScanOutcome.Foreign),
+            (s_validCertificate with { Revoked = true }, new VisitState(), ScanOutcome.Revoked),
+            (s_validCertificate, new VisitState { Revoked = true }, ScanOutcome.Revoked),
         };
         Assert.All(cases, c =>
         {
-            var decision = VisitRules.Decide(c.Definition, c.Visit, Scan(Noon));
+            var decision = VisitRules.Decide(c.Definition, c.Visit, Scan(s_noon));
             Assert.Equal(c.Outcome, decision.Answer.Outcome);
             Assert.Null(decision.Next);
             Assert.Null(decision.Answer.First);
@@ -59,15 +59,15 @@ public sealed class StayRulesTests
         {
             var scans = Enumerable
                 .Range(0, random.Next(1, 20))
-                .Select(_ => Scan(Noon.AddSeconds(random.Next(5)), AnyUuid(random)))
+                .Select(_ => Scan(s_noon.AddSeconds(random.Next(5)), CreateRandomUuid(random)))
                 .DistinctBy(scan => scan.EventId)
                 .ToArray();
             var visit = new VisitState();
-            var answers = new Dictionary<Guid, ScanDecision>();
+            var decisions = new Dictionary<Guid, ScanDecision>();
             foreach (var scan in scans)
             {
-                var decision = VisitRules.Decide(Good, visit, scan);
-                answers.Add(scan.EventId, decision.Answer);
+                var decision = VisitRules.Decide(s_validCertificate, visit, scan);
+                decisions.Add(scan.EventId, decision.Answer);
                 visit = decision.Next ?? visit;
             }
 
@@ -78,16 +78,16 @@ public sealed class StayRulesTests
             Assert.Equal(earliest.EventId, visit.First!.EventId);
             Assert.Equal(
                 scans[0].EventId,
-                Assert.Single(answers, answer => answer.Value.Outcome == ScanOutcome.First).Key
+                Assert.Single(decisions, answer => answer.Value.Outcome == ScanOutcome.First).Key
             );
 
             // A repeated scan returns its original outcome and changes nothing.
             Assert.All(scans, scan =>
             {
-                var again = VisitRules.Decide(Good, visit, scan);
+                var again = VisitRules.Decide(s_validCertificate, visit, scan);
                 Assert.Null(again.Next);
                 Assert.Equal(
-                    (answers[scan.EventId].Outcome, answers[scan.EventId].Displaced),
+                    (decisions[scan.EventId].Outcome, decisions[scan.EventId].Displaced),
                     (again.Answer.Outcome, again.Answer.Displaced)
                 );
             });
@@ -95,18 +95,18 @@ public sealed class StayRulesTests
     }
 
     [Fact]
-    public void Decide_ManyDisplacements_KeepABoundedMemory()
+    public void Decide_ManyReorders_KeepTheStateBounded()
     {
         var visit = new VisitState();
         for (var i = 0; i < 1_000; i++)
         {
-            visit = VisitRules.Decide(Good, visit, Scan(Noon.AddSeconds(-i))).Next!;
+            visit = VisitRules.Decide(s_validCertificate, visit, Scan(s_noon.AddSeconds(-i))).Next!;
         }
 
         Assert.Equal(VisitState.MaxDisplacements, visit.Displacements.Count);
     }
 
-    private static Guid AnyUuid(Random random)
+    private static Guid CreateRandomUuid(Random random)
     {
         var bytes = new byte[16];
         random.NextBytes(bytes);

@@ -4,7 +4,7 @@ namespace Actors.Unit.Tests.Tallying.Scans;
 
 public sealed class TimeCorrectionTests
 {
-    private static readonly DateTimeOffset Noon = new(2026, 1, 5, 12, 0, 0, TimeSpan.Zero);
+    private static readonly DateTimeOffset s_noon = new(2026, 1, 5, 12, 0, 0, TimeSpan.Zero);
 
     [Theory]
     [InlineData(0, 0, -600, 0)] // On time.
@@ -14,12 +14,12 @@ public sealed class TimeCorrectionTests
     [InlineData(-3660, -3600, -600, -60)] // The reader reports a clock that is an hour behind.
     [InlineData(3540, 3600, -600, -60)] // The reader reports a clock that is an hour ahead.
     [InlineData(0, 0, 30, 0)] // The silo's clock went back.
-    public void Correct_ByOffsetAndBounds(int scannedAt, int readerNow, int lastSync, int expected)
+    public void Correct_AppliesTheOffsetAndClamps(int scannedAt, int readerNow, int lastSync, int expected)
     {
-        var offset = TimeCorrection.Offset(Noon, Noon.AddSeconds(readerNow));
+        var offset = TimeCorrection.GetOffset(s_noon, s_noon.AddSeconds(readerNow));
         Assert.Equal(
-            Noon.AddSeconds(expected),
-            TimeCorrection.Correct(Noon.AddSeconds(scannedAt), offset, Noon, Noon.AddSeconds(lastSync))
+            s_noon.AddSeconds(expected),
+            TimeCorrection.Correct(s_noon.AddSeconds(scannedAt), offset, s_noon, s_noon.AddSeconds(lastSync))
         );
     }
 
@@ -30,44 +30,44 @@ public sealed class TimeCorrectionTests
         var random = new Random(7);
         for (var i = 0; i < 100_000; i++)
         {
-            var offset = TimeCorrection.Offset(Noon, Any(random));
-            var last = Noon.AddSeconds(-random.Next(10_000));
-            Assert.InRange(TimeCorrection.Correct(Any(random), offset, Noon, last), last, Noon);
+            var offset = TimeCorrection.GetOffset(s_noon, CreateRandomTime(random));
+            var last = s_noon.AddSeconds(-random.Next(10_000));
+            Assert.InRange(TimeCorrection.Correct(CreateRandomTime(random), offset, s_noon, last), last, s_noon);
         }
     }
 
     [Fact]
-    public void SyncFloor_PartsOfOneSynchronisation_ShareTheTimeBefore()
+    public void SyncFloor_BatchesOfOneSync_ShareThePreviousFloor()
     {
-        var floor = new SyncFloor(TimeSpan.FromMinutes(10));
-        Assert.Null(floor.Begin(Noon));
-        floor.End(Noon, more: true, isWhole: true);
-        Assert.Null(floor.Begin(Noon.AddMinutes(5)));
-        floor.End(Noon.AddMinutes(5), more: false, isWhole: true);
-        Assert.Equal(Noon.AddMinutes(5), floor.Begin(Noon.AddMinutes(6)));
+        var floor = new LastSyncTracker(TimeSpan.FromMinutes(10));
+        Assert.Null(floor.BeginBatch(s_noon));
+        floor.EndBatch(s_noon, more: true, isComplete: true);
+        Assert.Null(floor.BeginBatch(s_noon.AddMinutes(5)));
+        floor.EndBatch(s_noon.AddMinutes(5), more: false, isComplete: true);
+        Assert.Equal(s_noon.AddMinutes(5), floor.BeginBatch(s_noon.AddMinutes(6)));
     }
 
     [Fact]
-    public void SyncFloor_PartsThatGoOnForEver_EndAfterTheirSpan()
+    public void SyncFloor_EndlessBatches_AdvancesAfterTheMaximumSpan()
     {
-        var floor = new SyncFloor(TimeSpan.FromMinutes(10));
-        floor.Begin(Noon);
-        floor.End(Noon, more: true, isWhole: true);
-        Assert.Equal(Noon, floor.Begin(Noon.AddMinutes(11)));
+        var floor = new LastSyncTracker(TimeSpan.FromMinutes(10));
+        floor.BeginBatch(s_noon);
+        floor.EndBatch(s_noon, more: true, isComplete: true);
+        Assert.Equal(s_noon, floor.BeginBatch(s_noon.AddMinutes(11)));
     }
 
     [Fact]
-    public void SyncFloor_APartThatWasNotStoredWhole_MovesNothing()
+    public void SyncFloor_PartlyStoredBatch_DoesNotAdvance()
     {
-        var floor = new SyncFloor(TimeSpan.FromMinutes(10));
-        floor.Recall(Noon);
-        floor.Begin(Noon.AddMinutes(1));
-        floor.End(Noon.AddMinutes(1), more: true, isWhole: false);
-        floor.Begin(Noon.AddMinutes(2));
-        floor.End(Noon.AddMinutes(2), more: false, isWhole: true);
-        Assert.Equal(Noon, floor.Begin(Noon.AddMinutes(3)));
+        var floor = new LastSyncTracker(TimeSpan.FromMinutes(10));
+        floor.SetLast(s_noon);
+        floor.BeginBatch(s_noon.AddMinutes(1));
+        floor.EndBatch(s_noon.AddMinutes(1), more: true, isComplete: false);
+        floor.BeginBatch(s_noon.AddMinutes(2));
+        floor.EndBatch(s_noon.AddMinutes(2), more: false, isComplete: true);
+        Assert.Equal(s_noon, floor.BeginBatch(s_noon.AddMinutes(3)));
     }
 
-    private static DateTimeOffset Any(Random random) =>
+    private static DateTimeOffset CreateRandomTime(Random random) =>
         new(random.NextInt64(DateTimeOffset.MaxValue.Ticks), TimeSpan.Zero);
 }

@@ -6,7 +6,7 @@ namespace Actors.Api.Printing;
 /// Accepts the WebSockets of print-api terminals (RFC 6455, section 4.2) at the start of the pipeline. A connection
 /// lasts for days, and would otherwise keep the state of every middleware that it passed through in memory.
 /// </summary>
-internal sealed partial class TerminalSockets(
+internal sealed partial class TerminalSocketMiddleware(
     RequestDelegate next,
     TokenService tokens,
     IGrainFactory grains,
@@ -15,11 +15,11 @@ internal sealed partial class TerminalSockets(
     TerminalCodes codes,
     IOptions<PrintingOptions> options,
     TimeProvider time,
-    ILogger<TerminalSockets> log
+    ILogger<TerminalSocketMiddleware> logger
 )
 {
     private const string Version = "13";
-    private const string Magic = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
+    private const string HandshakeGuid = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
     private const int KeyBytes = 16;
 
     private readonly string[] _routes = ["/qr", options.Value.Prefix + "/qr"];
@@ -29,11 +29,11 @@ internal sealed partial class TerminalSockets(
         if (
             HttpMethods.IsGet(http.Request.Method)
             && _routes.Contains(http.Request.Path.Value?.TrimEnd('/'), StringComparer.OrdinalIgnoreCase)
-            && Accept(http.Request.Headers) is { } accept
+            && ComputeAcceptKey(http.Request.Headers) is { } accept
             && http.Features.Get<IHttpUpgradeFeature>() is { IsUpgradableRequest: true } upgrade
         )
         {
-            return TakeAsync(http, upgrade, accept);
+            return AcceptAsync(http, upgrade, accept);
         }
 
         return next(http);
@@ -47,7 +47,7 @@ internal sealed partial class TerminalSockets(
         return PrintProblems.UpgradeRequired.ToResult();
     }
 
-    private async Task TakeAsync(HttpContext http, IHttpUpgradeFeature upgrade, string accept)
+    private async Task AcceptAsync(HttpContext http, IHttpUpgradeFeature upgrade, string accept)
     {
         Caller? caller = null;
         try
@@ -61,7 +61,7 @@ internal sealed partial class TerminalSockets(
                 }
             }
         }
-        catch (Exception failure) when (Outages.Include(failure))
+        catch (Exception exception) when (Outages.IsOutage(exception))
         {
             await http.WriteProblemAsync(Problem.Unavailable);
             return;
@@ -71,7 +71,7 @@ internal sealed partial class TerminalSockets(
         http.Response.Headers.Connection = "Upgrade";
         http.Response.Headers.SecWebSocketAccept = accept;
         await using var stream = new LastSeenStream(await upgrade.UpgradeAsync(), time);
-        var prefix = codes.PrefixOf(http.Request);
+        var prefix = codes.GetPrefix(http.Request);
         // Release the request headers, which would otherwise stay in memory for the life of the connection.
         http.Request.Headers.Clear();
         var terminal = caller?.Id ?? "";
@@ -93,7 +93,10 @@ internal sealed partial class TerminalSockets(
     /// <summary>Serves a terminal's connection until it closes.</summary>
     private async Task RunAsync(TerminalSocket socket, CancellationToken aborted)
     {
-        await using var gone = aborted.UnsafeRegister(static socket => ((TerminalSocket)socket!).End(), socket);
+        await using var abortRegistration = aborted.UnsafeRegister(
+            static socket => ((TerminalSocket)socket!).End(),
+            socket
+        );
         // Start reading before registering, because liveness checks depend on received data.
         var receiving = socket.ReceiveAsync(message => HandleAsync(socket, message));
         var id = socket.Id.ToString();
@@ -110,10 +113,10 @@ internal sealed partial class TerminalSockets(
                 await socket.RefuseAsync("Token already used");
             }
         }
-        catch (Exception end) when (TerminalConnections.IsEnd(end))
+        catch (Exception exception) when (TerminalConnections.IsDisconnect(exception))
         {
             // The terminal reconnects after a few seconds.
-            LogEnded(socket.Failure ?? end, socket.Terminal);
+            LogEnded(socket.Failure ?? exception, socket.Terminal);
         }
         finally
         {
@@ -129,9 +132,9 @@ internal sealed partial class TerminalSockets(
         var grain = socket.Grain;
         if (message.Abilities is { } abilities)
         {
-            if (socket.Greet(abilities) is { IsEmpty: false } plain)
+            if (socket.ApplyHello(abilities) is { IsEmpty: false } sentWithoutId)
             {
-                await grain.SentAsync(socket.Id, plain);
+                await grain.MarkSentAsync(socket.Id, sentWithoutId);
             }
 
             await grain.HelloAsync(socket.Id, abilities);
@@ -147,7 +150,7 @@ internal sealed partial class TerminalSockets(
     }
 
     /// <summary>Returns the Sec-WebSocket-Accept value, or null if the headers are not a valid handshake.</summary>
-    private static string? Accept(IHeaderDictionary headers)
+    private static string? ComputeAcceptKey(IHeaderDictionary headers)
     {
         Span<byte> key = stackalloc byte[KeyBytes + 2];
         if (
@@ -162,7 +165,7 @@ internal sealed partial class TerminalSockets(
         }
 
 #pragma warning disable CA5350 // RFC 6455 requires SHA-1 here. It is not used for security.
-        return Convert.ToBase64String(SHA1.HashData(Encoding.ASCII.GetBytes(text + Magic)));
+        return Convert.ToBase64String(SHA1.HashData(Encoding.ASCII.GetBytes(text + HandshakeGuid)));
 #pragma warning restore CA5350
     }
 

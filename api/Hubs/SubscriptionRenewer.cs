@@ -7,32 +7,36 @@ namespace Actors.Api.Hubs;
 /// Renews subscriptions that grains keep only in memory. Runs every few seconds, because a grain can be deactivated at
 /// any time, and immediately when a silo joins or leaves, because that moves grains.
 /// </summary>
-internal sealed class Renewals(SiloLosses losses, TimeProvider time)
+internal sealed class SubscriptionRenewer(SiloLossMonitor losses, TimeProvider time)
 {
     private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(5);
 
     /// <summary>Runs the renewal loop until it is canceled.</summary>
-    /// <param name="all">Returns the current subscriptions.</param>
+    /// <param name="getSubscriptions">Returns the current subscriptions.</param>
     /// <param name="renew">Renews one subscription. It must handle its own errors. The next round retries.</param>
-    public async Task RunAsync<T>(Func<IEnumerable<T>> all, Func<T, Task> renew, CancellationToken cancellationToken)
+    public async Task RunAsync<T>(
+        Func<IEnumerable<T>> getSubscriptions,
+        Func<T, Task> renew,
+        CancellationToken cancellationToken
+    )
     {
         // A capacity of one coalesces triggers that arrive during a round.
-        var reasons = Channel.CreateBounded<bool>(
+        var triggers = Channel.CreateBounded<bool>(
             new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
         );
-        losses.OnChanged(() => reasons.Writer.TryWrite(true));
+        losses.OnChanged(() => triggers.Writer.TryWrite(true));
         await using var timer = time.CreateTimer(
-            _ => reasons.Writer.TryWrite(true),
+            _ => triggers.Writer.TryWrite(true),
             state: null,
             s_interval,
             s_interval
         );
-        await foreach (var _ in reasons.Reader.ReadAllAsync(cancellationToken))
+        await foreach (var _ in triggers.Reader.ReadAllAsync(cancellationToken))
         {
             await Parallel.ForEachAsync(
-                all(),
+                getSubscriptions(),
                 new ParallelOptions { MaxDegreeOfParallelism = 32, CancellationToken = cancellationToken },
-                async (one, _) => await renew(one)
+                async (subscription, _) => await renew(subscription)
             );
         }
     }

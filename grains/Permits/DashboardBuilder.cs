@@ -1,20 +1,20 @@
 namespace Actors.Permits;
 
 /// <summary>Computes the weekly statistics of each department.</summary>
-internal sealed class Dashboards(DossierStore dossiers, AlertStore alerts, WorkCalendar calendar)
+internal sealed class DashboardBuilder(DossierStore dossiers, AlertStore alerts, WorkCalendar calendar)
 {
     private const int Days = 7;
 
     /// <summary>
     /// Returns the decisions of the seven days before <paramref name="day"/>, and the current backlog.
     /// </summary>
-    public async Task<Dashboard> OfWeekBeforeAsync(DateOnly day, CancellationToken cancellationToken)
+    public async Task<Dashboard> BuildForWeekBeforeAsync(DateOnly day, CancellationToken cancellationToken)
     {
         var from = day.AddDays(-Days);
-        var decided = await dossiers.ProcessedAsync(
+        var decided = await dossiers.ListProcessedAsync(
             group: null,
-            calendar.StartOf(from),
-            calendar.StartOf(day),
+            calendar.GetStartOfDay(from),
+            calendar.GetStartOfDay(day),
             cancellationToken
         );
         var durations = decided.ToLookup(
@@ -22,7 +22,7 @@ internal sealed class Dashboards(DossierStore dossiers, AlertStore alerts, WorkC
             dossier => (dossier.ProcessedAt - (dossier.InitiatedAt ?? dossier.ReceivedAt))?.TotalDays ?? 0
         );
         var counts = await dossiers.CountAsync(cancellationToken);
-        var open = await alerts.CountAsync(cancellationToken);
+        var open = await alerts.CountOpenAsync(cancellationToken);
         return new Dashboard(
             from,
             day.AddDays(-1),

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Configuration;
 namespace Actors.Settings;
 
 /// <summary>Binds and validates a single setting, and reports errors in words that an operator can act on.</summary>
-internal static class SettingValue
+internal static class SettingBinder
 {
     public static bool IsList(Type type) => type == typeof(IReadOnlyList<string>);
 
@@ -12,7 +12,7 @@ internal static class SettingValue
     /// Returns the value type of a dictionary setting, such as <c>Bbb:Servers</c>, or null if the type is not a
     /// dictionary.
     /// </summary>
-    public static Type? ItemOf(Type type) =>
+    public static Type? GetDictionaryValueType(Type type) =>
         type is { IsGenericType: true } && type.GetGenericTypeDefinition() == typeof(IReadOnlyDictionary<,>)
             ? type.GetGenericArguments()[1]
             : null;
@@ -44,18 +44,18 @@ internal static class SettingValue
     /// <param name="parts">
     /// The path segments, starting with the dictionary key, such as <c>one</c> and <c>Url</c>.
     /// </param>
-    public static bool IsInTable(Type item, string[] parts) =>
+    public static bool IsDictionaryPath(Type item, string[] parts) =>
         parts switch
         {
             [_] => true,
             [_, var name] => IsList(item)
                 ? int.TryParse(name, out _)
-                : PropertiesOf(item)
+                : GetWritableProperties(item)
                     .Any(property => string.Equals(property.Name, name, StringComparison.OrdinalIgnoreCase)),
             _ => false,
         };
 
-    public static IEnumerable<PropertyInfo> PropertiesOf(Type item) =>
+    public static IEnumerable<PropertyInfo> GetWritableProperties(Type item) =>
         item.GetProperties().Where(property => property.CanWrite);
 
     private static object? Read(Type type, IConfigurationSection section, List<string> problems)
@@ -65,16 +65,16 @@ internal static class SettingValue
             return ReadList(section);
         }
 
-        if (ItemOf(type) is { } item)
+        if (GetDictionaryValueType(type) is { } item)
         {
-            var table = (System.Collections.IDictionary)
+            var dictionary = (System.Collections.IDictionary)
                 Activator.CreateInstance(typeof(Dictionary<,>).MakeGenericType(typeof(string), item))!;
             foreach (var child in section.GetChildren())
             {
-                table.Add(child.Key, IsList(item) ? ReadList(child) ?? [] : ReadItem(item, child, problems));
+                dictionary.Add(child.Key, IsList(item) ? ReadList(child) ?? [] : ReadItem(item, child, problems));
             }
 
-            return table;
+            return dictionary;
         }
 
         if (string.IsNullOrWhiteSpace(section.Value))
@@ -85,7 +85,7 @@ internal static class SettingValue
         type = Nullable.GetUnderlyingType(type) ?? type;
         try
         {
-            if (section.Get(type) is { } value && IsMeant(value, section.Value))
+            if (section.Get(type) is { } value && IsWellFormed(value, section.Value))
             {
                 return value is string text ? text.Trim() : value;
             }
@@ -95,14 +95,14 @@ internal static class SettingValue
             // The binder's message names .NET types, so a clearer one is added below.
         }
 
-        problems.Add($"{section.Path} is '{section.Value}', but must be {Expected(type)}.");
+        problems.Add($"{section.Path} is '{section.Value}', but must be {DescribeExpectedValue(type)}.");
         return null;
     }
 
     private static object ReadItem(Type type, IConfigurationSection section, List<string> problems)
     {
         var item = Activator.CreateInstance(type)!;
-        foreach (var property in PropertiesOf(type))
+        foreach (var property in GetWritableProperties(type))
         {
             Assign(item, property, section.GetSection(property.Name), problems);
         }
@@ -142,7 +142,7 @@ internal static class SettingValue
     /// Rejects values that the binder accepts too readily, such as "5" as five days, "7" as an enum value, or any text
     /// as a relative URI.
     /// </summary>
-    private static bool IsMeant(object value, string text) =>
+    private static bool IsWellFormed(object value, string text) =>
         value switch
         {
             TimeSpan => text.Contains(':', StringComparison.Ordinal),
@@ -152,7 +152,7 @@ internal static class SettingValue
             _ => true,
         };
 
-    private static string Expected(Type type) =>
+    private static string DescribeExpectedValue(Type type) =>
         type switch
         {
             _ when type == typeof(bool) => "true or false",

@@ -1,7 +1,7 @@
 namespace Actors.Api.StaffConsole.Printing;
 
 /// <summary>The texts that the printing pages share.</summary>
-internal static class PrintWords
+internal static class PrintingPageTexts
 {
     public static string Sheets(this ConsoleState state, long count) =>
         state.L(
@@ -18,7 +18,7 @@ internal static class PrintWords
         );
 
     /// <summary>Translates the reason why a terminal stopped or failed. Unknown reasons are returned as is.</summary>
-    public static string ReasonWords(this ConsoleState state, string reason) =>
+    public static string DescribeReason(this ConsoleState state, string reason) =>
         reason switch
         {
             "paper-out" => state.L("no paper", "plus de papier", "нет бумаги"),

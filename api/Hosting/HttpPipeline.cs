@@ -11,13 +11,13 @@ using Microsoft.AspNetCore.ResponseCompression;
 namespace Actors.Api.Hosting;
 
 /// <summary>Configures what all routes share: JSON, compression, CORS, proxies and request logging.</summary>
-internal static partial class Front
+internal static partial class HttpPipeline
 {
     /// <summary>The length of the longest dot segment, <c>%2E%2E</c>.</summary>
     private const int MaxDotSegmentLength = 6;
     private static readonly object s_headRequestKey = new();
 
-    public static void AddFront(this IServiceCollection services)
+    public static void AddHttpPipeline(this IServiceCollection services)
     {
         services.ConfigureHttpJsonOptions(json =>
         {
@@ -34,7 +34,7 @@ internal static partial class Front
             .AddOptions<Microsoft.AspNetCore.Http.Json.JsonOptions>()
             .PostConfigure<PublicOptions>(
                 (json, organisation) =>
-                    json.SerializerOptions.TypeInfoResolver = TimeConverter.In(
+                    json.SerializerOptions.TypeInfoResolver = TimeConverter.WithTimeZone(
                         organisation.Zone,
                         JsonTypeInfoResolver.Combine([.. json.SerializerOptions.TypeInfoResolverChain])
                     )
@@ -83,13 +83,13 @@ internal static partial class Front
             var publicOptions = services.Find<PublicOptions>();
             var time = provider.GetRequiredService<TimeProvider>();
             return new LocalCertificate(
-                LocalAuthority.In(data, time),
+                LocalAuthority.FromDataFolder(data, time),
                 () => MachineNames.Current(https, publicOptions),
                 time
             );
         });
         services.AddSingleton<RunningServer>();
-        services.AddHostedService<Announcement>();
+        services.AddHostedService<StartupAnnouncer>();
     }
 
     /// <summary>Applies X-Forwarded-* headers. They are ignored unless Proxy:Known lists a proxy.</summary>
@@ -105,7 +105,7 @@ internal static partial class Front
     /// Rejects paths with dot segments. Kestrel removes them (RFC 3986, 5.2.4), so a proxy that allows only certain
     /// paths would have checked a different path than the one that is served. Browsers and libraries never send them.
     /// </summary>
-    public static void UseWrittenPaths(this WebApplication app) =>
+    public static void UseDotSegmentRejection(this WebApplication app) =>
         app.Use(
             (http, next) =>
             {
@@ -158,9 +158,9 @@ internal static partial class Front
         );
 
     /// <summary>Returns true if the original method was HEAD. A GET endpoint must then skip its side effects.</summary>
-    public static bool IsAskedForHeadersAlone(this HttpContext context) => context.Items.ContainsKey(s_headRequestKey);
+    public static bool IsHeadRequest(this HttpContext context) => context.Items.ContainsKey(s_headRequestKey);
 
-    public static void UseOtherOrigins(this WebApplication app)
+    public static void UseConfiguredCors(this WebApplication app)
     {
         if (app.Services.GetRequiredService<CorsOptions>().Origins is { Count: > 0 } origins)
         {
@@ -187,7 +187,7 @@ internal static partial class Front
                 var level = status >= StatusCodes.Status500InternalServerError ? LogLevel.Warning : LogLevel.Debug;
                 if (logger.IsEnabled(level))
                 {
-                    var path = Masking.Keys(context.Request.Path.Value ?? "");
+                    var path = Masking.MaskSecrets(context.Request.Path.Value ?? "");
                     var milliseconds = Stopwatch.GetElapsedTime(started).TotalMilliseconds;
                     LogRequest(logger, level, context.Request.Method, path, status, milliseconds);
                 }

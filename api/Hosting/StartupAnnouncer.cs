@@ -10,7 +10,7 @@ namespace Actors.Api.Hosting;
 /// Runs once the API is listening. It prints the addresses and the certificate instructions for phones, and writes the
 /// file that CLI commands use to find this process.
 /// </summary>
-internal sealed class Announcement(
+internal sealed class StartupAnnouncer(
     IServer server,
     AdminToken adminToken,
     RunningServer running,

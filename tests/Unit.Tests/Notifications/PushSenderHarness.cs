@@ -6,16 +6,21 @@ namespace Actors.Unit.Tests.Notifications;
 /// A push sender with a fake clock, and a test push service. Tokens and certificates are validated against the system
 /// clock.
 /// </summary>
-internal sealed class PushPlant : IAsyncDisposable
+internal sealed class PushSenderHarness : IAsyncDisposable
 {
-    private PushPlant(PushServiceDouble service, FakeTimeProvider time, PushOptions settings, bool trusts)
+    private PushSenderHarness(
+        PushServiceDouble service,
+        FakeTimeProvider time,
+        PushOptions settings,
+        bool trustsCertificate
+    )
     {
         Service = service;
         Time = time;
         var options = Options.Create(settings);
         Keys = new VapidKeys(options, TestStorage.Open<SettingStore>());
         var trust =
-            service.Certificate is null || !trusts
+            service.Certificate is null || !trustsCertificate
                 ? null
                 : new X509ChainPolicy
                 {
@@ -36,10 +41,10 @@ internal sealed class PushPlant : IAsyncDisposable
 
     public PushSender Sender { get; }
 
-    public static async Task<PushPlant> StartAsync(
+    public static async Task<PushSenderHarness> StartAsync(
         PushTransport transport = PushTransport.Clear,
         bool allowPrivate = true,
-        bool trusts = true
+        bool trustsCertificate = true
     )
     {
         var time = new FakeTimeProvider(new DateTimeOffset(2026, 1, 5, 8, 0, 0, TimeSpan.Zero));
@@ -49,7 +54,7 @@ internal sealed class PushPlant : IAsyncDisposable
             Http2Cleartext = transport is PushTransport.ClearHttp2,
             Subject = "mailto:push@example.com",
         };
-        return new PushPlant(await PushServiceDouble.StartAsync(transport), time, settings, trusts);
+        return new PushSenderHarness(await PushServiceDouble.StartAsync(transport), time, settings, trustsCertificate);
     }
 
     /// <summary>Subscribes a new device and creates a message for it.</summary>
@@ -67,12 +72,12 @@ internal sealed class PushPlant : IAsyncDisposable
         );
     }
 
-    public Task<PushAnswer> SendAsync(PushMessage message) =>
+    public Task<PushResponse> SendAsync(PushMessage message) =>
         Sender.SendAsync(message, TestContext.Current.CancellationToken);
 
     /// <summary>Sets the push service's response to all later requests.</summary>
-    public void Answer(int status, string? retryAfter = null, string? location = null) =>
-        Service.Answer = (_, response) =>
+    public void RespondWith(int status, string? retryAfter = null, string? location = null) =>
+        Service.OnRequest = (_, response) =>
         {
             response.StatusCode = status;
             response.Headers.RetryAfter = retryAfter;

@@ -8,46 +8,47 @@ namespace Actors.Api.Printing;
 /// <summary>The result of checking an uploaded PDF.</summary>
 /// <param name="Pages">The page count, or null if the file is not a printable PDF.</param>
 /// <param name="IsTruncated">Whether the file was rejected because its end is missing.</param>
-internal readonly record struct PdfCheck(int? Pages, bool IsTruncated = false);
+internal readonly record struct PdfCheckResult(int? Pages, bool IsTruncated = false);
 
 /// <summary>
 /// A pool of worker processes that open uploaded PDFs. If a file crashes or hangs a worker, the file is rejected and
 /// the worker is replaced. Each sender's files are checked one at a time, so one sender cannot occupy the whole pool.
 /// </summary>
-internal sealed partial class PdfCheckers(TimeProvider time, ILogger<PdfCheckers> log) : IDisposable
+internal sealed partial class PdfCheckerPool(TimeProvider time, ILogger<PdfCheckerPool> logger) : IDisposable
 {
-    private const int Most = 4;
+    private const int MaxWorkers = 4;
 
     /// <summary>The maximum number of queued files per sender.</summary>
-    private const int MaxWaiting = 100;
+    private const int MaxQueuedPerSender = 100;
 
     /// <summary>Measured in CPU time, so that a busy machine does not cause valid files to be rejected.</summary>
-    private static readonly TimeSpan TimePerFile = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_cpuTimePerFile = TimeSpan.FromSeconds(5);
 
-    private readonly SemaphoreSlim _places = new(Most);
-    private readonly PartitionedRateLimiter<string?> _turns = PartitionedRateLimiter.Create<string?, string>(person =>
-        RateLimitPartition.GetConcurrencyLimiter(person ?? "", static person => new ConcurrencyLimiterOptions
-        {
-            PermitLimit = person.Length == 0 ? Most - 1 : 1,
-            QueueLimit = MaxWaiting,
-        })
+    private readonly SemaphoreSlim _slots = new(MaxWorkers);
+    private readonly PartitionedRateLimiter<string?> _senderLimiter = PartitionedRateLimiter.Create<string?, string>(
+        sender =>
+            RateLimitPartition.GetConcurrencyLimiter(sender ?? "", static sender => new ConcurrencyLimiterOptions
+            {
+                PermitLimit = sender.Length == 0 ? MaxWorkers - 1 : 1,
+                QueueLimit = MaxQueuedPerSender,
+            })
     );
     private readonly ConcurrentStack<PdfChecker> _idle = new();
     private readonly ConcurrentDictionary<PdfChecker, bool> _all = new();
-    private readonly ILogger<PdfCheckers> _log = log;
+    private readonly ILogger<PdfCheckerPool> _logger = logger;
 
     /// <summary>Checks that a file is a printable PDF, and counts its pages.</summary>
-    /// <param name="person">Identifies the sender. Null for a client that uploads on behalf of users.</param>
+    /// <param name="sender">Identifies the sender. Null for a client that uploads on behalf of users.</param>
     /// <exception cref="TimeoutException">The machine is overloaded, or the sender's queue is full.</exception>
-    public async Task<PdfCheck> CountPagesAsync(string path, string? person, CancellationToken cancellationToken)
+    public async Task<PdfCheckResult> CountPagesAsync(string path, string? sender, CancellationToken cancellationToken)
     {
-        using var turn = await _turns.AcquireAsync(person, permitCount: 1, cancellationToken);
-        if (!turn.IsAcquired)
+        using var lease = await _senderLimiter.AcquireAsync(sender, permitCount: 1, cancellationToken);
+        if (!lease.IsAcquired)
         {
             throw new TimeoutException("Too many files from one sender are waiting to be checked.");
         }
 
-        await _places.WaitAsync(cancellationToken);
+        await _slots.WaitAsync(cancellationToken);
         PdfChecker? checker = null;
         try
         {
@@ -57,7 +58,7 @@ internal sealed partial class PdfCheckers(TimeProvider time, ILogger<PdfCheckers
             // A new process needs extra CPU time to start up.
             var pages = await checker.CountPagesAsync(
                 path,
-                isNew ? 2 * TimePerFile : TimePerFile,
+                isNew ? 2 * s_cpuTimePerFile : s_cpuTimePerFile,
                 time,
                 cancellationToken
             );
@@ -65,10 +66,10 @@ internal sealed partial class PdfCheckers(TimeProvider time, ILogger<PdfCheckers
             checker = null;
             return pages;
         }
-        catch (IOException failure)
+        catch (IOException exception)
         {
-            LogGivenUp(failure.Message);
-            return new PdfCheck(Pages: null);
+            LogCheckFailed(exception.Message);
+            return new PdfCheckResult(Pages: null);
         }
         finally
         {
@@ -78,7 +79,7 @@ internal sealed partial class PdfCheckers(TimeProvider time, ILogger<PdfCheckers
                 checker.Dispose();
             }
 
-            _places.Release();
+            _slots.Release();
         }
     }
 
@@ -90,26 +91,26 @@ internal sealed partial class PdfCheckers(TimeProvider time, ILogger<PdfCheckers
             checker.Dispose();
         }
 
-        _places.Dispose();
-        _turns.Dispose();
+        _slots.Dispose();
+        _senderLimiter.Dispose();
     }
 
     [LoggerMessage(
         Level = LogLevel.Warning,
         Message = "A PDF check failed ({Reason}). The file was rejected and the worker process was killed."
     )]
-    private partial void LogGivenUp(string reason);
+    private partial void LogCheckFailed(string reason);
 }
 
 /// <summary>A worker process that checks one PDF at a time, with limits on memory and CPU time.</summary>
 internal sealed class PdfChecker(Process process) : IDisposable
 {
     private const string HeapLimit = "0x10000000";
-    private const int MaxWords = 1_000;
+    private const int MaxErrorLength = 1_000;
 
     /// <summary>The wall-clock limit, which bounds an upload's wait even when the machine is overloaded.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan BetweenLooks = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan s_responseTimeout = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(250);
 
     /// <summary>
     /// The environment variables passed to the worker. An allowlist, because a secret can have any name.
@@ -129,10 +130,10 @@ internal sealed class PdfChecker(Process process) : IDisposable
         "DOTNET_BUNDLE_EXTRACT_BASE_DIR",
     ];
 
-    private readonly Task<string> _lastWords = ReadWordsAsync(process.StandardError);
+    private readonly Task<string> _errorOutput = ReadErrorOutputAsync(process.StandardError);
 
     /// <summary>The CPU time that the process has used, or zero after it has exited.</summary>
-    private TimeSpan Used
+    private TimeSpan CpuTime
     {
         get
         {
@@ -140,7 +141,7 @@ internal sealed class PdfChecker(Process process) : IDisposable
             {
                 return process.TotalProcessorTime;
             }
-            catch (Exception ended) when (ended is InvalidOperationException or Win32Exception)
+            catch (Exception exception) when (exception is InvalidOperationException or Win32Exception)
             {
                 return TimeSpan.Zero;
             }
@@ -177,40 +178,42 @@ internal sealed class PdfChecker(Process process) : IDisposable
 
     /// <summary>Checks that a file is a printable PDF, and counts its pages.</summary>
     /// <remarks>After any exception, the worker cannot be reused and must be disposed.</remarks>
-    /// <param name="allowed">The maximum CPU time for the check.</param>
+    /// <param name="cpuTimeLimit">The maximum CPU time for the check.</param>
     /// <exception cref="IOException">The check exceeded the CPU time limit, or the process exited.</exception>
     /// <exception cref="TimeoutException">The process did not respond within the wall-clock limit.</exception>
     /// <exception cref="OperationCanceledException">The caller cancelled while the process was busy.</exception>
-    public async Task<PdfCheck> CountPagesAsync(
+    public async Task<PdfCheckResult> CountPagesAsync(
         string path,
-        TimeSpan allowed,
+        TimeSpan cpuTimeLimit,
         TimeProvider time,
         CancellationToken cancellationToken
     )
     {
-        var usedBefore = Used;
+        var initialCpuTime = CpuTime;
         var started = time.GetTimestamp();
-        var asked = AskAsync(path);
-        while (await Task.WhenAny(asked, Task.Delay(BetweenLooks, time, CancellationToken.None)) != asked)
+        var responseTask = SendRequestAsync(path);
+        while (
+            await Task.WhenAny(responseTask, Task.Delay(s_pollInterval, time, CancellationToken.None)) != responseTask
+        )
         {
             // Only checked between polls: finishing a quick check is cheaper than starting a new process.
             cancellationToken.ThrowIfCancellationRequested();
-            if (Used - usedBefore > allowed)
+            if (CpuTime - initialCpuTime > cpuTimeLimit)
             {
                 throw new IOException("The PDF check exceeded its CPU time limit.");
             }
 
-            if (time.GetElapsedTime(started) > Patience)
+            if (time.GetElapsedTime(started) > s_responseTimeout)
             {
                 throw new TimeoutException("The PDF worker process timed out. The machine may be overloaded.");
             }
         }
 
-        var answer = await asked
-            ?? throw new EndOfStreamException($"The PDF worker process exited. Standard error: {await _lastWords}");
-        return int.TryParse(answer, NumberStyles.None, CultureInfo.InvariantCulture, out var pages)
-            ? new PdfCheck(pages)
-            : new PdfCheck(Pages: null, IsTruncated: answer == PdfWorker.Truncated);
+        var response = await responseTask
+            ?? throw new EndOfStreamException($"The PDF worker process exited. Standard error: {await _errorOutput}");
+        return int.TryParse(response, NumberStyles.None, CultureInfo.InvariantCulture, out var pages)
+            ? new PdfCheckResult(pages)
+            : new PdfCheckResult(Pages: null, IsTruncated: response == PdfWorker.Truncated);
     }
 
     public void Dispose()
@@ -227,7 +230,7 @@ internal sealed class PdfChecker(Process process) : IDisposable
         process.Dispose();
     }
 
-    private async Task<string?> AskAsync(string path)
+    private async Task<string?> SendRequestAsync(string path)
     {
         await process.StandardInput.WriteLineAsync(path);
         await process.StandardInput.FlushAsync();
@@ -235,11 +238,11 @@ internal sealed class PdfChecker(Process process) : IDisposable
     }
 
     /// <summary>Reads only the start of standard error, because a stack overflow writes megabytes to it.</summary>
-    private static async Task<string> ReadWordsAsync(StreamReader errors)
+    private static async Task<string> ReadErrorOutputAsync(StreamReader errors)
     {
-        var words = new char[MaxWords];
-        var length = await errors.ReadBlockAsync(words);
+        var buffer = new char[MaxErrorLength];
+        var length = await errors.ReadBlockAsync(buffer);
         errors.Close();
-        return new string(words, 0, length).ReplaceLineEndings(" ").Trim();
+        return new string(buffer, 0, length).ReplaceLineEndings(" ").Trim();
     }
 }

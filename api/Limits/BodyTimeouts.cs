@@ -8,41 +8,41 @@ namespace Actors.Api.Limits;
 /// Enforces a total timeout for request bodies. Kestrel enforces only a minimum data rate, which a slow client can
 /// satisfy for hours.
 /// </summary>
-internal static class BodyTimes
+internal static class BodyTimeouts
 {
     /// <summary>The timeout for a small body or a body of unknown length.</summary>
-    public static readonly TimeSpan Least = TimeSpan.FromSeconds(30);
-    public static readonly TimeSpan Most = TimeSpan.FromMinutes(15);
+    public static readonly TimeSpan MinTimeout = TimeSpan.FromSeconds(30);
+    public static readonly TimeSpan MaxTimeout = TimeSpan.FromMinutes(15);
     private const int BytesPerSecond = 16 << 10;
 
     /// <summary>Returns the timeout for a body of this length in bytes, which is null if unknown.</summary>
-    public static TimeSpan Of(long? length)
+    public static TimeSpan GetTimeout(long? length)
     {
         if (length is not { } bytes)
         {
-            return Least;
+            return MinTimeout;
         }
 
-        var seconds = Least.TotalSeconds + (bytes / (double)BytesPerSecond);
-        return TimeSpan.FromSeconds(Math.Min(seconds, Most.TotalSeconds));
+        var seconds = MinTimeout.TotalSeconds + (bytes / (double)BytesPerSecond);
+        return TimeSpan.FromSeconds(Math.Min(seconds, MaxTimeout.TotalSeconds));
     }
 
     /// <summary>
     /// Marks a route that streams its body. The body gets the longest timeout if it declares no length, and the route
     /// itself charges what it keeps in memory to the <see cref="BodyBudget"/>.
     /// </summary>
-    public static TBuilder ExpectLongBodies<TBuilder>(this TBuilder builder)
+    public static TBuilder WithStreamedBody<TBuilder>(this TBuilder builder)
         where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new StreamedBodyMetadata());
 
     /// <summary>Marks a route that enforces its own body timeout, so that the middleware skips it.</summary>
-    public static TBuilder TimesBodiesItself<TBuilder>(this TBuilder builder)
+    public static TBuilder DisableBodyTimeout<TBuilder>(this TBuilder builder)
         where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new OwnTimeoutMetadata());
 
     /// <summary>
     /// Returns 408 for bodies that time out, and charges buffered bodies to the <see cref="BodyBudget"/>.
     /// Must come after routing and before authentication, whose handlers read forms.
     /// </summary>
-    public static void UseBodyTimes(this IApplicationBuilder app) =>
+    public static void UseBodyTimeouts(this IApplicationBuilder app) =>
         app.Use(
             async (context, next) =>
             {
@@ -55,7 +55,7 @@ internal static class BodyTimes
 
                 var length = context.Request.ContentLength;
                 var isStreamed = route?.GetMetadata<StreamedBodyMetadata>() is not null;
-                var timeout = length is null && isStreamed ? Most : Of(length);
+                var timeout = length is null && isStreamed ? MaxTimeout : GetTimeout(length);
                 using var deadline = new CancellationTokenSource(
                     timeout,
                     context.RequestServices.GetRequiredService<TimeProvider>()
@@ -67,7 +67,7 @@ internal static class BodyTimes
                     deadline.Token
                 );
                 await using var registration = deadline.Token.UnsafeRegister(
-                    static timed => ((TimedBody)timed!).Cut(),
+                    static timed => ((TimedBody)timed!).CancelRead(),
                     body
                 );
                 context.Request.Body = body;
@@ -96,7 +96,7 @@ internal sealed class TimedBody(PipeReader reader, HttpContext http, bool isBuff
     private volatile bool _ended;
 
     /// <summary>Cancels a pending read, unless the body has ended and the reader now serves the next request.</summary>
-    public void Cut()
+    public void CancelRead()
     {
         if (!_ended)
         {
@@ -141,7 +141,7 @@ internal sealed class TimedBody(PipeReader reader, HttpContext http, bool isBuff
 internal static class LingeringClose
 {
     private const int SmallBodyBytes = 64 << 10;
-    private static readonly TimeSpan DrainTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_drainTimeout = TimeSpan.FromSeconds(30);
 
     public static void UseLingeringClose(this IApplicationBuilder app) =>
         app.Use(
@@ -185,7 +185,7 @@ internal static class LingeringClose
 
     private static async Task DrainAsync(PipeReader body)
     {
-        using var timeout = new CancellationTokenSource(DrainTimeout);
+        using var timeout = new CancellationTokenSource(s_drainTimeout);
 
         // CancelPendingRead is used because cancelling by token would leave Kestrel's own read pending.
         await using var registration = timeout.Token.UnsafeRegister(

@@ -1,21 +1,21 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>Writes the JSON of sync responses and push messages for reader pages, over HTTP and SignalR.</summary>
-internal static class SyncAnswer
+internal static class SyncResponseWriter
 {
     private const string WrongDirection = "direction";
 
     /// <summary>Writes the properties of a sync response into the current JSON object.</summary>
     /// <param name="self">The UUID of the reader that receives the response.</param>
-    public static void WriteMembers(
+    public static void WriteProperties(
         Utf8JsonWriter json,
-        SyncOutcome answer,
+        SyncOutcome outcome,
         Guid self,
         string cursorName,
         bool numericCursor
     )
     {
-        var page = answer.Events!;
+        var page = outcome.Events!;
         json.WritePropertyName(cursorName);
         if (numericCursor)
         {
@@ -40,7 +40,8 @@ internal static class SyncAnswer
 
         json.WriteStartObject("outcomes");
         Span<byte> name = stackalloc byte[36];
-        var results = answer.Results.Length > 1 ? answer.Results.DistinctBy(result => result.EventId) : answer.Results;
+        var results =
+            outcome.Results.Length > 1 ? outcome.Results.DistinctBy(result => result.EventId) : outcome.Results;
         foreach (var result in results)
         {
             result.EventId.TryFormat(name, out _);
@@ -51,7 +52,7 @@ internal static class SyncAnswer
         }
 
         json.WriteEndObject();
-        if (answer.Counters is { } counters)
+        if (outcome.Counters is { } counters)
         {
             json.WriteStartObject("counters");
             WriteCounters(json, counters);
@@ -62,7 +63,7 @@ internal static class SyncAnswer
     /// <summary>Writes the outcome of one scan.</summary>
     public static void WriteOutcome(Utf8JsonWriter json, ScanResult result)
     {
-        json.WriteString("outcome", Names.Of(result.Outcome));
+        json.WriteString("outcome", WireNames.Format(result.Outcome));
         if (result.Returning)
         {
             json.WriteBoolean("returning", true);
@@ -84,12 +85,12 @@ internal static class SyncAnswer
             json.WriteStartObject();
             json.WriteString("certificate", tallied.CertificateId);
             json.WriteString("event", tallied.EventId);
-            json.WriteString("reader", ReaderRules.PublicId(tallied.ReaderId, self));
+            json.WriteString("reader", ReaderRules.GetPublicId(tallied.ReaderId, self));
             json.WriteString("reader_name", tallied.ReaderName);
             json.WriteNumber("timestamp", Times.ToSeconds(tallied.Time));
             json.WriteNumber("received", Times.ToSeconds(tallied.ReceivedAt));
-            json.WriteString("type", Names.Of(tallied.Type));
-            json.WriteString("outcome", Names.Of(tallied.Outcome));
+            json.WriteString("type", WireNames.Format(tallied.Type));
+            json.WriteString("outcome", WireNames.Format(tallied.Outcome));
             if (DirectionRules.IsRefusal(tallied.Type, tallied.Outcome))
             {
                 json.WriteString("reason", WrongDirection);
@@ -137,7 +138,7 @@ internal static class SyncAnswer
         {
             json.WriteStartObject("first");
             json.WriteString("event", first.EventId);
-            json.WriteString("reader", ReaderRules.PublicId(first.ReaderId, self));
+            json.WriteString("reader", ReaderRules.GetPublicId(first.ReaderId, self));
             json.WriteString(readerName, first.ReaderName);
             json.WriteNumber(time, Times.ToSeconds(first.Time));
             json.WriteEndObject();

@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 namespace Actors.Api.Hosting;
 
 /// <summary>Configures Kestrel's listen addresses and connection limits.</summary>
-internal static class Addresses
+internal static class KestrelSetup
 {
     public const int DefaultPort = 5080;
 
@@ -18,7 +18,7 @@ internal static class Addresses
     /// <summary>The equivalent for HTTP/2. It also limits an upload to this many bytes per round trip.</summary>
     private const int Http2WindowBytes = 256 << 10;
 
-    private static readonly string[] OtherAddressKeys = ["http_ports", "https_ports", "Kestrel:Endpoints"];
+    private static readonly string[] s_otherAddressKeys = ["http_ports", "https_ports", "Kestrel:Endpoints"];
 
     /// <summary>Sets the listen addresses, and adds an HTTPS address for <c>--https</c>.</summary>
     /// <returns>An error message for each invalid address.</returns>
@@ -26,7 +26,7 @@ internal static class Addresses
     {
         var configuration = builder.Configuration;
         var configured = configuration[WebHostDefaults.ServerUrlsKey];
-        var isConfiguredElsewhere = OtherAddressKeys.Any(key => configuration.GetSection(key).Exists());
+        var isConfiguredElsewhere = s_otherAddressKeys.Any(key => configuration.GetSection(key).Exists());
         if (configured is null && isConfiguredElsewhere && !https.Enabled)
         {
             return [];
@@ -115,7 +115,7 @@ internal sealed class PublicAddress(PublicOptions options)
 {
     /// <summary>Returns Public:Url if it is set, otherwise the origin of the request.</summary>
     /// <remarks>The request's scheme is not copied, because a proxy may forward any value that a client sent.</remarks>
-    public string Of(HttpRequest request) =>
+    public string GetBaseUrl(HttpRequest request) =>
         options.Url?.GetLeftPart(UriPartial.Authority)
         ?? $"{(request.IsHttps ? "https" : "http")}://{request.Host.ToUriComponent()}";
 }

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Logging;
 namespace Actors.SystemTests.Storage;
 
 /// <summary>A logger that signals when its first entry is written.</summary>
-internal sealed class FirstLine : ILogger
+internal sealed class FirstEntryLogger : ILogger
 {
     private readonly TaskCompletionSource _written = new(TaskCreationOptions.RunContinuationsAsynchronously);
 

@@ -7,15 +7,15 @@ namespace Actors.Permits;
 /// Streams the array elements of a JSON response such as <c>{"data":[{…},{…}]}</c> without buffering the whole
 /// response. It only finds element boundaries. The caller parses and validates each element.
 /// </summary>
-internal static class ListElements
+internal static class JsonArrayStreamReader
 {
     private const int ChunkBytes = 64 << 10;
 
     /// <summary>The nesting depth of an element: the root object is 1 and the array is 2.</summary>
     private const int ElementDepth = 3;
 
-    private static readonly SearchValues<byte> s_marks = SearchValues.Create("\"{}[]"u8);
-    private static readonly SearchValues<byte> s_textMarks = SearchValues.Create("\"\\"u8);
+    private static readonly SearchValues<byte> s_delimiters = SearchValues.Create("\"{}[]"u8);
+    private static readonly SearchValues<byte> s_stringDelimiters = SearchValues.Create("\"\\"u8);
 
     /// <summary>Reads the elements one at a time.</summary>
     /// <param name="maxBytes">The maximum size of an element. A larger element is returned as an empty buffer.</param>
@@ -45,7 +45,7 @@ internal static class ListElements
 
             // The offset of the current element in this chunk. It is 0 if the element began in an earlier chunk.
             var start = 0;
-            for (var at = 0; at < count; at++)
+            for (var index = 0; index < count; index++)
             {
                 if (isEscaped)
                 {
@@ -53,20 +53,22 @@ internal static class ListElements
                     continue;
                 }
 
-                var skipped = chunk.AsSpan(at, count - at).IndexOfAny(isInString ? s_textMarks : s_marks);
+                var skipped = chunk
+                    .AsSpan(index, count - index)
+                    .IndexOfAny(isInString ? s_stringDelimiters : s_delimiters);
                 if (skipped < 0)
                 {
                     break;
                 }
 
-                at += skipped;
-                var mark = (char)chunk[at];
-                if (depth == 0 && mark != '{')
+                index += skipped;
+                var delimiter = (char)chunk[index];
+                if (depth == 0 && delimiter != '{')
                 {
                     throw new IOException("The response is not a JSON object.");
                 }
 
-                switch (mark)
+                switch (delimiter)
                 {
                     case '"':
                         isInString = !isInString;
@@ -78,18 +80,18 @@ internal static class ListElements
                         depth++;
                         if (depth == ElementDepth - 1)
                         {
-                            isInArray = mark == '[';
+                            isInArray = delimiter == '[';
                         }
                         else if (depth == ElementDepth)
                         {
-                            start = at;
+                            start = index;
                         }
 
                         break;
                     default:
                         if (isInArray && depth == ElementDepth)
                         {
-                            Append(start, at + 1);
+                            Append(start, index + 1);
                             yield return isTooLarge ? default : element.WrittenMemory;
                             element.ResetWrittenCount();
                             isTooLarge = false;

@@ -1,23 +1,23 @@
 namespace Actors.Api.Tests.Support;
 
 /// <summary>Helpers for building HTTP requests and checking responses.</summary>
-internal static class Answers
+internal static class HttpTestExtensions
 {
     public static Uri ToUri(this string path) => new(path, UriKind.RelativeOrAbsolute);
 
-    public static async Task<JsonNode> ReadJsonAsync(this HttpResponseMessage answer) =>
-        (await answer.Content.ReadFromJsonAsync<JsonNode>(TestContext.Current.CancellationToken))!;
+    public static async Task<JsonNode> ReadJsonAsync(this HttpResponseMessage response) =>
+        (await response.Content.ReadFromJsonAsync<JsonNode>(TestContext.Current.CancellationToken))!;
 
     /// <summary>Asserts that the response is a problem with this status and code, and returns its body.</summary>
     public static async Task<JsonNode> ShouldBeProblemAsync(
-        this HttpResponseMessage answer,
+        this HttpResponseMessage response,
         HttpStatusCode status,
         string code
     )
     {
-        Assert.Equal(status, answer.StatusCode);
-        Assert.Equal("application/problem+json", answer.Content.Headers.ContentType?.MediaType);
-        var problem = await answer.ReadJsonAsync();
+        Assert.Equal(status, response.StatusCode);
+        Assert.Equal("application/problem+json", response.Content.Headers.ContentType?.MediaType);
+        var problem = await response.ReadJsonAsync();
         Assert.Equal(code, (string?)problem["code"]);
         Assert.Equal($"urn:actors:problem:{code}", (string?)problem["type"]);
         Assert.Equal((int)status, (int?)problem["status"]);

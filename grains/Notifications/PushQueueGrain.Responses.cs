@@ -5,7 +5,7 @@ namespace Actors.Notifications;
 // Sends individual deliveries and handles the push service's responses.
 internal sealed partial class PushQueueGrain
 {
-    private List<(DueDelivery Due, DeliveryResult Result, PushAnswer Response)> _results = [];
+    private List<(DueDelivery Due, DeliveryResult Result, PushResponse Response)> _results = [];
 
     private async Task SendAsync(DueDelivery due)
     {
@@ -30,24 +30,24 @@ internal sealed partial class PushQueueGrain
             }
 
             var started = time.GetTimestamp();
-            var response = await sender.SendAsync(MessageOf(due, now), CancellationToken.None);
-            instruments.Answered(delivery.Target.Queue.Origin, response.Status, time.GetElapsedTime(started));
-            Take(due, response);
+            var response = await sender.SendAsync(CreateMessage(due, now), CancellationToken.None);
+            instruments.RecordResponse(delivery.Target.Queue.Origin, response.Status, time.GetElapsedTime(started));
+            HandleResponse(due, response);
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
             // An internal error counts as a failed attempt, so the delivery backs off, expires and blocks no others.
             LogFault(exception, due.Delivery.Notification);
-            Take(due, new PushAnswer(PushAnswerKind.Retry, Status: 0, Detail: exception.GetType().Name));
+            HandleResponse(due, new PushResponse(PushAnswerKind.Retry, Status: 0, Detail: exception.GetType().Name));
         }
         finally
         {
-            _underWay--;
+            _inFlight--;
             _signal.TrySetResult();
         }
     }
 
-    private static PushMessage MessageOf(DueDelivery due, DateTimeOffset now)
+    private static PushMessage CreateMessage(DueDelivery due, DateTimeOffset now)
     {
         var delivery = due.Delivery;
         var content = ContentCodec.Decode(due.Content);
@@ -56,17 +56,21 @@ internal sealed partial class PushQueueGrain
             new Uri(delivery.Target.Endpoint),
             delivery.Target.P256dh.ToArray(),
             delivery.Target.Auth.ToArray(),
-            isRemoval ? PushPayload.Remove(delivery.Notification) : PushPayload.Show(delivery.Notification, content),
-            DeliveryRules.TtlSeconds(content, delivery, now),
+            isRemoval
+                ? PushPayload.CreateRemove(delivery.Notification)
+                : PushPayload.CreateShow(delivery.Notification, content),
+            DeliveryRules.GetTtlSeconds(content, delivery, now),
             isRemoval ? null : content.Urgency.ToText(),
-            Topics.Of(delivery, content)
+            Topics.Create(delivery, content)
         );
     }
 
-    private void Take(DueDelivery due, PushAnswer response)
+    private void HandleResponse(DueDelivery due, PushResponse response)
     {
         var now = time.GetUtcNow();
-        _results.Add((due, DeliveryRules.After(due, response, _options, now, Random.Shared.NextDouble()), response));
+        _results.Add(
+            (due, DeliveryRules.GetResult(due, response, _options, now, Random.Shared.NextDouble()), response)
+        );
         var pausedBefore = _health.PausedUntil;
         var wasDown = _health.IsDown;
         if (_health.Record(response, now))
@@ -76,24 +80,24 @@ internal sealed partial class PushQueueGrain
 
         if (response.RetryAfter is not null && _health.PausedUntil > pausedBefore)
         {
-            NotifyOtherParts(queue => queue.PauseAsync(_health.PausedUntil));
+            NotifyOtherPartitions(queue => queue.PauseAsync(_health.PausedUntil));
         }
         else if (wasDown && !_health.IsDown)
         {
             LogUp(Key.Origin);
-            NotifyOtherParts(static queue => queue.RecoverAsync());
+            NotifyOtherPartitions(static queue => queue.RecoverAsync());
         }
 
         switch (response.Kind)
         {
             case PushAnswerKind.Accepted:
-                instruments.Delivered(Key.Origin, now - due.Delivery.Queued);
+                instruments.RecordDelivery(Key.Origin, now - due.Delivery.Queued);
                 break;
             case PushAnswerKind.Refused:
-                LogRefused(Key.Origin, response.Status);
+                LogCredentialsRejected(Key.Origin, response.Status);
                 break;
             case PushAnswerKind.Wrong or PushAnswerKind.Forbidden:
-                LogWrong(Key.Origin, response.Status, response.Detail);
+                LogPermanentFailure(Key.Origin, response.Status, response.Detail);
                 break;
             case PushAnswerKind.Retry when response.Status >= 400:
                 LogBusy(Key.Origin, response.Status);
@@ -113,7 +117,9 @@ internal sealed partial class PushQueueGrain
         _results = [];
         try
         {
-            var events = WebhookEvent.OfDeliveries(results.Select(result => (result.Due.Delivery.User, result.Result)));
+            var events = WebhookEvent.FromDeliveries(
+                results.Select(result => (result.Due.Delivery.User, result.Result))
+            );
             await deliveries.RecordAsync([.. results.Select(result => result.Result)], CancellationToken.None, events);
         }
         catch
@@ -124,7 +130,7 @@ internal sealed partial class PushQueueGrain
 
         foreach (var (due, _, response) in results)
         {
-            _known.Remove(IdOf(due));
+            _tracked.Remove(GetDeliveryKey(due));
             NotifyUserGrain(due.Delivery, response);
         }
     }
@@ -133,24 +139,24 @@ internal sealed partial class PushQueueGrain
     /// Reports an ended subscription or a rejection to the user grain. The call is not awaited: if it is lost, the next
     /// delivery to the device fails in the same way and reports it again.
     /// </summary>
-    private void NotifyUserGrain(NewDelivery delivery, PushAnswer response)
+    private void NotifyUserGrain(NewDelivery delivery, PushResponse response)
     {
         var user = GrainFactory.GetUserGrain(delivery.User);
         switch (response.Kind)
         {
             case PushAnswerKind.Gone:
                 // Pass the endpoint, so that a subscription that was renewed in the meantime is kept.
-                user.DeviceExpiredAsync(delivery.Device, delivery.Target.Endpoint).Ignore();
+                user.ExpireDeviceAsync(delivery.Device, delivery.Target.Endpoint).Ignore();
                 break;
             case PushAnswerKind.Refused or PushAnswerKind.Wrong or PushAnswerKind.Forbidden:
-                user.DeviceStruckAsync(delivery.Device, response.Status).Ignore();
+                user.RecordRejectionAsync(delivery.Device, response.Status).Ignore();
                 break;
         }
     }
 
-    private void NotifyOtherParts(Func<IPushQueueGrain, Task> notify)
+    private void NotifyOtherPartitions(Func<IPushQueueGrain, Task> notify)
     {
-        foreach (var part in Enumerable.Range(0, DeliveryRules.Parts).Where(part => part != Key.Part))
+        foreach (var part in Enumerable.Range(0, DeliveryRules.PartitionCount).Where(part => part != Key.Part))
         {
             notify(GrainFactory.GetPushQueueGrain(Key with { Part = part })).Ignore();
         }
@@ -170,13 +176,13 @@ internal sealed partial class PushQueueGrain
         Message = "Push service {Origin} rejected the VAPID credentials ({Status}). "
             + "Check Push:Subject, Push:PublicKey, Push:PrivateKey and the system clock."
     )]
-    private partial void LogRefused(string origin, int status);
+    private partial void LogCredentialsRejected(string origin, int status);
 
     [LoggerMessage(
         Level = LogLevel.Error,
         Message = "A delivery to push service {Origin} failed permanently ({Status} {Detail}) and will not be retried."
     )]
-    private partial void LogWrong(string origin, int status, string? detail);
+    private partial void LogPermanentFailure(string origin, int status, string? detail);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Push service {Origin} returned retryable status {Status}.")]
     private partial void LogBusy(string origin, int status);

@@ -16,11 +16,11 @@ internal sealed class NotSecretAttribute : Attribute;
 /// <summary>
 /// The effective settings of this process and the source of each. Secrets are masked before they are stored here.
 /// </summary>
-internal sealed class SettingsInForce(IConfigurationRoot configuration)
+internal sealed class EffectiveSettings(IConfigurationRoot configuration)
 {
     public const string Mask = "••••••";
 
-    private static readonly string[] s_plainFramework =
+    private static readonly string[] s_nonSecretFrameworkSections =
     [
         "Urls",
         "Http_Ports",
@@ -49,29 +49,32 @@ internal sealed class SettingsInForce(IConfigurationRoot configuration)
     /// <summary>Adds the configured framework settings that are relevant to an operator.</summary>
     public void AddFramework()
     {
-        foreach (var section in s_plainFramework.Append("Kestrel"))
+        foreach (var section in s_nonSecretFrameworkSections.Append("Kestrel"))
         {
-            foreach (var (name, value) in Leaves(configuration.GetSection(section)))
+            foreach (var (name, value) in GetLeaves(configuration.GetSection(section)))
             {
-                Add(name, value, s_plainFramework.Contains(section), configuration.GetSection(name));
+                Add(name, value, s_nonSecretFrameworkSections.Contains(section), configuration.GetSection(name));
             }
         }
     }
 
-    private static IEnumerable<KeyValuePair<string, string?>> Leaves(IConfigurationSection section) =>
+    private static IEnumerable<KeyValuePair<string, string?>> GetLeaves(IConfigurationSection section) =>
         section.AsEnumerable().Where(leaf => !string.IsNullOrWhiteSpace(leaf.Value));
 
-    private static string? Show(object? value, bool isPlain) =>
+    private static string? Format(object? value, bool isNotSecret) =>
         value switch
         {
             null or ICollection { Count: 0 } => null,
             bool or Enum => $"{value}".ToLowerInvariant(),
             int or long or double or TimeSpan => $"{value}",
-            Uri address when isPlain => WithoutCredentials(address.OriginalString),
+            Uri address when isNotSecret => MaskCredentials(address.OriginalString),
             Uri address when !address.OriginalString.Contains('@') =>
                 $"{address.Scheme}://{address.Authority}/{(address.PathAndQuery == "/" ? "" : Mask)}",
-            string text when isPlain => WithoutCredentials(text),
-            IEnumerable<string> items when isPlain => string.Join(", ", items.Select(item => Show(item, isPlain))),
+            string text when isNotSecret => MaskCredentials(text),
+            IEnumerable<string> items when isNotSecret => string.Join(
+                ", ",
+                items.Select(item => Format(item, isNotSecret))
+            ),
             _ => Mask,
         };
 
@@ -79,7 +82,7 @@ internal sealed class SettingsInForce(IConfigurationRoot configuration)
     /// Masks the user info, query and fragment of a URL. <see cref="Uri"/> is not used because it parses a password
     /// that contains a slash as a path.
     /// </summary>
-    private static string WithoutCredentials(string text)
+    private static string MaskCredentials(string text)
     {
         if (text.Split("://", 2) is not [var scheme, var rest])
         {
@@ -100,32 +103,41 @@ internal sealed class SettingsInForce(IConfigurationRoot configuration)
         return $"{scheme}://{userInfo}{hostAndPath}{query}";
     }
 
-    private void Add(string name, object? value, bool isPlain, IConfigurationSection given)
+    private void Add(string name, object? value, bool isNotSecret, IConfigurationSection given)
     {
-        if (value is not IDictionary { Count: > 0 } table)
+        if (value is not IDictionary { Count: > 0 } dictionary)
         {
             _settings.Add(
-                new(name, Show(value, isPlain), [.. Leaves(given).Select(leaf => SourceOf(leaf.Key)).Distinct()])
+                new(
+                    name,
+                    Format(value, isNotSecret),
+                    [.. GetLeaves(given).Select(leaf => GetSource(leaf.Key)).Distinct()]
+                )
             );
             return;
         }
 
-        foreach (string key in table.Keys)
+        foreach (string key in dictionary.Keys)
         {
-            if (table[key] is IEnumerable list)
+            if (dictionary[key] is IEnumerable list)
             {
-                Add($"{name}:{key}", list, isPlain, given.GetSection(key));
+                Add($"{name}:{key}", list, isNotSecret, given.GetSection(key));
                 continue;
             }
 
-            foreach (var property in SettingValue.PropertiesOf(table[key]!.GetType()))
+            foreach (var property in SettingBinder.GetWritableProperties(dictionary[key]!.GetType()))
             {
-                Add($"{name}:{key}:{property.Name}", table[key]!, property, given.GetSection($"{key}:{property.Name}"));
+                Add(
+                    $"{name}:{key}:{property.Name}",
+                    dictionary[key]!,
+                    property,
+                    given.GetSection($"{key}:{property.Name}")
+                );
             }
         }
     }
 
-    private SettingSource SourceOf(string path) =>
+    private SettingSource GetSource(string path) =>
         configuration.Providers.Last(provider => provider.TryGet(path, out _)) switch
         {
             CommandLineConfigurationProvider => new(SettingSourceKind.CommandLine, $"--{path}"),

@@ -41,12 +41,12 @@ internal sealed record NotifiedDevice(string Id, string Name, PushFate? Hold = n
 internal sealed record TracedDelivery(DeliveryInfo Info, string Service, DateTimeOffset Due, DateTimeOffset Expires);
 
 /// <summary>Explains why a notification did or did not arrive.</summary>
-internal static class Fates
+internal static class DeliveryOutcomes
 {
     /// <summary>Returns the outcome for each device, or a single placeholder entry if there are no devices.</summary>
     /// <param name="devices">The device snapshots, or null if an earlier version created the notification.</param>
     /// <param name="readAt">When the user acknowledged or dismissed the notification, or null.</param>
-    public static IReadOnlyList<DeviceFate> Of(
+    public static IReadOnlyList<DeviceFate> Explain(
         IReadOnlyList<NotifiedDevice>? devices,
         IEnumerable<TracedDelivery> deliveries,
         DateTimeOffset? readAt

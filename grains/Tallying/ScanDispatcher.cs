@@ -4,30 +4,30 @@ namespace Actors.Tallying;
 /// Dispatches a batch of scans to their certificate grains. Different certificates are called concurrently. The scans
 /// of one certificate are sent in time order, so that they do not displace each other and an undo follows its target.
 /// </summary>
-internal sealed partial class CertificateService(
+internal sealed partial class ScanDispatcher(
     IGrainFactory grains,
     ITallyLog tallyLog,
     TimeProvider time,
     TallyingOptions options,
-    ILogger log
+    ILogger logger
 )
 {
-    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan s_retryDelay = TimeSpan.FromMilliseconds(50);
 
     /// <summary>Returns the responses by event and certificate. Scans that failed or timed out are omitted.</summary>
-    public async Task<Dictionary<(Guid Event, Guid Certificate), ScanAnswer>> DecideAsync(
+    public async Task<Dictionary<(Guid Event, Guid Certificate), ScanResponse>> DecideAsync(
         IReadOnlyList<ReceivedScan> scans
     )
     {
-        var answers = new Dictionary<(Guid Event, Guid Certificate), ScanAnswer>(scans.Count);
+        var responses = new Dictionary<(Guid Event, Guid Certificate), ScanResponse>(scans.Count);
         if (scans is [var only])
         {
-            if (await DecideAsync(only) is { } answer)
+            if (await DecideAsync(only) is { } response)
             {
-                answers[only.Key] = answer;
+                responses[only.Key] = response;
             }
 
-            return answers;
+            return responses;
         }
 
         var certificates = new Queue<IEnumerable<ReceivedScan>>(
@@ -43,57 +43,57 @@ internal sealed partial class CertificateService(
         await Task.WhenAll(
             Enumerable
                 .Range(0, Math.Min(options.FanOut, certificates.Count))
-                .Select(_ => WorkAsync(certificates, answers))
+                .Select(_ => RunWorkerAsync(certificates, responses))
         );
-        return answers;
+        return responses;
     }
 
-    private async Task WorkAsync(
+    private async Task RunWorkerAsync(
         Queue<IEnumerable<ReceivedScan>> certificates,
-        Dictionary<(Guid Event, Guid Certificate), ScanAnswer> answers
+        Dictionary<(Guid Event, Guid Certificate), ScanResponse> responses
     )
     {
         while (certificates.TryDequeue(out var scans))
         {
             foreach (var received in scans)
             {
-                if (await DecideAsync(received) is not { } answer)
+                if (await DecideAsync(received) is not { } response)
                 {
                     // Skip this certificate's remaining scans, which would probably time out too.
                     break;
                 }
 
-                answers[received.Key] = answer;
+                responses[received.Key] = response;
             }
         }
     }
 
-    private async Task<ScanAnswer?> DecideAsync(ReceivedScan received)
+    private async Task<ScanResponse?> DecideAsync(ReceivedScan received)
     {
-        var began = time.GetTimestamp();
+        var startedAt = time.GetTimestamp();
         while (true)
         {
             try
             {
                 var deciding =
                     received.Scan.Type == TallyEventType.Refused
-                        ? KeepAsync(received)
+                        ? AppendRefusedAsync(received)
                         : grains.GetCertificateGrain(received.Certificate).ScanAsync(received.Scan);
-                return await deciding.WaitAsync(options.CallTimeout - time.GetElapsedTime(began), time);
+                return await deciding.WaitAsync(options.CallTimeout - time.GetElapsedTime(startedAt), time);
             }
-            catch (Exception e)
-                when (e is not (OutOfMemoryException or IOException or TimeoutException)
-                    && time.GetElapsedTime(began) + s_pause < options.CallTimeout
+            catch (Exception exception)
+                when (exception is not (OutOfMemoryException or IOException or TimeoutException)
+                    && time.GetElapsedTime(startedAt) + s_retryDelay < options.CallTimeout
                 )
             {
                 // The grain's silo is probably stopping or has failed, and the grain will be reactivated elsewhere.
                 // Retrying is safe because scans are deduplicated by event ID.
-                await Task.Delay(s_pause, TimeProvider.System);
+                await Task.Delay(s_retryDelay, TimeProvider.System);
             }
-            catch (Exception e) when (e is not OutOfMemoryException)
+            catch (Exception exception) when (exception is not OutOfMemoryException)
             {
                 // The outcome is unknown. The reader page keeps the scan and uploads it again.
-                LogUnconfirmed(e, new Masked(received.Certificate), received.Scan.EventId);
+                LogUnconfirmed(exception, new MaskedUuid(received.Certificate), received.Scan.EventId);
                 return null;
             }
         }
@@ -102,31 +102,31 @@ internal sealed partial class CertificateService(
     /// <summary>
     /// Appends a refused scan directly to the log, without a sequence number, because its certificate may not exist.
     /// </summary>
-    private async Task<ScanAnswer> KeepAsync(ReceivedScan received)
+    private async Task<ScanResponse> AppendRefusedAsync(ReceivedScan received)
     {
         var decision = new ScanDecision(received.Problem, First: null, Displaced: null);
         var row = new TallyRow(received.Certificate, Number: null, received.Scan, decision, Visit: null);
-        var place = await tallyLog.AppendAsync(row);
+        var position = await tallyLog.AppendAsync(row);
         var wrongDirection = DirectionRules.IsRefusal(received.Scan.Type, received.Problem);
-        if (wrongDirection && place is null)
+        if (wrongDirection && position is null)
         {
             // A retry can get a later corrected time, at which the direction differs. The original decision stands.
             var original = await tallyLog.FindAsync(received.Scan.EventId);
             if (original is { Number: not null } && original.Certificate == received.Certificate)
             {
-                var returning = VisitRules.IsReturn(original.Answer, original.Visit);
-                return new ScanAnswer(original.Answer, Place: null, returning);
+                var returning = VisitRules.IsReturn(original.Decision, original.Visit);
+                return new ScanResponse(original.Decision, Place: null, returning);
             }
         }
 
-        return new ScanAnswer(decision, place, WrongDirection: wrongDirection);
+        return new ScanResponse(decision, position, WrongDirection: wrongDirection);
     }
 
     [LoggerMessage(
         Level = LogLevel.Warning,
         Message = "Certificate {Certificate} did not decide event {EventId}. The reader will retry the scan."
     )]
-    private partial void LogUnconfirmed(Exception error, Masked certificate, Guid eventId);
+    private partial void LogUnconfirmed(Exception exception, MaskedUuid certificate, Guid eventId);
 }
 
 /// <summary>An uploaded scan after time correction and the direction check.</summary>
@@ -136,7 +136,7 @@ internal sealed record ReceivedScan(Guid Certificate, Scan Scan, ScanOutcome Pro
     /// <summary>The key within a batch. It includes the certificate because a faulty page may reuse an ID.</summary>
     public (Guid Event, Guid Certificate) Key => (Scan.EventId, Certificate);
 
-    public static ReceivedScan Of(
+    public static ReceivedScan Create(
         ReaderInfo reader,
         ScanReport report,
         DateTimeOffset now,
@@ -172,50 +172,50 @@ internal sealed record ReceivedScan(Guid Certificate, Scan Scan, ScanOutcome Pro
 /// backlog would be dated after the arrival of the first. The bound advances only if every scan was stored, because
 /// unconfirmed scans are uploaded again and must keep their times.
 /// </remarks>
-internal sealed class SyncFloor(TimeSpan maxSpan)
+internal sealed class LastSyncTracker(TimeSpan maxSpan)
 {
-    private DateTimeOffset? _firstPart;
-    private bool _isWhole = true;
+    private DateTimeOffset? _firstBatchAt;
+    private bool _isComplete = true;
 
     /// <summary>Whether <see cref="Last"/> is initialized. If not, the caller must load it from storage.</summary>
-    public bool IsKnown { get; private set; }
+    public bool IsInitialized { get; private set; }
 
     /// <summary>The time of the last complete sync, or null if there has been none.</summary>
     public DateTimeOffset? Last { get; private set; }
 
-    public void Recall(DateTimeOffset? last)
+    public void SetLast(DateTimeOffset? last)
     {
         Last = last;
-        IsKnown = true;
+        IsInitialized = true;
     }
 
     /// <summary>Starts a batch and returns the lower bound for the times of its scans.</summary>
-    public DateTimeOffset? Begin(DateTimeOffset received)
+    public DateTimeOffset? BeginBatch(DateTimeOffset received)
     {
-        if (_firstPart is { } begun && received - begun > maxSpan)
+        if (_firstBatchAt is { } begun && received - begun > maxSpan)
         {
-            End(begun, more: false, isWhole: true);
+            EndBatch(begun, more: false, isComplete: true);
         }
 
-        _firstPart ??= received;
+        _firstBatchAt ??= received;
         return Last;
     }
 
-    public void End(DateTimeOffset received, bool more, bool isWhole)
+    public void EndBatch(DateTimeOffset received, bool more, bool isComplete)
     {
-        _isWhole &= isWhole;
+        _isComplete &= isComplete;
         if (more)
         {
             return;
         }
 
-        if (_isWhole)
+        if (_isComplete)
         {
-            Recall(received);
+            SetLast(received);
         }
 
-        _firstPart = null;
-        _isWhole = true;
+        _firstBatchAt = null;
+        _isComplete = true;
     }
 }
 
@@ -227,7 +227,7 @@ internal sealed class SyncFloor(TimeSpan maxSpan)
 internal static class TimeCorrection
 {
     /// <summary>Returns the silo's clock minus the reader's clock, or zero if the reader sent no time.</summary>
-    public static TimeSpan Offset(DateTimeOffset received, DateTimeOffset? readerNow) =>
+    public static TimeSpan GetOffset(DateTimeOffset received, DateTimeOffset? readerNow) =>
         readerNow is { } now ? received - now : TimeSpan.Zero;
 
     public static DateTimeOffset Correct(
@@ -256,8 +256,8 @@ internal static class Conflicts
     public static ConflictInfo? Describe(TallyRow duplicate, ILookup<Guid?, TallyRow> byRelated)
     {
         var scan = duplicate.Scan;
-        var first = duplicate.Answer.First!;
-        var later = duplicate.Answer.Displaced
+        var first = duplicate.Decision.First!;
+        var later = duplicate.Decision.Displaced
             ?? new FirstScan(scan.EventId, scan.ReaderId, scan.ReaderName, scan.Time);
         var isUndone = byRelated[first.EventId]
             .Concat(byRelated[later.EventId])
@@ -275,10 +275,10 @@ internal static class Conflicts
     /// Returns a notification for each of the two readers if a duplicate was scanned offline or displaced the first
     /// scan. Each notification names that reader's own scan. Other duplicates were already rejected at the door.
     /// </summary>
-    public static IEnumerable<(Guid Reader, ScanConflict Conflict)> Of(TallyRow row, TimeSpan lateAfter)
+    public static IEnumerable<(Guid Reader, ScanConflict Conflict)> GetNotifications(TallyRow row, TimeSpan lateAfter)
     {
         var scan = row.Scan;
-        if (row.Answer is not { Outcome: ScanOutcome.Duplicate, First: { } first })
+        if (row.Decision is not { Outcome: ScanOutcome.Duplicate, First: { } first })
         {
             return [];
         }
@@ -287,7 +287,7 @@ internal static class Conflicts
         var wasOffline = scan.Offline || scan.ReceivedAt - scan.Time > lateAfter;
 
         // The conflicting scan is the displaced one, or otherwise the first scan.
-        var other = row.Answer.Displaced ?? (wasOffline ? first : null);
+        var other = row.Decision.Displaced ?? (wasOffline ? first : null);
         if (other is null || other.ReaderId == scan.ReaderId)
         {
             return [];

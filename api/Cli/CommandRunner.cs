@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Connections;
 namespace Actors.Api.Cli;
 
 /// <summary>Runs the selected command, and reports a startup failure as a one-line message.</summary>
-internal static class Runner
+internal static class CommandRunner
 {
     private static readonly TimeSpan s_stopTimeout = TimeSpan.FromSeconds(5);
 
@@ -25,7 +25,7 @@ internal static class Runner
                 return await BackupCommands.RunAsync(arguments.Parsed, builder.Services, builder.Configuration);
             }
 
-            if (!arguments.Serves())
+            if (!arguments.StartsServer())
             {
                 return await ToolCommands.RunAsync(arguments.Parsed, builder.Build);
             }
@@ -67,7 +67,7 @@ internal static class Runner
     {
         try
         {
-            OwnerFile.MakeFolder(data.FullPath);
+            OwnerFile.CreateFolder(data.FullPath);
             File.Create(
                     Path.Combine(data.FullPath, $".probe-{Environment.ProcessId}"),
                     bufferSize: 1,

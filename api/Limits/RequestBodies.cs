@@ -7,7 +7,7 @@ using System.Text.Json.Serialization.Metadata;
 namespace Actors.Api.Limits;
 
 /// <summary>Buffers and parses request bodies, with a size limit and a timeout.</summary>
-internal static class Bodies
+internal static class RequestBodies
 {
     /// <summary>The maximum size of a sync request. It fits 10,000 events in verbose JSON.</summary>
     public const int MaxSyncBytes = 8 << 20;
@@ -15,8 +15,8 @@ internal static class Bodies
     /// <summary>The maximum size of a request that contains one certificate or reader.</summary>
     public const int MaxEntityBytes = 256 << 10;
 
-    /// <summary>Reads snake_case JSON. Rejects duplicates and accepts <see cref="AlsoNamedAttribute"/> names.</summary>
-    public static readonly JsonSerializerOptions Snake = new()
+    /// <summary>Reads snake_case JSON. Rejects duplicates and accepts <see cref="AlternativeNamesAttribute"/> names.</summary>
+    public static readonly JsonSerializerOptions SnakeCaseOptions = new()
     {
         PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower,
         MaxDepth = 8,
@@ -32,9 +32,9 @@ internal static class Bodies
     > s_optionsByZone = new();
 
     /// <summary>Returns a cached copy of the options that reads times without an offset in this time zone.</summary>
-    public static JsonSerializerOptions In(this JsonSerializerOptions options, TimeZoneInfo zone) =>
+    public static JsonSerializerOptions WithTimeZone(this JsonSerializerOptions options, TimeZoneInfo zone) =>
         s_optionsByZone.GetOrAdd((options, zone), static key =>
-            new(key.Options) { TypeInfoResolver = TimeConverter.In(key.Zone, key.Options.TypeInfoResolver!) }
+            new(key.Options) { TypeInfoResolver = TimeConverter.WithTimeZone(key.Zone, key.Options.TypeInfoResolver!) }
         );
 
     /// <summary>Buffers the body and passes it to <paramref name="use"/>. The bytes are valid only during it.</summary>
@@ -73,8 +73,8 @@ internal static class Bodies
 
     /// <summary>Returns the charset that the request declares. If it declares none, the charset is detected.</summary>
     /// <exception cref="ProblemException">The declared charset is unknown.</exception>
-    public static Charset CharsetOf(HttpContext http) =>
-        Charset.Named(http.Request.GetTypedHeaders().ContentType?.Charset.Value)
+    public static Charset GetCharset(HttpContext http) =>
+        Charset.FromName(http.Request.GetTypedHeaders().ContentType?.Charset.Value)
         ?? throw new ProblemException(
             Problem.UnsupportedType,
             "The charset is unknown. Use a charset such as utf-8, utf-16 or windows-1252."
@@ -88,14 +88,14 @@ internal static class Bodies
             try
             {
                 var reader = new Utf8JsonReader(body);
-                var value = JsonSerializer.Deserialize<T>(ref reader, Snake.In(http.Zone()))
+                var value = JsonSerializer.Deserialize<T>(ref reader, SnakeCaseOptions.WithTimeZone(http.Zone()))
                     ?? throw new ProblemException(Problem.Invalid, "The body must be a JSON object.");
                 if (reader.Read())
                 {
                     throw new JsonException("Unexpected data follows the JSON value.");
                 }
 
-                if (WrongOf(value, http.RequestServices) is { } error)
+                if (GetValidationError(value, http.RequestServices) is { } error)
                 {
                     throw new ProblemException(Problem.Invalid, error);
                 }
@@ -106,7 +106,7 @@ internal static class Bodies
             {
                 throw new ProblemException(
                     Problem.Invalid,
-                    JsonFaults.Of(exception) ?? "The body does not have the expected structure."
+                    JsonErrors.Describe(exception) ?? "The body does not have the expected structure."
                 );
             }
             catch (Exception exception) when (exception is JsonException or InvalidOperationException)
@@ -120,7 +120,7 @@ internal static class Bodies
         });
 
     /// <summary>Validates an object with data annotations. Returns the first error, or null if it is valid.</summary>
-    public static string? WrongOf(object value, IServiceProvider? services = null)
+    public static string? GetValidationError(object value, IServiceProvider? services = null)
     {
         var errors = new List<ValidationResult>();
         var context = new ValidationContext(value, services, items: null);
@@ -144,7 +144,7 @@ internal static class Bodies
         }
 
         using var timeout = new CancellationTokenSource(
-            BodyTimes.Of(http.Request.ContentLength),
+            BodyTimeouts.GetTimeout(http.Request.ContentLength),
             http.RequestServices.GetRequiredService<TimeProvider>()
         );
 
@@ -188,9 +188,11 @@ internal static class Bodies
     {
         foreach (var property in type.Properties.ToList())
         {
-            var named = property.AttributeProvider?.GetCustomAttributes(typeof(AlsoNamedAttribute), inherit: true)
-                ?? [];
-            foreach (var name in named.Cast<AlsoNamedAttribute>().SelectMany(attribute => attribute.Names))
+            var named = property.AttributeProvider?.GetCustomAttributes(
+                typeof(AlternativeNamesAttribute),
+                inherit: true
+            ) ?? [];
+            foreach (var name in named.Cast<AlternativeNamesAttribute>().SelectMany(attribute => attribute.Names))
             {
                 var aliasProperty = type.CreateJsonPropertyInfo(property.PropertyType, name);
                 aliasProperty.Set = property.Set;
@@ -202,7 +204,7 @@ internal static class Bodies
 }
 
 /// <summary>Reads a body line by line. A line that is too long is flagged and its content is discarded.</summary>
-internal static class Lines
+internal static class LineReader
 {
     private const int ChunkBytes = 64 << 10;
 

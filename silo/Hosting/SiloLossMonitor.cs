@@ -10,19 +10,19 @@ namespace Actors.Silo.Hosting;
 /// A client does not know which silo is handling a call. All in-flight calls therefore get a short grace period, after
 /// which they fail and <see cref="CallRetry"/> retries them.
 /// </remarks>
-internal sealed class SiloLosses : IOutgoingGrainCallFilter, IClusterConnectionStatusObserver, IDisposable
+internal sealed class SiloLossMonitor : IOutgoingGrainCallFilter, IClusterConnectionStatusObserver, IDisposable
 {
     /// <summary>How long other silos may keep forwarding calls to the lost silo before they notice the loss.</summary>
-    private static readonly TimeSpan s_spread = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan s_propagationDelay = TimeSpan.FromMilliseconds(50);
 
     /// <summary>How long the surviving silos get to complete the calls that they are handling.</summary>
-    private static readonly TimeSpan s_patience = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan s_settled = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_gracePeriod = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan s_settleDelay = TimeSpan.FromSeconds(1);
 
     private readonly Lock _lock = new();
     private readonly List<Action> _handlers = [];
     private HashSet<Uri> _silos = [];
-    private CancellationTokenSource _underWay = new();
+    private CancellationTokenSource _inFlight = new();
 
     /// <summary>Whether the membership table lists at least one gateway.</summary>
     public bool HasSilos => Volatile.Read(ref _silos).Count > 0;
@@ -41,7 +41,7 @@ internal sealed class SiloLosses : IOutgoingGrainCallFilter, IClusterConnectionS
 
     public async Task Invoke(IOutgoingGrainCallContext context)
     {
-        var lost = Volatile.Read(ref _underWay).Token;
+        var lost = Volatile.Read(ref _inFlight).Token;
         var call = context.Invoke();
         try
         {
@@ -71,7 +71,7 @@ internal sealed class SiloLosses : IOutgoingGrainCallFilter, IClusterConnectionS
     {
         if (currentNumberOfGateways < previousNumberOfGateways)
         {
-            _ = EndCallsAsync();
+            _ = FailInFlightCallsAsync();
         }
     }
 
@@ -79,7 +79,7 @@ internal sealed class SiloLosses : IOutgoingGrainCallFilter, IClusterConnectionS
     public void NotifyClusterConnectionLost() { }
 
     /// <summary>Records the current gateways, and notifies the handlers if the set has changed.</summary>
-    public void Saw(IEnumerable<Uri> silos)
+    public void UpdateGateways(IEnumerable<Uri> silos)
     {
         var now = silos.ToHashSet();
         var before = Interlocked.Exchange(ref _silos, now);
@@ -91,7 +91,7 @@ internal sealed class SiloLosses : IOutgoingGrainCallFilter, IClusterConnectionS
         _ = NotifyAsync(isLoss: !before.IsSubsetOf(now));
     }
 
-    public void Dispose() => _underWay.Dispose();
+    public void Dispose() => _inFlight.Dispose();
 
     /// <summary>
     /// Invokes the handlers twice. The second time covers renewals that failed while grains were still moving, which
@@ -101,7 +101,7 @@ internal sealed class SiloLosses : IOutgoingGrainCallFilter, IClusterConnectionS
     {
         if (isLoss)
         {
-            await EndCallsAsync();
+            await FailInFlightCallsAsync();
         }
 
         Action[] handlers;
@@ -111,22 +111,23 @@ internal sealed class SiloLosses : IOutgoingGrainCallFilter, IClusterConnectionS
         }
 
         Array.ForEach(handlers, handler => handler());
-        await Task.Delay(s_settled, TimeProvider.System);
+        await Task.Delay(s_settleDelay, TimeProvider.System);
         Array.ForEach(handlers, handler => handler());
     }
 
-    private async Task EndCallsAsync()
+    private async Task FailInFlightCallsAsync()
     {
-        var inFlight = Volatile.Read(ref _underWay);
-        await Task.Delay(s_spread, TimeProvider.System);
-        Interlocked.CompareExchange(ref _underWay, new CancellationTokenSource(), inFlight);
-        await Task.Delay(s_patience, TimeProvider.System);
+        var inFlight = Volatile.Read(ref _inFlight);
+        await Task.Delay(s_propagationDelay, TimeProvider.System);
+        Interlocked.CompareExchange(ref _inFlight, new CancellationTokenSource(), inFlight);
+        await Task.Delay(s_gracePeriod, TimeProvider.System);
         await inFlight.CancelAsync();
     }
 }
 
-/// <summary>Decorates the gateway list provider to report every refresh to <see cref="SiloLosses"/>.</summary>
-internal sealed class WatchedGateways(IGatewayListProvider list, SiloLosses losses) : IGatewayListProvider
+/// <summary>Decorates the gateway list provider to report every refresh to <see cref="SiloLossMonitor"/>.</summary>
+internal sealed class MonitoredGatewayListProvider(IGatewayListProvider list, SiloLossMonitor losses)
+    : IGatewayListProvider
 {
     public TimeSpan MaxStaleness => list.MaxStaleness;
 
@@ -138,7 +139,7 @@ internal sealed class WatchedGateways(IGatewayListProvider list, SiloLosses loss
     public async Task<IList<Uri>> GetGateways()
     {
         var gateways = await list.GetGateways();
-        losses.Saw(gateways);
+        losses.UpdateGateways(gateways);
         return gateways;
     }
 }
