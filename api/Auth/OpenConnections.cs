@@ -111,18 +111,3 @@ internal sealed partial class OpenConnections(
     [LoggerMessage(Level = LogLevel.Debug, Message = "Could not revalidate an open connection: {Reason}")]
     private partial void LogNotChecked(string reason);
 }
-
-/// <summary>The credential that a long-lived connection was authenticated with.</summary>
-internal abstract record Credential;
-
-/// <summary>An API token.</summary>
-internal sealed record TokenCredential(string Id) : Credential;
-
-/// <summary>A console session.</summary>
-internal sealed record SessionCredential(string Id) : Credential;
-
-/// <summary>A reader's link.</summary>
-internal sealed record ReaderCredential(Guid Reader) : Credential;
-
-/// <summary>The token of a user who receives notifications.</summary>
-internal sealed record UserCredential(string User, DateTimeOffset Expires) : Credential;

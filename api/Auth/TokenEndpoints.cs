@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace Actors.Api.Auth;
 
 /// <summary>The administrative endpoints for tokens and console sessions.</summary>
@@ -88,18 +86,6 @@ internal static class TokenEndpoints
     }
 }
 
-/// <summary>A request to create a token.</summary>
-/// <param name="Name">A display name: 1 to 100 characters on one line.</param>
-/// <param name="Scopes">The scopes to grant. At least one is required, and admin includes all others.</param>
-/// <param name="ExpiresAt">
-/// The expiry (ISO 8601), which must be in the future. Default: none. A token never outlives the token that creates it.
-/// </param>
-public sealed record NewToken(
-    [property: Required, StringLength(TokenService.MaxNameLength, MinimumLength = 1)] string Name,
-    [property: Required, MinLength(1), MaxLength(32)] IReadOnlyList<string> Scopes,
-    [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? ExpiresAt = null
-);
-
 /// <summary>A newly created token. Its secret cannot be retrieved later.</summary>
 /// <param name="Id">The public id, which is used to revoke the token.</param>
 /// <param name="Token">The secret to send in the Authorization header.</param>
@@ -113,29 +99,3 @@ public sealed record CreatedToken(
     IReadOnlyList<string> Scopes,
     DateTimeOffset? ExpiresAt
 );
-
-/// <summary>A token that has neither expired nor been revoked.</summary>
-/// <param name="Id">The public id, which is used to revoke the token.</param>
-/// <param name="Name">The display name.</param>
-/// <param name="Scopes">The granted scopes.</param>
-/// <param name="CreatedAt">When the token was created.</param>
-/// <param name="UsedAt">
-/// When the token was last used, or null if never. A use on another API process appears within ten seconds.
-/// </param>
-/// <param name="UsedFor">The method and path of the last request, with secret keys masked, or null.</param>
-/// <param name="ExpiresAt">The expiry, or null if the token does not expire.</param>
-/// <param name="CreatedBy">The creator, or null if none was recorded.</param>
-public sealed record TokenInfo(
-    string Id,
-    string Name,
-    IReadOnlyList<string> Scopes,
-    DateTimeOffset CreatedAt,
-    DateTimeOffset? UsedAt,
-    string? UsedFor,
-    DateTimeOffset? ExpiresAt,
-    string? CreatedBy
-);
-
-/// <summary>The active tokens.</summary>
-/// <param name="Tokens">The tokens, oldest first.</param>
-public sealed record TokenList(IReadOnlyList<TokenInfo> Tokens);

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Text.Json.Nodes;
 using Actors.Api.Cli;
 
 namespace Actors.Api.Demo;
@@ -126,83 +125,4 @@ internal static class DemoCommand
     }
 
     private sealed record DemoCertificate(string Name, string State, string? Start = null, string? End = null);
-}
-
-/// <summary>The HTTP client with which the demo command calls the API.</summary>
-internal sealed class DemoApiClient(HttpClient client, CancellationToken cancellationToken)
-{
-    /// <summary>Sends a request and returns the JSON response.</summary>
-    /// <param name="expectedError">An expected error status, for which the method returns null. Other errors throw.</param>
-    public async Task<JsonNode?> SendAsync(
-        HttpMethod method,
-        string path,
-        object? body = null,
-        string? token = null,
-        HttpStatusCode? expectedError = null
-    )
-    {
-        using var content = body as HttpContent ?? (body is null ? null : JsonContent.Create(body));
-        using var request = new HttpRequestMessage(method, new Uri(path, UriKind.Relative)) { Content = content };
-        if (token is not null)
-        {
-            request.Headers.Authorization = new("Bearer", token);
-        }
-
-        using var response = await client.SendAsync(request, cancellationToken);
-        if (response.StatusCode == expectedError)
-        {
-            return null;
-        }
-
-        var isJson =
-            response.Content.Headers.ContentType?.MediaType?.EndsWith("json", StringComparison.Ordinal) is true;
-        var json = isJson ? await response.Content.ReadFromJsonAsync<JsonNode>(cancellationToken) : null;
-        var members = json as JsonObject;
-        if (response.IsSuccessStatusCode && members?["err_class"] is null)
-        {
-            return json ?? new JsonObject();
-        }
-
-        var problem = members?["err_desc"] ?? members?["detail"] ?? members?["title"];
-        throw new InvalidOperationException($"{method} {path} returned {(int)response.StatusCode}: {problem}");
-    }
-}
-
-/// <summary>
-/// The demo's IDs and tokens. They are random because they are credentials, and saved so that every run prints the
-/// same links.
-/// </summary>
-internal sealed record DemoLinks(
-    IReadOnlyList<Guid> Readers,
-    IReadOnlyList<Guid> Certificates,
-    string? Terminal = null,
-    string? Device = null
-)
-{
-    private const string FileName = "demo.json";
-
-    public static DemoLinks LoadOrCreate(DataOptions data, int readers, int certificates)
-    {
-        if (Exist(data))
-        {
-            var saved = JsonSerializer.Deserialize<DemoLinks>(File.ReadAllBytes(Path.Combine(data.FullPath, FileName)));
-            if (saved is not null && saved.Readers.Count == readers && saved.Certificates.Count == certificates)
-            {
-                return saved;
-            }
-        }
-
-        var links = new DemoLinks(CreateGuids(readers), CreateGuids(certificates));
-        links.Save(data);
-        return links;
-    }
-
-    /// <summary>Returns whether the demo command has been run on this data directory.</summary>
-    public static bool Exist(DataOptions data) => File.Exists(Path.Combine(data.FullPath, FileName));
-
-    /// <summary>Saves the links to a file that only the current OS user can read.</summary>
-    public void Save(DataOptions data) =>
-        OwnerFile.Write(Path.Combine(data.FullPath, FileName), JsonSerializer.SerializeToUtf8Bytes(this));
-
-    private static Guid[] CreateGuids(int count) => [.. Enumerable.Range(0, count).Select(_ => Guid.NewGuid())];
 }

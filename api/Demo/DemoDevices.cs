@@ -89,21 +89,3 @@ internal sealed class DemoDevices(TimeProvider time)
 
     private sealed record DemoNotice(string Tag, string Summary, string Body, string? Url, DateTimeOffset At);
 }
-
-/// <summary>Delivers pushes to simulated devices and delegates all other pushes to the real sender.</summary>
-internal sealed class DemoPushSender(PushSender sender, DemoDevices devices, DemoSwitch demo) : IPushSender
-{
-    /// <summary>The host of simulated push endpoints. The <c>.invalid</c> domain is reserved (RFC 2606).</summary>
-    public const string Host = "device.demo.invalid";
-
-    public Task<PushResponse> SendAsync(PushMessage message, CancellationToken cancellationToken)
-    {
-        if (message.Endpoint.Host != Host || !demo.HasDevices)
-        {
-            return sender.SendAsync(message, cancellationToken);
-        }
-
-        devices.Receive(message.Endpoint.AbsolutePath.Trim('/'), message.Payload);
-        return Task.FromResult(new PushResponse(PushAnswerKind.Accepted, StatusCodes.Status201Created));
-    }
-}

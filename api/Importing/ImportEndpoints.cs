@@ -144,36 +144,6 @@ internal static class ImportEndpoints
     }
 }
 
-/// <summary>The options of an import. The sheet, header row and columns are detected if they are omitted.</summary>
-public sealed class ImportQuery
-{
-    /// <summary>Whether to report the outcome without storing anything.</summary>
-    public bool? Preview { get; set; }
-
-    /// <summary>The name of the worksheet to import.</summary>
-    public string? Sheet { get; set; }
-
-    /// <summary>The number of the header row, from 1 to 30, or 0 if the file has none.</summary>
-    public int? HeaderLine { get; set; }
-
-    /// <summary>Maps fields to columns, numbered from 1, as in <c>name:2,email:0</c>. 0 ignores the field.</summary>
-    public string? Columns { get; set; }
-
-    /// <summary>For attendee imports, the additional columns to store as metadata, such as <c>5,6</c>.</summary>
-    public string? Keep { get; set; }
-
-    /// <summary>The date order: <c>dayFirst</c> or <c>monthFirst</c>. If omitted, the year must come first.</summary>
-    [RegularExpression("dayFirst|monthFirst")]
-    public string? Dates { get; set; }
-
-    /// <summary>Whether to revoke the QR codes of tickets that are cancelled in the file.</summary>
-    public bool? Revoke { get; set; }
-
-    /// <summary>The response format: <c>json</c> (default), or <c>xlsx</c> for a file of the rejected rows.</summary>
-    [RegularExpression("json|xlsx")]
-    public string? Format { get; set; }
-}
-
 /// <summary>The result of an import or of its preview.</summary>
 /// <param name="Sheet">The name of the imported worksheet, or CSV for a CSV file.</param>
 /// <param name="HeaderLine">The number of the header row, or 0 if the file has none.</param>

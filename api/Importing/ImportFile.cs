@@ -5,17 +5,6 @@ using ExcelDataReader;
 
 namespace Actors.Api.Importing;
 
-/// <summary>A non-empty row of an imported file.</summary>
-/// <param name="Line">The row number that a spreadsheet shows, starting at 1.</param>
-public sealed record SheetRow(int Line, ImmutableArray<string> Cells)
-{
-    /// <summary>The cell in a column, numbered from 1, or an empty string if the row has no such cell.</summary>
-    public string this[int column] => column >= 1 && column <= Cells.Length ? Cells[column - 1] : "";
-}
-
-/// <summary>A sheet of a workbook, or a whole CSV file.</summary>
-public sealed record Sheet(string Name, IReadOnlyList<SheetRow> Rows);
-
 /// <summary>Reads a CSV or XLSX file into rows of single-line strings. The content determines the format.</summary>
 internal sealed partial class ImportFile(CancellationToken cancellationToken)
 {

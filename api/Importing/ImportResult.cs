@@ -2,48 +2,6 @@ using SpreadCheetah.Worksheets;
 
 namespace Actors.Api.Importing;
 
-/// <summary>The outcome of importing a row.</summary>
-public enum ImportOutcome
-{
-    New,
-    Updated,
-    Unchanged,
-
-    /// <summary>A member was added, or replaced the member with the same number.</summary>
-    Accepted,
-
-    /// <summary>The ticket is cancelled in the file and has no valid QR code to revoke.</summary>
-    Cancelled,
-
-    /// <summary>The ticket is cancelled in the file, and the import revokes its QR code.</summary>
-    Revoked,
-    Refused,
-}
-
-/// <summary>An error or warning for a row, with advice on how to fix it.</summary>
-/// <param name="Code">The machine-readable error code.</param>
-public sealed record ImportProblem(string Code, string English, string French, string? Russian = null);
-
-/// <summary>A row of the file and its import outcome.</summary>
-/// <param name="Details">The row's other parsed values, formatted for display.</param>
-public sealed record ImportRow(
-    SheetRow Source,
-    string Name,
-    string Details,
-    ImportOutcome Outcome,
-    ImportProblem? Problem = null
-)
-{
-    /// <summary>A warning for a row that is imported but should be reviewed, or null.</summary>
-    public ImportProblem? Warning { get; init; }
-
-    internal static string Join(params string?[] values) =>
-        string.Join(" · ", values.Where(value => !string.IsNullOrEmpty(value)));
-
-    internal ImportRow Refuse(ImportProblem? problem) =>
-        problem is null ? this : this with { Outcome = ImportOutcome.Refused, Problem = problem };
-}
-
 /// <summary>The result of an import or of its preview.</summary>
 public sealed record ImportResult(ImportTable Table, IReadOnlyList<ImportRow> Rows)
 {

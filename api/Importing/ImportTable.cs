@@ -2,26 +2,6 @@ using System.Text.RegularExpressions;
 
 namespace Actors.Api.Importing;
 
-/// <summary>A field that an import reads from a column.</summary>
-/// <param name="Name">The field's name in the API.</param>
-/// <param name="Headers">The comma-separated column headers that identify the field, in order of preference.</param>
-public sealed record ImportField(
-    string Name,
-    string English,
-    string French,
-    string Headers,
-    bool IsDate = false,
-    string? Russian = null
-);
-
-/// <summary>The order of day and month in dates that do not begin with the year.</summary>
-public enum DateOrder
-{
-    Unknown,
-    DayFirst,
-    MonthFirst,
-}
-
 /// <summary>The data rows of a sheet and the settings for importing them. Columns are numbered from 1.</summary>
 /// <param name="HeaderLine">The number of the header row, or 0 if there is none.</param>
 /// <param name="Columns">The column of each field, or 0 if the field is not mapped.</param>

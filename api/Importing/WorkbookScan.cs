@@ -1,5 +1,4 @@
 using System.IO.Compression;
-using System.Runtime.InteropServices;
 using System.Xml;
 
 namespace Actors.Api.Importing;
@@ -202,7 +201,3 @@ internal sealed class WorkbookScan
         return column;
     }
 }
-
-/// <summary>The last row and the last column of a sheet that have a value, counted from 1.</summary>
-[StructLayout(LayoutKind.Auto)]
-internal readonly record struct SheetExtent(long LastRow, int LastColumn);

@@ -37,6 +37,3 @@ internal sealed class RecordLimitStream(Stream source, int maxRecordBytes) : Rea
         }
     }
 }
-
-/// <summary>Thrown by <see cref="RecordLimitStream"/>.</summary>
-internal sealed class RecordTooLongException(int maxBytes) : Exception($"The row is longer than {maxBytes} bytes.");

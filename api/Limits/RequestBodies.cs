@@ -1,7 +1,6 @@
 using System.Buffers;
 using System.Collections.Concurrent;
 using System.IO.Pipelines;
-using System.Runtime.CompilerServices;
 using System.Text.Json.Serialization.Metadata;
 
 namespace Actors.Api.Limits;
@@ -202,68 +201,3 @@ internal static class RequestBodies
         }
     }
 }
-
-/// <summary>Reads a body line by line. A line that is too long is flagged and its content is discarded.</summary>
-internal static class LineReader
-{
-    private const int ChunkBytes = 64 << 10;
-
-    /// <summary>Streams the lines that are not blank.</summary>
-    /// <param name="hold">Called with the size of the line buffer before it grows.</param>
-    /// <returns>The lines. The bytes of each are valid only until the next line is requested.</returns>
-    public static async IAsyncEnumerable<BodyLine> ReadAsync(
-        Stream body,
-        int maxBytes,
-        Action<long>? hold,
-        [EnumeratorCancellation] CancellationToken cancellationToken
-    )
-    {
-        var line = 1;
-        var isTooLong = false;
-        var text = new ArrayBufferWriter<byte>();
-        var longest = 0;
-        var chunk = new byte[ChunkBytes];
-        while (await body.ReadAsync(chunk, cancellationToken) is > 0 and var count)
-        {
-            for (var rest = chunk.AsMemory(0, count); !rest.IsEmpty; )
-            {
-                var end = rest.Span.IndexOf((byte)'\n');
-                var part = end < 0 ? rest : rest[..end];
-                isTooLong |= text.WrittenCount + part.Length > maxBytes;
-                if (!isTooLong)
-                {
-                    longest = Math.Max(longest, text.WrittenCount + part.Length);
-                    hold?.Invoke(longest);
-                    text.Write(part.Span);
-                }
-
-                if (end < 0)
-                {
-                    break;
-                }
-
-                if (isTooLong || !IsBlank(text.WrittenSpan))
-                {
-                    yield return new BodyLine(line, isTooLong ? default : text.WrittenMemory, isTooLong);
-                }
-
-                text.ResetWrittenCount();
-                line++;
-                isTooLong = false;
-                rest = rest[(end + 1)..];
-            }
-        }
-
-        if (isTooLong || !IsBlank(text.WrittenSpan))
-        {
-            yield return new BodyLine(line, isTooLong ? default : text.WrittenMemory, isTooLong);
-        }
-    }
-
-    private static bool IsBlank(ReadOnlySpan<byte> text) => !text.ContainsAnyExcept(" \t\r"u8);
-}
-
-/// <summary>One line of a request body.</summary>
-/// <param name="Number">The line number, starting at 1.</param>
-/// <param name="Text">The bytes of the line; empty if it is too long.</param>
-internal readonly record struct BodyLine(int Number, ReadOnlyMemory<byte> Text, bool IsTooLong);

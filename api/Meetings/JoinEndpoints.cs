@@ -1,5 +1,3 @@
-using System.Buffers.Text;
-
 namespace Actors.Api.Meetings;
 
 /// <summary>The join links, and the callback that BigBlueButton calls when a conference ends.</summary>
@@ -181,39 +179,4 @@ internal static class JoinEndpoints
         && await grains.GetMeetingGrain(id).HandleEndedCallbackAsync(token)
             ? Envelope.Success(data: null)
             : MeetingProblems.UnknownMeeting.ToResult();
-}
-
-/// <summary>Identifies a browser by a short-lived cookie, so that it can retry a single-use link.</summary>
-internal static class Visitor
-{
-    private const string Cookie = "actors-visitor";
-
-    /// <summary>Only this host can set a <c>__Host-</c> cookie, and only over HTTPS (RFC 6265bis, 4.1.3.2).</summary>
-    private const string SecureCookie = "__Host-" + Cookie;
-
-    /// <summary>Returns a hash of the cookie and the request path. Sets the cookie if it is missing.</summary>
-    public static string GetHash(HttpContext http)
-    {
-        var name = http.Request.IsHttps ? SecureCookie : Cookie;
-        var value = http.Request.Cookies[name];
-        if (value is not { Length: > 0 and <= 64 })
-        {
-            value = Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(16));
-            http.Response.Cookies.Append(
-                name,
-                value,
-                new CookieOptions
-                {
-                    HttpOnly = true,
-                    Secure = http.Request.IsHttps,
-                    SameSite = SameSiteMode.Lax,
-                    MaxAge = TimeSpan.FromMinutes(10),
-                    Path = "/",
-                }
-            );
-        }
-
-        var hash = SHA256.HashData(Encoding.UTF8.GetBytes($"{value} {http.Request.Path}"));
-        return Convert.ToHexStringLower(hash.AsSpan(0, 8));
-    }
 }

@@ -86,12 +86,3 @@ internal sealed partial class MeetingService
             };
         });
 }
-
-/// <summary>A meeting's current attendees and the delivery status of its invitations.</summary>
-/// <param name="ServerAnswers">Whether BigBlueButton is reachable. If not, the attendees may be out of date.</param>
-internal sealed record MeetingAttendance(
-    string Server,
-    bool ServerAnswers,
-    IReadOnlyList<MeetingAttendee> Attendees,
-    IReadOnlyList<InvitationMail> Invitations
-);

@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.Notifications;
@@ -87,22 +86,3 @@ internal static class GroupEndpoints
         return new MembersBody(page.Users, page.Count);
     }
 }
-
-/// <summary>The users to add to or remove from a group.</summary>
-/// <param name="Users">At most 100,000 user ids.</param>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
-public sealed record GroupMembers([property: MaxLength(100_000)] IReadOnlyList<string> Users) : IValidatableObject
-{
-    internal ImmutableArray<string> Members => [.. Users.Distinct(StringComparer.Ordinal)];
-
-    public IEnumerable<ValidationResult> Validate(ValidationContext validationContext) =>
-        Users.All(Ids.IsUser) ? [] : [new ValidationResult("Ids must have 1 to 128 characters.", [nameof(Users)])];
-}
-
-/// <summary>The members of a group.</summary>
-/// <param name="Users">A page of user ids, only when listing. Pass the last one as <c>after</c> to continue.</param>
-/// <param name="Count">The total number of members.</param>
-internal sealed record MembersBody(
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<string>? Users,
-    int Count
-);

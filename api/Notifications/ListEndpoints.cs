@@ -152,59 +152,6 @@ internal static class ListEndpoints
     }
 }
 
-/// <summary>A notification in a user's list.</summary>
-/// <param name="Origin">The portal service that sent the notification.</param>
-/// <param name="Url">The URL that a click opens, or null.</param>
-/// <param name="Icon">The URL of an icon, or null.</param>
-/// <param name="Image">The URL of a large image, or null.</param>
-/// <param name="Locale">The language of the texts, or null.</param>
-/// <param name="Actions">The buttons: <c>ack</c>, <c>forget</c>, or a custom action that opens its URL.</param>
-/// <param name="Urgency"><c>very-low</c>, <c>low</c>, <c>normal</c> or <c>high</c>.</param>
-/// <param name="ValidFrom">The time that the notification was scheduled for, or null.</param>
-/// <param name="ValidTo">When the notification expires, or null.</param>
-/// <param name="Acked">Whether the user has acknowledged or dismissed the notification.</param>
-/// <param name="Forgotten">Whether the user has dismissed the notification.</param>
-internal sealed record NotificationBody(
-    string Id,
-    string Origin,
-    string Summary,
-    string Body,
-    string? Url,
-    string? Icon,
-    string? Image,
-    string? Locale,
-    IReadOnlyList<NotificationAction> Actions,
-    string Urgency,
-    DateTimeOffset Created,
-    DateTimeOffset? ValidFrom,
-    DateTimeOffset? ValidTo,
-    bool Acked,
-    bool Forgotten
-)
-{
-    public static NotificationBody Create(NotificationInfo notification)
-    {
-        var content = notification.Content;
-        return new(
-            notification.Id,
-            content.Origin,
-            content.Summary,
-            content.Body,
-            content.Url,
-            content.Icon,
-            content.Image,
-            content.Locale,
-            content.Actions,
-            content.Urgency.ToText(),
-            notification.Created,
-            content.ValidFrom,
-            content.ValidTo,
-            notification.Mark is not NotificationMark.None,
-            notification.Mark is NotificationMark.Forgotten
-        );
-    }
-}
-
 /// <summary>A page of a user's notifications, newest first.</summary>
 /// <param name="Unread">The user's total number of unread notifications, capped at 1,000.</param>
 /// <param name="Cursor">The cursor for the next page, or null on the last page.</param>
@@ -212,33 +159,3 @@ internal sealed record NotificationList(IReadOnlyList<NotificationBody> Items, i
 
 /// <summary>The deliveries of a notification to the user's devices.</summary>
 internal sealed record DeliveryList(IReadOnlyList<DeliveryBody> Items);
-
-/// <summary>The delivery of a notification to one device.</summary>
-/// <param name="Device">The device id.</param>
-/// <param name="State">
-/// <c>pending</c>, <c>retrying</c>, <c>sent</c>, <c>failed</c>, <c>expired</c> or <c>gone</c>.
-/// </param>
-/// <param name="Attempts">The number of delivery attempts.</param>
-/// <param name="LastStatus">The last attempt's HTTP status: 0 without a response, null before any attempt.</param>
-/// <param name="Shown">When the device confirmed that it displayed the notification, or null.</param>
-internal sealed record DeliveryBody(
-    string Device,
-    string State,
-    int Attempts,
-    int? LastStatus,
-    DateTimeOffset? LastAttempt,
-    DateTimeOffset? Shown
-)
-{
-    public static DeliveryBody Create(DeliveryInfo delivery) =>
-        new(
-            delivery.Device,
-            FormatState(delivery.State),
-            delivery.Attempts,
-            delivery.LastStatus,
-            delivery.LastAttempt,
-            delivery.Shown
-        );
-
-    public static string FormatState(DeliveryState state) => state.ToString().ToLowerInvariant();
-}

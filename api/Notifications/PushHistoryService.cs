@@ -86,15 +86,3 @@ internal sealed class PushHistoryService(IGrainFactory grains, PushHistory histo
         return history;
     }
 }
-
-/// <summary>The devices, preferences and groups that determine which notifications reach a user.</summary>
-/// <param name="ExpiredDevices">The number of former devices whose subscriptions the push service ended.</param>
-/// <param name="Scheduled">Messages that are not due yet.</param>
-internal sealed record UserReport(
-    string Id,
-    IReadOnlyList<DeviceBody> Devices,
-    int ExpiredDevices,
-    PreferencesBody Preferences,
-    IReadOnlyList<GroupMembership> Groups,
-    IReadOnlyList<ListedMessage> Scheduled
-);

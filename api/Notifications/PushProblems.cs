@@ -1,6 +1,3 @@
-using System.Buffers;
-using Microsoft.AspNetCore.Http.Features;
-
 namespace Actors.Api.Notifications;
 
 /// <summary>The problem responses of the notification endpoints.</summary>
@@ -40,57 +37,4 @@ internal static class PushProblems
             NotificationStatus.TooOften => TooOften.ToResult(),
             _ => unknown.ToResult(),
         };
-}
-
-/// <summary>Validates the message, notification, user and group ids that callers supply.</summary>
-internal static class Ids
-{
-    private static readonly SearchValues<char> s_characters = SearchValues.Create(
-        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
-    );
-
-    public static bool IsMessage(ReadOnlySpan<char> id) =>
-        id.Length is > 0 and <= 64 && !id.ContainsAnyExcept(s_characters);
-
-    /// <summary>Returns whether the text is a message id, optionally followed by a dot and a 16-digit hash.</summary>
-    public static bool IsNotification(string id)
-    {
-        var end = id.IndexOf('.', StringComparison.Ordinal);
-        return end < 0
-            ? IsMessage(id)
-            : IsMessage(id.AsSpan(0, end)) && id.Length - end - 1 == 16 && IsMessage(id.AsSpan(end + 1));
-    }
-
-    /// <summary>Returns the user or group id in the route, or null if it is invalid.</summary>
-    /// <remarks>
-    /// Kestrel does not decode %2F, so an id with a slash looks the same as an id with those three characters. In that
-    /// case the id is decoded from the raw request target. A target in absolute form (RFC 9112, section 3.2.2) needs no
-    /// such handling, because Kestrel decodes it completely.
-    /// </remarks>
-    public static string? FromRoute(HttpContext http)
-    {
-        var id = (string)http.Request.RouteValues["id"]!;
-        var target = http.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget;
-        if (id.Contains("%2F", StringComparison.OrdinalIgnoreCase) && target.StartsWith('/'))
-        {
-            var segmentIndex = Array.IndexOf(http.Request.Path.Value!.Split('/'), id);
-            var rawSegments = target.Split('?')[0].Split('/');
-            id = Uri.UnescapeDataString(rawSegments[segmentIndex]);
-        }
-
-        return IsUser(id) ? id : null;
-    }
-
-    /// <summary>Returns the id if it is a valid user or group id.</summary>
-    /// <exception cref="ProblemException">The id is invalid.</exception>
-    public static string EnsureValid(string? id) =>
-        IsUser(id)
-            ? id!
-            : throw new ProblemException(Problem.Invalid, "An id has 1 to 128 characters in one line.")
-            {
-                French = "Un identifiant compte 1 à 128 caractères, sur une ligne.",
-            };
-
-    /// <summary>Returns whether the text is a valid user or group id.</summary>
-    public static bool IsUser(string? id) => id is { Length: > 0 and <= 128 } && !id.Any(char.IsControl);
 }

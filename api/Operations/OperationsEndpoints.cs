@@ -91,9 +91,3 @@ internal static class OperationsEndpoints
         return Results.NoContent();
     }
 }
-
-/// <summary>A request to send a test email to an address.</summary>
-internal sealed record MailTest(string? To);
-
-/// <summary>A request to send a test notification to a user's devices.</summary>
-internal sealed record PushTest(string? User);

@@ -125,39 +125,3 @@ internal sealed partial class StatusService(
     [LoggerMessage(Level = LogLevel.Warning, Message = "A part of the status could not be read: {Reason}")]
     private partial void LogQueryFailed(string reason);
 }
-
-/// <summary>The health of the system.</summary>
-/// <param name="Processes">The known processes, starting with the one that handled the request.</param>
-/// <param name="GrainsAnswer">Whether a test call to a grain succeeded.</param>
-/// <param name="WriteProblem">Why the database is not writable, or null if it is.</param>
-/// <param name="Stored">The figures from the database, or null if it cannot be read.</param>
-internal sealed record StatusReport(
-    DateTimeOffset At,
-    IReadOnlyList<ProcessInfo> Processes,
-    bool GrainsAnswer,
-    string? WriteProblem,
-    StoredStatus? Stored
-)
-{
-    /// <summary>
-    /// The detected problems, most severe first, or an empty list if the system is healthy. The subject of each is
-    /// <c>processes</c>, <c>storage</c>, <c>queues</c> or <c>backup</c>.
-    /// </summary>
-    public IReadOnlyList<Finding> Findings =>
-        [.. StatusRules.Evaluate(this).OrderByDescending(finding => finding.Level)];
-}
-
-/// <summary>The part of the status that is read from the database.</summary>
-/// <param name="FailedSchedules">The names of the schedules whose last run failed.</param>
-internal sealed record StoredStatus(
-    long DatabaseBytes,
-    QueueInfo Mail,
-    QueueInfo Push,
-    QueueInfo Webhooks,
-    IReadOnlyList<string> FailedSchedules,
-    BackupInfo? LastBackup
-)
-{
-    /// <summary>Ticket emails that were requested but have not entered the mail queue yet.</summary>
-    public QueueInfo TicketMails { get; init; } = new(Waiting: 0, Retrying: 0, Overdue: 0, Failed: null);
-}

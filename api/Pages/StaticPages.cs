@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.StaticFiles;
-using Microsoft.Net.Http.Headers;
 
 namespace Actors.Api.Pages;
 
@@ -62,20 +61,4 @@ internal static partial class StaticPages
 
     [GeneratedRegex(@"^/assets/.+-[A-Za-z0-9_-]{8}\.[a-z0-9]+$", RegexOptions.NonBacktracking)]
     private static partial Regex HashedAssetRegex();
-}
-
-/// <summary>Negotiates the language of a page.</summary>
-internal static class Languages
-{
-    /// <summary>Returns the best supported language of an Accept-Language header. The fallback is French.</summary>
-    public static string Choose(string? acceptLanguage, bool withRussian = false)
-    {
-        var accepted = StringWithQualityHeaderValue.TryParseList([acceptLanguage ?? ""], out var parsed) ? parsed : [];
-        return accepted
-            .Where(language => language.Quality is not 0)
-            .OrderByDescending(language => language.Quality ?? 1)
-            .Select(language => language.Value.ToString().Split('-')[0].ToLowerInvariant())
-            .FirstOrDefault(language => language is "fr" or "en" || (withRussian && language is "ru"))
-            ?? "fr";
-    }
 }

@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace Actors.Api.Permits;
 
 /// <summary>The endpoints that list, search and update alerts.</summary>
@@ -124,64 +122,3 @@ internal static class AlertEndpoints
 /// <summary>A page of alerts, oldest first.</summary>
 /// <param name="Cursor">The value to pass as <c>after</c> for the next page, or null on the last page.</param>
 internal sealed record AlertPage(IReadOnlyList<AlertBody> Items, string? Cursor);
-
-/// <summary>An alert.</summary>
-/// <param name="Dossier">The dossier's key.</param>
-/// <param name="Code">The numeric code of the rule that raised the alert.</param>
-/// <param name="Message">The description of the alert, in French.</param>
-/// <param name="Url">The dossier's URL on demarches-simplifiees.fr.</param>
-/// <param name="OpenedAt">When the cause was detected.</param>
-/// <param name="ClosedAt">When the cause was resolved, or null while the alert is open.</param>
-/// <param name="ClosedBecause">Why the alert was closed, in French, or null while it is open.</param>
-/// <param name="HandledAt">When a staff member marked the alert as handled, or null.</param>
-/// <param name="SnoozedUntil">When the snooze ends, or null if none was set.</param>
-/// <param name="Mail">The status of the email to the applicant.</param>
-/// <param name="Instructors">The email addresses of all past and current instructors of the dossier.</param>
-internal sealed record AlertBody(
-    string Dossier,
-    int Code,
-    string Message,
-    DossierGroup Group,
-    string Url,
-    DossierState State,
-    DateTimeOffset OpenedAt,
-    DateTimeOffset? ClosedAt,
-    string? ClosedBecause,
-    DateTimeOffset? HandledAt,
-    string? HandledBy,
-    string? Comment,
-    DateTimeOffset? SnoozedUntil,
-    AlertMail Mail,
-    DateTimeOffset? MailAt,
-    IReadOnlyList<string> Instructors
-)
-{
-    public static AlertBody From(PermitAlert alert) =>
-        new(
-            alert.Key,
-            (int)alert.Code,
-            AlertTexts.French(alert.Code),
-            alert.Group,
-            DossierLinks.GetUrl(alert.Key),
-            alert.State,
-            alert.OpenedAt,
-            alert.ClosedAt,
-            alert.ClosedBecause,
-            alert.HandledAt,
-            alert.HandledBy,
-            alert.Comment,
-            alert.SnoozedUntil,
-            alert.Mail,
-            alert.MailAt,
-            alert.Instructors.Split(", ", StringSplitOptions.RemoveEmptyEntries)
-        );
-}
-
-/// <summary>A partial update of an alert. Omitted properties are left unchanged.</summary>
-/// <param name="Comment">A comment of at most 2,000 characters. An empty string removes the comment.</param>
-/// <param name="SnoozedUntil">When the snooze ends. A time in the past cancels the snooze.</param>
-internal sealed record ChangeAlertBody(
-    bool? Handled = null,
-    string? Comment = null,
-    [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? SnoozedUntil = null
-);

@@ -339,29 +339,3 @@ internal sealed record IssuePermitBody(string Campaign);
 /// <param name="Uuid">The certificate's UUID.</param>
 /// <param name="QrcodeUrl">The URL of the QR code image.</param>
 internal sealed record IssuedPermitBody(Guid Uuid, string QrcodeUrl);
-
-/// <summary>The result of an import.</summary>
-/// <param name="Saved">The number of dossiers that were created or updated.</param>
-/// <param name="Unchanged">The number of dossiers that were identical to the stored version.</param>
-/// <param name="Outdated">The number of dossiers that were ignored because a newer version is stored.</param>
-/// <param name="RefusedCount">The number of rejected lines.</param>
-/// <param name="Refused">The first 1,000 rejected lines.</param>
-/// <param name="Repeated">
-/// Up to 1,000 lines that repeat an earlier key, among the first million dossiers. The later line wins unless it is
-/// outdated.
-/// </param>
-internal sealed record ImportReport(
-    long Saved,
-    long Unchanged,
-    long Outdated,
-    long RefusedCount,
-    IReadOnlyList<RefusedDossier> Refused,
-    IReadOnlyList<RepeatedDossier> Repeated
-);
-
-/// <summary>An import line that has the same key as the line <paramref name="FirstLine"/>.</summary>
-internal sealed record RepeatedDossier(int Line, string Key, int FirstLine);
-
-/// <summary>An import line that was rejected.</summary>
-/// <param name="Line">The one-based line number.</param>
-internal sealed record RefusedDossier(int Line, string Reason);

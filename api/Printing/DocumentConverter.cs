@@ -298,15 +298,3 @@ internal sealed partial class DocumentConverter(
     [LoggerMessage(Message = "The converter for photos and office documents is not responding.")]
     private partial void LogConverterUnavailable(LogLevel level, Exception exception);
 }
-
-/// <summary>The document formats that this installation can print.</summary>
-/// <param name="Formats">The formats that the upload page accepts, such as pdf, jpeg and docx.</param>
-/// <param name="Raster">Whether personal printers accept PWG raster.</param>
-/// <param name="Gray">Whether personal printers can convert documents to grayscale.</param>
-/// <param name="Missing">The programs to install to support more formats.</param>
-public sealed record PrintableFormats(
-    ImmutableArray<string> Formats,
-    bool Raster,
-    bool Gray,
-    ImmutableArray<string> Missing
-);

@@ -1,13 +1,5 @@
 namespace Actors.Api.Printing;
 
-/// <summary>The result of a <see cref="FileIntake"/> step: either the file or the reason for rejecting it.</summary>
-internal sealed record IntakeResult(PrintFileInfo? File, PrintResult? Rejection = null)
-{
-    public static IntakeResult Rejected(PrintResult rejection) => new(File: null, rejection);
-
-    public static IntakeResult Rejected(Problem problem) => Rejected(new PrintResult(problem));
-}
-
 /// <summary>Converts, validates and stores a document under a PIN. Used for uploads, IPP jobs and email.</summary>
 internal sealed class FileIntake(
     IGrainFactory grains,
@@ -248,56 +240,4 @@ internal sealed class FileIntake(
         await store.DeleteAsync(name, CancellationToken.None);
         return IntakeResult.Rejected(PrintProblems.Create(outcome.Status, file.Pin, options.Value));
     }
-}
-
-/// <summary>
-/// Limits the number of stored files per member and per network address. <see cref="SpoolFile"/> limits the bytes.
-/// A PIN without content counts only briefly, so that failed uploads or an impersonator cannot lock a member out.
-/// </summary>
-internal sealed class UploadQuota(StorageUsageStore kept, IOptions<PrintingOptions> options, TimeProvider time)
-{
-    private static readonly TimeSpan s_reservationLifetime = TimeSpan.FromMinutes(15);
-
-    /// <summary>Returns the network address to charge, or null for a client that uploads on behalf of users.</summary>
-    public static string? GetAddress(HttpContext http) =>
-        Caller.HasScope(http.User, Scopes.PrintFileSend)
-            ? null
-            : GuessLimiter.GetNetworkKey(http.Connection.RemoteIpAddress);
-
-    /// <summary>Counts a new file against the quotas. Returns false if a quota would be exceeded.</summary>
-    public async Task<bool> TryReserveAsync(string? address, Guid file, PrintOwner? owner)
-    {
-        var sum = await RecordAsync(address, file, file, owner, bytes: 0, time.GetUtcNow() + s_reservationLifetime);
-        if (
-            sum is not null
-            && (sum.MemberFiles > options.Value.MemberFiles || sum.AddressFiles > options.Value.AddressFiles)
-        )
-        {
-            await ReleaseAsync(file);
-            return false;
-        }
-
-        return true;
-    }
-
-    /// <summary>Stops counting a file against the quotas.</summary>
-    public ValueTask ReleaseAsync(Guid file) => kept.RemoveAsync(file, CancellationToken.None);
-
-    /// <summary>
-    /// Records a file and returns the new totals, or null if there is no member or address to charge.
-    /// </summary>
-    private async ValueTask<StorageUsage?> RecordAsync(
-        string? address,
-        Guid id,
-        Guid file,
-        PrintOwner? owner,
-        long bytes,
-        DateTimeOffset until
-    ) =>
-        owner is null && address is null
-            ? null
-            : await kept.RecordAsync(
-                new StorageUsageEntry(id, file, owner?.Id, address, bytes, until),
-                CancellationToken.None
-            );
 }

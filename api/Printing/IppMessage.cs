@@ -2,46 +2,6 @@ using System.Buffers.Binary;
 
 namespace Actors.Api.Printing;
 
-/// <summary>
-/// The tags of RFC 8010, 3.5. Tags below <see cref="Unsupported"/> delimit groups, and the others are value tags.
-/// </summary>
-internal enum IppTag : byte
-{
-    Operation = 0x01,
-    Job = 0x02,
-    End = 0x03,
-    Printer = 0x04,
-    UnsupportedGroup = 0x05,
-    Unsupported = 0x10,
-    Unknown = 0x12,
-    NoValue = 0x13,
-    Integer = 0x21,
-    Boolean = 0x22,
-    Enum = 0x23,
-    Octets = 0x30,
-    DateTime = 0x31,
-    Resolution = 0x32,
-    Range = 0x33,
-    Collection = 0x34,
-    TextWithLanguage = 0x35,
-    NameWithLanguage = 0x36,
-    EndCollection = 0x37,
-    Text = 0x41,
-    Name = 0x42,
-    Keyword = 0x44,
-    Uri = 0x45,
-    Charset = 0x47,
-    Language = 0x48,
-    MediaType = 0x49,
-    MemberName = 0x4a,
-}
-
-/// <summary>
-/// An IPP attribute. Each value is an int, a bool, a string, a pair of ints (a range), a timestamp, a byte array or an
-/// array of attributes (a collection).
-/// </summary>
-internal sealed record IppValues(IppTag Tag, string Name, params IReadOnlyList<object> Values);
-
 /// <summary>A request or response of the Internet Printing Protocol (RFC 8010).</summary>
 /// <param name="Code">The operation id of a request, or the status code of a response.</param>
 internal sealed record IppMessage(

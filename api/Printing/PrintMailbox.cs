@@ -6,61 +6,6 @@ using MimeKit;
 
 namespace Actors.Api.Printing;
 
-/// <summary>The mailbox to which members email documents. Printing by email is off unless a host is set.</summary>
-internal sealed class MailboxOptions : ISettings
-{
-    public static string Section => "Mailbox";
-
-    /// <summary>The host name of the IMAP server. Default: none.</summary>
-    [NotSecret]
-    public string? Host { get; set; }
-
-    /// <summary>The IMAP port. 993 uses implicit TLS, others STARTTLS (no TLS on localhost). Default: 993.</summary>
-    [Range(1, 65535, ErrorMessage = "{0} must be a port, {1} to {2}")]
-    public int Port { get; set; } = 993;
-
-    /// <summary>The email address to which members send documents. Default: none.</summary>
-    [NotSecret]
-    public string? Address { get; set; }
-
-    /// <summary>The IMAP user name. Default: the email address.</summary>
-    public string? User { get; set; }
-
-    /// <summary>The IMAP password. Default: none.</summary>
-    public string? Password { get; set; }
-
-    /// <summary>The provider's name in Authentication-Results headers, such as mx.google.com. Default: none.</summary>
-    [NotSecret]
-    public string? AuthServId { get; set; }
-
-    /// <summary>Why the provider's header is trusted: AboveReceived or AlwaysAdded. Default: none.</summary>
-    public MailboxTrust? Trust { get; set; }
-
-    /// <summary>How often the mailbox is polled. Default: 00:00:20.</summary>
-    [Range(typeof(TimeSpan), "00:00:01", "01:00:00", ErrorMessage = "{0} must be {1} to {2}")]
-    public TimeSpan Interval { get; set; } = TimeSpan.FromSeconds(20);
-
-    public IEnumerable<string> Validate()
-    {
-        if (Host is not null && (Address is null || Password is null || AuthServId is null))
-        {
-            yield return "With Mailbox:Host, set Mailbox:Address, Mailbox:Password and Mailbox:AuthServId.";
-        }
-
-        if (Host is not null && Trust is null)
-        {
-            yield return "With Mailbox:Host, set Mailbox:Trust, because a sender can forge Authentication-Results. "
-                + "Use AboveReceived if the provider puts that header above all Received headers. "
-                + "Use AlwaysAdded only if the provider adds it to every message, including those from its own users.";
-        }
-
-        if (Address is not null && !MailAddresses.IsValid(Address))
-        {
-            yield return $"Mailbox:Address is '{Address}', which is not a valid email address.";
-        }
-    }
-}
-
 /// <summary>
 /// Polls the mailbox, stores members' attachments as print files, and replies with their PINs. A member's message is
 /// deleted once the reply is queued. Processing is idempotent, so a retry creates no second file or reply. All other

@@ -297,28 +297,3 @@ internal static class PrintProblems
         return new Problem(code, status, english, french);
     }
 }
-
-/// <summary>The error body of print-api: <c>{"status":"Error","message":…,"ru":…}</c>.</summary>
-internal sealed class StatusBody : IErrorShape
-{
-    public static readonly StatusBody Shape = new();
-
-    public async ValueTask WriteAsync(HttpContext context, ProblemDetails problem)
-    {
-        if (problem.Extensions.TryGetValue(PrintBodies.ErrorsExtension, out var faults))
-        {
-            await SnakeJson.WriteAsync(context, new { Detail = faults });
-            return;
-        }
-
-        await SnakeJson.WriteAsync(
-            context,
-            new
-            {
-                Status = "Error",
-                Message = problem.Detail ?? problem.Title,
-                Ru = PrintProblems.GetRussianMessage(problem),
-            }
-        );
-    }
-}

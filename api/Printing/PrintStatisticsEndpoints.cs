@@ -96,22 +96,3 @@ internal static class PrintStatisticsEndpoints
     private static string QuoteCell(string text) =>
         $"\"{CsvFormulas.Escape(text).Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
 }
-
-/// <summary>The print totals for a period.</summary>
-/// <param name="From">The first day of the period, as yyyy-MM-dd in Public:TimeZone.</param>
-/// <param name="To">The day after the last day of the period.</param>
-/// <param name="Rows">One row per day, member or terminal, ordered by key. The row with an empty key is first.</param>
-/// <param name="IsCut">Whether the limit of 10,000 rows was reached, so that rows may be missing.</param>
-public sealed record PrintStatistics(
-    PrintSumBy By,
-    string From,
-    string To,
-    ImmutableArray<PrintStatisticsRow> Rows,
-    long Prints,
-    long Sheets,
-    bool IsCut
-);
-
-/// <summary>The print totals for one day, member or terminal.</summary>
-/// <param name="Key">The day, the member id or the terminal id. Empty for files without an owner.</param>
-public sealed record PrintStatisticsRow(string Key, string Label, long Prints, long Sheets);

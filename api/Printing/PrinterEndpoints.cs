@@ -261,12 +261,6 @@ public sealed record PrinterBody(
     ImmutableArray<PrinterJobBody> Jobs
 );
 
-/// <summary>A personal printer's settings for printing by email.</summary>
-/// <param name="To">The mailbox to which documents are sent.</param>
-/// <param name="From">The confirmed sender address, or null.</param>
-/// <param name="Pending">The address whose confirmation code is still valid, or null.</param>
-public sealed record PrinterMail(string To, string? From, string? Pending);
-
 /// <summary>The email address from which a member wants to send documents.</summary>
 public sealed record PrinterMailAddress([property: Required, StringLength(254)] string Address);
 

@@ -75,13 +75,3 @@ internal sealed class TerminalCodes(
         return hasValidLength && token.All(char.IsAsciiLetterOrDigit) ? token : null;
     }
 }
-
-/// <summary>A request to exchange a QR token for a claim.</summary>
-/// <param name="QrToken">The token that the terminal shows, with or without its prefix.</param>
-public sealed record NewTerminalClaim([property: Required, StringLength(2_000)] string QrToken);
-
-/// <summary>Permission to send one job to a terminal. It does not stop other users from printing there.</summary>
-/// <param name="Claim">The value to send as <c>qr_token</c>.</param>
-/// <param name="Terminal">The terminal's name, or null.</param>
-/// <param name="ExpiresIn">The lifetime of the claim in seconds.</param>
-public sealed record TerminalClaim(string Claim, string? Terminal, int ExpiresIn);

@@ -1,6 +1,3 @@
-using System.Collections.Frozen;
-using System.Security.Claims;
-
 namespace Actors.Api.Printing;
 
 /// <summary>The routes with which staff manage terminals and send commands to them.</summary>
@@ -165,46 +162,6 @@ internal static class TerminalEndpoints
     );
 }
 
-/// <summary>Identifies terminal tokens, and caches terminal names to avoid listing all tokens per request.</summary>
-internal sealed class TerminalNames(TokenService tokens, TimeProvider time)
-{
-    private static readonly TimeSpan s_cacheLifetime = TimeSpan.FromSeconds(30);
-
-    private volatile Tuple<FrozenDictionary<string, string>, DateTimeOffset>? _cache;
-
-    /// <summary>Returns whether the scopes are a terminal's. An admin token never counts as a terminal.</summary>
-    public static bool IsTerminal(ImmutableArray<string> scopes) =>
-        scopes.Contains(Scopes.PrintQrTaskGet) && !scopes.Contains(Scopes.Admin);
-
-    /// <summary>Returns the id of the calling terminal, or null if the caller is not a terminal.</summary>
-    public static string? GetTerminalId(ClaimsPrincipal user) =>
-        Caller.HasScope(user, Scopes.PrintQrTaskGet) && !Caller.HasScope(user, Scopes.Admin)
-            ? Caller.GetId(user)
-            : null;
-
-    /// <summary>Returns the name of a terminal, or null if the terminal no longer exists.</summary>
-    public async ValueTask<string?> FindAsync(string terminal, CancellationToken cancellationToken)
-    {
-        if (_cache is var (names, until) && until > time.GetUtcNow() && names.TryGetValue(terminal, out var name))
-        {
-            return name;
-        }
-
-        var currentNames = await LoadAllAsync(cancellationToken);
-        return currentNames.GetValueOrDefault(terminal);
-    }
-
-    /// <summary>Loads the current names by terminal id, and refreshes the cache.</summary>
-    public async ValueTask<FrozenDictionary<string, string>> LoadAllAsync(CancellationToken cancellationToken)
-    {
-        var names = (await tokens.ListAsync(cancellationToken))
-            .Where(token => IsTerminal(token.Scopes))
-            .ToFrozenDictionary(token => token.Id, token => token.Name, StringComparer.Ordinal);
-        _cache = Tuple.Create(names, time.GetUtcNow() + s_cacheLifetime);
-        return names;
-    }
-}
-
 /// <summary>A request to create or rename a terminal.</summary>
 public sealed record NewTerminal(
     [property: Required, StringLength(TokenService.MaxNameLength, MinimumLength = 1)] string Name
@@ -217,49 +174,6 @@ public sealed record CreatedTerminal(string Id, string Token, string Name);
 /// <summary>The list of terminals.</summary>
 /// <param name="Terminals">The terminals, oldest first.</param>
 public sealed record TerminalList(ImmutableArray<TerminalBody> Terminals);
-
-/// <summary>A terminal and its current status.</summary>
-/// <param name="SeenAt">The time at which the terminal was last connected, or null if it has never connected.</param>
-/// <param name="Waiting">The number of jobs and commands that the terminal has not yet received.</param>
-/// <param name="Jobs">The unfinished jobs, followed by the most recently finished ones.</param>
-/// <param name="Printer">The last reported printer status, or null if the terminal has not reported one.</param>
-public sealed record TerminalBody(
-    string Id,
-    string Name,
-    bool Connected,
-    DateTimeOffset? SeenAt,
-    int Waiting,
-    ImmutableArray<JobBody> Jobs,
-    PrinterStatus? Printer
-);
-
-/// <summary>A print job on a terminal.</summary>
-/// <param name="Sheet">The current sheet number, if the terminal reported it.</param>
-/// <param name="Reason">Why the job stopped or failed, if the terminal reported a reason.</param>
-/// <param name="IsOpen">Whether the job is unfinished and can be cancelled.</param>
-public sealed record JobBody(
-    Guid Id,
-    int Files,
-    int Sheets,
-    PrintState State,
-    int? Sheet,
-    string? Reason,
-    DateTimeOffset QueuedAt,
-    bool IsOpen
-)
-{
-    internal static JobBody From(PrintJobInfo job, bool isOpen) =>
-        new(
-            job.Id,
-            job.Files,
-            job.Sheets,
-            job.Progress.State,
-            job.Progress.Sheet,
-            job.Progress.Reason,
-            job.QueuedAt,
-            isOpen
-        );
-}
 
 /// <summary>A command to a terminal.</summary>
 /// <param name="Command">Either update or reboot.</param>

@@ -46,8 +46,3 @@ internal sealed class UploadSpool(
 
     public void Release(string? address, long bytes) => _budget.TryAdd(address, -bytes);
 }
-
-/// <summary>Identifies the retries of an upload.</summary>
-/// <param name="Key">An upload that exceeds a quota supersedes the earlier unfinished ones with the same key.</param>
-/// <param name="Abort">Ends the request when the upload is superseded.</param>
-internal sealed record UploadOrigin(string Key, Action Abort);

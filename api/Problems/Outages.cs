@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Diagnostics;
-
 namespace Actors.Api.Problems;
 
 /// <summary>Recognizes transient storage and grain failures, which are reported as 503.</summary>
@@ -8,25 +6,4 @@ internal static class Outages
     /// <summary>Returns true if the exception is not caused by the request, so the client can retry.</summary>
     public static bool IsOutage(Exception exception) =>
         exception is (IOException and not BadHttpRequestException) or TimeoutException or OrleansException;
-}
-
-/// <summary>Logs outages as warnings, because they are expected and result in a 503 response.</summary>
-internal sealed partial class OutageLog(ILogger<OutageLog> logger) : IExceptionHandler
-{
-    public ValueTask<bool> TryHandleAsync(
-        HttpContext httpContext,
-        Exception exception,
-        CancellationToken cancellationToken
-    )
-    {
-        if (Outages.IsOutage(exception))
-        {
-            LogOutage(exception, httpContext.GetEndpoint()?.DisplayName);
-        }
-
-        return ValueTask.FromResult(false);
-    }
-
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Endpoint} could not be served.")]
-    private partial void LogOutage(Exception exception, string? endpoint);
 }

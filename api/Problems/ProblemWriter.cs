@@ -1,101 +1,10 @@
 using System.Diagnostics;
 using System.Net.Mime;
-using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.AspNetCore.Http.Metadata;
 using Microsoft.AspNetCore.Mvc;
-using Microsoft.Net.Http.Headers;
 
 namespace Actors.Api.Problems;
-
-/// <summary>Configures error handling, so that every error is returned as problem details (RFC 9457).</summary>
-internal static class ProblemServices
-{
-    public const string RetryAfterSeconds = "2";
-
-    public static void AddProblems(this IServiceCollection services)
-    {
-        services.AddSingleton<IProblemDetailsWriter, ProblemWriter>();
-        services.AddProblemDetails();
-        services.AddExceptionHandler<OutageLog>();
-        services.AddValidation();
-
-        // The exception lets the response report where the body is invalid.
-        services.Configure<RouteHandlerOptions>(options => options.ThrowOnBadRequest = true);
-    }
-
-    public static void UseProblems(this IApplicationBuilder app)
-    {
-        app.UseExceptionHandler(
-            new ExceptionHandlerOptions
-            {
-                StatusCodeSelector = GetStatusCode,
-                // Only unexpected exceptions are logged as errors. The response is enough for the expected ones.
-                SuppressDiagnosticsCallback = context =>
-                    GetStatusCode(context.Exception) != StatusCodes.Status500InternalServerError,
-            }
-        );
-        app.UseStatusCodePages(async pages =>
-        {
-            var http = pages.HttpContext;
-            await http
-                .RequestServices.GetRequiredService<IProblemDetailsService>()
-                .WriteAsync(
-                    new ProblemDetailsContext
-                    {
-                        HttpContext = http,
-                        ProblemDetails = { Status = http.Response.StatusCode },
-                    }
-                );
-        });
-    }
-
-    /// <summary>Rejects compressed bodies, to prevent decompression bombs, and unknown charsets.</summary>
-    /// <remarks>Must come after routing.</remarks>
-    public static void UseEncodingValidation(this IApplicationBuilder app) =>
-        app.Use(
-            (context, next) =>
-            {
-                if (
-                    context.Request.Headers.ContentEncoding is [{ Length: > 0 } encoding, ..]
-                    && !encoding.Equals("identity", StringComparison.OrdinalIgnoreCase)
-                )
-                {
-                    context.Response.Headers.AcceptEncoding = "identity";
-                    return context.WriteProblemAsync(
-                        Problem.UnsupportedType,
-                        "Compressed request bodies are not supported. Send the body without Content-Encoding."
-                    );
-                }
-
-                // ASP.NET Core would return 500 for a JSON body in an unknown charset.
-                var bindsBody = context.GetEndpoint()?.Metadata.GetMetadata<IAcceptsMetadata>() is not null;
-                if (bindsBody && !HasKnownCharset(context.Request))
-                {
-                    return context.WriteProblemAsync(Problem.UnsupportedType, "Unknown charset. Send JSON as UTF-8.");
-                }
-
-                return next(context);
-            }
-        );
-
-    /// <summary>Maps an exception to an HTTP status code.</summary>
-    public static int GetStatusCode(Exception exception) =>
-        exception switch
-        {
-            ProblemException rejection => rejection.Problem.Status,
-            BadHttpRequestException badRequest => badRequest.StatusCode,
-            ListQueryException => StatusCodes.Status400BadRequest,
-            _ when Outages.IsOutage(exception) => StatusCodes.Status503ServiceUnavailable,
-            OperationCanceledException => StatusCodes.Status503ServiceUnavailable,
-            _ => StatusCodes.Status500InternalServerError,
-        };
-
-    private static bool HasKnownCharset(HttpRequest request) =>
-        !MediaTypeHeaderValue.TryParse(request.ContentType, out var type)
-        || !type.Charset.HasValue
-        || type.Encoding is not null;
-}
 
 /// <summary>
 /// Writes every error response. ASP.NET Core's writer leaves the body empty for <c>Accept: text/html</c>. This one
@@ -253,57 +162,4 @@ internal sealed class ProblemWriter(
     /// <summary>Converts a path of C# property names to the camelCase names of the JSON body.</summary>
     private static string ToJsonPath(string path) =>
         string.Join('.', path.Split('.').Select(JsonNamingPolicy.CamelCase.ConvertName));
-}
-
-/// <summary>
-/// Endpoint metadata: missing or mistyped JSON properties are reported as <c>invalid</c> instead of <c>malformed</c>.
-/// </summary>
-internal sealed record ReportBindingErrorsAsInvalid;
-
-/// <summary>Endpoint metadata: the route uses a legacy error format, for compatibility with its clients.</summary>
-internal interface IErrorShape
-{
-    /// <summary>Writes the error body. The status code is already set.</summary>
-    ValueTask WriteAsync(HttpContext context, ProblemDetails problem);
-}
-
-/// <summary>Applies an error format under a path even if no route matches, such as for a wrong HTTP method.</summary>
-/// <param name="Path">The path prefix, matched by whole segments.</param>
-internal sealed record ErrorShapePath(PathString Path, IErrorShape Shape);
-
-/// <summary>Describes JSON deserialization errors without exposing .NET type names.</summary>
-internal static partial class JsonErrors
-{
-    private const int MaxPathLength = 199;
-
-    /// <summary>Returns the missing properties or the location of the error, or null if neither is known.</summary>
-    public static string? Describe(JsonException? exception)
-    {
-        if (exception is null)
-        {
-            return null;
-        }
-
-        var missing = MissingPropertiesRegex().Match(exception.Message);
-        if (missing.Success)
-        {
-            return $"The body lacks {missing.Groups["names"].Value}.";
-        }
-
-        if (exception.Path is not { Length: > 0 and <= MaxPathLength } path)
-        {
-            return null;
-        }
-
-        var hint = exception.Message == TimeConverter.Hint ? $" {TimeConverter.Hint}" : "";
-        return $"The body is invalid at {path}.{hint}";
-    }
-
-    /// <summary>Matches "… was missing required properties including: 'origin', 'summary'."</summary>
-    [GeneratedRegex(
-        @"missing required properties including: (?<names>'[^.]+')",
-        RegexOptions.None,
-        matchTimeoutMilliseconds: 100
-    )]
-    private static partial Regex MissingPropertiesRegex();
 }

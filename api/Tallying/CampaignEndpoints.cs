@@ -248,45 +248,6 @@ internal static class CampaignEndpoints
         );
 }
 
-/// <summary>Formats public keys as JWKs (RFC 7517).</summary>
-internal static class JwkSet
-{
-    /// <summary>Returns the value of a JWK set's <c>keys</c> property.</summary>
-    public static IEnumerable<object> Create(ImmutableArray<SigningKeyInfo> keys) =>
-        keys.Select(static key => new
-        {
-            Kty = "EC",
-            Crv = "P-256",
-            Alg = "ES256",
-            Use = "sig",
-            Kid = key.KeyId,
-            key.X,
-            key.Y,
-        });
-}
-
-/// <summary>The request to create or update a campaign. Omitted properties are left unchanged.</summary>
-/// <param name="Name">The display name.</param>
-/// <param name="Capacity">The maximum occupancy, or 0 to remove it. It is displayed but not enforced.</param>
-/// <param name="Gates">The gate names that the console offers when configuring a reader.</param>
-/// <param name="ReadableMetadata">The only metadata keys that readers may read.</param>
-/// <param name="OfflineRoster">Whether readers may download certificate data before scanning.</param>
-public sealed record SaveCampaign(
-    [property:
-        Required,
-        StringLength(Texts.MaxNameLength),
-        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
-    ]
-        string Name,
-    [property: Range(0, 10_000_000)] int? Capacity = null,
-    string[]? Gates = null,
-    string[]? ReadableMetadata = null,
-    bool? OfflineRoster = null
-)
-{
-    internal const int MaxNames = 64;
-}
-
 /// <summary>A campaign and its settings.</summary>
 /// <param name="Keys">The IDs of its signing keys, oldest first.</param>
 /// <param name="Capacity">The maximum occupancy, or null if none is set.</param>
@@ -298,44 +259,6 @@ public sealed record CampaignResponse(
     IReadOnlyList<string> Gates,
     IReadOnlyList<string>? ReadableMetadata,
     bool? OfflineRoster
-);
-
-/// <summary>A page of a campaign's event log, in the order received.</summary>
-/// <param name="Cursor">The cursor for the next page.</param>
-/// <param name="More">Whether more events are already available.</param>
-public sealed record EventsResponse(IReadOnlyList<LoggedEvent> Events, string Cursor, bool More);
-
-/// <summary>An event in a campaign's log.</summary>
-/// <param name="ReaderId">
-/// The reader that first submitted the event: its UUID if the token has the tally.write scope, otherwise its public ID.
-/// </param>
-/// <param name="ReaderName">The reader's name when the event was received.</param>
-/// <param name="Time">The scan time corrected for clock skew. It determines which scan was first.</param>
-/// <param name="ReaderTime">The scan time according to the reader's clock.</param>
-/// <param name="Type">One of seen, exit, undo, resolve, refused or reorder.</param>
-/// <param name="Outcome">The outcome decided when the event was received. It never changes.</param>
-/// <param name="Offset">The server clock minus the reader clock when the event was sent, in seconds.</param>
-/// <param name="RelatedEventId">
-/// For a reorder, the scan that is no longer the first. For an undo or a resolve, the event that it applies to.
-/// </param>
-/// <param name="WinnerEventId">For a reorder, the scan that is now the first.</param>
-/// <param name="Offline">Whether the reader decided the scan locally, without a response from the API.</param>
-/// <param name="Gate">The reader's gate when the event was received.</param>
-public sealed record LoggedEvent(
-    Guid EventId,
-    Guid CertificateId,
-    Guid ReaderId,
-    string ReaderName,
-    DateTimeOffset Time,
-    DateTimeOffset ReaderTime,
-    DateTimeOffset ReceivedTime,
-    string Type,
-    string Outcome,
-    double Offset,
-    Guid? RelatedEventId,
-    Guid? WinnerEventId,
-    bool Offline,
-    string? Gate
 );
 
 /// <summary>A page of a campaign's conflicts, in the order detected.</summary>
@@ -355,24 +278,4 @@ public sealed record ConflictView(
     string FirstReaderName,
     DateTimeOffset FirstTime,
     DateTimeOffset? ResolvedTime
-);
-
-/// <summary>The staff view of a certificate.</summary>
-/// <param name="Data">The fields that every reader shows after a successful scan.</param>
-/// <param name="Metadata">The fields that are not in the QR code. Readers see only the keys allowed to them.</param>
-/// <param name="ValidityStart">The inclusive start of the validity period, or null for no limit.</param>
-/// <param name="ValidityEnd">The exclusive end of the validity period, or null for no limit.</param>
-/// <param name="Version">When this version was signed, in seconds since the Unix epoch.</param>
-/// <param name="Code">The short code for manual entry. Null unless the token has the tally.write scope.</param>
-/// <param name="QrcodeUrl">The URL of the QR code image. Null unless the token has the tally.write scope.</param>
-public sealed record CertificateView(
-    Guid Uuid,
-    IReadOnlyDictionary<string, string> Data,
-    IReadOnlyDictionary<string, string> Metadata,
-    DateTimeOffset? ValidityStart,
-    DateTimeOffset? ValidityEnd,
-    long Version,
-    bool Revoked,
-    string? Code,
-    string? QrcodeUrl
 );

@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Net.Mime;
 using Microsoft.AspNetCore.Mvc;
 
@@ -81,48 +80,5 @@ internal sealed class Envelope : IErrorShape
     {
         public Task ExecuteAsync(HttpContext httpContext) =>
             Envelope.WriteAsync(httpContext, write, contentType).AsTask();
-    }
-}
-
-/// <summary>A buffer and JSON writer for one response, pooled per thread.</summary>
-internal sealed class JsonBuffer : IDisposable
-{
-    private const int MaxKeptBytes = 64 << 10;
-
-    [ThreadStatic]
-    private static JsonBuffer? s_free;
-
-    private readonly ArrayBufferWriter<byte> _bytes = new(1 << 10);
-
-    private JsonBuffer() => Json = new Utf8JsonWriter(_bytes);
-
-    public Utf8JsonWriter Json { get; }
-
-    /// <summary>Flushes the writer and returns the bytes, which are valid until the buffer is disposed.</summary>
-    public ReadOnlyMemory<byte> Complete()
-    {
-        Json.Flush();
-        return _bytes.WrittenMemory;
-    }
-
-    public static JsonBuffer Rent()
-    {
-        var free = s_free;
-        s_free = null;
-        return free ?? new JsonBuffer();
-    }
-
-    /// <summary>Returns the buffer to the pool. Large buffers are discarded to free their memory.</summary>
-    public void Dispose()
-    {
-        if (_bytes.Capacity > MaxKeptBytes)
-        {
-            Json.Dispose();
-            return;
-        }
-
-        _bytes.ResetWrittenCount();
-        Json.Reset();
-        s_free = this;
     }
 }

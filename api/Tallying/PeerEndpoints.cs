@@ -50,31 +50,3 @@ internal static class PeerEndpoints
         return Envelope.Success(new { Outcomes = outcomes });
     }
 }
-
-/// <summary>The request with which a phone registers for peer-to-peer links.</summary>
-/// <param name="Key">The phone's P-256 public key, as a base64 SubjectPublicKeyInfo.</param>
-/// <param name="Calls">The link codes to deliver to other phones.</param>
-internal sealed record PeerBody(
-    [property: StringLength(200)] string Key,
-    [property: MaxLength(32)] PeerCall?[]? Calls = null
-);
-
-/// <summary>Signed scans that a phone received from other phones.</summary>
-/// <param name="Passes">The passes of the phones that signed the scans.</param>
-internal sealed record RelayBody(
-    [property: MaxLength(500)] SignedPayload?[] Passes,
-    [property: MaxLength(500)] SignedPayload?[] Scans
-);
-
-/// <summary>The response to a phone's peer registration.</summary>
-/// <param name="PassKey">The public key that verifies the campaign's passes, as a base64 SubjectPublicKeyInfo.</param>
-/// <param name="Revocations">A signed <see cref="Tallying.Revocations"/>.</param>
-/// <param name="Phones">The phones that this phone can try to connect to, best candidates first.</param>
-/// <param name="Calls">The link codes that other phones sent to this phone.</param>
-internal sealed record PeerResponse(
-    SignedPayload Pass,
-    string PassKey,
-    SignedPayload Revocations,
-    ImmutableArray<Guid> Phones,
-    ImmutableArray<PeerCall> Calls
-);

@@ -2,21 +2,6 @@ using Actors.Api.Importing;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>The normalised fields used to match an attendee during an import. Unknown fields are empty.</summary>
-internal sealed record PersonKey(string Reference, string Email, string Name)
-{
-    /// <summary>The ticket number if there is one, otherwise the email address and name.</summary>
-    public string Identity => Reference.Length > 0 ? Reference : $"{Email}\n{Name}";
-
-    /// <summary>Creates a key. Leading zeros of a ticket number are ignored, because spreadsheets drop them.</summary>
-    public static PersonKey Create(string reference, string email, string name)
-    {
-        var isNumeric = reference.Length > 0 && reference.All(char.IsAsciiDigit);
-        var number = isNumeric ? reference.TrimStart('0').PadLeft(1, '0') : reference;
-        return new(number, email.ToLowerInvariant(), NameKey.From(name));
-    }
-}
-
 /// <summary>A row of an import file, parsed as an attendee and their ticket.</summary>
 internal sealed class PersonRow
 {

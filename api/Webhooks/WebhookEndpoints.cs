@@ -1,5 +1,3 @@
-using Actors.Webhooks;
-
 namespace Actors.Api.Webhooks;
 
 /// <summary>The HTTP endpoints for managing webhooks. They require the admin scope.</summary>
@@ -128,49 +126,3 @@ internal static class WebhookEndpoints
         return Results.NoContent();
     }
 }
-
-/// <summary>The request body for creating or updating a webhook.</summary>
-/// <param name="Name">A unique display name.</param>
-/// <param name="Url">The URL that events are posted to: public HTTPS, or a host in Webhooks:InternalHosts.</param>
-/// <param name="Events">
-/// One or more of tally.first_entry, tally.conflict, print.printed, meeting.ended, message.failed and alert.opened.
-/// </param>
-/// <param name="Email">The address to notify when the webhook is disabled after a day of failures.</param>
-public sealed record WebhookBody(
-    [property: Required, StringLength(100), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)]
-        string Name,
-    [property: Required, StringLength(2_000), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)]
-        string Url,
-    [property: Required, MaxLength(32)] IReadOnlyList<string> Events,
-    [property: Required, StringLength(254), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)]
-        string Email
-);
-
-/// <summary>A newly generated signing secret. It cannot be retrieved again.</summary>
-/// <param name="Id">The webhook's ID.</param>
-/// <param name="Secret">The secret for verifying signatures: whsec_ followed by the key in Base64.</param>
-public sealed record WebhookSecret(string Id, string Secret);
-
-/// <summary>A webhook's settings and delivery status.</summary>
-/// <param name="Id">The webhook's ID.</param>
-/// <param name="Name">The unique display name.</param>
-/// <param name="Url">The URL that events are posted to.</param>
-/// <param name="Events">The subscribed event types.</param>
-/// <param name="Email">The address to notify when the webhook is disabled after a day of failures.</param>
-/// <param name="Enabled">Whether events are delivered. A disabled webhook still queues them.</param>
-/// <param name="Failures">The number of consecutive failed attempts.</param>
-/// <param name="RetryAt">The time of the next retry, or null if none is scheduled.</param>
-/// <param name="Waiting">The number of pending deliveries.</param>
-/// <param name="Next">The oldest pending delivery, or null if there is none.</param>
-public sealed record WebhookInfo(
-    string Id,
-    string Name,
-    string Url,
-    IReadOnlyList<string> Events,
-    string Email,
-    bool Enabled,
-    int Failures,
-    DateTimeOffset? RetryAt,
-    long Waiting,
-    WebhookDelivery? Next
-);

@@ -41,32 +41,3 @@ public interface IBbbServerGrain : IGrainWithStringKey
     [Alias("refresh"), Idempotent, AlwaysInterleave]
     Task RefreshAsync();
 }
-
-/// <summary>The health and load of a BigBlueButton server.</summary>
-/// <param name="Answers">Whether the latest poll succeeded. True before the first poll.</param>
-/// <param name="Failures">The number of consecutive failed polls.</param>
-/// <param name="SilentSince">The time of the first of those failed polls, or null if the latest poll succeeded.</param>
-/// <param name="Problem">The error message of the latest poll, or null if it succeeded.</param>
-/// <param name="Meetings">The number of conferences, including those created by other applications.</param>
-/// <param name="Participants">The total number of participants in those conferences.</param>
-/// <param name="Placed">The number of conferences that this service created there in the last 15 minutes.</param>
-/// <param name="AskedAt">The time of the last successful poll, or null if no poll has succeeded.</param>
-[GenerateSerializer, Immutable, Alias("actors.meetings.server-status")]
-public sealed record BbbServerStatus(
-    bool Answers,
-    int Failures,
-    DateTimeOffset? SilentSince,
-    string? Problem,
-    int Meetings,
-    int Participants,
-    int Placed,
-    DateTimeOffset? AskedAt
-);
-
-/// <summary>A running conference and its number of participants.</summary>
-[GenerateSerializer, Immutable, Alias("actors.meetings.running")]
-public sealed record RunningConference(Guid Meeting, int Participants);
-
-/// <summary>A participant in a conference, as reported by BigBlueButton.</summary>
-[GenerateSerializer, Immutable, Alias("actors.meetings.attendee")]
-public sealed record MeetingAttendee(string Name, bool IsModerator);

@@ -1,5 +1,3 @@
-using System.Diagnostics.Metrics;
-
 namespace Actors.Mail;
 
 /// <summary>Sends due emails from the outbox to the mail server, and schedules retries.</summary>
@@ -189,51 +187,5 @@ internal sealed partial class MailSender(
         SmtpVerdict verdict,
         string reason,
         DateTimeOffset? retryAt
-    );
-}
-
-/// <summary>The retry schedule for outgoing mail.</summary>
-internal static class MailRetry
-{
-    /// <summary>Covers about three days. All but the first few retries are an hour apart.</summary>
-    public const int MaxTries = 77;
-
-    private static readonly TimeSpan s_initialDelay = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan s_maxDelay = TimeSpan.FromHours(1);
-
-    /// <summary>
-    /// Returns the time of the next retry, or null after the last attempt. Uses exponential backoff, capped at one
-    /// hour, with 20 % jitter.
-    /// </summary>
-    public static DateTimeOffset? GetNextAttempt(int tries, DateTimeOffset now)
-    {
-        if (tries >= MaxTries)
-        {
-            return null;
-        }
-
-        var exponent = Math.Clamp(tries - 1, 0, 16);
-        var delaySeconds = Math.Min(s_initialDelay.TotalSeconds * Math.Pow(2, exponent), s_maxDelay.TotalSeconds);
-        var jitter = 0.8 + (0.4 * Random.Shared.NextDouble());
-        return now + TimeSpan.FromSeconds(delaySeconds * jitter);
-    }
-}
-
-/// <summary>Mail metrics. An email is counted once per recipient.</summary>
-internal static class MailInstruments
-{
-    private static readonly Meter s_meter = new("Actors.Mail");
-
-    public static readonly Counter<long> Sent = s_meter.CreateCounterAtZero(
-        "actors.mail.sent",
-        "Emails that the mail server accepted"
-    );
-    public static readonly Counter<long> Deferred = s_meter.CreateCounterAtZero(
-        "actors.mail.deferred",
-        "Failed attempts that will be retried"
-    );
-    public static readonly Counter<long> Failed = s_meter.CreateCounterAtZero(
-        "actors.mail.failed",
-        "Emails that failed permanently"
     );
 }

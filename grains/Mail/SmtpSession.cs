@@ -146,20 +146,3 @@ internal sealed class SmtpSession : IDisposable
         return certificate is X509Certificate2 serverCertificate && chain.Build(serverCertificate);
     }
 }
-
-/// <summary>The result of an attempt to send an email.</summary>
-/// <param name="Reason">The SMTP response or error message, or null on success.</param>
-internal sealed record SmtpResult(SmtpVerdict Verdict, string? Reason);
-
-/// <summary>Classifies the mail server's response.</summary>
-public enum SmtpVerdict
-{
-    /// <summary>The mail server accepted the email.</summary>
-    Taken,
-
-    /// <summary>The failure is transient, and the email should be retried.</summary>
-    Later,
-
-    /// <summary>The failure is permanent.</summary>
-    Refused,
-}

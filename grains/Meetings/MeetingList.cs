@@ -160,21 +160,3 @@ internal sealed class MeetingList(Tables tables, OrleansDatabase states, Setting
             row.TimeOrNull(6)
         );
 }
-
-/// <summary>A row in the list of meetings.</summary>
-/// <param name="Number">The meeting's ID in console URLs. Unlike the GUID, it does not grant access.</param>
-/// <param name="Participants">The current number of participants.</param>
-internal sealed record ListedMeeting(
-    long Number,
-    Guid Guid,
-    string Slug,
-    string Name,
-    DateTimeOffset Created,
-    DateTimeOffset? Start,
-    DateTimeOffset? Closed,
-    int Participants = 0
-);
-
-/// <summary>The delivery status of the latest email for a personal link.</summary>
-/// <param name="Link">The link's number, which is also the prefix of its key.</param>
-internal sealed record InvitationMail(string Link, string Email, MailState State, string? Error);

@@ -98,34 +98,3 @@ internal sealed partial class MeetingOptions : ISettings
     [GeneratedRegex(@"^[A-Za-z0-9][A-Za-z0-9_-]{0,49}\z", RegexOptions.NonBacktracking)]
     private static partial Regex Slug();
 }
-
-/// <summary>The connection settings for one BigBlueButton server.</summary>
-internal sealed class BbbServerOptions
-{
-    /// <summary>The BigBlueButton server's URL, usually ending with /bigbluebutton/.</summary>
-    [Required, NotSecret]
-    public Uri? Url { get; set; }
-
-    /// <summary>The shared secret, as printed by bbb-conf --secret.</summary>
-    [Required]
-    public string? Secret { get; set; }
-
-    /// <summary>The old secret during a rotation. Whichever secret the BigBlueButton server accepts is used.</summary>
-    public string? PreviousSecret { get; set; }
-
-    /// <summary>The checksum algorithm: sha1, sha256, sha384 or sha512. Default: sha256.</summary>
-    public BbbAlgorithm Algorithm { get; set; } = BbbAlgorithm.Sha256;
-
-    /// <summary>The relative capacity within a pool. A server with 0 gets no new conferences. Default: 1.</summary>
-    [Range(0.0, 1_000.0)]
-    public double Weight { get; set; } = 1;
-}
-
-/// <summary>The hash algorithm for request checksums. The numeric values are stored, so do not reorder them.</summary>
-public enum BbbAlgorithm
-{
-    Sha1,
-    Sha256,
-    Sha384,
-    Sha512,
-}

@@ -1,45 +1,5 @@
 namespace Actors.Notifications;
 
-/// <summary>The outcome of a notification on one device. The values are persisted: do not renumber.</summary>
-public enum PushFate
-{
-    /// <summary>The delivery records are too old to determine the outcome.</summary>
-    Unknown = 0,
-    NoDevice = 1,
-    DeviceOff = 2,
-    Muted = 3,
-    QuietHours = 4,
-    Waiting = 5,
-    Retrying = 6,
-
-    /// <summary>The push service accepted the message, but the device has not confirmed displaying it.</summary>
-    Sent = 7,
-    Shown = 8,
-    Refused = 9,
-
-    /// <summary>The push service rejects this installation's VAPID keys.</summary>
-    KeysRefused = 10,
-    Expired = 11,
-    ExpiredInQuietHours = 12,
-
-    /// <summary>The user acknowledged or dismissed the notification before it was sent.</summary>
-    AlreadyRead = 13,
-    Unsubscribed = 14,
-}
-
-/// <summary>The outcome of a notification on one device.</summary>
-/// <param name="Device">The device's name when the user was notified, or null if no device is known.</param>
-/// <param name="At">When the outcome occurred or, for a pending delivery, when it is due.</param>
-/// <param name="Status">The push service's last HTTP status, or null.</param>
-public sealed record DeviceFate(string? Device, PushFate Fate, DateTimeOffset? At = null, int? Status = null);
-
-/// <summary>A snapshot of a device at the time its user was notified.</summary>
-/// <param name="Hold">Why the delivery was skipped or deferred, or null if it was due immediately.</param>
-internal sealed record NotifiedDevice(string Id, string Name, PushFate? Hold = null);
-
-/// <summary>A delivery with its push service and its deadlines.</summary>
-internal sealed record TracedDelivery(DeliveryInfo Info, string Service, DateTimeOffset Due, DateTimeOffset Expires);
-
 /// <summary>Explains why a notification did or did not arrive.</summary>
 internal static class DeliveryOutcomes
 {

@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Actors.Operations;
 
 namespace Actors.Notifications;
@@ -213,54 +212,4 @@ internal sealed partial class MessageGrain(
         Message = "The fan-out of message {Message} was interrupted. The next sweep will resume it."
     )]
     private partial void LogInterrupted(Exception exception, string message);
-}
-
-/// <inheritdoc cref="IGroupGrain"/>
-internal sealed class GroupGrain(GroupStore groups, TimeProvider time) : Grain, IGroupGrain
-{
-    private string Id => this.GetPortalId();
-
-    public Task ReplaceAsync(ImmutableArray<string> users) =>
-        groups.ReplaceAsync(Id, users, time.GetUtcNow(), CancellationToken.None).AsTask();
-
-    public Task AddAsync(ImmutableArray<string> users) =>
-        groups.AddAsync(Id, users, time.GetUtcNow(), CancellationToken.None).AsTask();
-
-    public Task<int> RemoveAsync(ImmutableArray<string> users) =>
-        groups.RemoveAsync(Id, users, CancellationToken.None).AsTask();
-
-    public async Task<GroupPage> ListAsync(string? after, int limit) =>
-        new(
-            await groups.ListAsync(Id, after, until: null, limit, CancellationToken.None),
-            await groups.CountAsync(Id, CancellationToken.None)
-        );
-}
-
-/// <summary>Serializes message content for storage. The format is JSON, so that fields can be added.</summary>
-internal static class ContentCodec
-{
-    private static readonly JsonSerializerOptions s_options = new(JsonSerializerDefaults.Web)
-    {
-        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
-    };
-
-    public static ReadOnlyMemory<byte> Encode(NotificationContent content) =>
-        JsonSerializer.SerializeToUtf8Bytes(content, s_options);
-
-    public static NotificationContent Decode(ReadOnlyMemory<byte> bytes)
-    {
-        var content = JsonSerializer.Deserialize<NotificationContent>(bytes.Span, s_options)
-            ?? throw new InvalidDataException("The stored message has no content.");
-        return content.Actions.IsDefault ? content with { Actions = [] } : content;
-    }
-}
-
-/// <summary>Derives notification ids from message ids, so that a repeated fan-out produces the same ids.</summary>
-internal static class NotificationIds
-{
-    /// <summary>Returns the notification id for one recipient of a message to a list or a group.</summary>
-    public static string ForRecipient(string message, string user) =>
-        $"{message}.{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(user)).AsSpan(0, 8))}";
-
-    public static string GetMessageId(string notification) => notification.Split('.')[0];
 }

@@ -110,23 +110,3 @@ internal sealed class NotificationCleanUp(
         }
     }
 }
-
-/// <summary>Registers the notification services.</summary>
-internal static class NotificationServiceCollectionExtensions
-{
-    /// <summary>Adds the metrics and the sweep to a silo. The host must add options, storage and the sender.</summary>
-    public static IServiceCollection AddNotifications(this IServiceCollection services) =>
-        services.AddSingleton<PushInstruments>().AddHostedService<NotificationCleanUp>();
-
-    /// <summary>Adds the services that silos and API processes share: keys, endpoint rules and the sender.</summary>
-    public static IServiceCollection AddPushSending(this IServiceCollection services)
-    {
-        services.TryAddSingleton(TimeProvider.System);
-        return services
-            .AddSingleton<VapidKeys>()
-            .AddSingleton<PushEndpointRules>()
-            .AddSingleton<IPushNetwork, PushNetwork>()
-            .AddSingleton<IPushSender, PushSender>()
-            .AddHostedService<VapidSubjectCheck>();
-    }
-}

@@ -1,5 +1,4 @@
 using System.Buffers.Text;
-using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Http.Headers;
 using System.Security.Authentication;
@@ -8,69 +7,6 @@ using Lib.Net.Http.WebPush;
 using Lib.Net.Http.WebPush.Authentication;
 
 namespace Actors.Notifications;
-
-/// <summary>Sends encrypted (RFC 8291) and VAPID-signed (RFC 8292) messages to push services (RFC 8030).</summary>
-internal interface IPushSender
-{
-    /// <summary>
-    /// Sends a message with a timeout of 10 seconds. Push service and network errors are returned, not thrown.
-    /// </summary>
-    /// <param name="cancellationToken">Cancels the request. The service may already have accepted the message.</param>
-    Task<PushResponse> SendAsync(PushMessage message, CancellationToken cancellationToken);
-}
-
-/// <summary>A Web Push request before encryption.</summary>
-/// <param name="P256dh">The device's public key, 65 bytes.</param>
-/// <param name="Auth">The device's authentication secret, 16 bytes.</param>
-/// <param name="Payload">The plaintext, at most 3,993 bytes.</param>
-/// <param name="TtlSeconds">How long the push service may store the message, in seconds (0 or more).</param>
-/// <param name="Urgency"><c>very-low</c>, <c>low</c>, <c>normal</c> or <c>high</c>. Null means normal.</param>
-/// <param name="Topic">
-/// The message replaces an undelivered one with the same topic. At most 32 characters from A-Z, a-z, 0-9, - and _, or
-/// null for no topic.
-/// </param>
-internal sealed record PushMessage(
-    Uri Endpoint,
-    byte[] P256dh,
-    byte[] Auth,
-    ReadOnlyMemory<byte> Payload,
-    int TtlSeconds,
-    string? Urgency,
-    string? Topic
-);
-
-/// <summary>The result of a request to a push service.</summary>
-/// <param name="Status">The HTTP status. Every success is reported as 201, and 0 means no response.</param>
-/// <param name="RetryAfter">The delay that the service requested with a Retry-After header, or null.</param>
-/// <param name="Detail">An error description that contains no endpoints or keys, or null.</param>
-internal readonly record struct PushResponse(
-    PushAnswerKind Kind,
-    int Status,
-    TimeSpan? RetryAfter = null,
-    string? Detail = null
-);
-
-/// <summary>Classifies a push service's response (RFC 8030, section 5, and facts.md, section 3.2).</summary>
-public enum PushAnswerKind
-{
-    /// <summary>The service accepted the message: 201 or any other success status.</summary>
-    Accepted = 0,
-
-    /// <summary>The subscription has ended: 404 or 410.</summary>
-    Gone = 1,
-
-    /// <summary>A transient failure: 408, 425, 429, 5xx, a connection error or a timeout.</summary>
-    Retry = 2,
-
-    /// <summary>The service rejected the VAPID credentials: 401 or 403.</summary>
-    Refused = 3,
-
-    /// <summary>The message is invalid and must not be retried: 400, 413 or any other status.</summary>
-    Wrong = 4,
-
-    /// <summary>The message was not sent, because the endpoint is not allowed.</summary>
-    Forbidden = 5,
-}
 
 /// <inheritdoc cref="IPushSender"/>
 internal sealed class PushSender : IPushSender, IDisposable
@@ -280,33 +216,4 @@ internal sealed class PushSender : IPushSender, IDisposable
             return response;
         }
     }
-}
-
-/// <summary>Caches one VAPID token (RFC 8292) per push service until shortly before it expires.</summary>
-internal sealed class VapidTokenCache(TimeProvider time) : IVapidTokenCache
-{
-    private const int MaxOrigins = 1_000;
-    private static readonly TimeSpan s_renewalMargin = TimeSpan.FromHours(1);
-
-    private readonly ConcurrentDictionary<string, (string Token, DateTimeOffset Expires)> _tokens = new(
-        StringComparer.Ordinal
-    );
-
-    public string? Get(string audience) =>
-        _tokens.TryGetValue(audience, out var entry) && entry.Expires - time.GetUtcNow() > s_renewalMargin
-            ? entry.Token
-            : null;
-
-    public void Put(string audience, DateTimeOffset expiration, string token)
-    {
-        if (_tokens.Count >= MaxOrigins)
-        {
-            _tokens.Clear();
-        }
-
-        _tokens[audience] = (token, expiration);
-    }
-
-    /// <summary>Evicts a token that the push service rejected, so that the next request signs a new one.</summary>
-    public void Evict(string audience) => _tokens.TryRemove(audience, out _);
 }

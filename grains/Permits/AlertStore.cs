@@ -140,22 +140,3 @@ internal sealed class AlertStore(Tables tables)
             _ => "",
         };
 }
-
-/// <summary>The filter for listing alerts. A null member matches all alerts.</summary>
-/// <param name="IsOpen">True for open alerts, false for closed ones.</param>
-internal sealed record AlertFilter(
-    string? Group = null,
-    AlertCode? Code = null,
-    bool? IsOpen = null,
-    AlertMail? Mail = null
-);
-
-/// <summary>The filter for searching alerts. A null member matches all alerts.</summary>
-/// <param name="Snoozed">True for open alerts that are currently snoozed, false for all others.</param>
-internal sealed record AlertSearch(
-    string? Group = null,
-    AlertCode? Code = null,
-    bool? Open = null,
-    bool? Handled = null,
-    bool? Snoozed = null
-);

@@ -54,22 +54,3 @@ internal sealed class DashboardBuilder(DossierStore dossiers, AlertStore alerts,
     private static double? Percentile(double[] sorted, double fraction) =>
         sorted.Length == 0 ? null : Math.Round(sorted[(int)Math.Ceiling(fraction * sorted.Length) - 1], 1);
 }
-
-/// <summary>The statistics of all departments for a period that includes both its first and its last day.</summary>
-internal sealed record Dashboard(DateOnly From, DateOnly To, ImmutableArray<GroupDashboard> Groups);
-
-/// <summary>The statistics of one department.</summary>
-/// <param name="Initiated">The number of dossiers currently waiting for an instructor.</param>
-/// <param name="Received">The number of dossiers currently under review.</param>
-/// <param name="Decided">The number of dossiers decided in the period.</param>
-/// <param name="MedianDays">The median number of days from submission to decision, or null if none was decided.</param>
-/// <param name="NinetiethDays">The 90th percentile of the days from submission to decision, or null.</param>
-internal sealed record GroupDashboard(
-    DossierGroup Group,
-    long Initiated,
-    long Received,
-    int Decided,
-    double? MedianDays,
-    double? NinetiethDays,
-    long OpenAlerts
-);

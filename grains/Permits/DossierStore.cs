@@ -1,6 +1,4 @@
 using System.Data.Common;
-using System.Text.Encodings.Web;
-using System.Text.Json.Serialization;
 using Actors.Webhooks;
 
 namespace Actors.Permits;
@@ -310,86 +308,4 @@ internal sealed class DossierStore(Tables tables)
 
     /// <summary>The JSON stored in <c>permit_case.record</c>.</summary>
     private sealed record Document(Dossier Case, DossierCertificate? Certificate);
-}
-
-/// <summary>A dossier as it is stored.</summary>
-/// <param name="Version">Starts at 1 and increases with each write.</param>
-/// <param name="NextLook">When the dossier is next due for evaluation, or null if nothing is pending.</param>
-/// <param name="Alerts">The alerts, at most one per code, ordered by code.</param>
-internal sealed record StoredDossier(
-    Dossier Record,
-    long Version,
-    DateTimeOffset SavedAt,
-    DateTimeOffset? NextLook,
-    DossierCertificate? Certificate,
-    ImmutableArray<PermitAlert> Alerts,
-    Permit? Permit
-);
-
-/// <summary>The fields of a decided dossier that reports and dashboards need.</summary>
-internal sealed record ProcessedDossier(
-    string Key,
-    DossierGroup Group,
-    DossierState State,
-    DateTimeOffset? InitiatedAt,
-    DateTimeOffset? ReceivedAt,
-    DateTimeOffset ProcessedAt,
-    DateOnly? Starts,
-    DateOnly? Ends,
-    string? Nationality
-);
-
-/// <summary>A dossier whose source record has missing or invalid data.</summary>
-/// <param name="SavedAt">When the dossier's data last changed.</param>
-/// <param name="Faults">Descriptions of the missing or invalid data, in French.</param>
-internal sealed record FaultyDossier(
-    [property: JsonPropertyName("dossier")] string Key,
-    DossierGroup Group,
-    DateTimeOffset SavedAt,
-    ImmutableArray<string> Faults
-)
-{
-    /// <summary>The dossier's URL on demarches-simplifiees.fr.</summary>
-    public string Url => DossierLinks.GetUrl(Key);
-}
-
-/// <summary>The number of dossiers that a department has in one state.</summary>
-/// <param name="Group">The department. Its label is taken from an arbitrary one of its dossiers.</param>
-internal sealed record DossierCount(DossierGroup Group, DossierState State, long Count);
-
-/// <summary>Helpers for keyset pagination.</summary>
-internal static class KeysetPaging
-{
-    /// <summary>Reads pages until one is empty.</summary>
-    /// <param name="next">Reads the page that follows an item, or the first page if the item is null.</param>
-    public static async IAsyncEnumerable<ImmutableArray<T>> ReadAsync<T>(Func<T?, ValueTask<ImmutableArray<T>>> next)
-        where T : class
-    {
-        var page = await next(null);
-        while (!page.IsEmpty)
-        {
-            yield return page;
-            page = await next(page[^1]);
-        }
-    }
-}
-
-/// <summary>Serializes dossiers and reports for storage. JSON allows members to be added without a migration.</summary>
-internal static class DossierCodec
-{
-    private static readonly JsonSerializerOptions s_options = new(JsonSerializerDefaults.Web)
-    {
-        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingDefault,
-        // This JSON is never embedded in HTML. Without escaping, an accented letter takes two bytes instead of six.
-        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-    };
-
-    public static byte[] Encode<T>(T value) => JsonSerializer.SerializeToUtf8Bytes(value, s_options);
-
-    public static T Decode<T>(ReadOnlySpan<byte> bytes) =>
-        JsonSerializer.Deserialize<T>(bytes, s_options)
-        ?? throw new InvalidDataException($"The stored {typeof(T).Name} is null.");
-
-    /// <summary>Compares two dossiers by content. Record equality would compare their arrays by reference.</summary>
-    public static bool AreSame(Dossier one, Dossier other) => Encode(one).AsSpan().SequenceEqual(Encode(other));
 }

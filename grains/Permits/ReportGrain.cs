@@ -102,26 +102,3 @@ internal sealed class ReportGrain(
 
     private static ReportInfo ToInfo(StoredReport report) => new(report.Revision, report.ComputedAt, report.MailedAt);
 }
-
-/// <summary>The decisions of one department in one month.</summary>
-/// <param name="Month">The first day of the month.</param>
-/// <param name="AcceptedLong">Permits accepted for 91 days or more, including the first and last day.</param>
-/// <param name="AcceptedShort">Permits accepted for a shorter period or without dates.</param>
-/// <param name="Filed">Dossiers dismissed without a decision.</param>
-internal sealed record MonthlyReport(
-    DossierGroup Group,
-    DateOnly Month,
-    ReportCount AcceptedLong,
-    ReportCount AcceptedShort,
-    ReportCount Refused,
-    ReportCount Filed
-);
-
-/// <summary>The dossiers that had the same outcome.</summary>
-/// <param name="Keys">The dossier keys, ordered by decision time.</param>
-/// <param name="Nationalities">The counts per nationality, ordered by descending count and then by name.</param>
-internal sealed record ReportCount(ImmutableArray<string> Keys, ImmutableArray<NationalityCount> Nationalities);
-
-/// <summary>The number of dossiers with one nationality.</summary>
-/// <param name="Nationality">The nationality as entered in the form, or an empty string if it is unknown.</param>
-internal sealed record NationalityCount(string Nationality, int Count);

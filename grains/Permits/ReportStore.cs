@@ -1,5 +1,4 @@
 using System.Data.Common;
-using System.Text.Json.Serialization;
 
 namespace Actors.Permits;
 
@@ -81,76 +80,3 @@ internal sealed class ReportStore(Tables tables)
     private static StoredReport Read(DbDataReader row) =>
         new(DossierCodec.Decode<MonthlyReport>(row.Bytes(0)), row.GetInt32(1), row.Time(2), row.TimeOrNull(3));
 }
-
-/// <summary>Stores the run history of scheduled jobs.</summary>
-internal sealed class RunStore(Tables tables)
-{
-    /// <summary>Inserts or updates a run.</summary>
-    public async ValueTask WriteAsync(ScheduleRun run, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
-            """
-            INSERT INTO permit_run (id, schedule, started, ended, done, error)
-            VALUES (@Id, @Schedule, @Started, @Ended, @Done, @Error)
-            ON CONFLICT (id) DO UPDATE SET schedule = excluded.schedule, started = excluded.started,
-              ended = excluded.ended, done = excluded.done, error = excluded.error
-            """,
-            run,
-            cancellationToken
-        );
-
-    /// <summary>Returns the latest runs of a schedule, newest first.</summary>
-    public ValueTask<ImmutableArray<ScheduleRun>> ListAsync(
-        string schedule,
-        int limit,
-        CancellationToken cancellationToken
-    ) =>
-        tables.ListAsync(
-            """
-            SELECT id, schedule, started, ended, done, error FROM permit_run
-            WHERE schedule = @schedule ORDER BY started DESC LIMIT @limit
-            """,
-            new { schedule, limit },
-            row => new ScheduleRun(
-                row.Uuid(0),
-                row.GetString(1),
-                row.Time(2),
-                row.TimeOrNull(3),
-                row.GetInt64(4),
-                row.TextOrNull(5)
-            ),
-            cancellationToken
-        );
-
-    /// <summary>
-    /// Deletes up to <paramref name="limit"/> runs that started before a time, and returns the number deleted.
-    /// </summary>
-    public ValueTask<int> DeleteAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
-        tables.WriteAsync(
-            "DELETE FROM permit_run WHERE id IN (SELECT id FROM permit_run WHERE started < @before LIMIT @limit)",
-            new { before, limit },
-            cancellationToken
-        );
-}
-
-/// <summary>A stored revision of a monthly report.</summary>
-/// <param name="Revision">Starts at 1 and increases each time the content changes.</param>
-/// <param name="MailedAt">When this revision was emailed, or null.</param>
-internal sealed record StoredReport(
-    MonthlyReport Report,
-    int Revision,
-    DateTimeOffset ComputedAt,
-    DateTimeOffset? MailedAt
-);
-
-/// <summary>One run of a scheduled job.</summary>
-/// <param name="Ended">When the run ended, or null while it is in progress.</param>
-/// <param name="Done">The number of items that the run changed or sent.</param>
-/// <param name="Error">An error message for staff, at most 1,000 characters, or null if the run did not fail.</param>
-internal sealed record ScheduleRun(
-    Guid Id,
-    [property: JsonIgnore] string Schedule,
-    DateTimeOffset Started,
-    DateTimeOffset? Ended,
-    long Done,
-    string? Error
-);

@@ -183,32 +183,3 @@ internal sealed partial class ScheduleGrain(
     )]
     private partial void LogRunNotStored(Exception exception, string schedule);
 }
-
-/// <summary>The stored state of a schedule.</summary>
-[GenerateSerializer, Alias("actors.permits.schedule-state")]
-internal sealed record ScheduleState
-{
-    /// <summary>The cron expression from which <see cref="Next"/> was computed.</summary>
-    [Id(0)]
-    public string? Cron { get; init; }
-
-    /// <summary>When the next run or retry is due, or null if none is scheduled.</summary>
-    [Id(1)]
-    public DateTimeOffset? Next { get; init; }
-
-    /// <summary>The ID of the run in progress, or null.</summary>
-    [Id(2)]
-    public Guid? Run { get; init; }
-
-    /// <summary>When the run in progress started, or null.</summary>
-    [Id(3)]
-    public DateTimeOffset? Started { get; init; }
-
-    /// <summary>When the last successful run started, or null if there was none.</summary>
-    [Id(4)]
-    public DateTimeOffset? LastSuccess { get; init; }
-
-    /// <summary>The number of consecutive failed runs, which determines the backoff.</summary>
-    [Id(5)]
-    public int Failures { get; init; }
-}

@@ -97,7 +97,3 @@ internal sealed class WorkCalendar
         return new DateOnly(year, days / 31, (days % 31) + 1);
     }
 }
-
-/// <summary>A period that does not count towards a deadline.</summary>
-/// <param name="Until">The end of the period, or null if it is ongoing.</param>
-internal sealed record Pause(DateTimeOffset From, DateTimeOffset? Until);

@@ -93,29 +93,3 @@ internal sealed class PrintQuotaGrain(
     private Task StoreAsync(ImmutableArray<HeldSheets> held) =>
         this.StoreAsync(state, new PrintQuotaState { Held = held });
 }
-
-/// <summary>The persistent reservations against a member's quota.</summary>
-[GenerateSerializer, Alias("actors.printing.quota-state")]
-internal sealed class PrintQuotaState
-{
-    /// <summary>The reservations of queued prints. The array is <c>default</c> until the first write.</summary>
-    [Id(0)]
-    public ImmutableArray<HeldSheets> Held { get; set; }
-}
-
-/// <summary>The sheets reserved for one print, and when the reservation expires.</summary>
-[GenerateSerializer, Immutable, Alias("actors.printing.held-sheets")]
-internal sealed record HeldSheets(Guid Print, int Sheets, DateTimeOffset Until);
-
-/// <summary>Extension methods for calling quota grains.</summary>
-internal static class PrintQuotaExtensions
-{
-    /// <summary>Releases the quota reservations of prints that were counted or cancelled.</summary>
-    public static async Task ReleaseSheetsAsync(this IGrainFactory grains, IEnumerable<QueuedFile> files)
-    {
-        foreach (var member in files.Where(file => file.Owner is not null).GroupBy(file => file.Owner!.Value))
-        {
-            await grains.GetPrintQuotaGrain(member.Key).ReleaseAsync([.. member.Select(file => file.Print)]);
-        }
-    }
-}

@@ -2,63 +2,6 @@ using System.Data.Common;
 
 namespace Actors.Printing;
 
-/// <summary>A member's personal virtual printer, which accepts documents by IPP or email.</summary>
-/// <param name="Id">The hash of the secret key in the printer's URL.</param>
-/// <param name="Surname">
-/// The member's surname when the printer was created. It detects an import that gave the number to another person.
-/// </param>
-/// <param name="Language">The language of notifications and emails: en, fr or ru.</param>
-/// <param name="Mail">The confirmed email address from which the member can send files, or null.</param>
-internal sealed record PersonalPrinter(string Id, long Member, string Surname, string Language, string? Mail)
-{
-    /// <summary>
-    /// The prefix of the internal user names to which PIN notifications are sent. Portals cannot obtain tokens for
-    /// these users, and staff cannot read their messages.
-    /// </summary>
-    public const string UserPrefix = "actors-printer:";
-
-    public string User => UserPrefix + Id[..24];
-
-    public static bool IsUser(string? user) => user?.StartsWith(UserPrefix, StringComparison.Ordinal) is true;
-}
-
-/// <summary>The state of a printer job. The values are IPP's job-state (RFC 8011, 5.3.7) and are stored.</summary>
-internal enum PrinterJobState
-{
-    Pending = 3,
-    Processing = 5,
-    Canceled = 7,
-    Aborted = 8,
-
-    /// <summary>The document has become a file with a PIN and is ready to be printed at a terminal.</summary>
-    Completed = 9,
-}
-
-/// <summary>The conversion and print options for a document.</summary>
-/// <param name="Gray">Whether to convert the document to grayscale.</param>
-/// <param name="Fill">Whether to crop a photo to fill the page, instead of scaling it to fit.</param>
-internal sealed record PrintTicket(PrintOptions Options, bool Gray = false, bool Fill = false);
-
-/// <summary>A document that was sent to a personal printer.</summary>
-/// <param name="File">The ID of the file that is created from the document.</param>
-/// <param name="Problem">The error code if the job was aborted.</param>
-/// <param name="Pin">The file's PIN, or null if the file does not exist or has expired.</param>
-internal sealed record PrinterJob(
-    int Id,
-    Guid File,
-    string Name,
-    string User,
-    PrintTicket Ticket,
-    PrinterJobState State,
-    string? Problem,
-    DateTimeOffset CreatedAt,
-    DateTimeOffset? EndedAt,
-    string? Pin
-)
-{
-    public bool HasEnded => State >= PrinterJobState.Canceled;
-}
-
 /// <summary>Stores personal printers and their jobs. Every job query is scoped to one printer.</summary>
 internal sealed class PrinterStore(Tables tables, TimeProvider time)
 {

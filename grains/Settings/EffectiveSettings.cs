@@ -7,13 +7,6 @@ using Microsoft.Extensions.Configuration.EnvironmentVariables;
 namespace Actors.Settings;
 
 /// <summary>
-/// Marks a string, list or URL setting whose value administrators may see. Without this attribute the value is masked,
-/// except for the scheme and host of a URL.
-/// </summary>
-[AttributeUsage(AttributeTargets.Property)]
-internal sealed class NotSecretAttribute : Attribute;
-
-/// <summary>
 /// The effective settings of this process and the source of each. Secrets are masked before they are stored here.
 /// </summary>
 internal sealed class EffectiveSettings(IConfigurationRoot configuration)
@@ -151,22 +144,4 @@ internal sealed class EffectiveSettings(IConfigurationRoot configuration)
             ),
             _ => new(SettingSourceKind.Program, path),
         };
-}
-
-/// <summary>An effective setting.</summary>
-/// <param name="Value">The value with possible secrets masked, or null if it is not set.</param>
-/// <param name="Sources">Where the value came from. Empty for a default. A list can have several sources.</param>
-internal sealed record SettingInfo(string Name, string? Value, IReadOnlyList<SettingSource> Sources);
-
-/// <summary>The configuration source of a setting.</summary>
-/// <param name="Name">The file path, environment variable or command-line argument.</param>
-internal sealed record SettingSource(SettingSourceKind Kind, string Name);
-
-/// <summary>The kinds of configuration source. The numbers are stored: never renumber them.</summary>
-internal enum SettingSourceKind
-{
-    Program = 0,
-    File = 1,
-    Environment = 2,
-    CommandLine = 3,
 }

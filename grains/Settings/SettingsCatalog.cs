@@ -4,30 +4,6 @@ using Microsoft.Extensions.Configuration;
 namespace Actors.Settings;
 
 /// <summary>
-/// An options class for one configuration section. It is bound once at startup and can be injected directly or as
-/// <c>IOptions&lt;T&gt;</c>.
-/// </summary>
-internal interface ISettings
-{
-    static abstract string Section { get; }
-
-    /// <summary>Validates the section and returns one message per error. Each message names the setting.</summary>
-    IEnumerable<string> Validate() => [];
-}
-
-/// <summary>
-/// Declares alternative names for a setting or a request body property, for compatibility with other programs.
-/// </summary>
-/// <param name="names">
-/// The names. For a setting, these are full paths such as <c>Mail:Username</c> or <c>MAIL_USERNAME</c>.
-/// </param>
-[AttributeUsage(AttributeTargets.Property)]
-internal sealed class AlternativeNamesAttribute(params string[] names) : Attribute
-{
-    public IReadOnlyList<string> Names => names;
-}
-
-/// <summary>
 /// The registry of all configuration sections. It reports every unknown, mistyped or invalid setting so that startup
 /// can fail with a complete list. The framework's binder alone would ignore unknown settings and throw on a wrong type.
 /// </summary>
@@ -194,11 +170,4 @@ internal sealed class SettingsCatalog
 
     /// <summary>Creates and registers an options instance with its defaults, and returns it for binding.</summary>
     private delegate ISettings Registration(IServiceCollection services);
-}
-
-/// <summary>Provides access to options instances before the service provider is built.</summary>
-internal static class ServiceSettings
-{
-    public static T Find<T>(this IServiceCollection services)
-        where T : class => (T)services.First(service => service.ServiceType == typeof(T)).ImplementationInstance!;
 }

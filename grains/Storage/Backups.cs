@@ -6,24 +6,6 @@ using Npgsql;
 
 namespace Actors.Storage;
 
-/// <summary>Settings for backups.</summary>
-internal sealed class BackupOptions : ISettings
-{
-    private const int MinLength = 12;
-
-    public static string Section => "Backup";
-
-    /// <summary>The passphrase that encrypts new backups and decrypts backups on restore. Default: none.</summary>
-    public string? Passphrase { get; set; }
-
-    public IEnumerable<string> Validate() =>
-        Passphrase is { Length: < MinLength } ? [$"Backup:Passphrase must have {MinLength} characters or more."] : [];
-}
-
-/// <summary>A summary of the contents of a backup.</summary>
-/// <param name="MissingUploads">The number of unexpired print files minus the number of uploads, at least 0.</param>
-internal sealed record BackupContents(DateTimeOffset MadeAt, long Rows, long Uploads, long MissingUploads);
-
 /// <summary>
 /// Creates online backups and restores them. A backup always has the layout of a SQLite data folder, whichever database
 /// it came from. It can therefore be restored into either database, and a newer version migrates it like any other

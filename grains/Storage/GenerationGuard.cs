@@ -115,14 +115,3 @@ internal sealed class GenerationGuard(Action<DatabaseRestoredException>? onRepla
 
     private sealed record Snapshot(Guid Id, long Counter, long System, string Timeline, long Flushed);
 }
-
-/// <summary>
-/// Thrown when the database was replaced by a different one or an older copy. The process must exit, because its
-/// in-memory state no longer matches what is stored.
-/// </summary>
-internal sealed class DatabaseRestoredException(string reason, Exception? inner = null)
-    : IOException(
-        $"The database was replaced while this process was running: {reason}. "
-            + "Stop every silo and API process of the cluster before restoring a backup, then start them again.",
-        inner
-    );

@@ -1,62 +1,7 @@
 using System.Data.Common;
-using System.Diagnostics.CodeAnalysis;
 using Dapper;
 
 namespace Actors.Storage;
-
-/// <summary>The search, sort order and paging of a list request. Endpoints bind it from the query string.</summary>
-/// <param name="Search">
-/// Search words, at most 200 characters in total. A row must contain all of them. Omit to match every row.
-/// </param>
-/// <param name="Sort">The column to sort by. Omit for the default order.</param>
-/// <param name="Descending">Whether to sort that column in descending order.</param>
-/// <param name="Offset">How many rows to skip.</param>
-/// <param name="Limit">How many rows to return, 1 to 1,000.</param>
-public sealed record ListQuery(
-    [AllowNull] string Search = null,
-    [AllowNull] string Sort = null,
-    bool Descending = false,
-    int Offset = 0,
-    int Limit = 50
-)
-{
-    // The request delegate generator emits invalid code for a nullable string constructor parameter, so the
-    // parameters are declared non-nullable and the properties are redeclared here.
-    public string? Search { get; init; } = Search;
-
-    public string? Sort { get; init; } = Sort;
-}
-
-/// <summary>One page of a list.</summary>
-/// <param name="Items">The rows on this page.</param>
-/// <param name="Total">The number of matching rows across all pages.</param>
-public sealed record ListPage<T>(IReadOnlyList<T> Items, int Total)
-{
-    public ListPage<TResult> Select<TResult>(Func<T, TResult> map) => new([.. Items.Select(map)], Total);
-}
-
-/// <summary>The SQL fragments of a list that supports searching, sorting and paging.</summary>
-/// <param name="Columns">The select list.</param>
-/// <param name="From">The tables, with their joins.</param>
-/// <param name="Order">
-/// The default order. It must be unique per row, because it also breaks ties in other sorts.
-/// </param>
-internal sealed record ListSql(string Columns, string From, string Order)
-{
-    public string Where { get; init; } = "1 = 1";
-
-    /// <summary>The SQL expression for name searches. It must consist of <see cref="NameKey"/> values.</summary>
-    public string? SearchKey { get; init; }
-
-    /// <summary>The SQL expression for case-insensitive searches in plain text, such as ids and addresses.</summary>
-    public string? SearchText { get; init; }
-
-    /// <summary>Maps each allowed value of <see cref="ListQuery.Sort"/> to its SQL expression.</summary>
-    public Dictionary<string, string> Sorts { get; } = [];
-}
-
-/// <summary>Thrown when a <see cref="ListQuery"/> is invalid. The message names the parameter.</summary>
-internal sealed class ListQueryException(string message) : Exception(message);
 
 /// <summary>Executes a <see cref="ListQuery"/>. Throws <see cref="ListQueryException"/> if it is invalid.</summary>
 internal static class Lists

@@ -98,6 +98,3 @@ internal static class PostgresFailure
             _ => new IOException($"Database error: {exception.Message}", exception),
         };
 }
-
-/// <summary>Thrown when the database is healthy but rejects a row's data, so a retry would fail again.</summary>
-internal sealed class RowRefusedException(string message, Exception? inner) : IOException(message, inner);

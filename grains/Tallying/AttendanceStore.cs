@@ -3,42 +3,6 @@ using System.Runtime.CompilerServices;
 
 namespace Actors.Tallying;
 
-/// <summary>An item in the list of a campaign's attendees.</summary>
-/// <param name="Uuid">The UUID of the attendee's certificate.</param>
-/// <param name="Status">One of expected, inside, left and revoked.</param>
-/// <param name="FirstEntry">The time of the first check-in, or null if the attendee has not checked in.</param>
-/// <param name="Gate">The gate of the first check-in, or null.</param>
-public sealed record AttendeeLine(
-    Guid Uuid,
-    string Name,
-    string? Email,
-    string? Reference,
-    string Status,
-    DateTimeOffset? FirstEntry,
-    string? Gate
-);
-
-/// <summary>How many of a campaign's attendees have checked in, and when.</summary>
-/// <param name="People">The number of attendees, excluding revoked certificates that never checked in.</param>
-/// <param name="Came">The number of attendees who have checked in at least once.</param>
-/// <param name="FirstEntries">First check-ins per 15 minutes, for the 24 hours up to the most recent one.</param>
-public sealed record Attendance(long People, long Came, IReadOnlyList<FirstEntryCount> FirstEntries);
-
-/// <summary>The number of attendees who checked in for the first time during a 15-minute interval.</summary>
-public sealed record FirstEntryCount(DateTimeOffset Start, long Count);
-
-/// <summary>An unresolved conflict between two scans that admitted the same certificate.</summary>
-/// <param name="EventId">The ID of the later scan. Use it to resolve the conflict.</param>
-public sealed record OpenConflict(
-    Guid EventId,
-    Guid CertificateId,
-    string Name,
-    string ReaderName,
-    DateTimeOffset Time,
-    string FirstReaderName,
-    DateTimeOffset FirstTime
-);
-
 /// <summary>
 /// Queries a campaign's attendees. Lists and counts reflect the last <see cref="AttendanceIndex.UpdateAsync"/>.
 /// </summary>

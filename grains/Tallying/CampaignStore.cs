@@ -3,10 +3,6 @@ using Dapper;
 
 namespace Actors.Tallying;
 
-/// <summary>An item in the list of campaigns.</summary>
-/// <param name="Capacity">The maximum number of attendees inside, or null for no limit.</param>
-public sealed record CampaignLine(string Slug, string Name, int? Capacity, DateTimeOffset CreatedAt);
-
 /// <summary>
 /// Lists campaigns and readers directly from stored grain state, which is affordable because there are few of them.
 /// Also stores each reader's last contact.

@@ -2,26 +2,6 @@ using System.Collections.Concurrent;
 
 namespace Actors.Tallying;
 
-/// <summary>The most recent email that delivers a QR code to an attendee.</summary>
-/// <param name="Uuid">The UUID of the attendee's certificate.</param>
-/// <param name="Error">Why the email failed or, while it is queued, why the last attempt failed.</param>
-public sealed record CodeMail(Guid Uuid, string Name, string Email, MailState State, string? Error);
-
-/// <summary>The number of attendees with unrevoked certificates, by the status of their QR code email.</summary>
-/// <param name="Unsent">The number of attendees whose current address has not been emailed yet.</param>
-public sealed record CodeMailCounts(int WithoutAddress, int Unsent, int Queued, int Sent, int Failed)
-{
-    public int People => WithoutAddress + Unsent + Queued + Sent + Failed;
-}
-
-/// <summary>The subject and text of a campaign's QR code emails.</summary>
-/// <param name="Site">The base URL of the link in the email.</param>
-internal sealed record CodeMailTemplate(string Campaign, string Subject, string Text, string Site);
-
-/// <summary>An email that was requested but is not in the mail queue yet.</summary>
-/// <param name="QueueId">The ID that the email will have in the mail queue.</param>
-internal sealed record RequestedMail(Holder Holder, string QueueId, string Address, CodeMailTemplate Letter);
-
 /// <summary>
 /// The outbox for QR code emails. It has one row per certificate, which prevents emailing an attendee twice.
 /// </summary>

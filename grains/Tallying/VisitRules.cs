@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace Actors.Tallying;
 
 /// <summary>Which scan of a certificate is the first of a stay, and when a stay ends: pure functions of what is stored.</summary>
@@ -196,60 +194,3 @@ internal static class VisitRules
             : null;
     }
 }
-
-/// <summary>What a scan leads to.</summary>
-/// <param name="Next">The state to store before answering, or null when it stays as it is.</param>
-internal sealed record VisitDecision(ScanDecision Answer, VisitState? Next);
-
-/// <summary>
-/// The small hot state of a certificate, apart from what it says: who counts as its first scan, and what a repeated
-/// event needs to get its old answer.
-/// </summary>
-internal sealed record VisitState
-{
-    /// <summary>Displacements remembered; older ones have long been recorded in the log.</summary>
-    public const int MaxDisplacements = 32;
-
-    /// <summary>Visits and undos remembered; whoever repeats an event does so within seconds.</summary>
-    public const int MaxPast = 8;
-
-    /// <summary>The event that was answered "first": it stays so for good.</summary>
-    public Guid OpenedBy { get; init; }
-
-    /// <summary>The scan that counts as the first now, by corrected time.</summary>
-    public FirstScan? First { get; init; }
-
-    /// <summary>Who took whose place, the oldest first.</summary>
-    public List<Displacement> Displacements { get; init; } = [];
-
-    /// <summary>
-    /// Repeats the certificate's revocation, so that each scan is decided against it by the compare-and-set of this
-    /// row, even when for a moment two activations exist.
-    /// </summary>
-    public bool Revoked { get; init; }
-
-    /// <summary>Visits that ended by an exit, the newest last: what is late may belong to one of them.</summary>
-    public List<ClosedVisit> Closed { get; init; } = [];
-
-    /// <summary>Events that took something back, and what they were answered, the newest last.</summary>
-    public List<UndoAnswer> Undone { get; init; } = [];
-
-    /// <summary>How many undos by entry readers have changed this state.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public int EntryReaderUndos { get; init; }
-
-    /// <summary>The time of the latest entry that lost its place to an earlier one.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public DateTimeOffset? LatestDisplacedAt { get; init; }
-}
-
-/// <summary>A stay that ended.</summary>
-/// <param name="OpenedBy">The event that was answered "first".</param>
-/// <param name="First">The scan that counts as its first.</param>
-internal sealed record ClosedVisit(Guid OpenedBy, FirstScan First, Guid ClosedBy, DateTimeOffset ClosedAt);
-
-/// <summary>What an event that takes something back was answered.</summary>
-internal sealed record UndoAnswer(Guid EventId, ScanOutcome Outcome);
-
-/// <summary>An earlier scan that took the place of the first.</summary>
-internal sealed record Displacement(Guid Winner, FirstScan Displaced);

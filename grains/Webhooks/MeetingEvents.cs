@@ -86,26 +86,3 @@ internal sealed record StartedConference(Guid Meeting, string Server, Conference
 /// The payload of a <c>meeting.ended</c> event. It omits the meeting's GUID, which would give access to a join link.
 /// </summary>
 internal sealed record ConferenceData(string Slug, string IdempotentId, string Name, DateTimeOffset StartedAt);
-
-/// <summary>Polls the tracked conferences to detect those that ended while no grain was watching them.</summary>
-internal sealed class ConferenceEndPoller(
-    IGrainFactory grains,
-    MeetingEvents events,
-    TimeProvider time,
-    ILogger<ConferenceEndPoller> logger
-) : PeriodicService(TimeSpan.FromSeconds(30), time, logger)
-{
-    protected override async Task RunOnceAsync(CancellationToken cancellationToken)
-    {
-        await FanOut.ForEachAsync(
-            await events.ListAsync(cancellationToken),
-            async conference =>
-            {
-                var server = grains.GetBbbServerGrain(conference.Server);
-                var presence = await server.GetPresenceAsync(conference.Meeting).WaitAsync(cancellationToken);
-                await events.EndIfOverAsync(conference, presence);
-            },
-            cancellationToken
-        );
-    }
-}

@@ -1,7 +1,3 @@
-using Microsoft.Extensions.Logging.Abstractions;
-using Orleans.Runtime.Services;
-using Orleans.Services;
-
 namespace Actors.Silo.Hosting;
 
 /// <summary>
@@ -94,26 +90,4 @@ internal sealed partial class DatabaseWatch(
             + "It is stopping so that it can be restarted. {Problem}"
     )]
     private static partial void LogIsolated(ILogger logger, string? problem);
-}
-
-/// <summary>A grain service on every silo that reports whether that silo can reach the database.</summary>
-[Alias("actors.database-witness")]
-internal interface IDatabaseWitness : IGrainService
-{
-    [Alias("sees-database"), Idempotent]
-    Task<bool> SeesDatabaseAsync();
-}
-
-/// <inheritdoc cref="IDatabaseWitness"/>
-internal sealed class DatabaseWitness(GrainId id, Orleans.Runtime.Silo silo, DatabaseWatch watch)
-    : GrainService(id, silo, NullLoggerFactory.Instance),
-        IDatabaseWitness
-{
-    public Task<bool> SeesDatabaseAsync() => Task.FromResult(watch.IsDatabaseReachable);
-}
-
-/// <summary>Calls the <see cref="IDatabaseWitness"/> of a specific silo.</summary>
-internal sealed class DatabaseWitnessClient(IServiceProvider services) : GrainServiceClient<IDatabaseWitness>(services)
-{
-    public Task<bool> CanReachDatabaseAsync(SiloAddress silo) => GetGrainService(silo).SeesDatabaseAsync();
 }

@@ -149,24 +149,3 @@ internal static class SiloHosting
             exceptions.SupportedNamespacePrefixes.UnionWith(["Actors", "Npgsql"])
         );
 }
-
-/// <summary>The settings that a dedicated silo process accepts.</summary>
-internal static class SiloSettings
-{
-    public static SettingsCatalog Create() =>
-        new SettingsCatalog()
-            .Add<DataOptions>()
-            .Add<ConnectionStringsOptions>()
-            .Add<ClusterOptions>()
-            .Add<MailOptions>()
-            .Add<OtlpOptions>()
-            .Add<PrometheusOptions>()
-            .Add<TallyingOptions>()
-            .Add<PrintingOptions>()
-            .Add<PublicOptions>()
-            .Add<MeetingOptions>()
-            .Add<PushOptions>()
-            .Add<PermitOptions>()
-            .Add<WebhookOptions>()
-            .AddFramework("Logging", "Environment", "ContentRoot", "ApplicationName", "ShutdownTimeoutSeconds");
-}

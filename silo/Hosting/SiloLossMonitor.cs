@@ -1,5 +1,3 @@
-using Orleans.Messaging;
-
 namespace Actors.Silo.Hosting;
 
 /// <summary>
@@ -122,24 +120,5 @@ internal sealed class SiloLossMonitor : IOutgoingGrainCallFilter, IClusterConnec
         Interlocked.CompareExchange(ref _inFlight, new CancellationTokenSource(), inFlight);
         await Task.Delay(s_gracePeriod, TimeProvider.System);
         await inFlight.CancelAsync();
-    }
-}
-
-/// <summary>Decorates the gateway list provider to report every refresh to <see cref="SiloLossMonitor"/>.</summary>
-internal sealed class MonitoredGatewayListProvider(IGatewayListProvider list, SiloLossMonitor losses)
-    : IGatewayListProvider
-{
-    public TimeSpan MaxStaleness => list.MaxStaleness;
-
-    [Obsolete("Orleans no longer uses this property.")]
-    public bool IsUpdatable => true;
-
-    public Task InitializeGatewayListProvider() => list.InitializeGatewayListProvider();
-
-    public async Task<IList<Uri>> GetGateways()
-    {
-        var gateways = await list.GetGateways();
-        losses.UpdateGateways(gateways);
-        return gateways;
     }
 }

@@ -1,4 +1,3 @@
-using System.Reflection;
 using Actors.Meetings;
 using Actors.Operations;
 using Actors.Permits;
@@ -121,14 +120,4 @@ internal static class OpenTelemetryExport
             exporter.Headers = otlp.Headers ?? exporter.Headers;
         }
     }
-}
-
-/// <summary>The program's version, without build metadata.</summary>
-internal static class ProgramVersion
-{
-    public static string Text { get; } =
-        typeof(ProgramVersion)
-            .Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()
-            ?.InformationalVersion.Split('+')[0]
-        ?? "?";
 }

@@ -1,30 +1,5 @@
 namespace Actors.TestSilo;
 
-/// <summary>An alarm for testing reminders. It rings once when due and stores how many times it has rung.</summary>
-[Alias("tests.alarm")]
-public interface IAlarmGrain : IGrainWithStringKey
-{
-    /// <summary>Sets the alarm to ring after the given delay.</summary>
-    [Alias("set"), Idempotent]
-    Task SetAsync(TimeSpan dueTime);
-
-    /// <summary>Returns how many times the alarm has rung.</summary>
-    [Alias("rings"), Idempotent]
-    Task<int> RingsAsync();
-}
-
-/// <summary>The persistent state of an alarm.</summary>
-[GenerateSerializer, Alias("tests.alarm-state")]
-public sealed class AlarmState
-{
-    [Id(0)]
-    public int Rings { get; set; }
-
-    /// <summary>When the alarm is due, or null after it has rung.</summary>
-    [Id(1)]
-    public DateTimeOffset? DueAt { get; set; }
-}
-
 /// <inheritdoc cref="IAlarmGrain"/>
 /// <remarks>
 /// The due time is in the state, and the reminder only triggers a check of it. The period is short because Orleans

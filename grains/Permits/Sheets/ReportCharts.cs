@@ -194,20 +194,3 @@ internal static class ReportCharts
             ),
         ];
 }
-
-/// <summary>A bar chart whose data comes from cells on the same sheet.</summary>
-/// <param name="Left">The zero-based column of the left edge.</param>
-/// <param name="Top">The zero-based row of the top edge.</param>
-/// <param name="Labels">The cell range of the bar labels, such as <c>$B$17:$B$26</c>.</param>
-/// <param name="Values">The cell range of the bar values.</param>
-/// <param name="Bars">A cached copy of those cells, for viewers that do not resolve cell references.</param>
-internal sealed record BarChart(
-    string Title,
-    int Left,
-    int Top,
-    int Right,
-    int Bottom,
-    string Labels,
-    string Values,
-    ImmutableArray<(string Label, long Value)> Bars
-);

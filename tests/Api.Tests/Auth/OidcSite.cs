@@ -42,9 +42,3 @@ internal sealed class OidcSite(OidcFeatures features) : IAsyncDisposable
         await Provider.DisposeAsync();
     }
 }
-
-internal sealed record OidcFeatures(
-    bool AlwaysSendsAuthTime = false,
-    bool PushedRequests = false,
-    bool EndSession = true
-);

@@ -134,10 +134,3 @@ public sealed class MeetingApi : IAsyncLifetime
         yield return "--Logging:LogLevel:Actors.Requests=Debug";
     }
 }
-
-/// <summary>The tests that share one <see cref="MeetingApi"/>.</summary>
-[CollectionDefinition(Name)]
-public sealed class MeetingCollection : ICollectionFixture<MeetingApi>
-{
-    public const string Name = "meetings";
-}

@@ -58,5 +58,3 @@ public abstract class AuditLogConformance<THarness> : StorageConformance<THarnes
 
     private static AuditEvent Event(string what) => new("Ada (a1)", "192.0.2.1", what, "about", "200");
 }
-
-public sealed class SqliteAuditLogTests : AuditLogConformance<SqliteHarness>;

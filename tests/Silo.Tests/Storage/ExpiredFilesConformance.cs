@@ -48,5 +48,3 @@ public abstract class ExpiredFilesConformance<THarness> : StorageConformance<THa
         await insert.ExecuteNonQueryAsync(Cancel);
     }
 }
-
-public sealed class SqliteExpiredFilesTests : ExpiredFilesConformance<SqliteHarness>;

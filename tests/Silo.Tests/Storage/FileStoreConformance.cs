@@ -69,5 +69,3 @@ public abstract class FileStoreConformance<THarness> : StorageConformance<THarne
         return path;
     }
 }
-
-public sealed class FolderFileStoreTests : FileStoreConformance<SqliteHarness>;

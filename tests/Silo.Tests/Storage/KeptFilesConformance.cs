@@ -57,5 +57,3 @@ public abstract class KeptFilesConformance<THarness> : StorageConformance<THarne
     private StorageUsageEntry File(long? member, string? address, long bytes) =>
         new(Guid.NewGuid(), Guid.NewGuid(), member, address, bytes, Storage.Clock.GetUtcNow().AddHours(1));
 }
-
-public sealed class SqliteKeptFilesTests : KeptFilesConformance<SqliteHarness>;

@@ -60,5 +60,3 @@ public abstract class MailCodeStoreConformance<THarness> : StorageConformance<TH
         string caller = "one"
     ) => Codes.AddAsync(new(printer, member, "MARTIN", "fr", Mail: null), address, code, caller, Cancel);
 }
-
-public sealed class SqliteMailCodeStoreTests : MailCodeStoreConformance<SqliteHarness>;

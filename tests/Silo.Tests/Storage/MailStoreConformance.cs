@@ -92,5 +92,3 @@ public abstract class MailStoreConformance<THarness> : StorageConformance<THarne
         Assert.NotNull(await Store.ReadAsync("queued", Cancel));
     }
 }
-
-public sealed class SqliteMailStoreTests : MailStoreConformance<SqliteHarness>;

@@ -81,5 +81,3 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
         Assert.False(await store.UpdateAsync(server, Cancel));
     }
 }
-
-public sealed class SqliteMeetingStoresTests : MeetingStoresConformance<SqliteHarness>;

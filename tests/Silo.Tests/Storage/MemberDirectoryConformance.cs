@@ -136,5 +136,3 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
         Assert.Equal(["B"], (await Members.ListAsync(0, 10, Cancel)).Select(member => member.Surname));
     }
 }
-
-public sealed class SqliteMemberDirectoryTests : MemberDirectoryConformance<SqliteHarness>;

@@ -162,5 +162,3 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
         );
     }
 }
-
-public sealed class SqlitePrintFactsTests : PrintFactsConformance<SqliteHarness>;

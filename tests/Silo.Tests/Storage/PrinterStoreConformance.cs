@@ -74,5 +74,3 @@ public abstract class PrinterStoreConformance<THarness> : StorageConformance<THa
     private Task<PrinterJob> AddJobAsync(string printer, Guid file) =>
         Printers.AddJobAsync(printer, file, "Essay", "ann", s_ticket, Cancel);
 }
-
-public sealed class SqlitePrinterStoreTests : PrinterStoreConformance<SqliteHarness>;

@@ -26,5 +26,3 @@ public abstract class SettingStoreConformance<THarness> : StorageConformance<THa
         Assert.Equal([99], await Store.GetOrCreateAsync("other", () => [99], Cancel));
     }
 }
-
-public sealed class SqliteSettingStoreTests : SettingStoreConformance<SqliteHarness>;

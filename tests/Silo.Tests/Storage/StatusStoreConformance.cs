@@ -65,5 +65,3 @@ public abstract class StatusStoreConformance<THarness> : StorageConformance<THar
         Assert.Null(await store.ReadSettingsAsync("a-1", Cancel));
     }
 }
-
-public sealed class SqliteStatusStoreTests : StatusStoreConformance<SqliteHarness>;

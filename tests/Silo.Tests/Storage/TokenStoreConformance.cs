@@ -164,5 +164,3 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
     private ApiToken Token(string id, params ImmutableArray<string> scopes) =>
         new(id, $"name of {id}", scopes, [.. SHA256.HashData(Encoding.UTF8.GetBytes(id))], Now, RevokedAt: null);
 }
-
-public sealed class SqliteTokenStoreTests : TokenStoreConformance<SqliteHarness>;

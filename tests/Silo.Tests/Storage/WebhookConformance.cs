@@ -169,5 +169,3 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
         return hook;
     }
 }
-
-public sealed class SqliteWebhookTests : WebhookConformance<SqliteHarness>;

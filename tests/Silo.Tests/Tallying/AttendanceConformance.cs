@@ -145,5 +145,3 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
         return scan;
     }
 }
-
-public sealed class SqliteAttendanceTests : AttendanceConformance<SqliteHarness>;

@@ -111,5 +111,3 @@ public abstract class CertificateStoreConformance<THarness> : StorageConformance
             "AC1:…"
         );
 }
-
-public sealed class SqliteCertificateStoreTests : CertificateStoreConformance<SqliteHarness>;

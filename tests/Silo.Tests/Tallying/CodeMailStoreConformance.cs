@@ -128,5 +128,3 @@ public abstract class CodeMailStoreConformance<THarness> : StorageConformance<TH
         return certificate.Id;
     }
 }
-
-public sealed class SqliteCodeMailStoreTests : CodeMailStoreConformance<SqliteHarness>;

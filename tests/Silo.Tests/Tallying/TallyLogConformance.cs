@@ -310,5 +310,3 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
         Assert.Equal(0, await Log.DeleteBeforeAsync(Storage.Clock.GetUtcNow(), Cancel));
     }
 }
-
-public sealed class SqliteTallyLogTests : TallyLogConformance<SqliteHarness>;

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using System.Threading.Channels;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -46,20 +45,5 @@ public sealed class WebhookReceiver : IAsyncDisposable
         );
         http.Response.Headers.Location = Url;
         http.Response.StatusCode = status ?? await new TaskCompletionSource<int>().Task.WaitAsync(http.RequestAborted);
-    }
-}
-
-/// <summary>A webhook as it arrived.</summary>
-public sealed record WebhookPost(string Id, string Timestamp, string Signature, string Body)
-{
-    public string Type => (string)JsonNode.Parse(Body)!["type"]!;
-
-    public JsonNode Data => JsonNode.Parse(Body)!["data"]!;
-
-    public bool IsSignedWith(string secret)
-    {
-        var key = Convert.FromBase64String(secret["whsec_".Length..]);
-        var hash = HMACSHA256.HashData(key, Encoding.UTF8.GetBytes($"{Id}.{Timestamp}.{Body}"));
-        return Signature == "v1," + Convert.ToBase64String(hash);
     }
 }

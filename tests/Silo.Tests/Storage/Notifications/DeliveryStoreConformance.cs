@@ -244,5 +244,3 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
             await Deliveries.ReadDueAsync(Sample.Queue, maxPriority, Sample.Noon.AddMinutes(minutes), limit, Cancel)
         ).Select(due => due.Delivery.Device);
 }
-
-public sealed class SqliteDeliveryStoreTests : DeliveryStoreConformance<SqliteHarness>;

@@ -55,5 +55,3 @@ public abstract class GroupStoreConformance<THarness> : StorageConformance<THarn
         Assert.Equal(20_000, await Groups.CountAsync("g", Cancel));
     }
 }
-
-public sealed class SqliteGroupStoreTests : GroupStoreConformance<SqliteHarness>;

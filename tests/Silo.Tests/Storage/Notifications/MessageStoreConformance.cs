@@ -99,5 +99,3 @@ public abstract class MessageStoreConformance<THarness> : StorageConformance<THa
         Assert.NotNull(await Messages.ReadAsync("m4", Cancel));
     }
 }
-
-public sealed class SqliteMessageStoreTests : MessageStoreConformance<SqliteHarness>;

@@ -180,5 +180,3 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
             item => item.Notification.Id
         );
 }
-
-public sealed class SqliteNotificationStoreTests : NotificationStoreConformance<SqliteHarness>;

@@ -65,5 +65,3 @@ public abstract class PushHistoryConformance<THarness> : StorageConformance<THar
         );
     }
 }
-
-public sealed class SqlitePushHistoryTests : PushHistoryConformance<SqliteHarness>;

@@ -121,5 +121,3 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
                 .WriteAsync(Sample.Minimal(key, group: alerts[0].Group, alerts: [.. alerts]), Cancel)
         );
 }
-
-public sealed class SqliteAlertStoreTests : AlertStoreConformance<SqliteHarness>;

@@ -390,5 +390,3 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
         }
     }
 }
-
-public sealed class SqliteDossierStoreTests : DossierStoreConformance<SqliteHarness>;

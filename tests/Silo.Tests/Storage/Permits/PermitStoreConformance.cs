@@ -104,5 +104,3 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
         }
     }
 }
-
-public sealed class SqlitePermitStoreTests : PermitStoreConformance<SqliteHarness>;

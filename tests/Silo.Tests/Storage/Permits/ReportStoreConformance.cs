@@ -90,5 +90,3 @@ public abstract class ReportStoreConformance<THarness> : StorageConformance<THar
         );
     }
 }
-
-public sealed class SqliteReportStoreTests : ReportStoreConformance<SqliteHarness>;

@@ -53,5 +53,3 @@ public abstract class RunStoreConformance<THarness> : StorageConformance<THarnes
     private static ScheduleRun Run(string schedule, int minutes) =>
         new(Guid.NewGuid(), schedule, Sample.Noon.AddMinutes(minutes), Ended: null, Done: 0, Error: null);
 }
-
-public sealed class SqliteRunStoreTests : RunStoreConformance<SqliteHarness>;

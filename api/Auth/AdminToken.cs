@@ -1,0 +1,64 @@
+namespace Actors.Api.Auth;
+
+/// <summary>
+/// Bootstraps the first admin token. It comes from the Admin:Token setting, or is generated at the first start and
+/// saved in the data folder.
+/// </summary>
+internal sealed class AdminToken(TokenService tokens, DataOptions data, AdminOptions admin)
+{
+    public const string Name = "admin";
+    private const string FileName = "admin-token";
+
+    /// <summary>Deletes the token file after a restore if the restored database does not contain its token.</summary>
+    public static async Task DeleteStaleFileAsync(DataOptions data, TokenStore store)
+    {
+        var path = Path.Combine(data.FullPath, FileName);
+        if (!File.Exists(path))
+        {
+            return;
+        }
+
+        var secret = (await File.ReadAllTextAsync(path)).Trim();
+        var token = await store.FindByHashAsync(TokenSecret.Hash(secret).AsMemory(), CancellationToken.None);
+        if (token is null)
+        {
+            File.Delete(path);
+        }
+    }
+
+    /// <summary>Ensures that an admin token exists.</summary>
+    /// <returns>A message for the operator if a token was generated, otherwise null.</returns>
+    public async Task<string?> EnsureAsync(CancellationToken cancellationToken)
+    {
+        if (admin.Token is { } configured)
+        {
+            await tokens.EnsureAdminAsync(configured, cancellationToken);
+            return null;
+        }
+
+        if (await tokens.HasAdminAsync(cancellationToken))
+        {
+            return null;
+        }
+
+        var secret = TokenSecret.Create();
+        var path = Path.Combine(data.FullPath, FileName);
+
+        // Write the file before the database row, because an admin token with a lost secret would lock everyone out.
+        // The temporary name is unique, because another process may be creating a token in the same folder.
+        var tempPath = $"{path}.{Environment.ProcessId}";
+        OwnerFile.Write(tempPath, secret + "\n");
+        if (!await tokens.CreateFirstAdminAsync(secret, cancellationToken))
+        {
+            File.Delete(tempPath);
+            return null;
+        }
+
+        File.Move(tempPath, path, overwrite: true);
+
+        // Redirected output usually ends up in a log, which must not contain the secret.
+        return Console.IsOutputRedirected
+            ? $"An admin token was created and saved in {path}"
+            : $"The admin token is shown only once. It is also saved in {path}:\n  {secret}";
+    }
+}

@@ -1,0 +1,31 @@
+namespace Actors.Api.Auth;
+
+/// <summary>A security-relevant event.</summary>
+/// <param name="Time">When the event was written.</param>
+/// <param name="Who">The actor: a token's name and id, a reader or a terminal. Empty if unknown.</param>
+/// <param name="Address">The client's IP address, or empty.</param>
+/// <param name="What">The HTTP method and path, or the kind of secret that was guessed.</param>
+/// <param name="About">
+/// The resource that was created or changed, if the path does not identify it. Otherwise empty. A summary of repeated
+/// events begins with their count and period: <c>150 more from … to …</c>.
+/// </param>
+/// <param name="Outcome">An HTTP status code, or <c>wrong</c> for a wrong guess.</param>
+public sealed record AuditEntry(
+    DateTimeOffset Time,
+    string Who,
+    string Address,
+    string What,
+    string About,
+    string Outcome
+)
+{
+    internal static AuditEntry From((long Position, AuditEvent Event) logged) =>
+        new(
+            DateTimeOffset.UnixEpoch.AddTicks(logged.Position * TimeSpan.TicksPerMicrosecond),
+            logged.Event.Who,
+            logged.Event.Address,
+            logged.Event.What,
+            logged.Event.About,
+            logged.Event.Outcome
+        );
+}

@@ -1,0 +1,292 @@
+using System.Runtime.CompilerServices;
+using Actors.Silo.Telemetry;
+
+namespace Actors.Api.Auth;
+
+/// <summary>
+/// Writes the audit log and deletes old events. Each administrative action gets its own row. Rejected requests and
+/// routine access are summarized when they repeat.
+/// </summary>
+internal sealed class AuditTrail(AuditLog store, AuditOptions options, TimeProvider time, ILogger<AuditTrail> logger)
+    : PeriodicService(TimeSpan.FromSeconds(2), time, logger)
+{
+    /// <summary>At this backlog size, rejected requests and routine access are counted instead of written.</summary>
+    private const int RoutineBacklog = 1_000;
+
+    /// <summary>At this backlog size, administrative actions are counted too, and copied to the process log.</summary>
+    private const int MaxBacklog = 20_000;
+
+    private static readonly TimeSpan s_summaryPeriod = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_cleanUpPeriod = TimeSpan.FromHours(1);
+
+    private readonly AuditWriter _writer = new(store, time, logger);
+    private readonly AuditSummaries _failedAttempts = new(allowance: 100, maxKinds: 500);
+    private readonly AuditSummaries _rejections = new(allowance: 100, maxKinds: 10_000);
+    private readonly AuditSummaries _failedActions = new(allowance: 1_000, maxKinds: 10_000);
+    private readonly AuditSummaries _routine = new(allowance: 0, maxKinds: 10_000);
+    private readonly AuditSummaries _overflow = new(allowance: 0, maxKinds: 10_000);
+    private DateTimeOffset _cleanUpAt = time.GetUtcNow() + s_cleanUpPeriod;
+    private volatile bool _isStopped;
+
+    /// <summary>
+    /// Checks the caller's scope and runs an administrative action. The caller, the address and the outcome are logged
+    /// before the method returns.
+    /// </summary>
+    /// <param name="about">The target of the action, such as the id of a terminal.</param>
+    /// <param name="describe">Describes the resource that the action created; null if it creates none.</param>
+    /// <param name="action">
+    /// The name of the calling service method. For console actions, it is logged instead of the HTTP method.
+    /// </param>
+    /// <exception cref="ProblemException">The caller lacks the scope, or the action was rejected.</exception>
+    public async Task<T> DoAsync<T>(
+        Caller caller,
+        string scope,
+        string about,
+        Func<Task<T>> operation,
+        Func<T, string>? describe = null,
+        [CallerMemberName] string action = ""
+    )
+    {
+        caller = WithAction(caller, action);
+        var outcome = StatusCodes.Status500InternalServerError;
+        try
+        {
+            caller.EnsureScope(scope);
+            var result = await operation();
+            if (describe is null)
+            {
+                outcome = StatusCodes.Status200OK;
+            }
+            else
+            {
+                about = describe(result);
+                outcome = StatusCodes.Status201Created;
+            }
+
+            return result;
+        }
+        catch (Exception exception)
+        {
+            // The meetings API reports some errors with status 200, but the log must show them as failures.
+            outcome = Math.Max(ProblemServices.GetStatusCode(exception), StatusCodes.Status400BadRequest);
+            throw;
+        }
+        finally
+        {
+            var isRead = caller.Route.StartsWith("GET ", StringComparison.Ordinal);
+            if (outcome >= StatusCodes.Status400BadRequest && caller.HasScope(scope) && !isRead)
+            {
+                var failed = CreateEvent(caller, outcome, about);
+                var kind = GetEventKind(caller, failed, about: "");
+                await AddOrCountAsync(_failedActions, failed, kind, maxBacklog: MaxBacklog);
+            }
+            else
+            {
+                await AddAsync(caller, outcome, about);
+            }
+        }
+    }
+
+    /// <summary>
+    /// Like <see cref="DoAsync"/>, for high-volume operations such as sending a message. The operation is logged only
+    /// if it comes from the console or the caller lacks the scope.
+    /// </summary>
+    public Task<T> DoRoutineAsync<T>(
+        Caller caller,
+        string scope,
+        string about,
+        Func<Task<T>> operation,
+        [CallerMemberName] string action = ""
+    ) =>
+        caller.IsConsole || !caller.HasScope(scope)
+            ? DoAsync(caller, scope, about, operation, describe: null, action)
+            : operation();
+
+    /// <summary>
+    /// Like <see cref="DoRoutineAsync"/>, but an API client's first call is logged and its later calls are counted.
+    /// </summary>
+    /// <param name="collection">The key that the calls are counted by, such as the slug of a campaign.</param>
+    public async Task<T> DoCountedAsync<T>(
+        Caller caller,
+        string scope,
+        string collection,
+        string about,
+        Func<Task<T>> operation,
+        [CallerMemberName] string action = ""
+    )
+    {
+        if (caller.IsConsole || !caller.HasScope(scope))
+        {
+            return await DoAsync(caller, scope, about, operation, describe: null, action);
+        }
+
+        try
+        {
+            var result = await operation();
+            await AddAccessAsync(caller, collection);
+            return result;
+        }
+        catch (Exception exception)
+        {
+            await AddAsync(
+                caller,
+                Math.Max(ProblemServices.GetStatusCode(exception), StatusCodes.Status400BadRequest),
+                about
+            );
+            throw;
+        }
+    }
+
+    /// <summary>
+    /// Records an access to personal data. Call it before returning the data. The first access is written immediately,
+    /// and repeats are counted. The arguments must not contain personal data or search terms.
+    /// </summary>
+    /// <param name="collection">The collection that was listed, such as an existing campaign's slug, or empty.</param>
+    /// <param name="subject">The id of a single record that was read, or empty.</param>
+    public Task AddAccessAsync(
+        Caller caller,
+        string collection = "",
+        string subject = "",
+        [CallerMemberName] string action = ""
+    )
+    {
+        caller = WithAction(caller, action);
+        var auditEvent = CreateEvent(caller, StatusCodes.Status200OK, subject.Length > 0 ? subject : collection);
+        return AddOrCountAsync(
+            _routine,
+            auditEvent,
+            GetEventKind(caller, auditEvent, collection),
+            Masking.MaskSecrets(subject)
+        );
+    }
+
+    /// <summary>Records the outcome of a request. A flood of rejections is summarized by caller and route.</summary>
+    public Task AddAsync(Caller caller, int outcome, string about = "")
+    {
+        var auditEvent = CreateEvent(caller, outcome, about);
+        return outcome < StatusCodes.Status400BadRequest
+            ? AddAsync(auditEvent)
+            : AddOrCountAsync(_rejections, auditEvent, GetEventKind(caller, auditEvent, about: ""));
+    }
+
+    /// <summary>Returns the events after a log position, oldest first.</summary>
+    public ValueTask<ImmutableArray<(long Position, AuditEvent Event)>> ReadAsync(
+        Caller caller,
+        long after,
+        int limit,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(Scopes.AuditRead);
+        return store.ReadAsync(after, limit, cancellationToken);
+    }
+
+    public async Task<ListPage<AuditEntry>> SearchAsync(
+        Caller caller,
+        ListQuery query,
+        DateTimeOffset? from,
+        DateTimeOffset? before,
+        bool refused,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(Scopes.AuditRead);
+        return (await store.SearchAsync(query, from, before, refused, cancellationToken)).Select(AuditEntry.From);
+    }
+
+    /// <summary>Records an administrative action. If the write fails, it is retried in the background.</summary>
+    public Task AddAsync(AuditEvent auditEvent)
+    {
+        if (_writer.Backlog < MaxBacklog)
+        {
+            return _writer.WriteAsync(auditEvent);
+        }
+
+        _writer.CopyToProcessLog(auditEvent);
+        _overflow.Admit(auditEvent with { About = "" }, subject: "", canWrite: false, Time.GetUtcNow());
+        return Task.CompletedTask;
+    }
+
+    /// <summary>Records an invalid credential or a wrong guess. A flood is summarized by Who, What, Outcome.</summary>
+    public Task AddFailedAttemptAsync(AuditEvent auditEvent) =>
+        AddOrCountAsync(_failedAttempts, auditEvent, auditEvent with { About = "" });
+
+    public override async Task StopAsync(CancellationToken cancellationToken)
+    {
+        _isStopped = true;
+        await base.StopAsync(cancellationToken);
+
+        // The writer has its own timeout: the host's may have been used up by open connections.
+        await Task.WhenAll(_writer.RetryAsync(), WriteSummariesAsync(startedBefore: DateTimeOffset.MaxValue));
+    }
+
+    protected override async Task RunOnceAsync(CancellationToken cancellationToken)
+    {
+        var isWritable = await _writer.RetryAsync();
+        var now = Time.GetUtcNow();
+        if (_writer.Backlog < RoutineBacklog)
+        {
+            await WriteSummariesAsync(startedBefore: now - s_summaryPeriod);
+        }
+
+        if (!isWritable)
+        {
+            throw new IOException("Audit events are waiting for the database.", _writer.LastException);
+        }
+
+        if (now >= _cleanUpAt)
+        {
+            await store.DeleteBeforeAsync(now - options.Retention, cancellationToken);
+            _cleanUpAt = now + s_cleanUpPeriod;
+        }
+    }
+
+    /// <summary>Substitutes the name of the service method for the HTTP method and route of a console action.</summary>
+    private static Caller WithAction(Caller caller, string action)
+    {
+        var name = action.Replace("Async", "", StringComparison.Ordinal);
+        return caller.IsConsole ? caller with { Via = $"{name} {caller.Via}".TrimEnd(), Route = name } : caller;
+    }
+
+    private static AuditEvent CreateEvent(Caller caller, int outcome, string about)
+    {
+        about = Masking.MaskSecrets(about);
+        var isInPath = !caller.IsConsole && caller.Via.Contains(about, StringComparison.Ordinal);
+        return new AuditEvent(
+            $"{caller.Name} ({caller.Id})",
+            caller.Address,
+            caller.Via,
+            isInPath ? "" : about,
+            outcome.ToString(CultureInfo.InvariantCulture)
+        );
+    }
+
+    private static AuditEvent GetEventKind(Caller caller, AuditEvent auditEvent, string about) =>
+        auditEvent with
+        {
+            What = caller.Route.Length > 0 ? caller.Route : caller.Via,
+            About = about,
+        };
+
+    private async Task AddOrCountAsync(
+        AuditSummaries summaries,
+        AuditEvent auditEvent,
+        AuditEvent kind,
+        string subject = "",
+        int maxBacklog = RoutineBacklog
+    )
+    {
+        var canWrite = _writer.Backlog < maxBacklog;
+        if (_isStopped || summaries.Admit(kind, subject, canWrite, Time.GetUtcNow()))
+        {
+            await AddAsync(auditEvent);
+        }
+    }
+
+    private Task WriteSummariesAsync(DateTimeOffset startedBefore)
+    {
+        AuditSummaries[] all = [_overflow, _failedActions, _rejections, _failedAttempts, _routine];
+        var summaries = all.SelectMany(counted => counted.Take(startedBefore, Time.GetUtcNow()));
+        return Task.WhenAll(summaries.Select(_writer.WriteAsync));
+    }
+}

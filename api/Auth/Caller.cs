@@ -1,0 +1,92 @@
+using System.Security.Claims;
+using Actors.Silo.Telemetry;
+
+namespace Actors.Api.Auth;
+
+/// <summary>The identity behind a request: an API token or a user who is signed in to the console.</summary>
+/// <param name="Address">The client's IP address, or empty.</param>
+/// <param name="Via">The HTTP method and path for the audit log, with secret keys masked, or empty.</param>
+/// <param name="BaseUrl">The base URL of the API as this caller reaches it, without a trailing slash.</param>
+internal sealed record Caller(
+    string Id,
+    string Name,
+    ImmutableArray<string> Scopes,
+    string Address = "",
+    string Via = "",
+    string BaseUrl = ""
+)
+{
+    private const string ScopeClaim = "scope";
+
+    /// <summary>Whether the call comes from a console page. <see cref="Via"/> is then the page's path.</summary>
+    public bool IsConsole { get; init; }
+
+    /// <summary>The method and the route template. Unlike <see cref="Via"/>, it has a fixed set of values.</summary>
+    public string Route { get; init; } = "";
+
+    /// <summary>Hides the path from the audit log. Use it if the path has a user id, which may be personal.</summary>
+    public Caller WithoutPath() => this with { Via = IsConsole ? "" : Route };
+
+    public ClaimsPrincipal ToPrincipal(string scheme) =>
+        new(
+            new ClaimsIdentity(
+                [
+                    new Claim(ClaimTypes.NameIdentifier, Id),
+                    new Claim(ClaimTypes.Name, Name),
+                    .. Scopes.Select(scope => new Claim(ScopeClaim, scope)),
+                ],
+                scheme
+            )
+        );
+
+    /// <summary>Binds the caller as an endpoint parameter. An anonymous caller has no scopes.</summary>
+    public static ValueTask<Caller?> BindAsync(HttpContext http) =>
+        ValueTask.FromResult<Caller?>(From(http.User).WithRequest(http));
+
+    public static Caller From(ClaimsPrincipal user) =>
+        new(
+            GetId(user) ?? "",
+            user.FindFirst(ClaimTypes.Name)?.Value ?? "",
+            [.. user.FindAll(ScopeClaim).Select(claim => claim.Value)]
+        );
+
+    /// <summary>Returns a copy with the IP address, path, route and base URL of a request.</summary>
+    public Caller WithRequest(HttpContext http) =>
+        this with
+        {
+            Address = http.Connection.RemoteIpAddress?.ToString() ?? "",
+            Via = $"{http.Request.Method} {Masking.MaskSecrets(http.Request.Path.Value ?? "")}",
+            Route = GetRoute(http),
+            BaseUrl = http.RequestServices.GetRequiredService<PublicAddress>().GetBaseUrl(http.Request),
+        };
+
+    /// <summary>Throws unless the caller has this scope or the admin scope.</summary>
+    /// <exception cref="ProblemException">The caller lacks the scope.</exception>
+    public void EnsureScope(string scope)
+    {
+        if (!HasScope(scope))
+        {
+            throw new ProblemException(Problem.MissingScope, $"The token lacks the scope {scope}.");
+        }
+    }
+
+    public bool HasScope(string scope) =>
+        Scopes.Contains(scope, StringComparer.Ordinal) || Scopes.Contains(Auth.Scopes.Admin, StringComparer.Ordinal);
+
+    public static bool HasScope(ClaimsPrincipal user, string scope) =>
+        user.HasClaim(ScopeClaim, scope) || user.HasClaim(ScopeClaim, Auth.Scopes.Admin);
+
+    public static string? GetId(ClaimsPrincipal user) => user.FindFirst(ClaimTypes.NameIdentifier)?.Value;
+
+    private static string GetRoute(HttpContext http)
+    {
+        if (http.GetEndpoint() is not RouteEndpoint endpoint)
+        {
+            return "";
+        }
+
+        var takesAnyMethod = endpoint.Metadata.GetMetadata<HttpMethodMetadata>() is null;
+        var method = takesAnyMethod ? "*" : http.Request.Method.ToUpperInvariant();
+        return $"{method} {endpoint.RoutePattern.RawText}";
+    }
+}

@@ -1,0 +1,18 @@
+namespace Actors.Api.Auth;
+
+/// <summary>
+/// An admin key that is valid until this process exits. It is written to the data folder, readable only by the owner,
+/// so that the <c>demo</c> command can call the running API process without a token.
+/// </summary>
+internal sealed class MachineKey
+{
+    private readonly ImmutableArray<byte> _hash;
+
+    public MachineKey() => _hash = TokenSecret.Hash(Secret);
+
+    public string Secret { get; } = TokenSecret.Create();
+
+    public Caller Caller { get; } = new("machine", "this machine", [Scopes.Admin]);
+
+    public bool IsKey(ImmutableArray<byte> hash) => TokenSecret.Equal(hash, _hash);
+}

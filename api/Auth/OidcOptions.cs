@@ -1,0 +1,88 @@
+using System.Security.Claims;
+
+namespace Actors.Api.Auth;
+
+/// <summary>Settings for the OpenID Connect provider that staff use to sign in to the console.</summary>
+internal sealed class OidcOptions : ISettings
+{
+    public static string Section => "Oidc";
+
+    /// <summary>
+    /// The provider's issuer URL, such as https://login.example.org/realms/staff. Default: none, so staff sign in with
+    /// tokens.
+    /// </summary>
+    [NotSecret]
+    public Uri? Authority { get; set; }
+
+    /// <summary>The client id at the provider. Register the client with redirect URI /console/oidc/callback.</summary>
+    [NotSecret]
+    public string? ClientId { get; set; }
+
+    /// <summary>The client secret. Default: none, for a public client.</summary>
+    public string? ClientSecret { get; set; }
+
+    /// <summary>The scopes to request in addition to openid and profile, such as groups. Default: none.</summary>
+    [NotSecret]
+    public IReadOnlyList<string> Scopes { get; set; } = [];
+
+    /// <summary>The ID token or user info claim that lists a user's roles or groups. Default: roles.</summary>
+    [NotSecret]
+    public string RoleClaim { get; set; } = "roles";
+
+    /// <summary>
+    /// Maps values of the role claim to permissions, each as <c>value=role</c> or <c>value=scope</c>. A user who has
+    /// none of these values cannot sign in.
+    /// </summary>
+    [NotSecret]
+    public IReadOnlyList<string> Roles { get; set; } = [];
+
+    /// <summary>
+    /// Whether the provider returns the browser to /console/sign-in after sign-out. Default: false, because providers
+    /// reject the logout unless that URL is registered.
+    /// </summary>
+    public bool ReturnAfterSignOut { get; set; }
+
+    public ImmutableArray<string> GetScopes(ClaimsPrincipal user) =>
+        [
+            .. Roles
+                .Select(Parse)
+                .Where(role => user.HasClaim(RoleClaim, role.Value))
+                .SelectMany(role => role.Grants)
+                .Distinct(),
+        ];
+
+    public IEnumerable<string> Validate()
+    {
+        if (Authority is { Scheme: not "https", IsLoopback: false })
+        {
+            yield return "Oidc:Authority must be an https address.";
+        }
+
+        var isConfigured = Authority is not null || ClientId is not null;
+        var isIncomplete = Authority is null || ClientId is null || Roles.Count == 0;
+        if (isConfigured && isIncomplete)
+        {
+            yield return "Oidc:Authority, Oidc:ClientId and Oidc:Roles (such as it-team=admin) must be set together.";
+        }
+
+        foreach (var invalid in Roles.Where(role => Parse(role) is { Value: "" } or { Grants: [] }))
+        {
+            var roleNames = string.Join(", ", Role.All.Select(role => role.Name));
+            yield return $"Oidc:Roles has '{invalid}'. Use value=scope or value=role, with one of: {roleNames}.";
+        }
+    }
+
+    private static (string Value, string[] Grants) Parse(string text)
+    {
+        var separator = text.LastIndexOf('=');
+        var value = text[..Math.Max(separator, 0)].Trim();
+        var name = text[(separator + 1)..].Trim();
+        if (Role.All.FirstOrDefault(role => role.Name == name) is { } knownRole)
+        {
+            return (value, knownRole.Grants);
+        }
+
+        string[] grants = Auth.Scopes.IsKnown(name) ? [name] : [];
+        return (value, grants);
+    }
+}

@@ -1,0 +1,128 @@
+using System.Text.Encodings.Web;
+using Actors.Api.Notifications;
+using Microsoft.AspNetCore.Authentication;
+
+namespace Actors.Api.Auth;
+
+/// <summary>Authenticates a request by its token or, for the console, by its session cookie.</summary>
+/// <remarks>
+/// The <c>Authorization</c> header may hold <c>Bearer …</c>, <c>token …</c>, the bare token, or the token as a
+/// <c>Basic</c> password. Hubs also accept <c>?access_token=…</c>, because their browser clients cannot set headers.
+/// </remarks>
+internal sealed class TokenAuthenticationHandler(
+    IOptionsMonitor<AuthenticationSchemeOptions> options,
+    ILoggerFactory loggers,
+    UrlEncoder encoder,
+    TokenService tokens,
+    TokenUses uses,
+    SessionService sessions,
+    AuditTrail audit
+) : AuthenticationHandler<AuthenticationSchemeOptions>(options, loggers, encoder)
+{
+    public const string SchemeName = "Bearer";
+    public const string HubPrefix = "/hubs";
+
+    // Clients of print-api send the scheme "token", or no scheme at all.
+    private static readonly string[] s_schemes = ["Bearer ", "token "];
+
+    private bool IsConsole => Context.GetEndpoint()?.Metadata.GetMetadata<RequiresSession>() is not null;
+
+    /// <summary>Returns the request's unverified API token, or null if there is none or it is a user token.</summary>
+    public static string? ReadSecret(HttpRequest request) =>
+        Read(request) is { } secret && !secret.StartsWith(UserTokens.Prefix, StringComparison.Ordinal) ? secret : null;
+
+    protected override async Task<AuthenticateResult> HandleAuthenticateAsync()
+    {
+        if (IsConsole || ReadSecret(Request) is not { } secret)
+        {
+            return await sessions.AuthenticateAsync(Context) is { } user
+                ? AuthenticateResult.Success(new AuthenticationTicket(user, Scheme.Name))
+                : AuthenticateResult.NoResult();
+        }
+
+        // Look up the token before applying the rate limit. Tokens are too long to guess, and a valid one must not be
+        // locked out by other clients behind the same IP address.
+        if (await tokens.FindAsync(secret, Context.RequestAborted) is { } caller)
+        {
+            uses.Add(caller.Id, Request);
+            return AuthenticateResult.Success(new AuthenticationTicket(caller.ToPrincipal(Scheme.Name), Scheme.Name));
+        }
+
+        Context.Items[typeof(TokenAuthenticationHandler)] = await Context.CountFailedAttemptAsync(GuessKind.Tokens);
+        return AuthenticateResult.Fail("unknown token");
+    }
+
+    protected override async Task HandleChallengeAsync(AuthenticationProperties properties)
+    {
+        if (IsConsole && SmallPage.IsNavigation(Context))
+        {
+            Response.Redirect(
+                SessionService.SignInPath + QueryString.Create("next", Request.Path + Request.QueryString)
+            );
+            return;
+        }
+
+        if (Context.Items[typeof(TokenAuthenticationHandler)] is TimeSpan wait)
+        {
+            await Context.TooManyAttempts(wait).ExecuteAsync(Context);
+            return;
+        }
+
+        var failed = (await HandleAuthenticateOnceSafeAsync()).Failure is not null;
+        Response.Headers.WWWAuthenticate = failed
+            ? "Bearer realm=\"actors\", error=\"invalid_token\""
+            : "Bearer realm=\"actors\"";
+        if (
+            Context.GetEndpoint()?.Metadata.GetMetadata<BasicPassword>() is not null
+            && !Request.Headers.Authorization.ToString().StartsWith("Bearer", StringComparison.OrdinalIgnoreCase)
+        )
+        {
+            // Our pages send a Bearer header themselves and must not trigger the browser's password dialog.
+            Response.Headers.Append("WWW-Authenticate", "Basic realm=\"actors\", charset=\"UTF-8\"");
+        }
+
+        await Context.WriteProblemAsync(
+            Problem.Unauthenticated,
+            failed ? "The token is unknown, expired or revoked." : "Send a token: Authorization: Bearer …"
+        );
+    }
+
+    protected override async Task HandleForbiddenAsync(AuthenticationProperties properties)
+    {
+        await audit.AddAsync((await Caller.BindAsync(Context))!, StatusCodes.Status403Forbidden);
+        var needed = Context.GetEndpoint()?.Metadata.GetOrderedMetadata<RequiredScope>() ?? [];
+        var missing = needed.FirstOrDefault(required => !Caller.HasScope(Context.User, required.Scope));
+        if (missing is null)
+        {
+            await Context.WriteProblemAsync(Problem.Forbidden);
+            return;
+        }
+
+        var scope = missing.Scope;
+        Response.Headers.WWWAuthenticate = $"Bearer realm=\"actors\", error=\"insufficient_scope\", scope=\"{scope}\"";
+        await Context.WriteProblemAsync(Problem.MissingScope, $"The token lacks the scope {scope}.", ("scope", scope));
+    }
+
+    private static string? Read(HttpRequest request)
+    {
+        var header = request.Headers.Authorization.ToString().Trim();
+        if (Array.Find(s_schemes, scheme => header.StartsWith(scheme, StringComparison.OrdinalIgnoreCase)) is { } named)
+        {
+            return header[named.Length..].Trim();
+        }
+
+        if (BasicPassword.Read(header) is { Length: > 0 } password)
+        {
+            return BasicPassword.IsCrossSite(request) ? null : password;
+        }
+
+        var isBareToken = header.Length > 0 && !header.Contains(' ', StringComparison.Ordinal);
+        if (isBareToken)
+        {
+            return header;
+        }
+
+        var isHub = request.Path.StartsWithSegments(HubPrefix, StringComparison.Ordinal);
+        return isHub && request.Query["access_token"] is [{ Length: > 0 } token] ? token : null;
+    }
+}

@@ -1,0 +1,23 @@
+namespace Actors.Api.Auth;
+
+/// <summary>A token that has neither expired nor been revoked.</summary>
+/// <param name="Id">The public id, which is used to revoke the token.</param>
+/// <param name="Name">The display name.</param>
+/// <param name="Scopes">The granted scopes.</param>
+/// <param name="CreatedAt">When the token was created.</param>
+/// <param name="UsedAt">
+/// When the token was last used, or null if never. A use on another API process appears within ten seconds.
+/// </param>
+/// <param name="UsedFor">The method and path of the last request, with secret keys masked, or null.</param>
+/// <param name="ExpiresAt">The expiry, or null if the token does not expire.</param>
+/// <param name="CreatedBy">The creator, or null if none was recorded.</param>
+public sealed record TokenInfo(
+    string Id,
+    string Name,
+    IReadOnlyList<string> Scopes,
+    DateTimeOffset CreatedAt,
+    DateTimeOffset? UsedAt,
+    string? UsedFor,
+    DateTimeOffset? ExpiresAt,
+    string? CreatedBy
+);

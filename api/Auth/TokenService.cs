@@ -1,0 +1,242 @@
+using System.Collections.Concurrent;
+
+namespace Actors.Api.Auth;
+
+/// <summary>Creates, validates and revokes API tokens.</summary>
+internal sealed class TokenService(
+    TokenStore store,
+    TokenUses uses,
+    MachineKey machine,
+    AuditTrail audit,
+    TimeProvider time
+)
+{
+    /// <summary>
+    /// How long a validated token is cached to avoid a database read per request. Other API processes may accept a
+    /// revoked token for this long.
+    /// </summary>
+    public static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(1);
+    public const int MaxNameLength = 100;
+    private const int MaxCached = 10_000;
+    private readonly ConcurrentDictionary<string, (Caller Caller, DateTimeOffset Until)> _cache = new(
+        StringComparer.Ordinal
+    );
+
+    /// <summary>Returns the caller that a secret identifies, or null.</summary>
+    /// <remarks>Only valid tokens are cached, so a flood of invalid ones cannot fill memory.</remarks>
+    public async ValueTask<Caller?> FindAsync(string secret, CancellationToken cancellationToken)
+    {
+        if (secret.Length is 0 or > TokenSecret.MaxLength)
+        {
+            return null;
+        }
+
+        var hash = TokenSecret.Hash(secret);
+        if (machine.IsKey(hash))
+        {
+            return machine.Caller;
+        }
+
+        var key = Convert.ToHexString(hash.AsSpan());
+        var now = time.GetUtcNow();
+        if (_cache.TryGetValue(key, out var cached) && cached.Until > now)
+        {
+            return cached.Caller;
+        }
+
+        var token = await store.FindByHashAsync(hash.AsMemory(), cancellationToken);
+        if (token is null || !token.IsValidAt(now) || !TokenSecret.Equal(token.Hash, hash))
+        {
+            _cache.TryRemove(key, out _);
+            return null;
+        }
+
+        if (_cache.Count >= MaxCached)
+        {
+            _cache.Clear();
+        }
+
+        var caller = new Caller(token.Id, token.Name, token.Scopes);
+        var cacheUntil = now + CacheDuration;
+        _cache[key] = (caller, token.ExpiresAt < cacheUntil ? token.ExpiresAt.Value : cacheUntil);
+        return caller;
+    }
+
+    /// <summary>Describes a token for the audit log.</summary>
+    public static string Describe(ApiToken token)
+    {
+        var expiry = token.ExpiresAt is null ? "" : $", expires {Times.Format(token.ExpiresAt)}";
+        return $"{token.Name} ({token.Id}): {string.Join(' ', token.Scopes)}{expiry}";
+    }
+
+    /// <summary>Validates a token name. Line breaks are not allowed, because lists show one token per line.</summary>
+    public static bool IsValidName(string name) =>
+        !string.IsNullOrWhiteSpace(name) && name.Length <= MaxNameLength && !name.Any(char.IsControl);
+
+    /// <summary>Creates a token for an administrator and records it in the audit log.</summary>
+    public Task<(ApiToken Token, string Secret)> CreateAsync(
+        Caller caller,
+        NewToken token,
+        CancellationToken cancellationToken
+    ) =>
+        audit.DoAsync(
+            caller,
+            Scopes.Admin,
+            about: "",
+            async () =>
+            {
+                if (Validate(token) is { } errors)
+                {
+                    throw new ProblemException(errors);
+                }
+
+                var origin = await GetOriginAsync(caller, cancellationToken);
+                if (token.ExpiresAt is { } requested)
+                {
+                    CheckExpiry(requested);
+                    origin = origin with { NotAfter = origin.Limit(requested) };
+                }
+
+                return await CreateAsync(token.Name, token.Scopes, origin, cancellationToken);
+            },
+            static created => Describe(created.Token)
+        );
+
+    /// <summary>Returns the origin for a new credential, which must not outlive the caller's own token.</summary>
+    public async ValueTask<TokenOrigin> GetOriginAsync(Caller caller, CancellationToken cancellationToken) =>
+        new($"{caller.Name} ({caller.Id})", await store.FindExpiryAsync(caller.Id, cancellationToken));
+
+    /// <summary>Creates a token that expires at the latest time that its origin allows.</summary>
+    public async ValueTask<(ApiToken Token, string Secret)> CreateAsync(
+        string name,
+        IEnumerable<string> scopes,
+        TokenOrigin origin,
+        CancellationToken cancellationToken
+    )
+    {
+        var secret = TokenSecret.Create();
+        var token = BuildToken(name, scopes, secret, origin);
+        if (!await store.InsertAsync(token, cancellationToken))
+        {
+            throw new InvalidOperationException("The randomly generated token id is already in use.");
+        }
+
+        return (token, secret);
+    }
+
+    public async ValueTask<bool> HasAdminAsync(CancellationToken cancellationToken) =>
+        await store.CountActiveAsync(Scopes.Admin, cancellationToken) > 0;
+
+    /// <summary>Creates the first admin token with this secret. Returns false if an admin token exists.</summary>
+    public ValueTask<bool> CreateFirstAdminAsync(string secret, CancellationToken cancellationToken) =>
+        store.InsertFirstAsync(
+            BuildToken(AdminToken.Name, [Scopes.Admin], secret, new("server start")),
+            Scopes.Admin,
+            cancellationToken
+        );
+
+    /// <summary>Stores the secret from the Admin:Token setting as an admin token, unless it is stored.</summary>
+    public async ValueTask EnsureAdminAsync(string secret, CancellationToken cancellationToken) =>
+        await store.InsertAsync(
+            BuildToken(AdminToken.Name, [Scopes.Admin], secret, new("Admin:Token")),
+            cancellationToken
+        );
+
+    /// <summary>Lists the active tokens for an administrator.</summary>
+    public async Task<IReadOnlyList<TokenInfo>> ListAsync(Caller caller, CancellationToken cancellationToken)
+    {
+        caller.EnsureScope(Auth.Scopes.Admin);
+        return
+        [
+            .. (await ListAsync(cancellationToken))
+                .Select(uses.WithLatestUse)
+                .Select(token => new TokenInfo(
+                    token.Id,
+                    token.Name,
+                    token.Scopes,
+                    token.CreatedAt,
+                    token.UsedAt,
+                    token.UsedFor,
+                    token.ExpiresAt,
+                    token.CreatedBy
+                )),
+        ];
+    }
+
+    public async ValueTask<ImmutableArray<ApiToken>> ListAsync(CancellationToken cancellationToken) =>
+        [.. (await store.ListAsync(cancellationToken)).Where(token => token.IsValidAt(time.GetUtcNow()))];
+
+    /// <summary>Revokes a token for an administrator and records it in the audit log.</summary>
+    public Task<bool> RevokeAsync(Caller caller, string id, CancellationToken cancellationToken) =>
+        audit.DoAsync(caller, Scopes.Admin, about: id, async () =>
+            await RevokeAsync(id, cancellationToken) ? true : throw new ProblemException(Problem.NotFound)
+        );
+
+    public ValueTask<bool> RenameAsync(string id, string name, CancellationToken cancellationToken) =>
+        store.RenameAsync(id, name, cancellationToken);
+
+    public ValueTask<ImmutableArray<string>> FindInactiveAsync(
+        IReadOnlyCollection<string> ids,
+        CancellationToken cancellationToken
+    ) => store.FindInactiveAsync(ids, cancellationToken);
+
+    /// <summary>Revokes a token and evicts it from the local cache. Returns false if it was not found.</summary>
+    public async ValueTask<bool> RevokeAsync(string id, CancellationToken cancellationToken)
+    {
+        var revoked = await store.RevokeAsync(id, time.GetUtcNow(), cancellationToken);
+        foreach (var (key, entry) in _cache)
+        {
+            if (entry.Caller.Id == id)
+            {
+                _cache.TryRemove(key, out _);
+            }
+        }
+
+        return revoked;
+    }
+
+    private static Dictionary<string, string[]>? Validate(NewToken token)
+    {
+        var unknown = token
+            .Scopes.Where(scope => !Auth.Scopes.IsKnown(scope))
+            .Select(scope => $"There is no scope '{scope}'.")
+            .ToArray();
+        if (!IsValidName(token.Name))
+        {
+            return new() { ["name"] = [$"The name must be 1 to {MaxNameLength} characters on one line."] };
+        }
+
+        if (token.Scopes.Count == 0)
+        {
+            return new() { ["scopes"] = ["A token needs at least one scope."] };
+        }
+
+        if (unknown.Length > 0)
+        {
+            return new() { ["scopes"] = [.. unknown, $"The scopes are: {string.Join(", ", Auth.Scopes.All)}."] };
+        }
+
+        return null;
+    }
+
+    private void CheckExpiry(DateTimeOffset expiresAt)
+    {
+        if (expiresAt <= time.GetUtcNow())
+        {
+            var errors = new Dictionary<string, string[]> { ["expiresAt"] = ["The expiry must be in the future."] };
+            throw new ProblemException(errors) { French = "La date d’expiration doit être dans le futur." };
+        }
+    }
+
+    private ApiToken BuildToken(string name, IEnumerable<string> scopes, string secret, TokenOrigin origin) =>
+        new(
+            TokenSecret.CreateId(),
+            name,
+            [.. scopes.Distinct(StringComparer.Ordinal)],
+            TokenSecret.Hash(secret),
+            time.GetUtcNow(),
+            RevokedAt: null,
+            origin.NotAfter,
+            origin.CreatedBy
+        );
+}

@@ -1,0 +1,51 @@
+using System.Collections.Concurrent;
+
+namespace Actors.Api.Chaos;
+
+/// <summary>Tracks the longest time that any client went without a successful response.</summary>
+internal sealed class GapTracker
+{
+    private readonly ConcurrentDictionary<object, DateTimeOffset> _served = new();
+    private readonly Lock _lock = new();
+    private Gap _longest = Gap.None;
+
+    /// <summary>Records a successful response to a client.</summary>
+    public void RecordSuccess(object client)
+    {
+        var now = TimeProvider.System.GetUtcNow();
+        if (_served.TryGetValue(client, out var before))
+        {
+            UpdateLongest(new Gap(client, before, now));
+        }
+
+        _served[client] = now;
+    }
+
+    /// <summary>Returns whether every client has had a successful response after the given time.</summary>
+    public bool AllServedSince(DateTimeOffset time) => _served.Values.All(served => served > time);
+
+    /// <summary>Returns the longest gap since the previous call, including ongoing gaps, and resets it.</summary>
+    public Gap TakeLongest()
+    {
+        var now = TimeProvider.System.GetUtcNow();
+        foreach (var (client, before) in _served)
+        {
+            UpdateLongest(new Gap(client, before, now));
+        }
+
+        lock (_lock)
+        {
+            var longest = _longest;
+            _longest = Gap.None;
+            return longest;
+        }
+    }
+
+    private void UpdateLongest(Gap gap)
+    {
+        lock (_lock)
+        {
+            _longest = gap.Length > _longest.Length ? gap : _longest;
+        }
+    }
+}

@@ -1,0 +1,15 @@
+namespace Actors.Api.Chaos;
+
+/// <summary>A response that a client received for a scan. A retried scan can have several.</summary>
+/// <param name="Certificate">The scanned certificate.</param>
+/// <param name="Event">The scan's event ID, which stays the same across retries.</param>
+/// <param name="Outcome">The wire name of the outcome.</param>
+/// <param name="IsOnline">True for a live scan, false for an offline scan that was uploaded later.</param>
+internal sealed record ObservedScan(Guid Certificate, Guid Event, string Outcome, bool IsOnline)
+{
+    /// <summary>The outcome that admits the attendee.</summary>
+    public const string First = "first";
+
+    /// <summary>The outcome that means the scan may not have been stored and must be retried.</summary>
+    public const string Unconfirmed = "unconfirmed";
+}

@@ -1,0 +1,9 @@
+namespace Actors.Api.Chaos;
+
+/// <summary>An observed violation of an invariant.</summary>
+/// <param name="Kind">The kind of violation.</param>
+/// <param name="Details">The details needed to diagnose it.</param>
+internal sealed record Violation(ViolationKind Kind, string Details)
+{
+    public override string ToString() => $"{Kind}: {Details}";
+}

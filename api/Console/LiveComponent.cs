@@ -1,0 +1,51 @@
+namespace Actors.Api.StaffConsole;
+
+/// <summary>
+/// A component that reloads its data periodically. If a load fails, the layout shows the error and the component keeps
+/// its previous data.
+/// </summary>
+public abstract class LiveComponent : ConsoleComponent
+{
+    private Task _loading = Task.CompletedTask;
+
+    /// <summary>Why the last load failed, or null.</summary>
+    internal string? LoadProblem { get; private set; }
+
+    public override void Dispose()
+    {
+        State.Live.Remove(this);
+        SetLoadProblem(problem: null);
+        base.Dispose();
+        GC.SuppressFinalize(this);
+    }
+
+    /// <summary>Reloads the data. Loads run sequentially, so an older result never replaces a newer one.</summary>
+    internal virtual Task RefreshAsync() => _loading = LoadAfterAsync(_loading);
+
+    protected sealed override Task OnInitializedAsync()
+    {
+        State.Live.Add(this);
+        return RefreshAsync();
+    }
+
+    /// <summary>
+    /// Loads the data on initialization, every few seconds and after each action. It must not overwrite form fields.
+    /// </summary>
+    protected abstract Task LoadAsync();
+
+    protected void SetLoadProblem(string? problem)
+    {
+        if (problem != LoadProblem)
+        {
+            LoadProblem = problem;
+            State.Changed?.Invoke();
+        }
+    }
+
+    private async Task LoadAfterAsync(Task previous)
+    {
+        await previous;
+        SetLoadProblem(await State.TryAsync(LoadAsync));
+        StateHasChanged();
+    }
+}

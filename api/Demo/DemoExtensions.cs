@@ -1,0 +1,76 @@
+using Microsoft.Extensions.DependencyInjection.Extensions;
+
+namespace Actors.Api.Demo;
+
+/// <summary>Registers the simulated BigBlueButton server and push devices, in single-node mode only.</summary>
+internal static class DemoExtensions
+{
+    /// <summary>Adds the demo services.</summary>
+    /// <param name="serves">True if this process serves HTTP, false if it only runs a CLI command.</param>
+    public static void AddDemo(this IServiceCollection services, bool serves)
+    {
+        services.AddSingleton<DemoSwitch>();
+        if (!serves || services.Find<ConnectionStringsOptions>().Actors is not null)
+        {
+            return;
+        }
+
+        var meetings = services.Find<MeetingOptions>();
+        if (meetings.Demo is not false && meetings.Servers.Count == 0)
+        {
+            // The server has no URL because its calls never leave this process.
+            meetings.Servers = new Dictionary<string, BbbServerOptions>(StringComparer.Ordinal)
+            {
+                [DemoBbb.Server] = new(),
+            };
+            services.AddSingleton<BbbClient>();
+            services.AddSingleton<DemoBbb>();
+            services.AddSingleton<IBbbApi>(provider => provider.GetRequiredService<DemoBbb>());
+        }
+
+        if (services.Find<PushOptions>().Demo is not false)
+        {
+            services.AddSingleton<DemoDevices>();
+            services.AddSingleton<PushSender>();
+            services.Replace(ServiceDescriptor.Singleton<IPushSender, DemoPushSender>());
+        }
+    }
+
+    /// <summary>
+    /// Returns 404 for the simulators' routes while they are disabled. A real BigBlueButton server named "demo" is
+    /// not affected.
+    /// </summary>
+    public static void UseDemoSwitch(this WebApplication app)
+    {
+        var demo = app.Services.GetRequiredService<DemoSwitch>();
+        string[] conferences = app.Services.GetService<DemoBbb>() is null
+            ? []
+            : ["/demo/bbb", "/bbb/" + DemoBbb.Server];
+        app.Use(
+            (http, next) =>
+            {
+                var isDisabled = IsUnder(http, DemoDevices.Prefix.TrimEnd('/'))
+                    ? !demo.HasDevices
+                    : Array.Exists(conferences, path => IsUnder(http, path)) && !demo.HasConferences;
+                return isDisabled ? http.WriteProblemAsync(Problem.NotFound) : next(http);
+            }
+        );
+
+        static bool IsUnder(HttpContext context, string prefix) =>
+            context.Request.Path.StartsWithSegments(prefix, StringComparison.OrdinalIgnoreCase);
+    }
+
+    public static void MapDemo(this WebApplication app)
+    {
+        if (app.Services.GetService<DemoBbb>() is not null)
+        {
+            app.MapDemoRooms();
+        }
+
+        if (app.Services.GetService<DemoDevices>() is { } devices)
+        {
+            app.MapGet(DemoDevices.Prefix + "{id}", (HttpContext http, string id) => devices.Show(http, id))
+                .ExcludeFromDescription();
+        }
+    }
+}

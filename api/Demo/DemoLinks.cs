@@ -1,0 +1,40 @@
+namespace Actors.Api.Demo;
+
+/// <summary>
+/// The demo's IDs and tokens. They are random because they are credentials, and saved so that every run prints the
+/// same links.
+/// </summary>
+internal sealed record DemoLinks(
+    IReadOnlyList<Guid> Readers,
+    IReadOnlyList<Guid> Certificates,
+    string? Terminal = null,
+    string? Device = null
+)
+{
+    private const string FileName = "demo.json";
+
+    public static DemoLinks LoadOrCreate(DataOptions data, int readers, int certificates)
+    {
+        if (Exist(data))
+        {
+            var saved = JsonSerializer.Deserialize<DemoLinks>(File.ReadAllBytes(Path.Combine(data.FullPath, FileName)));
+            if (saved is not null && saved.Readers.Count == readers && saved.Certificates.Count == certificates)
+            {
+                return saved;
+            }
+        }
+
+        var links = new DemoLinks(CreateGuids(readers), CreateGuids(certificates));
+        links.Save(data);
+        return links;
+    }
+
+    /// <summary>Returns whether the demo command has been run on this data directory.</summary>
+    public static bool Exist(DataOptions data) => File.Exists(Path.Combine(data.FullPath, FileName));
+
+    /// <summary>Saves the links to a file that only the current OS user can read.</summary>
+    public void Save(DataOptions data) =>
+        OwnerFile.Write(Path.Combine(data.FullPath, FileName), JsonSerializer.SerializeToUtf8Bytes(this));
+
+    private static Guid[] CreateGuids(int count) => [.. Enumerable.Range(0, count).Select(_ => Guid.NewGuid())];
+}

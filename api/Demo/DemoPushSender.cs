@@ -1,0 +1,19 @@
+namespace Actors.Api.Demo;
+
+/// <summary>Delivers pushes to simulated devices and delegates all other pushes to the real sender.</summary>
+internal sealed class DemoPushSender(PushSender sender, DemoDevices devices, DemoSwitch demo) : IPushSender
+{
+    /// <summary>The host of simulated push endpoints. The <c>.invalid</c> domain is reserved (RFC 2606).</summary>
+    public const string Host = "device.demo.invalid";
+
+    public Task<PushResponse> SendAsync(PushMessage message, CancellationToken cancellationToken)
+    {
+        if (message.Endpoint.Host != Host || !demo.HasDevices)
+        {
+            return sender.SendAsync(message, cancellationToken);
+        }
+
+        devices.Receive(message.Endpoint.AbsolutePath.Trim('/'), message.Payload);
+        return Task.FromResult(new PushResponse(PushAnswerKind.Accepted, StatusCodes.Status201Created));
+    }
+}

@@ -1,0 +1,61 @@
+namespace Actors.Api.Hosting;
+
+/// <summary>Sets the Content Security Policy and the other security headers of responses.</summary>
+internal static class SecurityHeaders
+{
+    private const string OwnStyles = "style-src 'self'";
+
+    // The QR decoder needs 'wasm-unsafe-eval'. Its worker and the images that pages generate need blob:.
+    private const string Policy =
+        "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; "
+        + OwnStyles
+        + "; img-src 'self' blob: data:; media-src 'self' blob:; "
+        + "connect-src 'self'; worker-src 'self' blob:; manifest-src 'self'; font-src 'self'; object-src 'none'; "
+        + "base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
+
+    /// <summary>
+    /// Relaxes two headers for the console. Blazor needs a base element, and with <c>no-referrer</c> browsers post
+    /// forms with the origin "null".
+    /// </summary>
+    public static void SetForConsole(IHeaderDictionary headers)
+    {
+        headers.ContentSecurityPolicy = Policy.Replace("base-uri 'none'", "base-uri 'self'", StringComparison.Ordinal);
+        headers["Referrer-Policy"] = "same-origin";
+    }
+
+    /// <summary>Returns the policy for a page that has this inline style sheet.</summary>
+    public static string WithStyle(string sheet)
+    {
+        var hash = Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(sheet)));
+        return Policy.Replace(OwnStyles, $"{OwnStyles} 'sha256-{hash}'", StringComparison.Ordinal);
+    }
+
+    public static void UseSecurityHeaders(this IApplicationBuilder app) =>
+        app.Use(
+            (context, next) =>
+            {
+                // The headers are set when the response starts, because the exception handler clears earlier ones.
+                context.Response.OnStarting(
+                    static state =>
+                    {
+                        var headers = ((HttpContext)state).Response.Headers;
+                        headers.TryAdd("Content-Security-Policy", Policy);
+                        // Most responses contain personal data or keys. Static files and public routes opt out by
+                        // setting the header.
+                        headers.TryAdd("Cache-Control", "no-store");
+                        headers.TryAdd("X-Content-Type-Options", "nosniff");
+                        // The UUIDs in our URLs are secrets and must not leak through the Referer header.
+                        headers.TryAdd("Referrer-Policy", "no-referrer");
+                        headers.TryAdd(
+                            "Permissions-Policy",
+                            "camera=(self), microphone=(), geolocation=(), payment=(), usb=()"
+                        );
+                        headers.TryAdd("Cross-Origin-Opener-Policy", "same-origin");
+                        return Task.CompletedTask;
+                    },
+                    context
+                );
+                return next(context);
+            }
+        );
+}

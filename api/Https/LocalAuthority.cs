@@ -1,0 +1,100 @@
+using System.Security.Cryptography.X509Certificates;
+
+namespace Actors.Api.Https;
+
+/// <summary>A certificate authority (CA) for this machine, stored in the data folder and installed on phones.</summary>
+internal sealed class LocalAuthority(string folder, TimeProvider time)
+{
+    private const string ServerAuthentication = "1.3.6.1.5.5.7.3.1";
+    private static readonly TimeSpan s_authorityLifetime = TimeSpan.FromDays(10 * 365);
+    private static readonly TimeSpan s_clockSkew = TimeSpan.FromDays(1);
+
+    /// <summary>The validity period of an issued certificate. Browsers reject more than 398 days.</summary>
+    public static readonly TimeSpan CertificateLifetime = TimeSpan.FromDays(200);
+
+    public static LocalAuthority FromDataFolder(DataOptions data, TimeProvider time) =>
+        new(Path.Combine(data.FullPath, "https"), time);
+
+    public string CertificatePath => Path.Combine(folder, "ca.crt");
+
+    private string KeyPath => Path.Combine(folder, "ca.key");
+
+    /// <summary>Loads the CA, or creates one if it is missing, expires soon or does not permit these names.</summary>
+    public X509Certificate2 OpenOrCreate(MachineNames names)
+    {
+        if (File.Exists(KeyPath) && File.Exists(CertificatePath))
+        {
+            var existing = X509Certificate2.CreateFromPemFile(CertificatePath, KeyPath);
+            if (
+                existing.NotAfter.ToUniversalTime() > time.GetUtcNow().UtcDateTime + CertificateLifetime
+                && NameConstraints.PermitsAll(existing, names)
+            )
+            {
+                return existing;
+            }
+
+            existing.Dispose();
+        }
+
+        return Create(names);
+    }
+
+    public X509Certificate2 Issue(X509Certificate2 authority, MachineNames names)
+    {
+        var alternatives = new SubjectAlternativeNameBuilder();
+        foreach (var name in names.Dns)
+        {
+            alternatives.AddDnsName(name);
+        }
+
+        foreach (var address in names.Addresses)
+        {
+            alternatives.AddIpAddress(address);
+        }
+
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var request = new CertificateRequest("CN=Actors", key, HashAlgorithmName.SHA256);
+        request.CertificateExtensions.Add(new X509BasicConstraintsExtension(false, false, 0, critical: true));
+        request.CertificateExtensions.Add(
+            new X509KeyUsageExtension(X509KeyUsageFlags.DigitalSignature, critical: true)
+        );
+        request.CertificateExtensions.Add(
+            new X509EnhancedKeyUsageExtension([new Oid(ServerAuthentication)], critical: false)
+        );
+        request.CertificateExtensions.Add(alternatives.Build());
+        request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, critical: false));
+        request.CertificateExtensions.Add(
+            X509AuthorityKeyIdentifierExtension.CreateFromCertificate(
+                authority,
+                includeKeyIdentifier: true,
+                includeIssuerAndSerial: false
+            )
+        );
+        var now = time.GetUtcNow();
+        var serial = RandomNumberGenerator.GetBytes(16);
+        // The serial number must be positive.
+        serial[0] = (byte)((serial[0] & 0x7F) | 0x40);
+        using var issued = request.Create(authority, now - s_clockSkew, now + CertificateLifetime, serial);
+        using var withKey = issued.CopyWithPrivateKey(key);
+        // TLS on Windows cannot use an ephemeral key, so reload the certificate and its key from PKCS #12.
+        return X509CertificateLoader.LoadPkcs12(withKey.Export(X509ContentType.Pkcs12), password: null);
+    }
+
+    private X509Certificate2 Create(MachineNames names)
+    {
+        Directory.CreateDirectory(folder);
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var request = new CertificateRequest($"CN=Actors on {Environment.MachineName}", key, HashAlgorithmName.SHA256);
+        request.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, true, 0, critical: true));
+        request.CertificateExtensions.Add(
+            new X509KeyUsageExtension(X509KeyUsageFlags.KeyCertSign | X509KeyUsageFlags.CrlSign, critical: true)
+        );
+        request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, critical: false));
+        request.CertificateExtensions.Add(NameConstraints.Create(names));
+        var now = time.GetUtcNow();
+        var authority = request.CreateSelfSigned(now - s_clockSkew, now + s_authorityLifetime);
+        OwnerFile.Write(KeyPath, key.ExportPkcs8PrivateKeyPem());
+        OwnerFile.Write(CertificatePath, authority.ExportCertificatePem());
+        return authority;
+    }
+}

@@ -1,0 +1,54 @@
+using System.Net;
+using System.Net.NetworkInformation;
+using System.Net.Sockets;
+
+namespace Actors.Api.Https;
+
+/// <summary>The DNS names and IP addresses under which other devices can reach this machine.</summary>
+internal sealed record MachineNames(IReadOnlyList<string> Dns, IReadOnlyList<IPAddress> Addresses)
+{
+    public static MachineNames Current(HttpsOptions options, PublicOptions publicOptions)
+    {
+        var host = System.Net.Dns.GetHostName().ToLowerInvariant();
+        var configured = options.Names.Concat(publicOptions.Url is { } url ? [url.Host] : []).ToArray();
+        string[] dns =
+        [
+            "localhost",
+            host,
+            host.Contains('.', StringComparison.Ordinal) ? host : $"{host}.local",
+            .. configured,
+        ];
+        var addresses = configured
+            .Select(name => IPAddress.TryParse(name, out var address) ? address : null)
+            .OfType<IPAddress>();
+        return new MachineNames(
+            [
+                .. dns.Where(name => Uri.CheckHostName(name) == UriHostNameType.Dns)
+                    .Select(name => name.ToLowerInvariant())
+                    .Distinct(StringComparer.Ordinal),
+            ],
+            [
+                .. new[] { IPAddress.Loopback, IPAddress.IPv6Loopback }
+                    .Concat(InterfaceAddresses())
+                    .Concat(addresses)
+                    .Distinct(),
+            ]
+        );
+    }
+
+    /// <summary>Addresses that a phone on the same network could open, IPv4 first.</summary>
+    public IEnumerable<IPAddress> Reachable =>
+        Addresses.Where(address => !IPAddress.IsLoopback(address)).OrderBy(address => address.AddressFamily);
+
+    private static IEnumerable<IPAddress> InterfaceAddresses() =>
+        NetworkInterface
+            .GetAllNetworkInterfaces()
+            .Where(adapter => adapter.OperationalStatus is OperationalStatus.Up or OperationalStatus.Unknown)
+            .SelectMany(adapter => adapter.GetIPProperties().UnicastAddresses)
+            .Select(unicast => unicast.Address)
+            // Link-local IPv6 addresses need a zone index, which browsers do not support.
+            .Where(address =>
+                address.AddressFamily is AddressFamily.InterNetwork
+                || (address.AddressFamily is AddressFamily.InterNetworkV6 && !address.IsIPv6LinkLocal)
+            );
+}

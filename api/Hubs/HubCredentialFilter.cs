@@ -1,0 +1,53 @@
+using Actors.Api.Notifications;
+using Actors.Api.Tallying;
+using Microsoft.AspNetCore.Http.Connections;
+
+namespace Actors.Api.Hubs;
+
+/// <summary>Tracks each hub connection's credential, so that it is closed on expiry or revocation.</summary>
+internal sealed class HubCredentialFilter(OpenConnections connections) : IHubFilter
+{
+    public async Task OnConnectedAsync(HubLifetimeContext context, Func<HubLifetimeContext, Task> next)
+    {
+        await next(context);
+        if (GetCredential(context.Context.GetHttpContext()!) is { } credential)
+        {
+            connections.Add(context.Context.ConnectionId, credential, context.Context.Abort);
+        }
+    }
+
+    public Task OnDisconnectedAsync(
+        HubLifetimeContext context,
+        Exception? exception,
+        Func<HubLifetimeContext, Exception?, Task> next
+    )
+    {
+        connections.Remove(context.Context.ConnectionId);
+        return next(context, exception);
+    }
+
+    /// <summary>Returns the connection's credential, or null if it cannot be revoked, like a meeting's GUID.</summary>
+    private static Credential? GetCredential(HttpContext http)
+    {
+        if (
+            http.Items.TryGetValue(typeof(UserCaller), out var caller)
+            && caller is UserCaller { Expires: { } expires } user
+        )
+        {
+            return new UserCredential(user.User, expires);
+        }
+
+        if (SessionService.GetSessionId(http.User) is { } session)
+        {
+            return new SessionCredential(session);
+        }
+
+        var requiresScope = http.GetEndpoint()?.Metadata.GetMetadata<RequiredScope>() is not null;
+        if (requiresScope && Caller.GetId(http.User) is { } token)
+        {
+            return new TokenCredential(token);
+        }
+
+        return Uuids.TryParse(http.Request.Query["reader"], out var reader) ? new ReaderCredential(reader) : null;
+    }
+}

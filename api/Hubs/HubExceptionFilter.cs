@@ -1,0 +1,40 @@
+namespace Actors.Api.Hubs;
+
+/// <summary>
+/// Converts exceptions from hub methods to error codes. Expected problems are not logged, outages are logged as
+/// warnings and all other exceptions as errors. SignalR's own logging of failed calls makes no such distinction and is
+/// disabled.
+/// </summary>
+internal sealed partial class HubExceptionFilter(ILogger<HubExceptionFilter> logger) : IHubFilter
+{
+    public async ValueTask<object?> InvokeMethodAsync(
+        HubInvocationContext invocationContext,
+        Func<HubInvocationContext, ValueTask<object?>> next
+    )
+    {
+        try
+        {
+            return await next(invocationContext);
+        }
+        catch (ProblemException exception)
+        {
+            throw HubProblems.CreateException(exception.Problem, exception.Detail);
+        }
+        catch (Exception exception) when (Outages.IsOutage(exception))
+        {
+            LogOutage(exception, invocationContext.HubMethodName);
+            throw HubProblems.CreateException(Problem.Unavailable);
+        }
+        catch (Exception exception) when (exception is not (HubException or OperationCanceledException))
+        {
+            LogBug(exception, invocationContext.HubMethodName);
+            throw HubProblems.CreateException(Problem.Internal);
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Method} could not be served.")]
+    private partial void LogOutage(Exception exception, string method);
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "{Method} failed.")]
+    private partial void LogBug(Exception exception, string method);
+}

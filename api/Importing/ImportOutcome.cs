@@ -1,0 +1,19 @@
+namespace Actors.Api.Importing;
+
+/// <summary>The outcome of importing a row.</summary>
+public enum ImportOutcome
+{
+    New,
+    Updated,
+    Unchanged,
+
+    /// <summary>A member was added, or replaced the member with the same number.</summary>
+    Accepted,
+
+    /// <summary>The ticket is cancelled in the file and has no valid QR code to revoke.</summary>
+    Cancelled,
+
+    /// <summary>The ticket is cancelled in the file, and the import revokes its QR code.</summary>
+    Revoked,
+    Refused,
+}

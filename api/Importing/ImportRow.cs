@@ -1,0 +1,21 @@
+namespace Actors.Api.Importing;
+
+/// <summary>A row of the file and its import outcome.</summary>
+/// <param name="Details">The row's other parsed values, formatted for display.</param>
+public sealed record ImportRow(
+    SheetRow Source,
+    string Name,
+    string Details,
+    ImportOutcome Outcome,
+    ImportProblem? Problem = null
+)
+{
+    /// <summary>A warning for a row that is imported but should be reviewed, or null.</summary>
+    public ImportProblem? Warning { get; init; }
+
+    internal static string Join(params string?[] values) =>
+        string.Join(" · ", values.Where(value => !string.IsNullOrEmpty(value)));
+
+    internal ImportRow Refuse(ImportProblem? problem) =>
+        problem is null ? this : this with { Outcome = ImportOutcome.Refused, Problem = problem };
+}

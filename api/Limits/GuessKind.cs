@@ -1,0 +1,39 @@
+namespace Actors.Api.Limits;
+
+/// <summary>A category of guessable secrets. The rate limit applies to the category, not to each secret.</summary>
+/// <param name="Scopes">Tokens with one of these scopes are exempt from the limit.</param>
+internal sealed record GuessKind(string Name, params string[] Scopes)
+{
+    public static readonly GuessKind Tokens = new("tokens");
+    public static readonly GuessKind UserTokens = new("user-tokens", Auth.Scopes.PushUser);
+    public static readonly GuessKind Readers = new("readers", Auth.Scopes.TallyRead, Auth.Scopes.TallyWrite);
+    public static readonly GuessKind Campaigns = new("campaigns", Auth.Scopes.TallyRead, Auth.Scopes.TallyWrite);
+
+    /// <summary>Short codes of certificates, typed at a reader.</summary>
+    public static readonly GuessKind Codes = new("codes", Auth.Scopes.TallyRead, Auth.Scopes.TallyWrite);
+    public static readonly GuessKind Pins = new("pins", Auth.Scopes.PrintFileSend);
+
+    /// <summary>PINs of files, typed at a terminal.</summary>
+    public static readonly GuessKind TerminalPins = new("terminal-pins");
+    public static readonly GuessKind QrTokens = new("qr-tokens", Auth.Scopes.PrintFileSend);
+    public static readonly GuessKind Terminals = new("terminals");
+
+    /// <summary>Pairing codes of kiosks that have no token yet. Every request for a code counts as a failure.</summary>
+    public static readonly GuessKind Pairings = new("pairings", Auth.Scopes.PrintTerminalService);
+    public static readonly GuessKind Members = new(
+        "members",
+        Auth.Scopes.PrintFileSend,
+        Auth.Scopes.PrintUserCreate,
+        Auth.Scopes.PrintUserUpdate,
+        Auth.Scopes.PrintUserDelete
+    );
+
+    /// <summary>Numbers of work permits and the birth dates of their holders.</summary>
+    public static readonly GuessKind Permits = new(
+        "permits",
+        Auth.Scopes.PermitsRead,
+        Auth.Scopes.PermitsWrite,
+        Auth.Scopes.PermitsAdmin
+    );
+    public static readonly GuessKind Meetings = new("meetings", Auth.Scopes.MeetingsRead, Auth.Scopes.MeetingsWrite);
+}

@@ -1,0 +1,82 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Actors.Api.Limits;
+
+/// <summary>Registers the <see cref="GuessLimiter"/> and applies it to endpoints.</summary>
+internal static class LimitExtensions
+{
+    public static void AddAttemptLimits(this IServiceCollection services)
+    {
+        var isSingleNode = services.Find<ConnectionStringsOptions>().Actors is null;
+        services.AddSingleton(provider => new AttemptCounter(
+            provider.GetRequiredService<TimeProvider>(),
+            isSingleNode ? null : provider.GetRequiredService<IGrainFactory>()
+        ));
+        services.AddSingleton<GuessLimiter>();
+    }
+
+    /// <summary>
+    /// Counts each response with the <paramref name="miss"/> problem as a failed attempt, and replaces it with 429 once
+    /// the limit is reached. Successful requests are never blocked, because all phones at a door share one IP address.
+    /// </summary>
+    public static TBuilder LimitAttempts<TBuilder>(this TBuilder builder, GuessKind kind, Problem miss)
+        where TBuilder : IEndpointConventionBuilder =>
+        builder
+            .ProducesProblem(StatusCodes.Status429TooManyRequests)
+            .AddEndpointFilter(
+                async (context, next) =>
+                {
+                    object? result;
+                    try
+                    {
+                        result = await next(context);
+                    }
+                    catch (ProblemException exception) when (exception.Problem == miss)
+                    {
+                        result = miss.ToResult(exception.Detail);
+                    }
+
+                    var isMiss =
+                        result is ProblemHttpResult problem
+                        && problem.ProblemDetails.Extensions.TryGetValue("code", out var code)
+                        && miss.Code.Equals(code);
+                    if (isMiss && await context.HttpContext.CountFailedAttemptAsync(kind) is { } wait)
+                    {
+                        return context.HttpContext.TooManyAttempts(wait);
+                    }
+
+                    return result;
+                }
+            );
+
+    /// <summary>Counts a failed attempt, unless the caller is already rate-limited.</summary>
+    /// <returns>How long a rate-limited caller must wait, otherwise null.</returns>
+    public static async ValueTask<TimeSpan?> CountFailedAttemptAsync(this HttpContext context, GuessKind kind)
+    {
+        var limiter = context.RequestServices.GetRequiredService<GuessLimiter>();
+        var requester = limiter.GetRequester(context, kind);
+        if (await limiter.GetRetryAfterAsync(kind, requester, context.RequestAborted) is { } wait)
+        {
+            return wait;
+        }
+
+        await limiter.RecordFailureAsync(kind, requester, context.RequestAborted);
+        return null;
+    }
+
+    public static IResult TooManyAttempts(this HttpContext context, TimeSpan wait, Problem? problem = null)
+    {
+        context.SetRetryAfter(wait);
+        return (problem ?? Problem.TooManyAttempts).ToResult();
+    }
+
+    public static void SetRetryAfter(this HttpContext context, TimeSpan? wait)
+    {
+        if (wait is { } known)
+        {
+            context.Response.Headers.RetryAfter = ((long)Math.Ceiling(known.TotalSeconds)).ToString(
+                CultureInfo.InvariantCulture
+            );
+        }
+    }
+}

@@ -1,0 +1,16 @@
+using System.Runtime.InteropServices;
+
+namespace Actors.Api.Limits;
+
+/// <summary>The party whose failed attempts are counted.</summary>
+/// <param name="Key">Identifies a token, a reader, a terminal or an IP address.</param>
+/// <param name="Limit">The number of failed attempts in ten minutes after which requests are rejected.</param>
+/// <param name="Address">The IP address for the audit log, or empty.</param>
+[StructLayout(LayoutKind.Auto)]
+internal readonly record struct Requester(string Key, int Limit, string Address = "")
+{
+    /// <summary>A caller with one of the <see cref="GuessKind.Scopes"/>. It is never rate-limited.</summary>
+    public static readonly Requester Trusted = new("trusted", int.MaxValue);
+
+    public bool IsTrusted => Limit == int.MaxValue;
+}

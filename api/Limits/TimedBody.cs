@@ -1,0 +1,53 @@
+using System.Buffers;
+using System.IO.Pipelines;
+
+namespace Actors.Api.Limits;
+
+/// <summary>
+/// A request body stream with a deadline. A read is cancelled through <see cref="PipeReader.CancelPendingRead"/>,
+/// because cancelling by token would leave Kestrel's own read pending.
+/// </summary>
+internal sealed class TimedBody(PipeReader reader, HttpContext http, bool isBuffered, CancellationToken deadline)
+    : ReadStream
+{
+    private long _received;
+    private volatile bool _ended;
+
+    /// <summary>Cancels a pending read, unless the body has ended and the reader now serves the next request.</summary>
+    public void CancelRead()
+    {
+        if (!_ended)
+        {
+            reader.CancelPendingRead();
+        }
+    }
+
+    public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
+    {
+        var result = await reader.ReadAsync(cancellationToken);
+        if (result.IsCanceled && deadline.IsCancellationRequested)
+        {
+            reader.AdvanceTo(result.Buffer.Start);
+            if (!http.Response.HasStarted)
+            {
+                // The body is incomplete, so the connection cannot be reused.
+                http.Response.Headers.Connection = "close";
+            }
+
+            throw new BadHttpRequestException("The request body timed out.", StatusCodes.Status408RequestTimeout);
+        }
+
+        var count = (int)Math.Min(result.Buffer.Length, buffer.Length);
+        var part = result.Buffer.Slice(0, count);
+        part.CopyTo(buffer.Span);
+        reader.AdvanceTo(part.End);
+        _ended = result.IsCompleted && count == result.Buffer.Length;
+        if (isBuffered)
+        {
+            _received += count;
+            http.HoldBodyBytes(http.Request.ContentLength ?? _received);
+        }
+
+        return count;
+    }
+}

@@ -1,0 +1,80 @@
+using System.Text.Json.Serialization;
+
+namespace Actors.Api.Meetings;
+
+/// <summary>The request body for creating a personal link.</summary>
+/// <param name="Id">The caller's ID for the link, which makes the request idempotent.</param>
+/// <param name="Name">The participant's display name.</param>
+/// <param name="Email">The recipient of the invitation. Required if <c>invite</c> is true.</param>
+/// <param name="User">The user who receives a push reminder before the meeting.</param>
+/// <param name="Role"><c>user</c> (the default) or <c>agent</c>, who joins as a moderator.</param>
+/// <param name="Use"><c>multi</c> (the default) or <c>single</c> for a link that works only once.</param>
+/// <param name="Locale">The language of the invitation: <c>fr</c> (the default) or <c>en</c>.</param>
+/// <param name="NotBefore">When the link becomes valid.</param>
+/// <param name="NotAfter">When the link expires.</param>
+/// <param name="Invite">Whether to email an invitation.</param>
+internal sealed record LinkBody(
+    [property:
+        JsonConverter(typeof(TrimmedConverter)),
+        Required,
+        StringLength(250),
+        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
+    ]
+        string Id,
+    [property:
+        JsonConverter(typeof(TrimmedConverter)),
+        Required,
+        StringLength(250),
+        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
+    ]
+        string Name,
+    [property: JsonConverter(typeof(TrimmedConverter)), StringLength(250)] string? Email = null,
+    [property:
+        JsonConverter(typeof(TrimmedConverter)),
+        StringLength(128),
+        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
+    ]
+        string? User = null,
+    [property: AllowedValues(null, "user", "agent")] string? Role = null,
+    [property: AllowedValues(null, "multi", "single")] string? Use = null,
+    [property: AllowedValues(null, "fr", "en")] string? Locale = null,
+    [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? NotBefore = null,
+    [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? NotAfter = null,
+    bool? Invite = null
+) : IValidatableObject
+{
+    public const int MaxBytes = 16 << 10;
+
+    public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
+    {
+        var email = NullIfEmpty(Email);
+        var isEmailValid = email is null ? Invite is not true : MailAddresses.IsValid(email);
+        if (!isEmailValid)
+        {
+            yield return new ValidationResult(
+                "email must be a single email address, such as ada@example.org. It is required if invite is true."
+            );
+        }
+
+        if (NotBefore > NotAfter)
+        {
+            yield return new ValidationResult("not_after is before not_before.");
+        }
+    }
+
+    public LinkContent ToContent() =>
+        new(
+            Id,
+            Role is "agent" ? MeetingRole.Agent : MeetingRole.User,
+            Name,
+            NullIfEmpty(Email),
+            NullIfEmpty(User),
+            Use is "single",
+            NotBefore,
+            NotAfter,
+            Locale ?? "fr"
+        );
+
+    /// <summary>Treats an empty form field as missing.</summary>
+    private static string? NullIfEmpty(string? text) => string.IsNullOrEmpty(text) ? null : text;
+}

@@ -1,0 +1,14 @@
+namespace Actors.Api.Meetings;
+
+/// <summary>A row in the list of BigBlueButton servers.</summary>
+/// <param name="Url">The server's URL, or null for the simulated demo server.</param>
+/// <param name="Slugs">The pools that contain the server, or its own name if it is in no pool.</param>
+internal sealed record ListedServer(
+    string Name,
+    string? Url,
+    IReadOnlyList<string> Slugs,
+    BbbAlgorithm Algorithm,
+    double Weight,
+    bool FromSettings,
+    BbbServerStatus Status
+);

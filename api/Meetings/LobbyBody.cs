@@ -1,0 +1,116 @@
+namespace Actors.Api.Meetings;
+
+/// <summary>The data shown on a meeting's lobby page.</summary>
+/// <param name="Id">The meeting's GUID.</param>
+/// <param name="Start">The planned start, or null.</param>
+/// <param name="Duration">The planned duration in minutes, or null.</param>
+/// <param name="Place">The physical location, or null.</param>
+/// <param name="Prepare">What participants should have ready, such as documents.</param>
+/// <param name="Opens">When the join button appears, or null if it is always shown.</param>
+/// <param name="Closes">When the link expires, or null if it does not.</param>
+/// <param name="Over">Whether the meeting has taken place, has expired or is closed.</param>
+/// <param name="Running">Whether the conference is running.</param>
+/// <param name="AsksName">Whether the page must prompt for a display name.</param>
+/// <param name="JoinUrl">The visitor's personal join URL, or else the shared join URL for users.</param>
+/// <param name="Person">The display name on the visitor's personal link, or null without a personal link.</param>
+/// <param name="OpensStrictly">Whether the opening time applies even if the conference is already running.</param>
+/// <param name="Now">The current time according to the API process.</param>
+public sealed record LobbyBody(
+    Guid Id,
+    string Name,
+    DateTimeOffset? Start,
+    double? Duration,
+    string? Place,
+    IReadOnlyList<string> Prepare,
+    DateTimeOffset? Opens,
+    DateTimeOffset? Closes,
+    bool Over,
+    bool Running,
+    int Participants,
+    bool AsksName,
+    string JoinUrl,
+    string? Person,
+    bool OpensStrictly,
+    DateTimeOffset Now
+)
+{
+    /// <summary>How long before the start the join button appears if no opening time is set.</summary>
+    private static readonly TimeSpan s_defaultEarlyEntry = TimeSpan.FromMinutes(10);
+
+    /// <summary>Creates the lobby data for one visitor.</summary>
+    /// <param name="address">The public base URL of this service, without a trailing slash.</param>
+    /// <param name="link">The visitor's personal link, or null.</param>
+    internal static LobbyBody Create(
+        MeetingInfo meeting,
+        MeetingPresence presence,
+        string address,
+        DateTimeOffset now,
+        TimeZoneInfo zone,
+        LinkInfo? link = null
+    )
+    {
+        var content = meeting.Content with { NotAfter = meeting.Closed ?? meeting.Content.NotAfter };
+        var plan = MeetingPlan.Parse(content.Metadata, zone);
+        var url = meeting.GetUrl(address);
+        var closes = link?.Content.NotAfter;
+        if (closes is null || content.NotAfter < closes)
+        {
+            closes = content.NotAfter;
+        }
+
+        return new LobbyBody(
+            meeting.Id,
+            content.Name,
+            plan.Start,
+            plan.Minutes,
+            plan.Place,
+            plan.Prepare,
+            GetOpeningTime(content, plan.Start, link?.Content),
+            closes,
+            meeting.Closed is not null || IsOver(meeting, presence, plan, now),
+            presence.Running,
+            presence.Participants,
+            link is null && content.UserFullName is null,
+            link is null ? $"{url}join/user/{meeting.UserKey}/" : $"{url}join/link/{link.Key}/",
+            link?.Content.Name,
+            link?.Content.NotBefore is not null,
+            now
+        );
+    }
+
+    /// <summary>Returns when the join button appears, or null if it is always shown.</summary>
+    private static DateTimeOffset? GetOpeningTime(MeetingContent meeting, DateTimeOffset? start, LinkContent? link)
+    {
+        // The meeting's opening time does not apply to agents.
+        if (link is { Role: MeetingRole.Agent })
+        {
+            return link.NotBefore;
+        }
+
+        // A link's own opening time replaces the default early entry.
+        if (link?.NotBefore is { } linkOpens)
+        {
+            return meeting.NotBefore > linkOpens ? meeting.NotBefore : linkOpens;
+        }
+
+        return meeting.NotBefore ?? start - s_defaultEarlyEntry;
+    }
+
+    /// <summary>Returns whether an idle meeting has expired, or has taken place and is past its planned end.</summary>
+    private static bool IsOver(MeetingInfo meeting, MeetingPresence presence, MeetingPlan plan, DateTimeOffset now)
+    {
+        if (presence.Running)
+        {
+            return false;
+        }
+
+        if (now > meeting.Content.NotAfter)
+        {
+            return true;
+        }
+
+        return meeting.LastTimeRunning is not null
+            && plan.Minutes is { } minutes
+            && now > plan.Start?.AddMinutes(minutes);
+    }
+}

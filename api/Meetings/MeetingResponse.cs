@@ -1,0 +1,84 @@
+using System.Text.Json.Serialization;
+
+namespace Actors.Api.Meetings;
+
+/// <summary>The response body that describes a meeting.</summary>
+/// <param name="JoinAgentUrl">The shared join URL for agents. Omitted for callers without access to secrets.</param>
+/// <param name="BbbMeetingInfo">The values returned by BigBlueButton's <c>create</c>, with snake_case names.</param>
+internal sealed record MeetingResponse(
+    Guid Guid,
+    string IdempotentId,
+    string Name,
+    string? Created,
+    string? Updated,
+    bool Running,
+    string? LastTimeRunning,
+    string Url,
+    string IsRunningUrl,
+    string JoinUserUrl,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? JoinAgentUrl,
+    JsonElement Metadata,
+    Dictionary<string, object?> BbbMeetingInfo
+)
+{
+    private static readonly string[] s_numberFields = ["createTime", "duration"];
+    private static readonly string[] s_booleanFields = ["hasUserJoined", "hasBeenForciblyEnded"];
+
+    /// <summary>Creates the response body for a meeting.</summary>
+    /// <param name="address">The public base URL of this service, without a trailing slash.</param>
+    /// <param name="includeSecrets">Whether to include the agent link, the passwords and the logout URL.</param>
+    public static MeetingResponse From(MeetingInfo meeting, string address, bool includeSecrets)
+    {
+        var url = meeting.GetUrl(address);
+        var info = new Dictionary<string, object?>(StringComparer.Ordinal);
+        var visibleValues = meeting.CreateAnswer.Where(parameter =>
+            includeSecrets || !parameter.Name.EndsWith("PW", StringComparison.Ordinal)
+        );
+        foreach (var (name, value) in visibleValues)
+        {
+            info.TryAdd(JsonNamingPolicy.SnakeCaseLower.ConvertName(name), ParseValue(name, value));
+        }
+
+        if (includeSecrets)
+        {
+            info["logout_url"] = meeting
+                .Content.CreateParameters.FirstOrDefault(parameter => parameter.Name == "logoutURL")
+                ?.Value;
+        }
+
+        return new(
+            meeting.Id,
+            meeting.Content.IdempotentId,
+            meeting.Content.Name,
+            Times.Format(meeting.Created),
+            Times.Format(meeting.Updated),
+            meeting.Running,
+            Times.Format(meeting.LastTimeRunning),
+            url,
+            url + "is-running/",
+            $"{url}join/user/{meeting.UserKey}/",
+            includeSecrets ? $"{url}join/agent/{meeting.AgentKey}/" : null,
+            JsonSerializer.Deserialize<JsonElement>(meeting.Content.Metadata),
+            info
+        );
+    }
+
+    /// <summary>Converts BigBlueButton's known numeric and Boolean fields. Other values remain strings.</summary>
+    private static object ParseValue(string name, string value)
+    {
+        if (
+            s_numberFields.Contains(name)
+            && long.TryParse(value, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+        )
+        {
+            return number;
+        }
+
+        if (s_booleanFields.Contains(name) && value is "true" or "false")
+        {
+            return value is "true";
+        }
+
+        return value;
+    }
+}

@@ -1,0 +1,33 @@
+using Microsoft.AspNetCore.Http.Features;
+
+namespace Actors.Api.Meetings;
+
+/// <summary>
+/// The SignalR hub for lobby pages. It sends <c>State({running,participants,opens,closes,over})</c> on connection and
+/// after every change (protocols/hubs.md).
+/// </summary>
+internal sealed class MeetingsHub(
+    PushGroups groups,
+    IGrainFactory grains,
+    TimeProvider time,
+    PublicOptions organisation
+) : Hub
+{
+    public override async Task OnConnectedAsync()
+    {
+        var guid = Context.GetHttpContext()?.Request.Query["guid"].ToString() ?? "";
+        var meeting = MeetingEndpoints.ParseGuid(guid) is { } id ? grains.GetMeetingGrain(id) : null;
+        if (meeting is null || await meeting.GetAsync() is null)
+        {
+            throw HubProblems.CreateException(LobbyEndpoints.UnknownMeeting);
+        }
+
+        await groups.SubscribeAsync(
+            Context.Features.GetRequiredFeature<HubConnectionContext>(),
+            meeting,
+            new LobbyPushes(meeting, time, organisation.Zone)
+        );
+    }
+
+    public override Task OnDisconnectedAsync(Exception? exception) => groups.UnsubscribeAsync(Context.ConnectionId);
+}

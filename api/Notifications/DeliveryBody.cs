@@ -1,0 +1,31 @@
+namespace Actors.Api.Notifications;
+
+/// <summary>The delivery of a notification to one device.</summary>
+/// <param name="Device">The device id.</param>
+/// <param name="State">
+/// <c>pending</c>, <c>retrying</c>, <c>sent</c>, <c>failed</c>, <c>expired</c> or <c>gone</c>.
+/// </param>
+/// <param name="Attempts">The number of delivery attempts.</param>
+/// <param name="LastStatus">The last attempt's HTTP status: 0 without a response, null before any attempt.</param>
+/// <param name="Shown">When the device confirmed that it displayed the notification, or null.</param>
+internal sealed record DeliveryBody(
+    string Device,
+    string State,
+    int Attempts,
+    int? LastStatus,
+    DateTimeOffset? LastAttempt,
+    DateTimeOffset? Shown
+)
+{
+    public static DeliveryBody Create(DeliveryInfo delivery) =>
+        new(
+            delivery.Device,
+            FormatState(delivery.State),
+            delivery.Attempts,
+            delivery.LastStatus,
+            delivery.LastAttempt,
+            delivery.Shown
+        );
+
+    public static string FormatState(DeliveryState state) => state.ToString().ToLowerInvariant();
+}

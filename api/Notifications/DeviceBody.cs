@@ -1,0 +1,46 @@
+namespace Actors.Api.Notifications;
+
+/// <summary>A browser that is subscribed to the user's notifications.</summary>
+/// <param name="Name">The name that the user gave the device, or null.</param>
+/// <param name="Label">The browser and operating system, such as <c>Firefox, Linux</c>.</param>
+/// <param name="Origin">The origin of the device's push service.</param>
+/// <param name="EndpointHash">
+/// The first 16 hexadecimal digits of the endpoint's SHA-256 hash. A page uses it to identify its own device.
+/// </param>
+/// <param name="LastSuccess">When the push service last accepted a message for the device, or null.</param>
+/// <param name="Strikes">The number of rejected deliveries, or 0 if a later delivery succeeded.</param>
+/// <param name="LastStatus">The HTTP status of the last rejection, or null if there is none to report.</param>
+/// <param name="On">Whether the device receives notifications.</param>
+/// <param name="MutedOrigins">The portal services that are muted on this device.</param>
+/// <param name="Quiet">The hours in which only urgent notifications are delivered, or null.</param>
+internal sealed record DeviceBody(
+    string Id,
+    string? Name,
+    string Label,
+    string Origin,
+    string EndpointHash,
+    DateTimeOffset Created,
+    DateTimeOffset? LastSuccess,
+    int Strikes,
+    int? LastStatus,
+    bool On,
+    IReadOnlyList<string> MutedOrigins,
+    QuietBody? Quiet
+)
+{
+    public static DeviceBody Create(DeviceInfo device) =>
+        new(
+            device.Id,
+            device.Name,
+            device.Label,
+            device.Origin,
+            device.EndpointHash,
+            device.Created,
+            device.LastSuccess,
+            device.Strikes,
+            device.LastStatus,
+            device.IsOn,
+            device.MutedOrigins,
+            QuietBody.Create(device.Quiet)
+        );
+}

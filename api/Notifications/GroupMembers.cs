@@ -1,0 +1,14 @@
+using System.Text.Json.Serialization;
+
+namespace Actors.Api.Notifications;
+
+/// <summary>The users to add to or remove from a group.</summary>
+/// <param name="Users">At most 100,000 user ids.</param>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
+public sealed record GroupMembers([property: MaxLength(100_000)] IReadOnlyList<string> Users) : IValidatableObject
+{
+    internal ImmutableArray<string> Members => [.. Users.Distinct(StringComparer.Ordinal)];
+
+    public IEnumerable<ValidationResult> Validate(ValidationContext validationContext) =>
+        Users.All(Ids.IsUser) ? [] : [new ValidationResult("Ids must have 1 to 128 characters.", [nameof(Users)])];
+}

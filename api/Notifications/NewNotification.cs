@@ -1,0 +1,141 @@
+using System.Text.Json.Serialization;
+
+namespace Actors.Api.Notifications;
+
+/// <summary>A message to send. Exactly one of <c>user</c>, <c>users</c> and <c>group</c> must be set.</summary>
+/// <param name="Origin">The portal service that sends the message. Users can mute an origin.</param>
+/// <param name="Summary">The title.</param>
+/// <param name="Body">The text, or null.</param>
+/// <param name="Id">The message id, which makes the request idempotent. If null, an id is generated.</param>
+/// <param name="User">The id of a single recipient.</param>
+/// <param name="Users">The ids of up to 100,000 recipients.</param>
+/// <param name="Group">The id of the recipient group.</param>
+/// <param name="Url">The URL that a click opens.</param>
+/// <param name="Icon">The URL of an icon.</param>
+/// <param name="Image">The URL of a large image.</param>
+/// <param name="Locale">The language of the texts.</param>
+/// <param name="Actions">At most two buttons.</param>
+/// <param name="Ttl">How long a push service may store the message, in seconds. Defaults to one day.</param>
+/// <param name="Urgency"><c>very-low</c>, <c>low</c>, <c>normal</c> (the default) or <c>high</c>.</param>
+/// <param name="Topic">A newer message with the same topic replaces this one if it is still undelivered.</param>
+/// <param name="ValidFrom">When to send the message. If null, it is sent immediately.</param>
+/// <param name="ValidTo">When the message expires. After that it is neither delivered nor listed.</param>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
+public sealed record NewNotification(
+    [property:
+        StringLength(64, MinimumLength = 1),
+        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
+    ]
+        string Origin,
+    [property:
+        StringLength(200, MinimumLength = 1),
+        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
+    ]
+        string Summary,
+    [property: StringLength(2_000), RegularExpression(Patterns.Lines, ErrorMessage = Patterns.LineMessage)]
+        string? Body = null,
+    [property: StringLength(64, MinimumLength = 1), RegularExpression(Patterns.Id, ErrorMessage = Patterns.IdMessage)]
+        string? Id = null,
+    [property:
+        StringLength(128, MinimumLength = 1),
+        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
+    ]
+        string? User = null,
+    [property: Length(1, 100_000)] IReadOnlyList<string>? Users = null,
+    [property:
+        StringLength(128, MinimumLength = 1),
+        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
+    ]
+        string? Group = null,
+    [property: StringLength(1_000), RegularExpression(Patterns.Link, ErrorMessage = Patterns.LinkMessage)]
+        string? Url = null,
+    [property: StringLength(1_000), RegularExpression(Patterns.Link, ErrorMessage = Patterns.LinkMessage)]
+        string? Icon = null,
+    [property: StringLength(1_000), RegularExpression(Patterns.Link, ErrorMessage = Patterns.LinkMessage)]
+        string? Image = null,
+    [property: StringLength(35), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)]
+        string? Locale = null,
+    [property: MaxLength(2)] IReadOnlyList<NewAction>? Actions = null,
+    [property: Range(0, 28 * 86_400)] int? Ttl = null,
+    [property: AllowedValues(null, "very-low", "low", "normal", "high")] string? Urgency = null,
+    [property: StringLength(32, MinimumLength = 1), RegularExpression(Patterns.Id, ErrorMessage = Patterns.IdMessage)]
+        string? Topic = null,
+    [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? ValidFrom = null,
+    [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? ValidTo = null
+) : IValidatableObject
+{
+    private const int DefaultTtlSeconds = 86_400;
+
+    public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
+    {
+        if (new object?[] { User, Users, Group }.Count(given => given is not null) != 1)
+        {
+            yield return new ValidationResult("Specify exactly one of user, users and group.", [nameof(User)]);
+        }
+
+        if (Users?.All(Ids.IsUser) is false)
+        {
+            yield return new ValidationResult("Ids must have 1 to 128 characters.", [nameof(Users)]);
+        }
+
+        if (Actions?.Contains(null!) is true)
+        {
+            yield return new ValidationResult("actions must not contain null.", [nameof(Actions)]);
+        }
+
+        if (ValidTo <= ValidFrom || ValidTo <= validationContext.GetRequiredService<TimeProvider>().GetUtcNow())
+        {
+            yield return new ValidationResult("validTo must be in the future and after validFrom.", [nameof(ValidTo)]);
+        }
+    }
+
+    internal SendMessage ToCommand()
+    {
+        var content = new NotificationContent(
+            Origin,
+            Summary,
+            Body ?? "",
+            Url,
+            Icon,
+            Image,
+            Locale,
+            [.. (Actions ?? []).Select(action => new NotificationAction(action.Action, action.Title, action.Url))],
+            Ttl ?? DefaultTtlSeconds,
+            Urgencies.Parse(Urgency ?? "normal"),
+            Topic,
+            ValidFrom,
+            ValidTo
+        );
+        ImmutableArray<string> users = [.. (Users ?? []).Distinct(StringComparer.Ordinal)];
+        var request = JsonSerializer.SerializeToUtf8Bytes(
+            new
+            {
+                content,
+                User,
+                users,
+                Group,
+            }
+        );
+        ImmutableArray<byte> fingerprint = [.. SHA256.HashData(request)];
+        return new SendMessage(fingerprint, content, User, users, Group);
+    }
+}
+
+/// <summary>A button on a notification.</summary>
+/// <param name="Action"><c>ack</c>, <c>forget</c>, or a custom name. A custom action opens the URL.</param>
+/// <param name="Url">The URL that a custom action opens, or null.</param>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
+public sealed record NewAction(
+    [property:
+        StringLength(32, MinimumLength = 1),
+        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
+    ]
+        string Action,
+    [property:
+        StringLength(60, MinimumLength = 1),
+        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
+    ]
+        string Title,
+    [property: StringLength(1_000), RegularExpression(Patterns.Link, ErrorMessage = Patterns.LinkMessage)]
+        string? Url = null
+);

@@ -1,0 +1,32 @@
+using Microsoft.AspNetCore.Http.Features;
+
+namespace Actors.Api.Notifications;
+
+/// <summary>
+/// The hub for users' open pages (protocols/hubs.md). It sends Notification, Unread and Removed messages, and Missed
+/// when a page must reload its list.
+/// </summary>
+internal sealed class NotificationsHub(PushGroups groups, IGrainFactory grains) : Microsoft.AspNetCore.SignalR.Hub
+{
+    private IUserGrain User => grains.GetCurrentUserGrain(Context.GetHttpContext()!);
+
+    public override Task OnConnectedAsync() =>
+        groups.SubscribeAsync(Context.Features.GetRequiredFeature<HubConnectionContext>(), User, new UserPushWriter());
+
+    public override Task OnDisconnectedAsync(Exception? exception) => groups.UnsubscribeAsync(Context.ConnectionId);
+
+    public Task Acknowledge(string id) => MarkAsync(id, NotificationMark.Acknowledged);
+
+    public Task Forget(string id) => MarkAsync(id, NotificationMark.Forgotten);
+
+    private async Task MarkAsync(string id, NotificationMark mark)
+    {
+        if (
+            !Ids.IsNotification(id ?? "")
+            || await User.MarkAsync(id!, mark, device: null) is NotificationStatus.Unknown
+        )
+        {
+            throw HubProblems.CreateException(PushProblems.NotificationUnknown);
+        }
+    }
+}

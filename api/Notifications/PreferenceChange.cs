@@ -1,0 +1,43 @@
+using System.Text.Json.Serialization;
+
+namespace Actors.Api.Notifications;
+
+/// <summary>New notification preferences. When updating a device, omitted properties are left unchanged.</summary>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
+public class PreferenceChange : IValidatableObject
+{
+    /// <summary>The portal services to mute: at most 50 names of 1 to 64 characters.</summary>
+    [MaxLength(50)]
+    public IReadOnlyList<string>? MutedOrigins
+    {
+        get;
+        set
+        {
+            field = value;
+            HasMuted = true;
+        }
+    }
+
+    /// <summary>The quiet hours, or null for none.</summary>
+    public QuietBody? Quiet
+    {
+        get;
+        set
+        {
+            field = value;
+            HasQuiet = true;
+        }
+    }
+
+    internal bool HasMuted { get; private set; }
+
+    internal bool HasQuiet { get; private set; }
+
+    public IEnumerable<ValidationResult> Validate(ValidationContext validationContext) =>
+        MutedOrigins?.All(static origin => origin is { Length: > 0 and <= 64 } && !origin.Any(char.IsControl)) is false
+            ? [new ValidationResult("Each origin must have 1 to 64 characters, in one line.", [nameof(MutedOrigins)])]
+            : [];
+
+    internal PushPreferences ToPreferences() =>
+        new([.. (MutedOrigins ?? []).Distinct(StringComparer.Ordinal)], Quiet?.ToHours());
+}

@@ -1,0 +1,22 @@
+namespace Actors.Api.Operations;
+
+/// <summary>The health of the system.</summary>
+/// <param name="Processes">The known processes, starting with the one that handled the request.</param>
+/// <param name="GrainsAnswer">Whether a test call to a grain succeeded.</param>
+/// <param name="WriteProblem">Why the database is not writable, or null if it is.</param>
+/// <param name="Stored">The figures from the database, or null if it cannot be read.</param>
+internal sealed record StatusReport(
+    DateTimeOffset At,
+    IReadOnlyList<ProcessInfo> Processes,
+    bool GrainsAnswer,
+    string? WriteProblem,
+    StoredStatus? Stored
+)
+{
+    /// <summary>
+    /// The detected problems, most severe first, or an empty list if the system is healthy. The subject of each is
+    /// <c>processes</c>, <c>storage</c>, <c>queues</c> or <c>backup</c>.
+    /// </summary>
+    public IReadOnlyList<Finding> Findings =>
+        [.. StatusRules.Evaluate(this).OrderByDescending(finding => finding.Level)];
+}

@@ -1,0 +1,53 @@
+namespace Actors.Api.Permits;
+
+/// <summary>An alert.</summary>
+/// <param name="Dossier">The dossier's key.</param>
+/// <param name="Code">The numeric code of the rule that raised the alert.</param>
+/// <param name="Message">The description of the alert, in French.</param>
+/// <param name="Url">The dossier's URL on demarches-simplifiees.fr.</param>
+/// <param name="OpenedAt">When the cause was detected.</param>
+/// <param name="ClosedAt">When the cause was resolved, or null while the alert is open.</param>
+/// <param name="ClosedBecause">Why the alert was closed, in French, or null while it is open.</param>
+/// <param name="HandledAt">When a staff member marked the alert as handled, or null.</param>
+/// <param name="SnoozedUntil">When the snooze ends, or null if none was set.</param>
+/// <param name="Mail">The status of the email to the applicant.</param>
+/// <param name="Instructors">The email addresses of all past and current instructors of the dossier.</param>
+internal sealed record AlertBody(
+    string Dossier,
+    int Code,
+    string Message,
+    DossierGroup Group,
+    string Url,
+    DossierState State,
+    DateTimeOffset OpenedAt,
+    DateTimeOffset? ClosedAt,
+    string? ClosedBecause,
+    DateTimeOffset? HandledAt,
+    string? HandledBy,
+    string? Comment,
+    DateTimeOffset? SnoozedUntil,
+    AlertMail Mail,
+    DateTimeOffset? MailAt,
+    IReadOnlyList<string> Instructors
+)
+{
+    public static AlertBody From(PermitAlert alert) =>
+        new(
+            alert.Key,
+            (int)alert.Code,
+            AlertTexts.French(alert.Code),
+            alert.Group,
+            DossierLinks.GetUrl(alert.Key),
+            alert.State,
+            alert.OpenedAt,
+            alert.ClosedAt,
+            alert.ClosedBecause,
+            alert.HandledAt,
+            alert.HandledBy,
+            alert.Comment,
+            alert.SnoozedUntil,
+            alert.Mail,
+            alert.MailAt,
+            alert.Instructors.Split(", ", StringSplitOptions.RemoveEmptyEntries)
+        );
+}

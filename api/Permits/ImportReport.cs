@@ -1,0 +1,20 @@
+namespace Actors.Api.Permits;
+
+/// <summary>The result of an import.</summary>
+/// <param name="Saved">The number of dossiers that were created or updated.</param>
+/// <param name="Unchanged">The number of dossiers that were identical to the stored version.</param>
+/// <param name="Outdated">The number of dossiers that were ignored because a newer version is stored.</param>
+/// <param name="RefusedCount">The number of rejected lines.</param>
+/// <param name="Refused">The first 1,000 rejected lines.</param>
+/// <param name="Repeated">
+/// Up to 1,000 lines that repeat an earlier key, among the first million dossiers. The later line wins unless it is
+/// outdated.
+/// </param>
+internal sealed record ImportReport(
+    long Saved,
+    long Unchanged,
+    long Outdated,
+    long RefusedCount,
+    IReadOnlyList<RefusedDossier> Refused,
+    IReadOnlyList<RepeatedDossier> Repeated
+);

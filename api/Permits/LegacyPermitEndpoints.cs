@@ -1,0 +1,101 @@
+namespace Actors.Api.Permits;
+
+/// <summary>
+/// The staff routes of the legacy back office, under <c>/api/{prefix}</c>. Unlike the originals, they require a token.
+/// Downloads also accept it as the HTTP Basic password, so that they work in a browser.
+/// </summary>
+internal static class LegacyPermitEndpoints
+{
+    public static void MapLegacyPermitRoutes(this IEndpointRouteBuilder app, string prefix)
+    {
+        var legacy = app.MapGroup("/api/" + prefix);
+        legacy
+            .MapGet("alerts/download", DownloadAlerts)
+            .RequireScope(Scopes.PermitsRead)
+            .WithBasicChallenge()
+            .WithName("downloadAlerts")
+            .WithSummary("Downloads the open alerts as an Excel workbook.")
+            .Produces(StatusCodes.Status200OK, contentType: Workbook.ContentType);
+        legacy
+            .MapPost("alerts/sync-all", (Caller caller, PermitService permits) =>
+                LaunchAsync(caller, permits, PermitJobs.Alerts, "[Alerts] Global synchronisation launched")
+            )
+            .RequireScope(Scopes.PermitsAdmin)
+            .WithName("syncAlerts")
+            .WithSummary("Re-evaluates alerts for all dossiers.")
+            .Produces<MessageBody>();
+        legacy
+            .MapDelete("alerts", DeleteAsync)
+            .RequireScope(Scopes.PermitsAdmin)
+            .WithName("deleteAlerts")
+            .WithSummary(
+                "Deletes all alerts and their comments. The next evaluation reopens those whose cause persists."
+            )
+            .Produces<MessageBody>();
+        legacy
+            .MapPost("monthly-reports/sync-all", (Caller caller, PermitService permits) =>
+                LaunchAsync(caller, permits, PermitJobs.AllReports, "[Monthly Reports] Global synchronisation launched")
+            )
+            .RequireScope(Scopes.PermitsAdmin)
+            .WithName("syncReports")
+            .WithSummary("Recomputes all monthly reports.")
+            .Produces<MessageBody>();
+        legacy
+            .MapGet("monthly-reports/{year}/{month}/{group}/download", DownloadReportAsync)
+            .RequireScope(Scopes.PermitsRead)
+            .WithBasicChallenge()
+            .WithName("downloadReport")
+            .WithSummary("Downloads a monthly report as an Excel workbook, computing it first if necessary.")
+            .Produces(StatusCodes.Status200OK, contentType: Workbook.ContentType)
+            .ProducesProblem(StatusCodes.Status404NotFound);
+    }
+
+    private static IResult DownloadAlerts(Caller caller, PermitService permits, CancellationToken cancellationToken)
+    {
+        var open = permits.OpenAlertsAsync(caller, cancellationToken).SelectMany(page => page);
+        return Results.Stream(
+            output => AlertSheet.WriteAsync(open, output, cancellationToken),
+            Workbook.ContentType,
+            AlertSheet.FileName
+        );
+    }
+
+    private static async Task<MessageBody> LaunchAsync(
+        Caller caller,
+        PermitService permits,
+        string schedule,
+        string message
+    )
+    {
+        await permits.RunScheduleAsync(caller, schedule);
+        return new MessageBody(message);
+    }
+
+    private static async Task<MessageBody> DeleteAsync(
+        Caller caller,
+        PermitService permits,
+        CancellationToken cancellationToken
+    ) => new($"{await permits.DeleteAlertsAsync(caller, cancellationToken)} alerts deleted!");
+
+    private static async Task<IResult> DownloadReportAsync(
+        Caller caller,
+        PermitService permits,
+        string year,
+        string month,
+        string group,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!DateOnly.TryParseExact($"{year}-{month.PadLeft(2, '0')}", "yyyy-MM", out var reportMonth))
+        {
+            throw new ProblemException(PermitProblems.ReportUnknown, "Specify a year and a month, such as 2026/1.");
+        }
+
+        var report = await permits.GetReportAsync(caller, group, reportMonth, cancellationToken);
+        return Results.Stream(
+            output => ReportSheet.WriteAsync(report, output, cancellationToken),
+            Workbook.ContentType,
+            ReportSheet.GetFileName(report.Report)
+        );
+    }
+}

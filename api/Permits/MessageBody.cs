@@ -1,0 +1,4 @@
+namespace Actors.Api.Permits;
+
+/// <summary>A confirmation message, in the legacy format.</summary>
+internal sealed record MessageBody(string Message);

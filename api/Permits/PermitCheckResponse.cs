@@ -1,0 +1,63 @@
+using System.Text.Json.Serialization;
+
+namespace Actors.Api.Permits;
+
+/// <summary>The response to a validity check, in the legacy format.</summary>
+/// <param name="Status"><c>valid</c> or <c>invalid</c>.</param>
+/// <param name="Data">The permit if it is valid, otherwise an empty list.</param>
+internal sealed record PermitCheckResponse(
+    [property: JsonPropertyName("status")] string Status,
+    [property: JsonPropertyName("data")] IReadOnlyList<CheckedPermit> Data
+)
+{
+    public static readonly PermitCheckResponse Invalid = new("invalid", []);
+
+    public static PermitCheckResponse From(Permit permit) =>
+        new(
+            "valid",
+            [
+                new CheckedPermit(
+                    permit.IsIntroduction ? "introduction" : "autorisation",
+                    permit.Number,
+                    permit.Siret ?? "",
+                    permit.FirstName,
+                    permit.LastName,
+                    $"{permit.BirthDate:yyyy-MM-dd}",
+                    HasExpired: false,
+                    $"{permit.Starts:yyyy-MM-dd}",
+                    $"{permit.Ends:yyyy-MM-dd}",
+                    [.. permit.Fields.Select(field => new CheckedField(field.Value, new CheckedLabel(field.Label)))]
+                ),
+            ]
+        );
+}
+
+/// <summary>A valid permit, in the legacy format.</summary>
+/// <param name="Type"><c>autorisation</c>, or <c>introduction</c> for a permit without validity dates.</param>
+/// <param name="Siret">The employer's SIRET (French establishment number), or an empty string.</param>
+/// <param name="FirstName">The holder's first name, masked.</param>
+/// <param name="LastName">The holder's last name, masked.</param>
+/// <param name="HasExpired">Always false, because expired permits are reported as invalid.</param>
+/// <param name="Starts">The first valid day as <c>yyyy-MM-dd</c>. Empty for an introduction permit.</param>
+/// <param name="Ends">The last valid day as <c>yyyy-MM-dd</c>. Empty for an introduction permit.</param>
+internal sealed record CheckedPermit(
+    [property: JsonPropertyName("type")] string Type,
+    [property: JsonPropertyName("ds_id")] long Number,
+    [property: JsonPropertyName("siret")] string Siret,
+    [property: JsonPropertyName("prenom")] string FirstName,
+    [property: JsonPropertyName("nom")] string LastName,
+    [property: JsonPropertyName("date_de_naissance")] string BirthDate,
+    [property: JsonPropertyName("has_expired")] bool HasExpired,
+    [property: JsonPropertyName("date_de_debut_apt")] string Starts,
+    [property: JsonPropertyName("date_de_fin_apt")] string Ends,
+    [property: JsonPropertyName("champs")] IReadOnlyList<CheckedField> Fields
+);
+
+/// <summary>A field of the application form.</summary>
+internal sealed record CheckedField(
+    [property: JsonPropertyName("value")] string Value,
+    [property: JsonPropertyName("type_de_champ")] CheckedLabel Type
+);
+
+/// <summary>The label of a form field.</summary>
+internal sealed record CheckedLabel([property: JsonPropertyName("libelle")] string Label);

@@ -1,0 +1,32 @@
+namespace Actors.Api.Permits;
+
+/// <summary>The endpoints that list and start scheduled jobs.</summary>
+internal static class ScheduleEndpoints
+{
+    public static void MapSchedules(this IEndpointRouteBuilder app)
+    {
+        app.MapGet("/api/schedules", ListAsync)
+            .RequireScope(Scopes.PermitsRead)
+            .WithName("listSchedules")
+            .WithSummary("Lists the schedules with their next run time and recent runs.")
+            .Produces<IReadOnlyList<ScheduleBody>>();
+        app.MapPost("/api/schedules/{name}/run", RunAsync)
+            .RequireScope(Scopes.PermitsAdmin)
+            .WithName("runSchedule")
+            .WithSummary("Starts a scheduled job now, unless it is already running.")
+            .Produces<StartedRunBody>(StatusCodes.Status202Accepted)
+            .ProducesProblem(StatusCodes.Status404NotFound);
+    }
+
+    private static Task<IReadOnlyList<ScheduleBody>> ListAsync(
+        Caller caller,
+        PermitService permits,
+        CancellationToken cancellationToken
+    ) => permits.ListSchedulesAsync(caller, cancellationToken);
+
+    private static async Task<IResult> RunAsync(Caller caller, PermitService permits, string name) =>
+        Results.Accepted("/api/schedules", new StartedRunBody(await permits.RunScheduleAsync(caller, name)));
+}
+
+/// <summary>The id of the run that was started or is already in progress.</summary>
+internal sealed record StartedRunBody(Guid Run);

@@ -1,0 +1,35 @@
+namespace Actors.Api.Printing;
+
+/// <summary>
+/// The tags of RFC 8010, 3.5. Tags below <see cref="Unsupported"/> delimit groups, and the others are value tags.
+/// </summary>
+internal enum IppTag : byte
+{
+    Operation = 0x01,
+    Job = 0x02,
+    End = 0x03,
+    Printer = 0x04,
+    UnsupportedGroup = 0x05,
+    Unsupported = 0x10,
+    Unknown = 0x12,
+    NoValue = 0x13,
+    Integer = 0x21,
+    Boolean = 0x22,
+    Enum = 0x23,
+    Octets = 0x30,
+    DateTime = 0x31,
+    Resolution = 0x32,
+    Range = 0x33,
+    Collection = 0x34,
+    TextWithLanguage = 0x35,
+    NameWithLanguage = 0x36,
+    EndCollection = 0x37,
+    Text = 0x41,
+    Name = 0x42,
+    Keyword = 0x44,
+    Uri = 0x45,
+    Charset = 0x47,
+    Language = 0x48,
+    MediaType = 0x49,
+    MemberName = 0x4a,
+}

@@ -1,0 +1,29 @@
+namespace Actors.Api.Printing;
+
+/// <summary>A print job on a terminal.</summary>
+/// <param name="Sheet">The current sheet number, if the terminal reported it.</param>
+/// <param name="Reason">Why the job stopped or failed, if the terminal reported a reason.</param>
+/// <param name="IsOpen">Whether the job is unfinished and can be cancelled.</param>
+public sealed record JobBody(
+    Guid Id,
+    int Files,
+    int Sheets,
+    PrintState State,
+    int? Sheet,
+    string? Reason,
+    DateTimeOffset QueuedAt,
+    bool IsOpen
+)
+{
+    internal static JobBody From(PrintJobInfo job, bool isOpen) =>
+        new(
+            job.Id,
+            job.Files,
+            job.Sheets,
+            job.Progress.State,
+            job.Progress.Sheet,
+            job.Progress.Reason,
+            job.QueuedAt,
+            isOpen
+        );
+}

@@ -1,0 +1,67 @@
+namespace Actors.Api.Printing;
+
+/// <summary>A kiosk page's session over SignalR. It always acknowledges jobs, and SignalR detects timeouts.</summary>
+internal sealed class KioskSession(
+    string terminal,
+    ITerminalGrain grain,
+    HubConnectionContext page,
+    ISingleClientProxy client,
+    string prefix,
+    PrintingOptions options,
+    TimeProvider time
+) : TerminalSession(terminal, grain, new TerminalAbilities(Acknowledges: true, Reports: true))
+{
+    public override CancellationToken Ended => page.ConnectionAborted;
+
+    public override void End() => page.Abort();
+
+    /// <summary>Sends the hub messages defined in protocols/hubs.md.</summary>
+    protected override async Task SendAsync(QrToken? token, TerminalItem? item, bool withId, Guid? cancelled)
+    {
+        if (token is not null)
+        {
+            await CallAsync("Token", new { QrToken = prefix + token.Text, Expires = token.ShownUntil });
+        }
+
+        if (item is { Command: { } command })
+        {
+            await CallAsync(
+                "Command",
+                new { item.Id, Command = command is TerminalCommand.Reboot ? "reboot" : "update" }
+            );
+        }
+        else if (item is not null)
+        {
+            var files = item.Files.Select(static file => new
+            {
+                Filename = file.StoredName,
+                file.Name,
+                file.Sheets,
+                file.Options,
+            });
+            await CallAsync("Job", new { item.Id, Files = files });
+        }
+
+        if (cancelled is { } job)
+        {
+            await CallAsync("Cancelled", job);
+        }
+    }
+
+    protected override async Task ProbeAsync()
+    {
+        using var timeout = new CancellationTokenSource(options.ProbeTime, time);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, Ended);
+        try
+        {
+            await client.InvokeAsync<object?>("Alive", limit.Token);
+        }
+        catch (HubException) when (!limit.IsCancellationRequested)
+        {
+            // An error response, such as "no such method", also shows that the page is alive.
+        }
+    }
+
+    private async Task CallAsync(string method, object argument) =>
+        await page.WriteAsync(HubRecords.Call(method, argument), Ended);
+}

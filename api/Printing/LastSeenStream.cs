@@ -1,0 +1,80 @@
+using System.Net.WebSockets;
+
+namespace Actors.Api.Printing;
+
+/// <summary>
+/// A WebSocket transport stream that records when data last arrived and can send pings. <see cref="WebSocket"/> does
+/// not expose ping and pong frames, so any data received after a ping counts as the response (RFC 6455, 5.5.2).
+/// </summary>
+internal sealed class LastSeenStream(Stream inner, TimeProvider time) : ReadStream
+{
+    // An empty ping frame. Frames from the server side are not masked.
+    private static readonly byte[] s_ping = [0x89, 0x00];
+
+    private readonly SemaphoreSlim _writing = new(1);
+    private TaskCompletionSource _received = CreateSignal();
+    private long _lastSeen = time.GetTimestamp();
+
+    public TimeSpan Silence => time.GetElapsedTime(Volatile.Read(ref _lastSeen));
+
+    public override bool CanWrite => true;
+
+    public async Task PingAsync(CancellationToken cancellationToken)
+    {
+        await WriteAsync(s_ping, cancellationToken);
+        await FlushAsync(cancellationToken);
+    }
+
+    /// <summary>
+    /// Sends a ping and waits for a response, which shows that earlier data has reached the terminal.
+    /// </summary>
+    public async Task PingAndWaitAsync(CancellationToken cancellationToken)
+    {
+        var received = Volatile.Read(ref _received).Task;
+        await PingAsync(cancellationToken);
+        await received.WaitAsync(cancellationToken);
+    }
+
+    public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
+    {
+        var count = await inner.ReadAsync(buffer, cancellationToken);
+        if (count > 0)
+        {
+            Volatile.Write(ref _lastSeen, time.GetTimestamp());
+            Interlocked.Exchange(ref _received, CreateSignal()).TrySetResult();
+        }
+
+        return count;
+    }
+
+    /// <summary>Serializes writes. WebSocket writes each frame in one call, so a ping cannot split a frame.</summary>
+    public override async ValueTask WriteAsync(
+        ReadOnlyMemory<byte> buffer,
+        CancellationToken cancellationToken = default
+    )
+    {
+        await _writing.WaitAsync(cancellationToken);
+        try
+        {
+            await inner.WriteAsync(buffer, cancellationToken);
+        }
+        finally
+        {
+            _writing.Release();
+        }
+    }
+
+    public override Task FlushAsync(CancellationToken cancellationToken) => inner.FlushAsync(cancellationToken);
+
+    protected override void Dispose(bool disposing)
+    {
+        if (disposing)
+        {
+            inner.Dispose();
+        }
+
+        base.Dispose(disposing);
+    }
+
+    private static TaskCompletionSource CreateSignal() => new(TaskCreationOptions.RunContinuationsAsynchronously);
+}

@@ -1,0 +1,26 @@
+namespace Actors.Api.Printing;
+
+/// <summary>
+/// Finds a member by surname and number. Numbers are sequential and easy to guess, so failed lookups from all routes
+/// count towards one rate limit.
+/// </summary>
+internal sealed class MemberLookup(MemberDirectory members, GuessLimiter limiter, IOptions<PrintingOptions> options)
+{
+    private const int MaxSurnameLength = 64;
+
+    /// <summary>Returns the member, if any, or the time that a rate-limited caller must wait.</summary>
+    public Task<GuessResult<PrintOwner?>> FindAsync(HttpContext http, string surname, string number)
+    {
+        // Count all spellings of a surname together.
+        surname = NameKey.From(MemberEndpoints.Normalize(surname));
+        number = MemberEndpoints.Normalize(number);
+        return limiter.EvaluateAsync(
+            GuessKind.Members,
+            limiter.GetRequester(http, GuessKind.Members),
+            target: surname.Length > MaxSurnameLength ? surname[..MaxSurnameLength] : surname,
+            () => members.FindAsync(surname, number, options.Value.AllowStudentNumber, http.RequestAborted).AsTask(),
+            static member => member is null,
+            http.RequestAborted
+        );
+    }
+}

@@ -1,0 +1,19 @@
+namespace Actors.Api.Printing;
+
+/// <summary>A member and the member's quota for the current month in Public:TimeZone.</summary>
+/// <param name="MonthlySheets">The effective monthly limit, or null if there is none.</param>
+/// <param name="Granted">The sheets granted or refunded, minus the sheets deducted.</param>
+/// <param name="Held">The sheets reserved for unfinished jobs.</param>
+/// <param name="Left">The remaining sheets, or null without a limit. Negative if usage exceeds a lowered limit.</param>
+public sealed record MemberQuota(
+    long Id,
+    string Surname,
+    string? UnionNumber,
+    string? StudentNumber,
+    int? MonthlySheets,
+    bool HasOwnLimit,
+    long Granted,
+    long Printed,
+    long Held,
+    long? Left
+);

@@ -1,0 +1,149 @@
+using System.ComponentModel;
+using System.Diagnostics;
+
+namespace Actors.Api.Printing;
+
+/// <summary>A worker process that checks one PDF at a time, with limits on memory and CPU time.</summary>
+internal sealed class PdfChecker(Process process) : IDisposable
+{
+    private const string HeapLimit = "0x10000000";
+    private const int MaxErrorLength = 1_000;
+
+    /// <summary>The wall-clock limit, which bounds an upload's wait even when the machine is overloaded.</summary>
+    private static readonly TimeSpan s_responseTimeout = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>
+    /// The environment variables passed to the worker. An allowlist, because a secret can have any name.
+    /// </summary>
+    private static readonly string[] s_environment =
+    [
+        "PATH",
+        "HOME",
+        "TMPDIR",
+        "TMP",
+        "TEMP",
+        "SYSTEMROOT",
+        "LD_LIBRARY_PATH",
+        "DOTNET_ROOT",
+        "DOTNET_ROOT_X64",
+        "DOTNET_ROOT_ARM64",
+        "DOTNET_BUNDLE_EXTRACT_BASE_DIR",
+    ];
+
+    private readonly Task<string> _errorOutput = ReadErrorOutputAsync(process.StandardError);
+
+    /// <summary>The CPU time that the process has used, or zero after it has exited.</summary>
+    private TimeSpan CpuTime
+    {
+        get
+        {
+            try
+            {
+                return process.TotalProcessorTime;
+            }
+            catch (Exception exception) when (exception is InvalidOperationException or Win32Exception)
+            {
+                return TimeSpan.Zero;
+            }
+        }
+    }
+
+    public static PdfChecker Start()
+    {
+        // The worker is this same program. Reuse its executable if it has one, because .NET may not be installed.
+        var program = Path.Combine(AppContext.BaseDirectory, "Actors.Api.dll");
+        var host = Path.GetFileNameWithoutExtension(Environment.ProcessPath) is "dotnet"
+            ? Environment.ProcessPath!
+            : "dotnet";
+        var start =
+            File.Exists(program) && Path.GetFileName(Environment.ProcessPath) is not ("Actors.Api" or "Actors.Api.exe")
+                ? new ProcessStartInfo(host, [program, PdfWorker.Command])
+                : new ProcessStartInfo(Environment.ProcessPath!, [PdfWorker.Command]);
+        start.RedirectStandardInput = true;
+        start.RedirectStandardOutput = true;
+        start.RedirectStandardError = true;
+        start.WorkingDirectory = AppContext.BaseDirectory;
+        foreach (var name in start.Environment.Keys.Except(s_environment, StringComparer.OrdinalIgnoreCase).ToList())
+        {
+            start.Environment.Remove(name);
+        }
+
+        start.Environment["DOTNET_GCHeapHardLimit"] = HeapLimit;
+        start.Environment["DOTNET_gcConcurrent"] = "0";
+        start.Environment["DOTNET_TieredPGO"] = "0";
+        return new PdfChecker(
+            Process.Start(start) ?? throw new InvalidOperationException("The PDF worker process did not start.")
+        );
+    }
+
+    /// <summary>Checks that a file is a printable PDF, and counts its pages.</summary>
+    /// <remarks>After any exception, the worker cannot be reused and must be disposed.</remarks>
+    /// <param name="cpuTimeLimit">The maximum CPU time for the check.</param>
+    /// <exception cref="IOException">The check exceeded the CPU time limit, or the process exited.</exception>
+    /// <exception cref="TimeoutException">The process did not respond within the wall-clock limit.</exception>
+    /// <exception cref="OperationCanceledException">The caller cancelled while the process was busy.</exception>
+    public async Task<PdfCheckResult> CountPagesAsync(
+        string path,
+        TimeSpan cpuTimeLimit,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
+    {
+        var initialCpuTime = CpuTime;
+        var started = time.GetTimestamp();
+        var responseTask = SendRequestAsync(path);
+        while (
+            await Task.WhenAny(responseTask, Task.Delay(s_pollInterval, time, CancellationToken.None)) != responseTask
+        )
+        {
+            // Only checked between polls: finishing a quick check is cheaper than starting a new process.
+            cancellationToken.ThrowIfCancellationRequested();
+            if (CpuTime - initialCpuTime > cpuTimeLimit)
+            {
+                throw new IOException("The PDF check exceeded its CPU time limit.");
+            }
+
+            if (time.GetElapsedTime(started) > s_responseTimeout)
+            {
+                throw new TimeoutException("The PDF worker process timed out. The machine may be overloaded.");
+            }
+        }
+
+        var response = await responseTask
+            ?? throw new EndOfStreamException($"The PDF worker process exited. Standard error: {await _errorOutput}");
+        return int.TryParse(response, NumberStyles.None, CultureInfo.InvariantCulture, out var pages)
+            ? new PdfCheckResult(pages)
+            : new PdfCheckResult(Pages: null, IsTruncated: response == PdfWorker.Truncated);
+    }
+
+    public void Dispose()
+    {
+        try
+        {
+            process.Kill(entireProcessTree: true);
+        }
+        catch (InvalidOperationException)
+        {
+            // The process has already exited.
+        }
+
+        process.Dispose();
+    }
+
+    private async Task<string?> SendRequestAsync(string path)
+    {
+        await process.StandardInput.WriteLineAsync(path);
+        await process.StandardInput.FlushAsync();
+        return await process.StandardOutput.ReadLineAsync();
+    }
+
+    /// <summary>Reads only the start of standard error, because a stack overflow writes megabytes to it.</summary>
+    private static async Task<string> ReadErrorOutputAsync(StreamReader errors)
+    {
+        var buffer = new char[MaxErrorLength];
+        var length = await errors.ReadBlockAsync(buffer);
+        errors.Close();
+        return new string(buffer, 0, length).ReplaceLineEndings(" ").Trim();
+    }
+}

@@ -1,0 +1,161 @@
+using System.Buffers.Binary;
+using System.IO.Compression;
+using UglyToad.PdfPig;
+using UglyToad.PdfPig.Core;
+using UglyToad.PdfPig.Tokens;
+
+namespace Actors.Api.Printing;
+
+/// <summary>
+/// Counts and validates the pages of a PDF. A page that the page tree references several times is counted each time,
+/// because it is printed each time. Counts are cached, so each object is read only once.
+/// </summary>
+internal sealed class PdfPages(Structure document)
+{
+    /// <summary>Counting stops at this limit, which is far above any real print job.</summary>
+    private const int MaxPages = 1_000_000;
+
+    /// <summary>Prevents a stack overflow on a very deep or cyclic page tree.</summary>
+    private const int MaxDepth = 1_000;
+
+    /// <summary>The maximum number of content streams checked per page.</summary>
+    private const int MaxStreams = 1_000;
+
+    private const int ZLibHeaderLength = 2;
+
+    /// <summary>A valid zlib header, read as a big-endian integer, is a multiple of this number (RFC 1950).</summary>
+    private const int ZLibHeaderDivisor = 31;
+
+    /// <summary>The length of an empty stream after zlib compression.</summary>
+    private const int EmptyZLibLength = 8;
+
+    /// <summary>A scratch buffer for testing whether the start of a content stream can be decompressed.</summary>
+    private static readonly byte[] s_scratchBuffer = new byte[8 << 20];
+
+    private readonly Dictionary<IndirectReference, int> _pageCounts = [];
+    private readonly List<IToken> _contents = [];
+
+    /// <summary>Returns the page count, or 0 if the page tree is missing or invalid.</summary>
+    /// <exception cref="InvalidDataException">The tree is too deep, or has too many pages.</exception>
+    public int Count()
+    {
+        if (!document.Catalog.CatalogDictionary.TryGet(NameToken.Pages, out var root))
+        {
+            return 0;
+        }
+
+        var pages = Count(root, 0);
+        return HasValidCount(Read(root)) ? pages : 0;
+    }
+
+    /// <summary>
+    /// Returns whether at least one non-blank page is readable, or all pages are. PDF parsers repair a lot: a file
+    /// that was corrupted by a text encoding conversion still has all its objects, but its page contents are lost.
+    /// </summary>
+    public bool AreReadable() =>
+        _contents.Exists(page => !IsBlank(page) && IsReadable(page)) || _contents.TrueForAll(IsReadable);
+
+    private static bool CanDecompress(StreamToken stream)
+    {
+        if (!stream.StreamDictionary.TryGet(NameToken.Filter, out var filter))
+        {
+            return true;
+        }
+
+        var firstFilter = filter is ArrayToken { Data: [var first, ..] } ? first : filter;
+        if (firstFilter is not NameToken { Data: "FlateDecode" or "Fl" } || stream.Data.Length <= ZLibHeaderLength)
+        {
+            return true;
+        }
+
+        try
+        {
+            // Viewers check the header (RFC 1950) but not the trailing checksum, which some programs get wrong.
+            using var compressed = new MemoryStream(stream.Data[ZLibHeaderLength..].ToArray(), writable: false);
+            using var plain = new DeflateStream(compressed, CompressionMode.Decompress);
+            _ = plain.ReadAtLeast(s_scratchBuffer, s_scratchBuffer.Length, throwOnEndOfStream: false);
+            return BinaryPrimitives.ReadUInt16BigEndian(stream.Data.Span) % ZLibHeaderDivisor == 0;
+        }
+        catch (InvalidDataException)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>
+    /// Checks the declared page count. Poppler rejects a count of zero or above the number of objects.
+    /// </summary>
+    private bool HasValidCount(IToken root) =>
+        root is not DictionaryToken tree
+        || !tree.TryGet(NameToken.Count, out var count)
+        || TryRead(count) is not NumericToken declared
+        || (declared.Data > 0 && declared.Data <= Math.Max(document.Trailer.Size, _pageCounts.Count));
+
+    private bool IsBlank(IToken contents) =>
+        TryRead(contents) is ArrayToken { Length: 0 } or StreamToken { Data.Length: <= EmptyZLibLength };
+
+    private bool IsReadable(IToken contents)
+    {
+        // Contents is a stream or an array of streams (ISO 32000-1, 7.7.3.3), so nested arrays are not followed.
+        var whole = TryRead(contents);
+        var parts = whole is ArrayToken array ? array.Data.Take(MaxStreams).Select(TryRead) : [whole];
+        return parts.All(part => part is StreamToken stream ? CanDecompress(stream) : part is not null);
+    }
+
+    private IToken? TryRead(IToken token) =>
+        token is IndirectReferenceToken { Data: var reference } ? document.TokenScanner.Get(reference)?.Data : token;
+
+    private IToken Read(IToken token) =>
+        token is IndirectReferenceToken reference ? document.GetObject(reference.Data).Data : token;
+
+    private int Count(IToken token, int depth)
+    {
+        if (depth == MaxDepth)
+        {
+            throw new InvalidDataException("The page tree is too deep.");
+        }
+
+        if (token is IndirectReferenceToken { Data: var reference })
+        {
+            if (!_pageCounts.TryGetValue(reference, out var pages))
+            {
+                pages = CountNode(Read(token), depth);
+                _pageCounts[reference] = pages;
+            }
+
+            return pages;
+        }
+
+        return CountNode(token, depth);
+    }
+
+    private int CountNode(IToken token, int depth)
+    {
+        if (token is not DictionaryToken node)
+        {
+            return 0;
+        }
+
+        if (!node.TryGet(NameToken.Kids, out var kids))
+        {
+            if (node.TryGet(NameToken.Contents, out var contents))
+            {
+                _contents.Add(contents);
+            }
+
+            return 1;
+        }
+
+        var pages = 0;
+        foreach (var kid in Read(kids) is ArrayToken array ? array.Data : [])
+        {
+            pages += Count(kid, depth + 1);
+            if (pages > MaxPages)
+            {
+                throw new InvalidDataException("The document has too many pages.");
+            }
+        }
+
+        return pages;
+    }
+}

@@ -1,0 +1,46 @@
+namespace Actors.Api.Printing;
+
+/// <summary>Checks and rate-limits the PIN in the route before the endpoint runs.</summary>
+internal sealed class PinGuessFilter(PinLimiter limiter, RecentPins recent, IGrainFactory grains) : IEndpointFilter
+{
+    public async ValueTask<object?> InvokeAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next)
+    {
+        var http = context.HttpContext;
+        var pin = (string)http.Request.RouteValues["pin"]!;
+        var needsSurname = false;
+        var guess = await limiter.AttemptAsync(
+            limiter.GetClient(http),
+            http.Request.Query["surname"],
+            surname =>
+            {
+                needsSurname = surname is not null;
+                return ExistsAsync(pin, surname);
+            },
+            exists => !exists && (needsSurname || !recent.Contains(pin)),
+            http.RequestAborted
+        );
+        return guess switch
+        {
+            { Wait: { } wait } => http.TooManyAttempts(wait, guess.Problem),
+            { Value: true } => await next(context),
+            // For GET, print-api uses the "file(s) not found" message.
+            _ when HttpMethods.IsGet(http.Request.Method) => PrintProblems.FilesMissing(1).ToResult(),
+            _ => PrintProblems.PinUnknown(PinLimiter.IsWellFormed(pin) ? pin : "").ToResult(),
+        };
+    }
+
+    private async Task<bool> ExistsAsync(string pin, string? surname)
+    {
+        if (
+            !PinLimiter.IsWellFormed(pin)
+            || await grains.GetPrintFileGrain(pin).GetAsync() is not { } file
+            || !PrintService.MatchesSurname(file, surname)
+        )
+        {
+            return false;
+        }
+
+        recent.Add(pin);
+        return true;
+    }
+}

@@ -1,0 +1,86 @@
+namespace Actors.Api.Printing;
+
+/// <summary>
+/// Rate-limits PIN guesses. PINs are short and an attacker may have many addresses, so there is a global limit for
+/// untrusted clients as well as a limit per client. Above the global limit, a PIN also requires its owner's surname.
+/// </summary>
+internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, IOptions<PrintingOptions> options)
+{
+    private const int MaxPinLength = 64;
+
+    /// <summary>Returns whether a text has the form of a PIN. Other text must not be used as a grain key.</summary>
+    public static bool IsWellFormed(string pin) =>
+        pin.Length is > 0 and <= MaxPinLength && pin.All(char.IsAsciiLetterOrDigit);
+
+    /// <summary>Identifies the client to rate-limit: a terminal, another token or a network address.</summary>
+    public (GuessKind Kind, Requester Asker) GetClient(HttpContext http)
+    {
+        if (TerminalNames.GetTerminalId(http.User) is { } terminal)
+        {
+            return GetTerminalClient(terminal);
+        }
+
+        var client = limiter.GetRequester(http, GuessKind.Pins);
+        if (client.IsTrusted)
+        {
+            return (GuessKind.Pins, Requester.Trusted);
+        }
+
+        return (GuessKind.Pins, client with { Limit = options.Value.PinMisses });
+    }
+
+    public (GuessKind Kind, Requester Asker) GetTerminalClient(string terminal) =>
+        (GuessKind.TerminalPins, new Requester("terminal " + terminal, options.Value.TerminalPinMisses));
+
+    /// <summary>Runs an attempt unless the client is rate-limited, and counts the attempt if it fails.</summary>
+    /// <param name="surname">The surname sent with the PIN, or null.</param>
+    /// <param name="attempt">Runs the attempt. Receives the surname that the owner must have, or null for any.</param>
+    public async Task<GuessResult<T>> AttemptAsync<T>(
+        (GuessKind Kind, Requester Asker) limitedClient,
+        string? surname,
+        Func<string?, Task<T>> attempt,
+        Func<T, bool> isFailedAttempt,
+        CancellationToken cancellationToken
+    )
+    {
+        var (kind, asker) = limitedClient;
+        if (asker.IsTrusted)
+        {
+            return new(Wait: null, await attempt(null));
+        }
+
+        var isTerminal = kind == GuessKind.TerminalPins;
+        var globalLimit = isTerminal ? options.Value.TotalTerminalPinMisses : options.Value.TotalPinMisses;
+        var globalFailures = await counter.CountAsync(kind.Name, guesser: null, cancellationToken);
+        var isGlobalLimitReached = globalFailures.Value >= globalLimit;
+        if (isGlobalLimitReached && isTerminal)
+        {
+            // Terminals cannot send a surname, so allow only those that have had no failed attempt.
+            asker = asker with { Limit = 1 };
+        }
+        else if (isGlobalLimitReached && string.IsNullOrWhiteSpace(surname))
+        {
+            return new(GuessLimiter.GetRetryAfter(globalFailures, globalLimit), default, PrintProblems.SurnameNeeded);
+        }
+
+        var requiredSurname = isGlobalLimitReached && !isTerminal ? MemberEndpoints.Normalize(surname!) : null;
+        var guess = await limiter.EvaluateAsync(
+            kind,
+            asker,
+            target: null,
+            () => attempt(requiredSurname),
+            isFailedAttempt,
+            cancellationToken
+        );
+        if (guess.Wait is not null || !isFailedAttempt(guess.Value!))
+        {
+            return guess;
+        }
+
+        await counter.AddAsync(kind.Name, guesser: null, cancellationToken);
+        // Do not reveal whether the PIN or the surname was wrong.
+        return requiredSurname is null
+            ? guess
+            : new(GuessLimiter.GetRetryAfter(globalFailures, globalLimit), default, PrintProblems.SurnameNeeded);
+    }
+}

@@ -1,0 +1,20 @@
+namespace Actors.Api.Printing;
+
+/// <summary>Example requests and responses of the print-api routes, for the OpenAPI document.</summary>
+internal static class PrintExamples
+{
+    public const string Members =
+        """{"users":[{"username":"Ivanov","union_number":"1015000","student_number":null}]}""";
+    public const string MembersResponse = """{"status":"ok","count":1}""";
+    public const string File =
+        """{"surname":"Ivanov","number":"1015000","filename":"a.pdf","options":"""
+        + """{"pages":"2-4,6","copies":1,"two_sided":false}}""";
+    public const string FileResponse = """{"pin":"KF72M4","options":{"pages":"2-4,6","copies":1,"two_sided":false}}""";
+    public const string Options = """{"options":{"copies":2}}""";
+    public const string Found =
+        """{"filename":"2026-11-02-ZMNF5V.pdf","options":{"pages":"","copies":1,"two_sided":false}}""";
+    public const string Print = """{"qr_token":"AB23CD","files":["KF72M4"]}""";
+    public const string Terminal = """{"terminal_token":"act_…"}""";
+    public const string Me = """{"id":"D3DEfna3FIW6","name":"Hall"}""";
+    public const string Done = """{"status":"ok"}""";
+}

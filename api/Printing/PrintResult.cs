@@ -1,0 +1,14 @@
+namespace Actors.Api.Printing;
+
+/// <summary>The result of a print request: either the queued job, or a problem with optional custom messages.</summary>
+internal sealed record PrintResult(
+    Problem? Problem,
+    string? English = null,
+    string? Russian = null,
+    PrintedJob? Job = null
+)
+{
+    public bool IsFailedAttempt => Problem == PrintProblems.FilesUnknown;
+
+    public IResult ToResult() => Russian is null ? Problem!.ToResult(English) : Problem!.ToResult(English!, Russian);
+}

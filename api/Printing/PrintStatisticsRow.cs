@@ -1,0 +1,5 @@
+namespace Actors.Api.Printing;
+
+/// <summary>The print totals for one day, member or terminal.</summary>
+/// <param name="Key">The day, the member id or the terminal id. Empty for files without an owner.</param>
+public sealed record PrintStatisticsRow(string Key, string Label, long Prints, long Sheets);

@@ -1,0 +1,7 @@
+namespace Actors.Api.Printing;
+
+/// <summary>Permission to send one job to a terminal. It does not stop other users from printing there.</summary>
+/// <param name="Claim">The value to send as <c>qr_token</c>.</param>
+/// <param name="Terminal">The terminal's name, or null.</param>
+/// <param name="ExpiresIn">The lifetime of the claim in seconds.</param>
+public sealed record TerminalClaim(string Claim, string? Terminal, int ExpiresIn);

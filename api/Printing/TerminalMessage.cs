@@ -1,0 +1,78 @@
+namespace Actors.Api.Printing;
+
+/// <summary>
+/// A message from a terminal that supports the extended protocol (protocols/print.md): a hello, an acknowledgement or
+/// a progress report.
+/// </summary>
+/// <param name="Id">The id of the job that a progress report is about.</param>
+/// <param name="State">The job's state: <c>printing</c>, <c>stopped</c>, <c>done</c> or <c>failed</c>.</param>
+/// <param name="Reason">Why the job stopped or failed. Ignored if longer than 100 characters.</param>
+internal sealed record TerminalMessage(
+    TerminalHello? Hello = null,
+    string? Ack = null,
+    string? Id = null,
+    string? State = null,
+    int? Sheet = null,
+    int? Of = null,
+    string? Reason = null
+)
+{
+    public const int MaxBytes = 4 << 10;
+
+    private const int MaxReasonLength = 100;
+    private static readonly JsonSerializerOptions s_options = new(JsonSerializerDefaults.Web) { MaxDepth = 4 };
+
+    public TerminalAbilities? Abilities => Hello is null ? null : new(Hello.Ack, Hello.Progress);
+
+    public Guid? Acknowledged => ParseId(Ack);
+
+    public Guid? Reported => Progress is null ? null : ParseId(Id);
+
+    public PrintProgress? Progress
+    {
+        get
+        {
+            if (ParseState(State) is not { } state)
+            {
+                return null;
+            }
+
+            return new PrintProgress(
+                state,
+                Sheet is >= 0 ? Sheet : null,
+                Of is >= 0 ? Of : null,
+                Reason is { Length: <= MaxReasonLength } ? Reason : null
+            );
+        }
+    }
+
+    /// <summary>Parses a message, or returns null if it is malformed.</summary>
+    public static TerminalMessage? Parse(ReadOnlySpan<byte> text)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize<TerminalMessage>(text, s_options);
+        }
+        catch (Exception error) when (error is JsonException or InvalidOperationException)
+        {
+            return null;
+        }
+    }
+
+    private static Guid? ParseId(string? text) => Guid.TryParse(text, out var id) ? id : null;
+
+    private static PrintState? ParseState(string? state) =>
+        state switch
+        {
+            "printing" => PrintState.Printing,
+            "stopped" => PrintState.Stopped,
+            "done" => PrintState.Done,
+            "failed" => PrintState.Failed,
+            _ => null,
+        };
+}
+
+/// <summary>The capabilities that a terminal announces.</summary>
+/// <param name="Ack">Whether the terminal acknowledges each job before printing it.</param>
+/// <param name="Progress">Whether the terminal reports the progress of its jobs.</param>
+internal sealed record TerminalHello(bool Ack = false, bool Progress = false);

@@ -1,0 +1,40 @@
+using System.Text.RegularExpressions;
+
+namespace Actors.Api.Problems;
+
+/// <summary>Describes JSON deserialization errors without exposing .NET type names.</summary>
+internal static partial class JsonErrors
+{
+    private const int MaxPathLength = 199;
+
+    /// <summary>Returns the missing properties or the location of the error, or null if neither is known.</summary>
+    public static string? Describe(JsonException? exception)
+    {
+        if (exception is null)
+        {
+            return null;
+        }
+
+        var missing = MissingPropertiesRegex().Match(exception.Message);
+        if (missing.Success)
+        {
+            return $"The body lacks {missing.Groups["names"].Value}.";
+        }
+
+        if (exception.Path is not { Length: > 0 and <= MaxPathLength } path)
+        {
+            return null;
+        }
+
+        var hint = exception.Message == TimeConverter.Hint ? $" {TimeConverter.Hint}" : "";
+        return $"The body is invalid at {path}.{hint}";
+    }
+
+    /// <summary>Matches "… was missing required properties including: 'origin', 'summary'."</summary>
+    [GeneratedRegex(
+        @"missing required properties including: (?<names>'[^.]+')",
+        RegexOptions.None,
+        matchTimeoutMilliseconds: 100
+    )]
+    private static partial Regex MissingPropertiesRegex();
+}

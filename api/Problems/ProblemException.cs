@@ -1,0 +1,47 @@
+namespace Actors.Api.Problems;
+
+/// <summary>Rejects an operation. The problem becomes an HTTP response, a hub error or a console message.</summary>
+/// <param name="detail">What is wrong and how to fix it; null if the problem's title is enough.</param>
+/// <param name="members">Extension members to add to the problem details.</param>
+internal sealed class ProblemException(
+    Problem problem,
+    string? detail = null,
+    params (string Name, object? Value)[] members
+) : Exception(detail ?? problem.Title)
+{
+    /// <summary>Creates a validation problem.</summary>
+    /// <param name="errors">The error messages by field name.</param>
+    public ProblemException(Dictionary<string, string[]> errors)
+        : this(Problem.Invalid, errors.Values.First()[0], ("errors", errors)) { }
+
+    public Problem Problem { get; } = problem;
+
+    public string? Detail { get; } = detail;
+
+    public IReadOnlyList<(string Name, object? Value)> Members { get; } = members;
+
+    /// <summary>The French detail, for the console.</summary>
+    public string? French { get; init; }
+
+    /// <summary>The Russian detail, for the printing pages.</summary>
+    public string? Russian { get; init; }
+
+    /// <summary>
+    /// Validates the attributes on a body's top-level properties. ASP.NET Core does this only for endpoint parameters.
+    /// </summary>
+    public static void ThrowIfInvalid(object body)
+    {
+        var results = new List<ValidationResult>();
+        if (!Validator.TryValidateObject(body, new ValidationContext(body), results, validateAllProperties: true))
+        {
+            throw new ProblemException(
+                results
+                    .GroupBy(
+                        result => JsonNamingPolicy.CamelCase.ConvertName(result.MemberNames.FirstOrDefault("")),
+                        result => result.ErrorMessage ?? ""
+                    )
+                    .ToDictionary(errors => errors.Key, errors => errors.ToArray())
+            );
+        }
+    }
+}

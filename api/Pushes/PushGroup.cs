@@ -1,0 +1,56 @@
+using System.Collections.Concurrent;
+
+namespace Actors.Api.Pushes;
+
+/// <summary>The observer that forwards one grain's pushes to all subscribed pages in this process.</summary>
+internal sealed class PushGroup(IWatchedGrain grain, IPushWriter writer) : IPushObserver
+{
+    public IWatchedGrain Grain => grain;
+
+    public ConcurrentDictionary<string, PushConnection> Pages { get; } = new(StringComparer.Ordinal);
+
+    public IPushObserver? Reference { get; set; }
+
+    public Guid Activation { get; private set; }
+
+    /// <summary>Records the grain's activation id. If it changed, pushes may have been lost, so pages reload.</summary>
+    public void SetActivation(Guid activation)
+    {
+        if (Activation != Guid.Empty && Activation != activation)
+        {
+            Notify(writer.Missed);
+        }
+
+        Activation = activation;
+    }
+
+    public Task OnPushAsync(Push push)
+    {
+        // Do not await, so that a push that needs a lookup does not delay later pushes.
+        _ = NotifyAsync(push);
+        return Task.CompletedTask;
+    }
+
+    private async Task NotifyAsync(Push push)
+    {
+        try
+        {
+            Notify(await writer.WriteAsync(push));
+        }
+        catch (Exception exception) when (exception is not OutOfMemoryException)
+        {
+            Notify(writer.Missed);
+        }
+    }
+
+    private void Notify(SerializedHubMessage? message)
+    {
+        if (message is not null)
+        {
+            foreach (var page in Pages.Values)
+            {
+                page.Notify(message);
+            }
+        }
+    }
+}

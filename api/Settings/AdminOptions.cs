@@ -1,0 +1,41 @@
+namespace Actors.Api.Settings;
+
+/// <summary>The initial administrator credential.</summary>
+internal sealed class AdminOptions : ISettings
+{
+    private const int MinTokenLength = 16;
+
+    /// <summary>
+    /// The minimum number of distinct differences between adjacent characters. It rejects repeated words and sequences
+    /// such as "abcd" or "aaaa". About one in 400 random 16-digit hexadecimal tokens also fails.
+    /// </summary>
+    private const int MinDistinctDifferences = 9;
+
+    public static string Section => "Admin";
+
+    /// <summary>
+    /// The initial admin token. Default: a token that is generated at first start and kept in the data folder.
+    /// </summary>
+    public string? Token { get; set; }
+
+    public IEnumerable<string> Validate()
+    {
+        if (Token is null)
+        {
+            yield break;
+        }
+
+        if (
+            Token.Length < MinTokenLength
+            || !Token.All(c => char.IsAsciiLetterOrDigit(c) || "-._~+/=".Contains(c, StringComparison.Ordinal))
+        )
+        {
+            yield return $"Admin:Token must have at least {MinTokenLength} characters "
+                + "and contain only letters, digits and -._~+/=.";
+        }
+        else if (Token.Zip(Token.Skip(1), (one, next) => next - one).Distinct().Count() < MinDistinctDifferences)
+        {
+            yield return "Admin:Token can be guessed. Use a random token, such as the output of openssl rand -hex 24.";
+        }
+    }
+}

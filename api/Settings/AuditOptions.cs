@@ -1,0 +1,11 @@
+namespace Actors.Api.Settings;
+
+/// <summary>The settings of the audit log.</summary>
+internal sealed class AuditOptions : ISettings
+{
+    public static string Section => "Audit";
+
+    /// <summary>How long audit events are retained. Default: 180 days.</summary>
+    [Range(typeof(TimeSpan), "1.00:00:00", "36500.00:00:00", ErrorMessage = "{0} must be {1} to {2}")]
+    public TimeSpan Retention { get; set; } = TimeSpan.FromDays(180);
+}

@@ -1,0 +1,22 @@
+namespace Actors.Api.Tallying;
+
+/// <summary>One row of a certificate batch: either a certificate to save or a validation error.</summary>
+/// <param name="Line">The one-based line number, or the one-based index in a JSON array.</param>
+/// <param name="Id">The certificate's UUID, taken from the row or generated.</param>
+/// <param name="Command">The command that saves the certificate, or null if the row could not be parsed.</param>
+/// <param name="Error">The error message, or null if the row is valid.</param>
+/// <param name="Code">The machine-readable error code.</param>
+internal sealed record BatchRow(int Line, Guid Id, SaveCertificate? Command, string? Error, string Code = "invalid")
+{
+    /// <summary>The error code of a row at which parsing had to stop. No rows follow it.</summary>
+    public const string Malformed = "malformed";
+
+    /// <summary>The maximum number of bytes buffered to find the end of a row. Valid rows are far shorter.</summary>
+    public const int MaxBytes = 1 << 20;
+
+    public static BatchRow Invalid(int line, string error, string code = "invalid") =>
+        new(line, default, Command: null, error, code);
+
+    public static BatchRow Create(int line, Guid id, CertificateBody body, string campaign) =>
+        new(line, id, body.ToCommand(campaign), RequestBodies.GetValidationError(body));
+}

@@ -1,0 +1,24 @@
+namespace Actors.Api.Tallying;
+
+/// <summary>Creates and verifies the links with which attendees access their QR codes.</summary>
+internal sealed class CertificateLinks(CertificateSecrets secrets)
+{
+    /// <summary>Returns a certificate's QR code URL and short code. The campaign must exist.</summary>
+    public async ValueTask<CertificateLink> CreateAsync(Caller caller, string campaign, Guid certificate)
+    {
+        var secret = await secrets.FindAsync(campaign)
+            ?? throw new InvalidOperationException($"The campaign {campaign} does not exist.");
+        return new(
+            $"{caller.BaseUrl}/qrcode/{campaign}/get-qrcode/{certificate}?key={secret.GetAccessKey(certificate)}",
+            ShortCode.Format(secret.GetShortCode(certificate))
+        );
+    }
+
+    /// <summary>Returns whether the key from a QR code URL is valid for the certificate.</summary>
+    public async ValueTask<bool> IsValidKeyAsync(string campaign, string certificate, string? key) =>
+        key is { Length: > 0 }
+        && Texts.IsSlug(campaign)
+        && Uuids.TryParse(certificate, out var id)
+        && await secrets.FindAsync(campaign) is { } secret
+        && secret.VerifyAccessKey(id, key);
+}

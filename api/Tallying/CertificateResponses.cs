@@ -1,0 +1,66 @@
+using System.Text.Json.Serialization;
+
+namespace Actors.Api.Tallying;
+
+/// <summary>Builds the certificate responses for readers and staff.</summary>
+internal static class CertificateResponses
+{
+    public const char CursorWithoutData = 'n';
+
+    public static char CursorKind(bool withData) => withData ? 'c' : CursorWithoutData;
+
+    /// <summary>Builds a page of the change feed. Data is included only for readers with an offline roster.</summary>
+    public static object ToChangesPage(CertificateChanges changes, bool withData) =>
+        new
+        {
+            Cursor = Cursors.Format(changes.Cursor, CursorKind(withData)),
+            changes.More,
+            Certificates = changes.Certificates.Select(change => new Change(
+                change.Id,
+                change.Revoked,
+                change.Version,
+                Times.Format(change.ValidityStart),
+                Times.Format(change.ValidityEnd),
+                withData ? ToDictionary(change.Data) : null
+            )),
+        };
+
+    public static object ForReader(CertificateInfo certificate) =>
+        new
+        {
+            Certificate = certificate.Id,
+            Data = ToDictionary(certificate.Data),
+            ValidityStart = Times.Format(certificate.ValidityStart),
+            ValidityEnd = Times.Format(certificate.ValidityEnd),
+            certificate.Revoked,
+            certificate.Version,
+        };
+
+    /// <summary>Builds the staff view of a certificate, with the Passerelle property names.</summary>
+    public static object ForStaff(CertificateInfo certificate, CertificateLink link) =>
+        new
+        {
+            Uuid = certificate.Id,
+            QrcodeUrl = link.QrCodeUrl,
+            QrcodeText = certificate.QrText,
+            Data = ToDictionary(certificate.Data),
+            Metadata = ToDictionary(certificate.Metadata),
+            ValidityStart = Times.Format(certificate.ValidityStart),
+            ValidityEnd = Times.Format(certificate.ValidityEnd),
+            certificate.Revoked,
+            certificate.Version,
+            Code = link.ShortCode,
+        };
+
+    public static Dictionary<string, string> ToDictionary(ImmutableArray<TextPair> texts) =>
+        texts.ToDictionary(text => text.Key, text => text.Value);
+
+    private sealed record Change(
+        Guid Certificate,
+        bool Revoked,
+        long Version,
+        string? ValidityStart,
+        string? ValidityEnd,
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Dictionary<string, string>? Data
+    );
+}

@@ -1,0 +1,68 @@
+namespace Actors.Api.Tallying;
+
+/// <summary>
+/// Moves pending code emails into the mail queue in small batches, so that a large campaign does not delay other
+/// email. It runs in every API process. The queue deduplicates by ID.
+/// </summary>
+internal sealed class CodeMailer(
+    CodeMailStore mails,
+    MailQueue queue,
+    CertificateLinks links,
+    MailOptions mailOptions,
+    SkippedItems skipped,
+    TimeProvider time,
+    ILogger<CodeMailer> logger
+) : PeriodicService(TimeSpan.FromSeconds(1), time, logger)
+{
+    private const int BatchSize = 200;
+
+    protected override async Task RunOnceAsync(CancellationToken cancellationToken)
+    {
+        if (mailOptions is not { Host: not null, Enabled: true })
+        {
+            return;
+        }
+
+        var ordered = await mails.ListRequestedAsync(BatchSize, cancellationToken);
+        foreach (var mail in ordered)
+        {
+            try
+            {
+                await EnqueueAsync(mail, cancellationToken);
+            }
+            catch (Exception exception) when (Failures.IsBadItem(exception))
+            {
+                skipped.Add(nameof(CodeMailer), $"the email of ticket {new MaskedUuid(mail.Holder.Id)}", exception);
+                var reason = $"The email could not be queued ({exception.GetType().Name}).";
+                await mails.FailAsync(mail, reason, cancellationToken);
+            }
+        }
+
+        await mails.SyncWithQueueAsync(ordered.Select(mail => mail.Holder.Id), cancellationToken);
+    }
+
+    private async Task EnqueueAsync(RequestedMail ordered, CancellationToken cancellationToken)
+    {
+        var (holder, queueId, address, letter) = ordered;
+        var recipient = MailAddresses.Parse(address);
+        var id = queueId.Split('>')[0];
+        if (queueId != $"{id}>{recipient.Address.ToLowerInvariant()}")
+        {
+            // The pending email would never match its row in the mail queue and would stay pending forever.
+            throw new FormatException("An earlier version encoded this address differently. Send the email again.");
+        }
+
+        var link = await links.CreateAsync(new Caller("", "", [], BaseUrl: letter.Site), letter.Campaign, holder.Id);
+        var text = $"{Fill(letter.Text)}\n\n{holder.Name}\n{holder.Code}\n{link.QrCodeUrl}&label=1\n";
+        var mail = new OutgoingMail(id, [recipient], Fill(letter.Subject), text)
+        {
+            Attachments = [new("code.png", "image/png", QrImage.ToPng(holder.QrText, holder.Code))],
+        };
+        await queue.EnqueueAsync(mail, cancellationToken);
+
+        string Fill(string template) =>
+            template
+                .Replace("{name}", holder.Name, StringComparison.Ordinal)
+                .Replace("{nom}", holder.Name, StringComparison.Ordinal);
+    }
+}

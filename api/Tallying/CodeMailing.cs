@@ -1,0 +1,14 @@
+namespace Actors.Api.Tallying;
+
+/// <summary>The status of emailing a campaign's codes.</summary>
+/// <param name="HasMailServer">Whether Mail:Host is set.</param>
+/// <param name="IsPaused">Whether sending is paused because Mail:Enabled is false.</param>
+/// <param name="Subject">The subject of the latest mailing, or null if there has been none.</param>
+public sealed record CodeMailing(
+    string CampaignName,
+    bool HasMailServer,
+    bool IsPaused,
+    string? Subject,
+    string? Text,
+    CodeMailCounts Counts
+);

@@ -1,0 +1,193 @@
+using System.Runtime.CompilerServices;
+using CsvHelper;
+using CsvHelper.Configuration;
+
+namespace Actors.Api.Tallying;
+
+/// <summary>
+/// Reads a batch as CSV. The first line names the columns: <c>uuid</c>, <c>validity_start</c>,
+/// <c>validity_end</c>, <c>data.x</c> and <c>metadata.x</c>. Empty fields are ignored.
+/// </summary>
+internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset charset)
+{
+    private const string DataPrefix = "data.";
+    private const string MetadataPrefix = "metadata.";
+    private const int MaxFieldLength = 16_384;
+
+    private static readonly string[] s_columns = ["uuid", "validity_start", "validity_end"];
+    private static readonly CsvConfiguration s_format = new(CultureInfo.InvariantCulture)
+    {
+        DetectDelimiter = true,
+        DetectDelimiterValues = [",", ";", "\t"],
+        MaxFieldSize = MaxFieldLength,
+    };
+
+    public async IAsyncEnumerable<BatchRow> ReadAsync(
+        Stream body,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        await using var limited = new RecordLimitStream(body, BatchRow.MaxBytes);
+        // Latin-1 preserves the raw bytes. Fields are decoded individually, so an encoding error fails only its row.
+        using var text = new StreamReader(
+            limited,
+            Encoding.Latin1,
+            detectEncodingFromByteOrderMarks: false,
+            leaveOpen: true
+        );
+        using var csv = new CsvParser(text, s_format, leaveOpen: true);
+        string[]? header = null;
+        while (true)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            var (fields, fatalError) = await ReadRecordAsync(csv);
+            limited.EndRecord();
+            var isReadable = fields is null || TryDecode(fields);
+            if (header is null)
+            {
+                fields = fields?.Select(NormalizeColumn).ToArray();
+                fatalError ??= isReadable ? ValidateHeader(fields) : Charset.UnreadableMessage;
+            }
+
+            if (fatalError is not null)
+            {
+                yield return BatchRow.Invalid(GetLineNumber(csv), fatalError, BatchRow.Malformed);
+                yield break;
+            }
+
+            if (fields is null)
+            {
+                yield break;
+            }
+
+            if (header is null)
+            {
+                header = fields;
+                continue;
+            }
+
+            yield return isReadable
+                ? Read(header, fields, GetLineNumber(csv))
+                : BatchRow.Invalid(GetLineNumber(csv), Charset.UnreadableMessage);
+        }
+    }
+
+    private static async ValueTask<(string[]? Fields, string? Error)> ReadRecordAsync(CsvParser csv)
+    {
+        try
+        {
+            var hasRecord = await csv.ReadAsync();
+            return (hasRecord ? csv.Record : null, null);
+        }
+        catch (MaxFieldSizeException)
+        {
+            return (null, $"The CSV cannot be read from this line on: a field exceeds {MaxFieldLength} characters.");
+        }
+        catch (RecordTooLongException tooLong)
+        {
+            return (null, tooLong.Message);
+        }
+        catch (BadDataException)
+        {
+            return (null, "The CSV cannot be read from this line on: a quotation mark is misplaced.");
+        }
+    }
+
+    private bool TryDecode(string[] fields)
+    {
+        for (var i = 0; i < fields.Length; i++)
+        {
+            if (!charset.TryToUtf8(Encoding.Latin1.GetBytes(fields[i]), out var text))
+            {
+                return false;
+            }
+
+            fields[i] = Encoding.UTF8.GetString(text.Span);
+        }
+
+        return true;
+    }
+
+    /// <summary>
+    /// Returns the canonical spelling of a column name, so that <c>UUID</c>, <c>Validity end</c> and
+    /// <c>Data.name</c> are recognised.
+    /// </summary>
+    private static string NormalizeColumn(string name) =>
+        name.Trim().Split('.', 2) is [var kind, var key]
+            ? $"{kind.ToLowerInvariant()}.{key}"
+            : Array.Find(s_columns, column => NameKey.AreSame(column, name)) ?? name;
+
+    /// <summary>Returns the line on which the current record starts. A quoted field can span several lines.</summary>
+    private static int GetLineNumber(CsvParser csv) =>
+        Math.Max(1, csv.RawRow - csv.RawRecord.TrimEnd('\n').Count(c => c == '\n'));
+
+    /// <summary>Returns the error in the header row, or null if it is valid.</summary>
+    private static string? ValidateHeader(string[]? header)
+    {
+        if (header is null)
+        {
+            return "The header row is missing.";
+        }
+
+        if (header.Distinct(StringComparer.Ordinal).Count() != header.Length)
+        {
+            return "The header row contains a duplicate column name.";
+        }
+
+        if (!header.All(name => s_columns.Contains(name) || IsEntry(name, DataPrefix) || IsEntry(name, MetadataPrefix)))
+        {
+            return "Column names must be uuid, validity_start, validity_end, data.<key> or metadata.<key>.";
+        }
+
+        return null;
+    }
+
+    private static bool IsEntry(string column, string prefix) =>
+        column.Length > prefix.Length && column.StartsWith(prefix, StringComparison.Ordinal);
+
+    private BatchRow Read(string[] header, string[] fields, int line)
+    {
+        if (fields.Length != header.Length)
+        {
+            return BatchRow.Invalid(line, $"The row has {fields.Length} fields, but the header has {header.Length}.");
+        }
+
+        var given = header
+            .Zip(fields, (name, value) => new TextPair(name, value))
+            .Where(field => field.Value.Length > 0)
+            .ToList();
+        var id = Guid.NewGuid();
+        if (Value("uuid") is { } uuid && !Uuids.TryParse(uuid.Trim(), out id))
+        {
+            return BatchRow.Invalid(line, "'uuid' must be a UUID.");
+        }
+
+        if (!Times.TryParse(Value("validity_start"), zone, out var start))
+        {
+            return BatchRow.Invalid(line, "'validity_start' must be an ISO 8601 time.");
+        }
+
+        if (!Times.TryParse(Value("validity_end"), zone, out var end))
+        {
+            return BatchRow.Invalid(line, "'validity_end' must be an ISO 8601 time.");
+        }
+
+        var body = new CertificateBody
+        {
+            Data = Entries(DataPrefix),
+            Metadata = Entries(MetadataPrefix),
+            ValidityStart = start,
+            ValidityEnd = end,
+        };
+        return BatchRow.Create(line, id, body, campaign);
+
+        string? Value(string column) => given.Find(field => field.Key == column)?.Value;
+
+        ImmutableArray<TextPair> Entries(string prefix) =>
+            [
+                .. given
+                    .Where(field => IsEntry(field.Key, prefix))
+                    .Select(field => field with { Key = field.Key[prefix.Length..] }),
+            ];
+    }
+}

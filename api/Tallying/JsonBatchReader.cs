@@ -1,0 +1,128 @@
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+
+namespace Actors.Api.Tallying;
+
+/// <summary>Streams the rows of a batch from a JSON array or from newline-delimited JSON.</summary>
+internal sealed class JsonBatchReader(string campaign, TimeZoneInfo zone, Charset charset)
+{
+    private const int MaxLineBytes = 64 << 10;
+
+    private static readonly JsonSerializerOptions s_arrayOptions = new()
+    {
+        MaxDepth = 8,
+        AllowDuplicateProperties = false,
+    };
+    private static readonly JsonDocumentOptions s_lineOptions = new()
+    {
+        MaxDepth = 8,
+        AllowDuplicateProperties = false,
+    };
+
+    public async IAsyncEnumerable<BatchRow> ReadAsync(
+        Stream body,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        await using var limited = new RecordLimitStream(body, BatchRow.MaxBytes);
+        await using var items = JsonSerializer
+            .DeserializeAsyncEnumerable<JsonElement>(limited, s_arrayOptions, cancellationToken)
+            .GetAsyncEnumerator(cancellationToken);
+        for (var line = 1; ; line++)
+        {
+            BatchRow row;
+            try
+            {
+                if (!await items.MoveNextAsync())
+                {
+                    yield break;
+                }
+
+                limited.EndRecord();
+                row = ReadLine(
+                    new BodyLine(line, JsonMarshal.GetRawUtf8Value(items.Current).ToArray(), IsTooLong: false)
+                );
+            }
+            catch (JsonException)
+            {
+                row = BatchRow.Invalid(
+                    line,
+                    "The body is not valid JSON at or shortly after this row.",
+                    BatchRow.Malformed
+                );
+            }
+            catch (RecordTooLongException tooLong)
+            {
+                row = BatchRow.Invalid(line, tooLong.Message, BatchRow.Malformed);
+            }
+
+            yield return row;
+            if (row.Code == BatchRow.Malformed)
+            {
+                yield break;
+            }
+        }
+    }
+
+    /// <summary>Reads newline-delimited JSON. An invalid line does not affect the other lines.</summary>
+    public async IAsyncEnumerable<BatchRow> ReadLinesAsync(
+        Stream body,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        await foreach (var line in LineReader.ReadAsync(body, MaxLineBytes, hold: null, cancellationToken))
+        {
+            yield return line.IsTooLong
+                ? BatchRow.Invalid(line.Number, $"The line is longer than {MaxLineBytes} bytes.")
+                : ReadLine(line);
+        }
+    }
+
+    private BatchRow ReadLine(BodyLine line)
+    {
+        if (!charset.TryToUtf8(line.Text, out var text))
+        {
+            return BatchRow.Invalid(line.Number, Charset.UnreadableMessage);
+        }
+
+        try
+        {
+            using var document = JsonDocument.Parse(text, s_lineOptions);
+            return Read(document.RootElement, line.Number);
+        }
+        catch (Exception exception) when (exception is JsonException or InvalidOperationException)
+        {
+            return BatchRow.Invalid(line.Number, "The line is not a valid JSON object.");
+        }
+    }
+
+    private BatchRow Read(JsonElement item, int line)
+    {
+        if (item.ValueKind != JsonValueKind.Object)
+        {
+            return BatchRow.Invalid(line, "The row must be a JSON object.");
+        }
+
+        try
+        {
+            var id = Guid.NewGuid();
+            var hasUuid = item.TryGetProperty("uuid", out var uuid) && uuid.ValueKind != JsonValueKind.Null;
+            if (hasUuid && (uuid.ValueKind != JsonValueKind.String || !Uuids.TryParse(uuid.GetString(), out id)))
+            {
+                return BatchRow.Invalid(line, "'uuid' must be a UUID.");
+            }
+
+            var body = item.Deserialize<CertificateBody>(RequestBodies.SnakeCaseOptions.WithTimeZone(zone))!;
+            return BatchRow.Create(line, id, body, campaign);
+        }
+        catch (JsonException exception)
+        {
+            return BatchRow.Invalid(line, $"The value at {exception.Path} is not valid.");
+        }
+        catch (InvalidOperationException)
+        {
+            // System.Text.Json throws this for a string with an unpaired surrogate.
+            return BatchRow.Invalid(line, "A string is not valid Unicode.");
+        }
+    }
+}

@@ -1,0 +1,14 @@
+namespace Actors.Api.Tallying;
+
+/// <summary>The response to a phone's peer registration.</summary>
+/// <param name="PassKey">The public key that verifies the campaign's passes, as a base64 SubjectPublicKeyInfo.</param>
+/// <param name="Revocations">A signed <see cref="Tallying.Revocations"/>.</param>
+/// <param name="Phones">The phones that this phone can try to connect to, best candidates first.</param>
+/// <param name="Calls">The link codes that other phones sent to this phone.</param>
+internal sealed record PeerResponse(
+    SignedPayload Pass,
+    string PassKey,
+    SignedPayload Revocations,
+    ImmutableArray<Guid> Phones,
+    ImmutableArray<PeerCall> Calls
+);

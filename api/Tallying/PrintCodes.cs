@@ -1,0 +1,8 @@
+namespace Actors.Api.Tallying;
+
+/// <summary>Selects the codes to print.</summary>
+/// <param name="Certificate">If set, only this certificate is printed.</param>
+/// <param name="Since">If set, only certificates created or changed since this time are printed.</param>
+/// <param name="Skip">The number of labels to leave blank on a partly used first sheet.</param>
+/// <param name="Part">The one-based number of the PDF, for campaigns that need more than one.</param>
+internal sealed record PrintCodes(string Format, Guid? Certificate, DateTimeOffset? Since, int Skip, int Part);

@@ -1,0 +1,64 @@
+using System.Text.Json.Serialization;
+
+namespace Actors.Api.Tallying;
+
+/// <summary>The request body that creates or updates a reader.</summary>
+internal sealed class ReaderBody : ValidityBody
+{
+    private const int MaxReadable = 64;
+    private const int MaxLength = 100;
+
+    public string? Name { get; set; }
+
+    [JsonConverter(typeof(NamesConverter)), AlternativeNames("readableMetadata")]
+    public ImmutableArray<string> ReadableMetadatas { get; set; } = [];
+
+    [AlternativeNames("enableTallying", "tally")]
+    public bool? EnableTallying { get; set; }
+
+    [AlternativeNames("offlineRoster")]
+    public bool? OfflineRoster { get; set; }
+
+    public string? Gate { get; set; }
+
+    public string? Direction { get; set; }
+
+    public ReaderInfo ToReader(string campaign, string defaultName) =>
+        new(
+            campaign,
+            Name ?? defaultName,
+            ReadableMetadatas,
+            EnableTallying is true,
+            OfflineRoster is true,
+            ValidityStart,
+            ValidityEnd,
+            Gate is "" ? null : Gate,
+            WireNames.ParseDirection(Direction)!.Value
+        );
+
+    protected override IEnumerable<string> GetErrors()
+    {
+        if (Name is not null && !Texts.IsName(Name))
+        {
+            yield return $"'name' must be a single line of 1 to {Texts.MaxNameLength} characters.";
+        }
+
+        if (
+            ReadableMetadatas.Length > MaxReadable
+            || !ReadableMetadatas.All(key => key.Length is > 0 and <= MaxLength && Texts.IsSingleLine(key))
+        )
+        {
+            yield return $"'readable_metadatas' must have at most {MaxReadable} keys of 1 to {MaxLength} characters.";
+        }
+
+        if (!string.IsNullOrEmpty(Gate) && (Gate.Length > MaxLength || !Texts.IsName(Gate)))
+        {
+            yield return $"'gate' must be a single line of 1 to {MaxLength} characters.";
+        }
+
+        if (WireNames.ParseDirection(Direction) is null)
+        {
+            yield return "'direction' must be entry, exit or both.";
+        }
+    }
+}

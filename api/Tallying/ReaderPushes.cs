@@ -1,0 +1,81 @@
+using System.Runtime.CompilerServices;
+
+namespace Actors.Api.Tallying;
+
+/// <summary>Converts grain pushes into hub messages for one reader's pages (protocols/hubs.md).</summary>
+internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvider time) : IPushWriter
+{
+    private static readonly TimeSpan s_retryDelay = TimeSpan.FromMilliseconds(500);
+    private static readonly SerializedHubMessage s_missed = SerializeEvents(new EventsPush([], More: true));
+
+    /// <summary>Caches each serialised push, because all readers of a campaign receive the same events.</summary>
+    private static readonly ConditionalWeakTable<EventsPush, SerializedHubMessage> s_events = [];
+
+    private int _pendingChanges;
+
+    public SerializedHubMessage? Missed => s_missed;
+
+    public async ValueTask<SerializedHubMessage?> WriteAsync(Push push) =>
+        push switch
+        {
+            EventsPush events => s_events.GetValue(events, SerializeEvents),
+            ConflictPush { Conflict: var conflict } => HubRecords.Invocation("Conflict", json =>
+            {
+                json.WriteString("event", conflict.EventId);
+                json.WriteString("certificate", conflict.CertificateId);
+                SyncResponseWriter.WriteFirst(json, conflict.First, reader);
+            }),
+            CountersPush { Counters: var counters } => HubRecords.Invocation("Counters", json =>
+                SyncResponseWriter.WriteCounters(json, counters)
+            ),
+            ConfigurationPush => await LoadConfigurationAsync(),
+            _ => null,
+        };
+
+    /// <summary>
+    /// Serialises an events push. Pushes must not advance the client's cursor, so the cursor is empty. A client that
+    /// uses it anyway restarts from the beginning and misses nothing.
+    /// </summary>
+    private static SerializedHubMessage SerializeEvents(EventsPush push) => HubRecords.Invocation("Events", json =>
+        {
+            json.WriteString("cursor", "");
+            json.WriteBoolean("more", push.More);
+            SyncResponseWriter.WriteEvents(json, push.Events);
+        });
+
+    /// <summary>
+    /// Loads the reader's configuration, coalescing rapid changes into one message. It retries during an outage,
+    /// because this push is the page's only notification of the change.
+    /// </summary>
+    private async Task<SerializedHubMessage?> LoadConfigurationAsync()
+    {
+        if (Interlocked.Increment(ref _pendingChanges) > 1)
+        {
+            // A load is already in progress and will reload to pick up this change.
+            return null;
+        }
+
+        while (true)
+        {
+            var seen = Volatile.Read(ref _pendingChanges);
+            try
+            {
+                var (opened, _) = await grains.OpenReaderAsync(reader.ToString(), time);
+                // If the reader is no longer valid, trigger a sync. The sync is rejected and the page closes.
+                var configuration = opened is null
+                    ? s_missed
+                    : HubRecords.Call("Configuration", await ReaderConfiguration.CreateAsync(opened, grains, time));
+                if (Interlocked.CompareExchange(ref _pendingChanges, 0, seen) == seen)
+                {
+                    return configuration;
+                }
+            }
+            catch (Exception exception) when (Outages.IsOutage(exception))
+            {
+                // Retry after the delay.
+            }
+
+            await Task.Delay(s_retryDelay, TimeProvider.System);
+        }
+    }
+}

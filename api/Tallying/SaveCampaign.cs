@@ -1,0 +1,23 @@
+namespace Actors.Api.Tallying;
+
+/// <summary>The request to create or update a campaign. Omitted properties are left unchanged.</summary>
+/// <param name="Name">The display name.</param>
+/// <param name="Capacity">The maximum occupancy, or 0 to remove it. It is displayed but not enforced.</param>
+/// <param name="Gates">The gate names that the console offers when configuring a reader.</param>
+/// <param name="ReadableMetadata">The only metadata keys that readers may read.</param>
+/// <param name="OfflineRoster">Whether readers may download certificate data before scanning.</param>
+public sealed record SaveCampaign(
+    [property:
+        Required,
+        StringLength(Texts.MaxNameLength),
+        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
+    ]
+        string Name,
+    [property: Range(0, 10_000_000)] int? Capacity = null,
+    string[]? Gates = null,
+    string[]? ReadableMetadata = null,
+    bool? OfflineRoster = null
+)
+{
+    internal const int MaxNames = 64;
+}

@@ -1,0 +1,14 @@
+namespace Actors.Api.Tallying;
+
+/// <summary>
+/// The email template. The placeholders <c>{name}</c> and <c>{nom}</c> are replaced with the attendee's name. The
+/// short code and link are appended to the text, and the QR code is attached.
+/// </summary>
+/// <param name="RetryFailed">Whether to resend emails that failed.</param>
+public sealed record SendCodes(
+    [property: Required, StringLength(300), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)]
+        string Subject,
+    [property: Required, StringLength(5_000), RegularExpression(Patterns.Lines, ErrorMessage = Patterns.LineMessage)]
+        string Text,
+    bool RetryFailed = false
+);

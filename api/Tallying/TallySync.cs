@@ -1,0 +1,143 @@
+using Microsoft.Extensions.Caching.Memory;
+
+namespace Actors.Api.Tallying;
+
+/// <summary>Runs a reader's sync request from HTTP or SignalR: stores its scans and lists new events.</summary>
+internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisposable
+{
+    private const int MaxScansPerCall = 1_000;
+
+    /// <summary>
+    /// The limit per certificate in one grain call. A certificate's scans are committed sequentially, and 1,000
+    /// commits on a slow disk would exceed the timeout.
+    /// </summary>
+    private const int MaxScansPerCertificate = 100;
+
+    /// <summary>Includes retries. It is shorter than the page's timeout, so the page receives the error.</summary>
+    private static readonly TimeSpan s_syncTimeout = TimeSpan.FromSeconds(10);
+
+    private static readonly MemoryCacheEntryOptions s_authorization = new()
+    {
+        AbsoluteExpirationRelativeToNow = TimeSpan.FromSeconds(5),
+        Size = 1,
+    };
+
+    private readonly MemoryCache _authorized = new(new MemoryCacheOptions { SizeLimit = 100_000 });
+
+    public void Dispose() => _authorized.Dispose();
+
+    /// <summary>Authorises a reader before its request body is read. Returns the error, or null on success.</summary>
+    /// <remarks>
+    /// Success is cached to save a grain call per scan. <see cref="RunAsync"/> checks the reader again.
+    /// </remarks>
+    public async ValueTask<Problem?> AuthorizeAsync(Guid readerId, CancellationToken cancellationToken)
+    {
+        if (_authorized.TryGetValue(readerId, out _))
+        {
+            return null;
+        }
+
+        var grain = grains.GetReaderGrain(readerId);
+        var reader = await Retry.ExecuteAsync(_ => grain.GetAsync(), s_syncTimeout, time, cancellationToken);
+        var problem = TallyProblems.FromStatus(ReaderRules.GetTallyStatus(reader, time.GetUtcNow()));
+        if (problem is null)
+        {
+            _authorized.Set(readerId, true, s_authorization);
+        }
+
+        return problem;
+    }
+
+    public async Task<SyncOutcome> RunAsync(Guid readerId, SyncRequest request, CancellationToken cancellationToken)
+    {
+        var reader = grains.GetReaderGrain(readerId);
+        var results = ImmutableArray.CreateBuilder<ScanResult>(request.Scans.Length);
+        var remaining = request.Scans;
+        while (true)
+        {
+            // All batches of a request belong to one sync. Only the last batch requests the event list.
+            var batch = GetNextBatch(remaining);
+            remaining = remaining[batch.Length..];
+            var list = remaining.IsEmpty && request.Limit > 0 ? new ListEvents(request.After, request.Limit) : null;
+            var command = new SyncScans(
+                batch,
+                request.ReaderNow,
+                request.More || !remaining.IsEmpty,
+                list,
+                request.Unsent + remaining.Length,
+                request.Relayed
+            );
+            var outcome = await SyncAsync(reader, command, cancellationToken);
+            results.AddRange(outcome.Results);
+            if (!remaining.IsEmpty && outcome.Status == ReaderStatus.Usable)
+            {
+                continue;
+            }
+
+            if (request.NumericCursor && results.Any(static result => result.Outcome == ScanOutcome.Unconfirmed))
+            {
+                // Legacy clients treat any successful response as confirmation that every scan was stored.
+                throw new IOException("Not every scan could be stored.");
+            }
+
+            return outcome with
+            {
+                Results = results.DrainToImmutable(),
+            };
+        }
+    }
+
+    /// <summary>Returns the longest prefix of the scans that one grain call can process within the timeout.</summary>
+    internal static ImmutableArray<ScanReport> GetNextBatch(ImmutableArray<ScanReport> scans)
+    {
+        if (scans.Length <= MaxScansPerCertificate)
+        {
+            return scans;
+        }
+
+        var counts = new Dictionary<Guid, int>();
+        var length = 0;
+        foreach (var scan in scans.Take(MaxScansPerCall))
+        {
+            var count = counts.GetValueOrDefault(scan.CertificateId) + 1;
+            if (count > MaxScansPerCertificate)
+            {
+                break;
+            }
+
+            counts[scan.CertificateId] = count;
+            length++;
+        }
+
+        return scans[..length];
+    }
+
+    /// <summary>
+    /// Sends one batch to the reader grain and retries once if a scan is unconfirmed. On a newly started silo, the
+    /// first scans can take longer than the reader grain waits for the certificate grains.
+    /// </summary>
+    private async Task<SyncOutcome> SyncAsync(
+        IReaderGrain reader,
+        SyncScans command,
+        CancellationToken cancellationToken
+    )
+    {
+        var started = time.GetTimestamp();
+        var outcome = await SendAsync();
+        var hasUnconfirmed = outcome.Results.Any(static result => result.Outcome == ScanOutcome.Unconfirmed);
+        if (hasUnconfirmed && time.GetElapsedTime(started) < s_syncTimeout / 2)
+        {
+            return await SendAsync();
+        }
+
+        return outcome;
+
+        Task<SyncOutcome> SendAsync() =>
+            Retry.ExecuteAsync(
+                _ => reader.SyncAsync(command),
+                s_syncTimeout - time.GetElapsedTime(started),
+                time,
+                cancellationToken
+            );
+    }
+}

@@ -1,0 +1,29 @@
+using System.Text.Json.Serialization;
+
+namespace Actors.Api.Tallying;
+
+/// <summary>The base of request bodies that have a validity period. It accepts snake case and camel case.</summary>
+internal abstract class ValidityBody : IValidatableObject
+{
+    [JsonConverter(typeof(TimeConverter)), AlternativeNames("validityStart")]
+    public DateTimeOffset? ValidityStart { get; set; }
+
+    [JsonConverter(typeof(TimeConverter)), AlternativeNames("validityEnd")]
+    public DateTimeOffset? ValidityEnd { get; set; }
+
+    public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
+    {
+        foreach (var error in GetErrors())
+        {
+            yield return new ValidationResult(error);
+        }
+
+        if (ValidityStart >= ValidityEnd)
+        {
+            yield return new ValidationResult("'validity_end' must be after 'validity_start'.");
+        }
+    }
+
+    /// <summary>Returns the validation errors of the derived type's properties.</summary>
+    protected abstract IEnumerable<string> GetErrors();
+}

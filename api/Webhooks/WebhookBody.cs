@@ -1,0 +1,18 @@
+namespace Actors.Api.Webhooks;
+
+/// <summary>The request body for creating or updating a webhook.</summary>
+/// <param name="Name">A unique display name.</param>
+/// <param name="Url">The URL that events are posted to: public HTTPS, or a host in Webhooks:InternalHosts.</param>
+/// <param name="Events">
+/// One or more of tally.first_entry, tally.conflict, print.printed, meeting.ended, message.failed and alert.opened.
+/// </param>
+/// <param name="Email">The address to notify when the webhook is disabled after a day of failures.</param>
+public sealed record WebhookBody(
+    [property: Required, StringLength(100), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)]
+        string Name,
+    [property: Required, StringLength(2_000), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)]
+        string Url,
+    [property: Required, MaxLength(32)] IReadOnlyList<string> Events,
+    [property: Required, StringLength(254), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)]
+        string Email
+);

@@ -1,0 +1,11 @@
+namespace Actors.Meetings;
+
+/// <summary>The result of creating a meeting.</summary>
+/// <param name="Meeting">The meeting on success, otherwise null.</param>
+/// <param name="Problem">The details of the failure, if there are any.</param>
+[GenerateSerializer, Immutable, Alias("actors.meetings.create-outcome")]
+public sealed record CreateMeetingOutcome(
+    MeetingStatus Status,
+    MeetingInfo? Meeting = null,
+    BbbProblem? Problem = null
+);

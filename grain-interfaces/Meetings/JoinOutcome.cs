@@ -1,0 +1,12 @@
+namespace Actors.Meetings;
+
+/// <summary>The result of a join request.</summary>
+/// <param name="Url">On success, the signed BigBlueButton join URL, valid for the current conference only.</param>
+/// <param name="At">When the join window opens or closed, if the request was too early or too late.</param>
+[GenerateSerializer, Immutable, Alias("actors.meetings.join-outcome")]
+public sealed record JoinOutcome(
+    MeetingStatus Status,
+    string? Url = null,
+    BbbProblem? Problem = null,
+    DateTimeOffset? At = null
+);

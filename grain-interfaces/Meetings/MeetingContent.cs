@@ -1,0 +1,42 @@
+namespace Actors.Meetings;
+
+/// <summary>The immutable definition of a meeting. A repeated create request must have identical content.</summary>
+/// <param name="Slug">The name of the BigBlueButton server or pool, as it appears in the URL.</param>
+/// <param name="IdempotentId">The caller's idempotency key, unique within the slug.</param>
+/// <param name="CreateParameters">Parameters for BigBlueButton's <c>create</c>, sorted, without reserved names.</param>
+/// <param name="UserParameters">Parameters for BigBlueButton's <c>join</c> when a user joins.</param>
+/// <param name="AgentParameters">Parameters for BigBlueButton's <c>join</c> when an agent joins.</param>
+/// <param name="UserFullName">The display name for the shared user link, or null to let the user choose.</param>
+/// <param name="AgentFullName">The display name for the shared agent link, or null to let the agent choose.</param>
+/// <param name="Metadata">The caller's own data: a JSON object with sorted properties.</param>
+/// <param name="NotBefore">Before this time, users can join only a running conference. Null for no limit.</param>
+/// <param name="NotAfter">After this time, all joins are rejected. Null for no limit.</param>
+[GenerateSerializer, Immutable, Alias("actors.meetings.content")]
+public sealed record MeetingContent(
+    string Slug,
+    string IdempotentId,
+    string Name,
+    ImmutableArray<MeetingParameter> CreateParameters,
+    ImmutableArray<MeetingParameter> UserParameters,
+    ImmutableArray<MeetingParameter> AgentParameters,
+    string? UserFullName,
+    string? AgentFullName,
+    string Metadata,
+    DateTimeOffset? NotBefore,
+    DateTimeOffset? NotAfter
+)
+{
+    /// <summary>Returns the meeting's URL under a base URL, with a trailing slash.</summary>
+    public string GetUrl(string address, Guid meeting) => $"{address}/bbb/{Slug}/meeting/{meeting:D}/";
+
+    /// <summary>Compares by value. Unlike record equality, this compares the arrays element by element.</summary>
+    public bool ContentEquals(MeetingContent other)
+    {
+        var left = this with { CreateParameters = [], UserParameters = [], AgentParameters = [] };
+        var right = other with { CreateParameters = [], UserParameters = [], AgentParameters = [] };
+        return left == right
+            && CreateParameters.SequenceEqual(other.CreateParameters)
+            && UserParameters.SequenceEqual(other.UserParameters)
+            && AgentParameters.SequenceEqual(other.AgentParameters);
+    }
+}

@@ -1,0 +1,29 @@
+namespace Actors.Meetings;
+
+/// <summary>A snapshot of a meeting.</summary>
+/// <param name="Updated">Advanced by a join at most once a day, and when the meeting moves to another server.</param>
+/// <param name="LastTimeRunning">When the conference was last seen running, or null if it never was.</param>
+/// <param name="UserKey">The secret in the shared join link for users.</param>
+/// <param name="AgentKey">The secret in the shared join link for agents.</param>
+/// <param name="CreateAnswer">The values returned by BigBlueButton's <c>create</c>, with its own names.</param>
+/// <param name="Server">The name of the BigBlueButton server that hosts the conference.</param>
+/// <param name="Closed">When the meeting was permanently closed, or null if it is open.</param>
+[GenerateSerializer, Immutable, Alias("actors.meetings.info")]
+public sealed record MeetingInfo(
+    Guid Id,
+    MeetingContent Content,
+    DateTimeOffset Created,
+    DateTimeOffset Updated,
+    bool Running,
+    DateTimeOffset? LastTimeRunning,
+    int Participants,
+    string UserKey,
+    string AgentKey,
+    ImmutableArray<MeetingParameter> CreateAnswer,
+    string Server,
+    DateTimeOffset? Closed
+)
+{
+    /// <summary>Returns the meeting's URL under a base URL, with a trailing slash.</summary>
+    public string GetUrl(string address) => Content.GetUrl(address, Id);
+}

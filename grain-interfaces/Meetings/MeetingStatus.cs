@@ -1,0 +1,39 @@
+namespace Actors.Meetings;
+
+/// <summary>The result of an operation on a meeting.</summary>
+[GenerateSerializer, Alias("actors.meetings.status")]
+public enum MeetingStatus
+{
+    /// <summary>The operation succeeded.</summary>
+    Done = 0,
+
+    /// <summary>The meeting does not exist, or the key is invalid.</summary>
+    Unknown = 1,
+
+    /// <summary>The idempotency key belongs to a meeting with different content.</summary>
+    NotUnique = 2,
+
+    /// <summary>BigBlueButton rejected the request. Retrying will not help.</summary>
+    Refused = 3,
+
+    /// <summary>BigBlueButton is unreachable or sent an invalid response. The request can be retried.</summary>
+    Unavailable = 4,
+
+    /// <summary>The join window has not opened yet.</summary>
+    TooEarly = 5,
+
+    /// <summary>The join window has passed, or the meeting is closed.</summary>
+    TooLate = 6,
+
+    /// <summary>No BigBlueButton server is configured for the meeting's slug.</summary>
+    NoServer = 7,
+
+    /// <summary>The link is single-use, and the visitor has not confirmed the join.</summary>
+    NeedsConfirmation = 8,
+
+    /// <summary>The link is single-use and has already been used.</summary>
+    Used = 9,
+
+    /// <summary>The link has been revoked.</summary>
+    Revoked = 10,
+}

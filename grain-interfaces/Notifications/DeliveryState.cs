@@ -1,0 +1,24 @@
+namespace Actors.Notifications;
+
+/// <summary>The state of a delivery to one device. The values are persisted: do not renumber.</summary>
+[GenerateSerializer, Alias("actors.notifications.delivery-state")]
+public enum DeliveryState
+{
+    /// <summary>The delivery is queued and has not been attempted.</summary>
+    Pending = 0,
+
+    /// <summary>At least one attempt has failed and a retry is scheduled.</summary>
+    Retrying = 1,
+
+    /// <summary>The push service accepted the message.</summary>
+    Sent = 2,
+
+    /// <summary>The delivery failed permanently and is not retried.</summary>
+    Failed = 3,
+
+    /// <summary>The deadline passed, or the user read the notification before it was sent.</summary>
+    Expired = 4,
+
+    /// <summary>The subscription ended, or the device was removed or switched off.</summary>
+    Gone = 5,
+}

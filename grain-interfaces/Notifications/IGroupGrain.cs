@@ -1,0 +1,25 @@
+namespace Actors.Notifications;
+
+/// <summary>A named group of users that can be the recipient of a message.</summary>
+[Alias("actors.notifications.group")]
+public interface IGroupGrain : IGrainWithStringKey
+{
+    /// <summary>Replaces all members atomically.</summary>
+    /// <param name="users">At most 100,000 distinct user ids.</param>
+    [Alias("replace"), Idempotent]
+    Task ReplaceAsync(ImmutableArray<string> users);
+
+    /// <summary>Adds the users who are not members yet.</summary>
+    [Alias("add"), Idempotent]
+    Task AddAsync(ImmutableArray<string> users);
+
+    /// <summary>Removes members and returns how many were removed.</summary>
+    [Alias("remove"), AtMostOnce]
+    Task<int> RemoveAsync(ImmutableArray<string> users);
+
+    /// <summary>Returns a page of members, ordered by user id.</summary>
+    /// <param name="after">The last user id of the previous page, or null for the first page.</param>
+    /// <param name="limit">The page size, 1 to 1,000.</param>
+    [Alias("list"), Idempotent, AlwaysInterleave]
+    Task<GroupPage> ListAsync(string? after, int limit);
+}

@@ -1,0 +1,16 @@
+namespace Actors.Notifications;
+
+/// <summary>Aggregates the push service responses that all silos received in the last day, for operators.</summary>
+[Alias("actors.notifications.push-statistics")]
+public interface IPushStatisticsGrain : IGrainWithStringKey
+{
+    /// <summary>Adds a silo's counts to the totals.</summary>
+    /// <remarks>A retry can count responses twice, which is acceptable for these statistics.</remarks>
+    [Alias("add"), Idempotent]
+    Task AddAsync(ImmutableArray<PushResponseStats> statistics);
+
+    /// <summary>Returns the totals, ordered by service, hour and status.</summary>
+    /// <param name="since">Only hours that start at or after this time are included.</param>
+    [Alias("read"), Idempotent]
+    Task<ImmutableArray<PushResponseStats>> ReadAsync(DateTimeOffset since);
+}

@@ -1,0 +1,15 @@
+namespace Actors.Notifications;
+
+/// <summary>The read state of a notification. It only increases. The values are persisted: do not renumber.</summary>
+[GenerateSerializer, Alias("actors.notifications.mark")]
+public enum NotificationMark
+{
+    /// <summary>The notification is unread.</summary>
+    None = 0,
+
+    /// <summary>The user has read the notification. It stays in the list.</summary>
+    Acknowledged = 1,
+
+    /// <summary>The user has dismissed the notification. It is no longer listed.</summary>
+    Forgotten = 2,
+}

@@ -1,0 +1,17 @@
+namespace Actors.Notifications;
+
+/// <summary>The count and latency of a push service's responses with one HTTP status during one hour.</summary>
+/// <param name="Service">The origin of the push service.</param>
+/// <param name="Hour">The start of the hour.</param>
+/// <param name="Status">The HTTP status, or 0 for requests without a response.</param>
+/// <param name="Took">The sum of the response times.</param>
+/// <param name="Longest">The longest response time.</param>
+[GenerateSerializer, Immutable, Alias("actors.notifications.push-answers")]
+public sealed record PushResponseStats(
+    string Service,
+    DateTimeOffset Hour,
+    int Status,
+    long Count,
+    TimeSpan Took,
+    TimeSpan Longest
+);

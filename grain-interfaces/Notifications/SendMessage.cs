@@ -1,0 +1,15 @@
+namespace Actors.Notifications;
+
+/// <summary>A request to send a message to one user, a list of users or a group.</summary>
+/// <param name="Fingerprint">A hash of the content and recipients. Distinguishes a retry from a reused id.</param>
+/// <param name="User">The id of the single recipient, or null.</param>
+/// <param name="Users">At most 100,000 distinct user ids. Empty if a single user or a group is given.</param>
+/// <param name="Group">The id of the recipient group, or null.</param>
+[GenerateSerializer, Immutable, Alias("actors.notifications.send")]
+public sealed record SendMessage(
+    ImmutableArray<byte> Fingerprint,
+    NotificationContent Content,
+    string? User,
+    ImmutableArray<string> Users,
+    string? Group
+);

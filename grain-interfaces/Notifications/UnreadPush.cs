@@ -1,0 +1,5 @@
+namespace Actors.Notifications;
+
+/// <summary>Sends the number of unread notifications to the user's open pages.</summary>
+[GenerateSerializer, Immutable, Alias("actors.notifications.unread-push")]
+public sealed record UnreadPush(int Count) : Push;

@@ -1,0 +1,14 @@
+namespace Actors.Operations;
+
+/// <summary>The result of a health check or a connection test.</summary>
+/// <param name="Subject">What was checked: a status category, a process or a device.</param>
+/// <param name="Remedy">The recommended action, or null.</param>
+/// <param name="Detail">Untranslated technical details, or null.</param>
+[GenerateSerializer, Immutable, Alias("actors.operations.finding")]
+public sealed record Finding(
+    string Subject,
+    FindingLevel Level,
+    Bilingual Message,
+    Bilingual? Remedy = null,
+    string? Detail = null
+);

@@ -1,0 +1,36 @@
+namespace Actors.Permits;
+
+/// <summary>
+/// The reason why a dossier needs attention. The numbers come from the legacy back office and are stored: never
+/// renumber them.
+/// </summary>
+[GenerateSerializer, Alias("actors.permits.alert-code")]
+public enum AlertCode
+{
+    /// <summary>The accepted dossier has no start date.</summary>
+    StartMissing = 100,
+
+    /// <summary>The accepted dossier has no end date.</summary>
+    EndMissing = 101,
+
+    /// <summary>The permit ends before it starts.</summary>
+    EndBeforeStart = 102,
+
+    /// <summary>The permit lasts longer than 12 months.</summary>
+    TooLong = 103,
+
+    /// <summary>The applicant wrote after the dossier was accepted and has not received a reply.</summary>
+    MessageAfterAcceptance = 104,
+
+    /// <summary>The applicant wrote after the dossier was refused and has not received a reply.</summary>
+    MessageAfterRefusal = 200,
+
+    /// <summary>The applicant wrote after the dossier was dismissed and has not received a reply.</summary>
+    MessageAfterFiling = 300,
+
+    /// <summary>The dossier has been under review for longer than <c>Permits:MaxReceivedDays</c>.</summary>
+    ReceivedTooLong = 400,
+
+    /// <summary>The dossier has waited for an instructor for longer than <c>Permits:MaxInitiatedDays</c>.</summary>
+    InitiatedTooLong = 500,
+}

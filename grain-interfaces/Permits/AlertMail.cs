@@ -1,0 +1,21 @@
+namespace Actors.Permits;
+
+/// <summary>The status of an alert's email. The numbers are stored: never renumber them.</summary>
+[GenerateSerializer, Alias("actors.permits.alert-mail")]
+public enum AlertMail
+{
+    /// <summary>No email is sent for this alert code.</summary>
+    None = 0,
+
+    /// <summary><c>to_send</c>: the next run of the <c>alert-mails</c> job sends the email.</summary>
+    ToSend = 1,
+
+    /// <summary><c>sent</c>: the email was added to the mail queue.</summary>
+    Sent = 2,
+
+    /// <summary>
+    /// <c>blocked</c>: not sent, because the decision is more than two days old, the alert closed first, or there is no
+    /// valid recipient.
+    /// </summary>
+    Blocked = 3,
+}

@@ -1,0 +1,8 @@
+namespace Actors.Permits;
+
+/// <summary>A French department, which the source calls a group.</summary>
+/// <param name="Id">
+/// The department number, such as <c>75</c>, at most 32 characters. Empty if the source has none.
+/// </param>
+[GenerateSerializer, Immutable, Alias("actors.permits.group")]
+public sealed record DossierGroup(string Id, string Label);

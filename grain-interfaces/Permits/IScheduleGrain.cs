@@ -1,0 +1,22 @@
+namespace Actors.Permits;
+
+/// <summary>
+/// Runs one job on a cron schedule. Runs never overlap within the cluster, and missed occurrences are combined into a
+/// single run.
+/// </summary>
+[Alias("actors.permits.schedule")]
+public interface IScheduleGrain : IGrainWithStringKey
+{
+    /// <summary>Starts the job if it is due, or restarts a run that was interrupted when its process stopped.</summary>
+    [Alias("wake"), Idempotent]
+    Task WakeAsync();
+
+    /// <summary>Starts the job now, unless it is already running.</summary>
+    /// <returns>The id of the new run, or of the run in progress.</returns>
+    [Alias("run"), AtMostOnce]
+    Task<Guid> RunAsync();
+
+    /// <summary>Returns the status of the schedule.</summary>
+    [Alias("get"), Idempotent]
+    Task<ScheduleInfo> GetAsync();
+}

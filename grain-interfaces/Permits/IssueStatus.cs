@@ -1,0 +1,13 @@
+namespace Actors.Permits;
+
+/// <summary>Whether a certificate was issued and, if not, why.</summary>
+[GenerateSerializer, Alias("actors.permits.issue-status")]
+public enum IssueStatus
+{
+    Issued,
+    UnknownDossier,
+    UnknownCampaign,
+
+    /// <summary>The dossier has no valid permit: it was not accepted, lacks required data, or has expired.</summary>
+    NotValid,
+}

@@ -1,0 +1,30 @@
+namespace Actors.Printing;
+
+/// <summary>
+/// Enforces a member's monthly sheet quota, keyed by member ID. Months follow <c>Public:TimeZone</c>. The sheets of a
+/// queued print stay reserved until the print is counted or cancelled.
+/// </summary>
+[Alias("actors.printing.quota")]
+public interface IPrintQuotaGrain : IGrainWithStringKey
+{
+    /// <summary>Reserves sheets for all the prints or for none. Idempotent by print ID.</summary>
+    [Alias("reserve"), Idempotent]
+    Task<QuotaOutcome> ReserveAsync(ImmutableArray<SheetReservation> prints);
+
+    /// <summary>Releases the reservations of prints that were counted or will not be printed.</summary>
+    [Alias("release"), Idempotent]
+    Task ReleaseAsync(ImmutableArray<Guid> prints);
+
+    /// <summary>Returns the number of sheets that are currently reserved.</summary>
+    [Alias("get-held"), Idempotent]
+    Task<long> GetHeldAsync();
+
+    /// <summary>Sets the member's monthly limit. Null restores the default, <c>Print:MonthlySheets</c>.</summary>
+    [Alias("set-limit"), Idempotent]
+    Task SetLimitAsync(int? sheets);
+
+    /// <summary>Adds sheets to this month's quota, or deducts them if negative. Idempotent by ID.</summary>
+    /// <returns>False if a deduction exceeds the remaining sheets.</returns>
+    [Alias("grant"), Idempotent]
+    Task<bool> GrantAsync(Guid id, int sheets);
+}

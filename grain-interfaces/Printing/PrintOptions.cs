@@ -1,0 +1,32 @@
+namespace Actors.Printing;
+
+/// <summary>The options for printing a file.</summary>
+/// <param name="Pages">
+/// Comma-separated, one-based page numbers and ranges, such as <c>1-5,3</c>. Any order and repeats are allowed. An
+/// empty string selects all pages.
+/// </param>
+/// <param name="Copies">The number of copies, at least 1.</param>
+[GenerateSerializer, Immutable, Alias("actors.printing.options")]
+public sealed record PrintOptions(string Pages, int Copies, bool TwoSided)
+{
+    /// <summary>Gets the default options: all pages, one copy, single-sided.</summary>
+    public static PrintOptions Default { get; } = new("", 1, TwoSided: false);
+
+    /// <summary>
+    /// Replaces "all pages" with an explicit range before the options are sent to a terminal. PDF readers can disagree
+    /// on the page count, and a terminal must not print more pages than were counted.
+    /// </summary>
+    public PrintOptions WithExplicitPages(int count)
+    {
+        if (Pages.Length > 0)
+        {
+            return this;
+        }
+
+        var lastPage = count.ToString(CultureInfo.InvariantCulture);
+        return this with { Pages = count == 1 ? lastPage : $"1-{lastPage}" };
+    }
+
+    public PrintOptions With(PrintOptionsChange change) =>
+        new(change.Pages ?? Pages, change.Copies ?? Copies, change.TwoSided ?? TwoSided);
+}

@@ -1,0 +1,10 @@
+namespace Actors.Printing;
+
+/// <summary>The extensions to the print-api protocol that a terminal supports.</summary>
+/// <param name="Acknowledges">Whether the terminal acknowledges each item before processing it.</param>
+/// <param name="Reports">Whether the terminal reports the progress of its jobs.</param>
+[GenerateSerializer, Immutable, Alias("actors.printing.abilities")]
+public sealed record TerminalAbilities(bool Acknowledges, bool Reports)
+{
+    public static TerminalAbilities None { get; } = new(Acknowledges: false, Reports: false);
+}

@@ -1,0 +1,19 @@
+namespace Actors;
+
+/// <summary>
+/// The key of a push delivery queue. Each push service has several queues, partitioned by user, so that they can send
+/// concurrently.
+/// </summary>
+/// <param name="Origin">The origin of the service's endpoints, such as <c>https://push.example.org</c>.</param>
+/// <param name="Part">The zero-based partition number.</param>
+public readonly record struct PushQueueKey(string Origin, int Part)
+{
+    /// <summary>Parses a grain id of the form <c>{part}:{origin}</c>.</summary>
+    public static PushQueueKey Parse(string id) =>
+        new(
+            id[(id.IndexOf(':', StringComparison.Ordinal) + 1)..],
+            int.Parse(id.AsSpan(0, id.IndexOf(':', StringComparison.Ordinal)), CultureInfo.InvariantCulture)
+        );
+
+    public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"push-queue:{Part}:{Origin}");
+}

@@ -1,0 +1,12 @@
+namespace Actors.Tallying;
+
+/// <summary>The part of a certificate that readers cache for offline use.</summary>
+[GenerateSerializer, Immutable, Alias("actors.tallying.certificate-change")]
+public sealed record CertificateChange(
+    Guid Id,
+    long Version,
+    bool Revoked,
+    DateTimeOffset? ValidityStart,
+    DateTimeOffset? ValidityEnd,
+    ImmutableArray<TextPair> Data
+);

@@ -1,0 +1,8 @@
+namespace Actors.Tallying;
+
+/// <summary>A campaign's gates and the upper limit of its readers' permissions. Null means not set.</summary>
+/// <param name="Gates">The gate names to suggest when a reader is configured.</param>
+/// <param name="ReadableMetadata">The metadata keys that readers may read.</param>
+/// <param name="OfflineRoster">Whether readers may download certificate data in advance for offline use.</param>
+[GenerateSerializer, Immutable, Alias("actors.tallying.door-settings")]
+public sealed record DoorSettings(string[]? Gates, string[]? ReadableMetadata, bool? OfflineRoster);

@@ -1,0 +1,12 @@
+namespace Actors.Tallying;
+
+/// <summary>
+/// Specifies whether a reader records entries, exits or both. The values are stored, so do not renumber them.
+/// </summary>
+[GenerateSerializer, Alias("actors.tallying.reader-direction")]
+public enum ReaderDirection
+{
+    Entry = 0,
+    Exit = 1,
+    Both = 2,
+}

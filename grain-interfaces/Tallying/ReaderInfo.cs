@@ -1,0 +1,41 @@
+using System.Text.Json.Serialization;
+
+namespace Actors.Tallying;
+
+/// <summary>The settings of a reader. This record is also the reader grain's stored state.</summary>
+/// <param name="Campaign">The campaign's slug. An existing reader cannot move to another campaign.</param>
+/// <param name="Name">The name shown to other readers, 1 to 200 characters.</param>
+/// <param name="ReadableMetadata">The metadata keys that the reader may read, at most 64.</param>
+/// <param name="Tally">Whether the reader may record scans. If false, it can only verify certificates.</param>
+/// <param name="OfflineRoster">Whether the reader may download certificate data in advance for offline use.</param>
+/// <param name="ValidityStart">The inclusive start of the validity period, or null for no limit.</param>
+/// <param name="ValidityEnd">The exclusive end of the validity period, or null for no limit.</param>
+/// <param name="Gate">The name of the reader's gate, 1 to 100 characters, or null.</param>
+/// <param name="Id">The reader's UUID. Set by the grain.</param>
+/// <param name="FollowsCampaign">
+/// Whether the reader inherits its permissions from the campaign's <see cref="DoorSettings"/> instead of using its own.
+/// </param>
+/// <param name="PastDirections">
+/// The reader's earlier directions, oldest first. Set by the grain. Null if the reader was last saved by a version that
+/// did not enforce directions.
+/// </param>
+/// <param name="CreatedAt">
+/// The creation time, which is the lower bound for corrected scan times. Set by the grain. Null for readers that an
+/// older version created.
+/// </param>
+[GenerateSerializer, Immutable, Alias("actors.tallying.reader-info")]
+public sealed record ReaderInfo(
+    string Campaign,
+    string Name,
+    ImmutableArray<string> ReadableMetadata,
+    bool Tally,
+    bool OfflineRoster,
+    DateTimeOffset? ValidityStart,
+    DateTimeOffset? ValidityEnd,
+    string? Gate = null,
+    ReaderDirection Direction = ReaderDirection.Entry,
+    [property: JsonIgnore] Guid Id = default,
+    bool FollowsCampaign = false,
+    PastDirection[]? PastDirections = null,
+    DateTimeOffset? CreatedAt = null
+);

@@ -1,0 +1,18 @@
+namespace Actors.Tallying;
+
+/// <summary>Indicates whether a certificate was saved, or why it was rejected.</summary>
+[GenerateSerializer, Alias("actors.tallying.save-certificate-status")]
+public enum SaveCertificateStatus
+{
+    Saved,
+    UnknownCampaign,
+
+    /// <summary>The UUID belongs to a certificate of another campaign.</summary>
+    OtherCampaign,
+
+    /// <summary>The certificate is revoked and can no longer be changed.</summary>
+    Revoked,
+
+    /// <summary>The data or metadata exceeds a limit or contains a duplicate key.</summary>
+    TooLarge,
+}

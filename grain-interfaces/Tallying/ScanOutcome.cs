@@ -1,0 +1,50 @@
+namespace Actors.Tallying;
+
+/// <summary>The outcome of a scan when it was received. The values are stored, so do not renumber them.</summary>
+[GenerateSerializer, Alias("actors.tallying.scan-outcome")]
+public enum ScanOutcome
+{
+    /// <summary>The certificate grain failed or timed out, and the client must retry. Never stored.</summary>
+    Unconfirmed = 0,
+
+    /// <summary>The scan checked the attendee in.</summary>
+    First = 1,
+
+    /// <summary>The attendee was already checked in.</summary>
+    Duplicate = 2,
+
+    /// <summary>There is no such certificate.</summary>
+    Unknown = 3,
+
+    /// <summary>The certificate belongs to another campaign.</summary>
+    Foreign = 4,
+    Expired = 5,
+
+    /// <summary>The certificate was not valid yet.</summary>
+    Early = 6,
+    Revoked = 7,
+
+    /// <summary>The scan checked the attendee out.</summary>
+    Left = 8,
+
+    /// <summary>
+    /// An exit scan for an attendee who was not checked in. In a <see cref="TallyEventType.Refused"/> row, a scan that
+    /// the reader's direction does not allow.
+    /// </summary>
+    Absent = 9,
+
+    /// <summary>An undo cancelled a check-in, so the next scan checks the attendee in again.</summary>
+    Undone = 10,
+
+    /// <summary>An undo cancelled a check-out, so the attendee is checked in again.</summary>
+    Reinstated = 11,
+
+    /// <summary>An undo was logged but did not change whether the attendee is checked in.</summary>
+    Unchanged = 12,
+
+    /// <summary>The QR code was not signed by any of the campaign's keys.</summary>
+    Forged = 13,
+
+    /// <summary>A conflicting scan was marked as resolved.</summary>
+    Resolved = 14,
+}

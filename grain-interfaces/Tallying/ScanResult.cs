@@ -1,0 +1,17 @@
+namespace Actors.Tallying;
+
+/// <summary>The result of one uploaded scan.</summary>
+/// <param name="Outcome">
+/// The outcome. If it is <see cref="ScanOutcome.Unconfirmed"/>, the client must keep the scan and retry.
+/// </param>
+/// <param name="First">The first scan of the visit, or null if there is none.</param>
+/// <param name="Returning">Whether the scan readmits an attendee who had checked out.</param>
+/// <param name="WrongDirection">Whether the scan was rejected because of the reader's direction.</param>
+[GenerateSerializer, Immutable, Alias("actors.tallying.scan-result")]
+public sealed record ScanResult(
+    Guid EventId,
+    ScanOutcome Outcome,
+    FirstScan? First,
+    bool Returning = false,
+    bool WrongDirection = false
+);

@@ -1,0 +1,36 @@
+namespace Actors.Tallying;
+
+/// <summary>An event in a campaign's log.</summary>
+/// <param name="Position">
+/// The position of the event's row in the log, in microseconds since the Unix epoch. Positions increase from row to
+/// row. A scan that displaces the first scan produces two events with the same position.
+/// </param>
+/// <param name="ReaderId">The reader through which the event was first received.</param>
+/// <param name="Time">The corrected time of the scan.</param>
+/// <param name="ReaderTime">The time of the scan by the reader's clock.</param>
+/// <param name="Offset">The silo's clock minus the reader's clock, or zero if the reader sent no current time.</param>
+/// <param name="RelatedEventId">
+/// For a <see cref="TallyEventType.Reorder"/> event, the displaced scan. For other events, see
+/// <see cref="Scan.RelatedEventId"/>.
+/// </param>
+/// <param name="WinnerEventId">For a <see cref="TallyEventType.Reorder"/> event, the new first scan.</param>
+/// <param name="Offline">Whether the reader page decided the scan locally, without a response from the API.</param>
+/// <param name="Gate">The reader's gate when the scan was received, or null if it had none.</param>
+[GenerateSerializer, Immutable, Alias("actors.tallying.event")]
+public sealed record TallyEvent(
+    long Position,
+    Guid EventId,
+    Guid CertificateId,
+    Guid ReaderId,
+    string ReaderName,
+    TallyEventType Type,
+    ScanOutcome Outcome,
+    DateTimeOffset Time,
+    DateTimeOffset ReaderTime,
+    DateTimeOffset ReceivedAt,
+    TimeSpan Offset,
+    Guid? RelatedEventId,
+    Guid? WinnerEventId,
+    bool Offline = false,
+    string? Gate = null
+);

@@ -1,0 +1,65 @@
+using System.Runtime.InteropServices;
+
+namespace Actors;
+
+/// <summary>Counts failed attempts per caller over a sliding window, with bounded memory. Not thread-safe.</summary>
+/// <param name="capacity">The maximum number of callers to track.</param>
+internal sealed class AttemptTable(TimeProvider time, int capacity)
+{
+    public static readonly TimeSpan Window = TimeSpan.FromMinutes(10);
+
+    private readonly Dictionary<string, Entry> _entries = new(StringComparer.Ordinal);
+
+    public AttemptTally Count(string caller)
+    {
+        var (window, elapsed) = GetCurrentWindow();
+        return _entries.GetValueOrDefault(caller).At(window, elapsed);
+    }
+
+    /// <summary>Records a failed attempt.</summary>
+    /// <param name="isPinned">
+    /// Whether the entry is exempt from eviction when the table is full, like a global count.
+    /// </param>
+    public void Add(string caller, bool isPinned = false)
+    {
+        var (window, elapsed) = GetCurrentWindow();
+        if (_entries.Count >= capacity)
+        {
+            Evict(window);
+        }
+
+        var count = _entries.GetValueOrDefault(caller).At(window, elapsed);
+        _entries[caller] = new Entry(window, count.Before, count.Now + 1, isPinned);
+    }
+
+    private void Evict(long window)
+    {
+        foreach (var (caller, entry) in _entries)
+        {
+            // Evicting a live entry is safe: with this many callers, the global limit already applies.
+            var isExpired = entry.Window < window - 1;
+            if (isExpired || (_entries.Count >= capacity && !entry.IsPinned))
+            {
+                _entries.Remove(caller);
+            }
+        }
+    }
+
+    private (long Window, double Elapsed) GetCurrentWindow()
+    {
+        var (window, rest) = Math.DivRem(time.GetUtcNow().Ticks, Window.Ticks);
+        return (window, rest / (double)Window.Ticks);
+    }
+
+    [StructLayout(LayoutKind.Auto)]
+    private readonly record struct Entry(long Window, int Before, int Now, bool IsPinned)
+    {
+        public AttemptTally At(long window, double elapsed) =>
+            (window - Window) switch
+            {
+                0 => new AttemptTally(Before, Now, elapsed),
+                1 => new AttemptTally(Now, 0, elapsed),
+                _ => new AttemptTally(0, 0, elapsed),
+            };
+    }
+}

@@ -1,0 +1,14 @@
+namespace Actors.Mail;
+
+/// <summary>Classifies the mail server's response.</summary>
+public enum SmtpVerdict
+{
+    /// <summary>The mail server accepted the email.</summary>
+    Taken,
+
+    /// <summary>The failure is transient, and the email should be retried.</summary>
+    Later,
+
+    /// <summary>The failure is permanent.</summary>
+    Refused,
+}

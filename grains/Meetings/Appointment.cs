@@ -1,0 +1,91 @@
+using Ical.Net;
+using Ical.Net.CalendarComponents;
+using Ical.Net.DataTypes;
+using Ical.Net.Serialization;
+using Calendar = Ical.Net.Calendar;
+
+namespace Actors.Meetings;
+
+/// <summary>
+/// Builds the iCalendar attachment of an invitation. It uses PUBLISH rather than REQUEST (RFC 5546, sections 3.2.1 and
+/// 3.2.2), because REQUEST solicits replies to the organizer's mailbox, which is not monitored.
+/// </summary>
+internal static class Appointment
+{
+    private const int DefaultDurationMinutes = 30;
+
+    private static readonly TimeSpan s_alarmLeadTime = TimeSpan.FromMinutes(15);
+
+    /// <summary>Creates the attachment, or returns null if the start time is unknown.</summary>
+    public static MailCalendar? Create(Invitation invitation, InvitationTexts texts, MailParty? organizer)
+    {
+        if (GetTimeRange(invitation, texts.Zone) is not { } time)
+        {
+            return null;
+        }
+
+        var appointment = new CalendarEvent
+        {
+            Uid = $"{invitation.Meeting:N}-{invitation.Link}-{invitation.Created.ToUnixTimeSeconds()}@actors",
+            Sequence = invitation.Sequence,
+            DtStamp = ToUtc(invitation.At),
+            Start = ToUtc(time.Start),
+            End = ToUtc(time.End),
+            Summary = invitation.Content.Name,
+            Location = MeetingPlan.Parse(invitation.Content.Metadata, texts.Zone).Place ?? texts.Video,
+            Status = invitation.IsCancelled ? EventStatus.Cancelled : EventStatus.Confirmed,
+            Transparency = TransparencyType.Opaque,
+        };
+        if (organizer is not null)
+        {
+            appointment.Organizer = new Organizer("mailto:" + organizer.Address) { CommonName = organizer.Name };
+        }
+
+        if (!invitation.IsCancelled)
+        {
+            appointment.Url = new Uri(invitation.Url);
+            appointment.Description = texts.Description(invitation);
+            appointment.Alarms.Add(
+                new Alarm
+                {
+                    Action = AlarmAction.Display,
+                    Description = invitation.Content.Name,
+                    Trigger = new Trigger(Duration.FromTimeSpanExact(-s_alarmLeadTime)),
+                }
+            );
+        }
+
+        var method = invitation.IsCancelled ? "CANCEL" : "PUBLISH";
+        var calendar = new Calendar
+        {
+            Method = method,
+            ProductId = "-//Actors//Meetings//EN",
+            Events = { appointment },
+        };
+        return new MailCalendar(method, new CalendarSerializer().SerializeToString(calendar)!);
+    }
+
+    /// <summary>Returns the planned start and end, falling back to the join window. Null without a start.</summary>
+    public static (DateTimeOffset Start, DateTimeOffset End)? GetTimeRange(Invitation invitation, TimeZoneInfo zone)
+    {
+        var plan = MeetingPlan.Parse(invitation.Content.Metadata, zone);
+        if ((plan.Start ?? invitation.Person.NotBefore ?? invitation.Content.NotBefore) is not { } start)
+        {
+            return null;
+        }
+
+        DateTimeOffset? end = null;
+        if (plan.Minutes is { } minutes)
+        {
+            end = start.AddMinutes(minutes);
+        }
+        else if (plan.Start is null)
+        {
+            end = invitation.Person.NotAfter ?? invitation.Content.NotAfter;
+        }
+
+        return (start, end > start ? end.Value : start.AddMinutes(DefaultDurationMinutes));
+    }
+
+    private static CalDateTime ToUtc(DateTimeOffset time) => new(time.UtcDateTime, CalDateTime.UtcTzId);
+}

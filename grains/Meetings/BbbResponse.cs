@@ -1,0 +1,114 @@
+using System.Xml;
+using System.Xml.Linq;
+
+namespace Actors.Meetings;
+
+/// <summary>A BigBlueButton response, parsed from untrusted XML with limits on its size and depth.</summary>
+/// <param name="MessageKey">The machine-readable error code, or an empty string.</param>
+/// <param name="Message">The human-readable message, or an empty string.</param>
+/// <param name="Values">The text of each top-level element except <c>returncode</c> and <c>meetings</c>.</param>
+internal sealed record BbbResponse(
+    bool IsSuccess,
+    string MessageKey,
+    string Message,
+    ImmutableArray<MeetingParameter> Values,
+    ImmutableArray<BbbMeeting> Meetings
+)
+{
+    public const string ChecksumError = "checksumError";
+    public const string Redirected = "redirected";
+
+    private const int MaxValues = 200;
+    private const int MaxDepth = 32;
+    private const int MaxAttendees = 1_000;
+    private const int MaxTextLength = 8_192;
+    private const string InvalidResponseMessage = "The response is not a valid BigBlueButton response.";
+
+    private static readonly XmlReaderSettings s_settings = new()
+    {
+        DtdProcessing = DtdProcessing.Prohibit,
+        XmlResolver = null,
+        MaxCharactersInDocument = 32 << 20,
+    };
+
+    public static BbbResponse Failed(string key, string message) => new(IsSuccess: false, key, message, [], []);
+
+    /// <summary>Parses a response from a seekable stream.</summary>
+    /// <exception cref="IOException">The body is not a valid BigBlueButton response.</exception>
+    public static BbbResponse Read(Stream body)
+    {
+        XElement root;
+        try
+        {
+            CheckDepth(body);
+            using var xml = XmlReader.Create(body, s_settings);
+            root = XElement.Load(xml);
+        }
+        catch (Exception exception) when (exception is XmlException or InvalidOperationException)
+        {
+            throw new IOException(InvalidResponseMessage, exception);
+        }
+
+        var values = root.Elements()
+            .Where(element => element.Name != "meetings")
+            .Take(MaxValues)
+            .Select(element => new MeetingParameter(element.Name.LocalName, GetText(element)))
+            .ToImmutableArray();
+        var returnCode = GetValue("returncode");
+        if (root.Name != "response" || returnCode is not ("SUCCESS" or "FAILED"))
+        {
+            throw new IOException(InvalidResponseMessage);
+        }
+
+        return new(
+            returnCode is "SUCCESS",
+            GetValue("messageKey"),
+            GetValue("message"),
+            [.. values.Where(value => value.Name is not "returncode")],
+            [.. root.Elements("meetings").Elements("meeting").Select(ParseMeeting)]
+        );
+
+        string GetValue(string name) => values.FirstOrDefault(value => value.Name == name)?.Value ?? "";
+    }
+
+    /// <summary>
+    /// Rejects deeply nested XML before it is loaded. Loading is quadratic in the depth: 300 kB of opening tags takes
+    /// 20 seconds.
+    /// </summary>
+    private static void CheckDepth(Stream body)
+    {
+        using var xml = XmlReader.Create(body, s_settings);
+        while (xml.Read())
+        {
+            if (xml.Depth > MaxDepth)
+            {
+                throw new IOException(InvalidResponseMessage);
+            }
+        }
+
+        body.Position = 0;
+    }
+
+    private static BbbMeeting ParseMeeting(XElement meeting) =>
+        new(
+            GetText(meeting.Element("meetingID")),
+            GetText(meeting.Element("running")) is "true",
+            GetNumber(meeting.Element("participantCount")),
+            GetNumber(meeting.Element("moderatorCount"))
+        )
+        {
+            Attendees =
+            [
+                .. meeting.Elements("attendees").Elements("attendee").Take(MaxAttendees).Select(ParseAttendee),
+            ],
+        };
+
+    private static MeetingAttendee ParseAttendee(XElement attendee) =>
+        new(GetText(attendee.Element("fullName")), GetText(attendee.Element("role")) is "MODERATOR");
+
+    private static string GetText(XElement? element) =>
+        element is { HasElements: false, Value: { Length: <= MaxTextLength } text } ? text.Trim() : "";
+
+    private static int GetNumber(XElement? element) =>
+        int.TryParse(GetText(element), NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
+}

@@ -1,0 +1,79 @@
+namespace Actors.Meetings;
+
+/// <summary>Builds the parameters of BigBlueButton calls. Reserved parameters override the caller's.</summary>
+internal static class ConferenceCalls
+{
+    /// <summary>The longest name that BigBlueButton accepts.</summary>
+    private const int MaxNameLength = 64;
+
+    public static ImmutableArray<MeetingParameter> Create(
+        Guid meeting,
+        MeetingContent content,
+        string attendee,
+        string moderator,
+        string endedUrl
+    )
+    {
+        ImmutableArray<MeetingParameter> reserved =
+        [
+            new("name", Truncate(content.Name)),
+            new("meetingID", meeting.ToString("D")),
+            // Both passwords must be sent and stable, or BigBlueButton rejects a repeated create
+            // (protocols/facts.md, 1.3).
+            new("attendeePW", attendee),
+            new("moderatorPW", moderator),
+            new("meetingEndedURL", endedUrl),
+        ];
+        return Merge(reserved, content.CreateParameters);
+    }
+
+    public static ImmutableArray<MeetingParameter> Join(
+        Guid meeting,
+        JoinMeeting join,
+        MeetingContent content,
+        string password,
+        string? createTime,
+        string? userId
+    )
+    {
+        var isAgent = join.Role is MeetingRole.Agent;
+        var presetName = isAgent ? content.AgentFullName : content.UserFullName;
+        var defaultName = isAgent ? "Agent" : "Usager";
+
+        // The name on a personal link overrides the meeting's preset name.
+        var name = userId is not null ? join.FullName! : presetName ?? join.FullName ?? defaultName;
+        ImmutableArray<MeetingParameter> reserved =
+        [
+            new("fullName", Truncate(name)),
+            new("meetingID", meeting.ToString("D")),
+            new("role", isAgent ? "MODERATOR" : "VIEWER"),
+            // BigBlueButton before 2.4 ignores the role and derives it from the password.
+            new("password", password),
+            .. createTime is null ? [] : new MeetingParameter[] { new("createTime", createTime) },
+            .. userId is null ? [] : new MeetingParameter[] { new("userID", userId) },
+        ];
+        return Merge(reserved, isAgent ? content.AgentParameters : content.UserParameters);
+    }
+
+    private static ImmutableArray<MeetingParameter> Merge(
+        ImmutableArray<MeetingParameter> reserved,
+        ImmutableArray<MeetingParameter> supplied
+    ) =>
+        reserved.AddRange(
+            supplied.Where(parameter =>
+                !reserved.Any(other => string.Equals(other.Name, parameter.Name, StringComparison.OrdinalIgnoreCase))
+            )
+        );
+
+    /// <summary>Truncates a name without splitting a surrogate pair.</summary>
+    private static string Truncate(string name)
+    {
+        if (name.Length <= MaxNameLength)
+        {
+            return name;
+        }
+
+        var length = char.IsHighSurrogate(name[MaxNameLength - 1]) ? MaxNameLength - 1 : MaxNameLength;
+        return name[..length];
+    }
+}

@@ -1,0 +1,15 @@
+namespace Actors.Meetings;
+
+/// <summary>A row in the list of meetings.</summary>
+/// <param name="Number">The meeting's ID in console URLs. Unlike the GUID, it does not grant access.</param>
+/// <param name="Participants">The current number of participants.</param>
+internal sealed record ListedMeeting(
+    long Number,
+    Guid Guid,
+    string Slug,
+    string Name,
+    DateTimeOffset Created,
+    DateTimeOffset? Start,
+    DateTimeOffset? Closed,
+    int Participants = 0
+);

@@ -1,0 +1,23 @@
+namespace Actors.Meetings;
+
+/// <summary>Registers the services for meetings.</summary>
+internal static class MeetingServiceCollectionExtensions
+{
+    /// <summary>Adds metrics and BigBlueButton monitoring to a silo.</summary>
+    /// <remarks>The host must register the options, the storage and <see cref="IBbbApi"/>.</remarks>
+    public static IServiceCollection AddMeetings(this IServiceCollection services)
+    {
+        services.TryAddSingleton<BbbServers>();
+        return services.AddSingleton<MeetingInstruments>().AddHostedService<ServerWatch>();
+    }
+
+    /// <summary>Adds the services that silos and API processes share: BigBlueButton access and invitations.</summary>
+    public static IServiceCollection AddConferences(this IServiceCollection services) =>
+        services
+            .AddSingleton<MeetingSecrets>()
+            .AddSingleton<BbbServers>()
+            .AddSingleton<BbbHttp>()
+            .AddSingleton<BbbCheck>()
+            .AddSingleton<IBbbApi, BbbClient>()
+            .AddSingleton<Invitations>();
+}

@@ -1,0 +1,128 @@
+namespace Actors.Notifications;
+
+/// <summary>Decides which of a user's devices receive a notification, and when.</summary>
+internal static class DeliveryPlan
+{
+    /// <summary>A message with a shorter TTL, including 0, is still retried for this long.</summary>
+    private const int MinRetrySeconds = 60;
+
+    /// <summary>Creates a delivery for each device that is switched on and has not muted the origin.</summary>
+    public static ImmutableArray<NewDelivery> CreateDeliveries(
+        string user,
+        UserState state,
+        NotifyUser command,
+        TimeSpan giveUpAfter,
+        DateTimeOffset now
+    )
+    {
+        var content = command.Content;
+        var isUrgent = content.Urgency is Urgency.High;
+        var retryPeriod = TimeSpan.FromSeconds(Math.Clamp(content.Ttl, MinRetrySeconds, giveUpAfter.TotalSeconds));
+        var retryDeadline = command.Created + retryPeriod;
+        var expires = content.ValidTo is { } validTo && validTo < retryDeadline ? validTo : retryDeadline;
+        return
+        [
+            .. from device in state.Devices
+            let isMuted = IsMuted(state.Preferences, content.Origin) || IsMuted(device.Preferences, content.Origin)
+            where !device.IsOff && (isUrgent || !isMuted)
+            let due = isUrgent ? now : GetQuietHoursEnd(state, device, now)
+            select new NewDelivery(
+                command.Id,
+                user,
+                device.Id,
+                DeliveryKind.Show,
+                command.Message,
+                command.IsBulk ? DeliveryPriority.Bulk : DeliveryPriority.Direct,
+                GetTarget(user, device),
+                now,
+                due,
+                expires
+            ),
+        ];
+    }
+
+    /// <summary>
+    /// Returns why a plan skips or defers each device. The result is stored, because the preferences can change later.
+    /// </summary>
+    public static List<NotifiedDevice> Explain(List<StoredDevice> devices, ImmutableArray<NewDelivery> plan) =>
+        devices.ConvertAll(device => new NotifiedDevice(
+            device.Id,
+            device.Name ?? device.Label,
+            plan.FirstOrDefault(delivery => delivery.Device == device.Id) switch
+            {
+                null => device.IsOff ? PushFate.DeviceOff : PushFate.Muted,
+                var delivery => delivery.Due > delivery.Queued ? PushFate.QuietHours : null,
+            }
+        ));
+
+    /// <summary>Creates a test delivery to one device, ignoring muted origins and quiet hours.</summary>
+    public static NewDelivery CreateTestDelivery(
+        string user,
+        StoredDevice device,
+        string notification,
+        DateTimeOffset now
+    ) =>
+        new(
+            notification,
+            user,
+            device.Id,
+            DeliveryKind.Show,
+            notification,
+            DeliveryPriority.Direct,
+            GetTarget(user, device),
+            now,
+            now,
+            now + TimeSpan.FromHours(1)
+        );
+
+    /// <summary>Creates the silent pushes that remove a notification from the other devices that received it.</summary>
+    public static ImmutableArray<NewDelivery> CreateRemovals(
+        string user,
+        UserState state,
+        string notification,
+        IReadOnlyList<DeliveryInfo> sent,
+        string? actingDevice,
+        TimeSpan giveUpAfter,
+        DateTimeOffset now
+    ) =>
+        [
+            .. from delivery in sent
+            where delivery.State is DeliveryState.Sent && delivery.Device != actingDevice
+            let device = state.Devices.FirstOrDefault(device => device.Id == delivery.Device)
+            where
+                device is { IsOff: false } && DeliveryRules.AllowsSilentPush(device.Subscription.Endpoint, device.Label)
+            select new NewDelivery(
+                notification,
+                user,
+                device.Id,
+                DeliveryKind.Remove,
+                NotificationIds.GetMessageId(notification),
+                DeliveryPriority.Direct,
+                GetTarget(user, device),
+                now,
+                now,
+                now + giveUpAfter
+            ),
+        ];
+
+    public static PushTarget GetTarget(string user, StoredDevice device)
+    {
+        var subscription = device.Subscription;
+        return new(
+            new PushQueueKey(Devices.GetOrigin(subscription), DeliveryRules.GetPartition(user)),
+            subscription.Endpoint,
+            subscription.P256dh.AsMemory(),
+            subscription.Auth.AsMemory()
+        );
+    }
+
+    private static DateTimeOffset GetQuietHoursEnd(UserState state, StoredDevice device, DateTimeOffset now)
+    {
+        var userEnd = QuietHoursRules.GetEnd(state.Preferences?.Quiet, now);
+        var deviceEnd = QuietHoursRules.GetEnd(device.Preferences?.Quiet, now);
+        return deviceEnd > userEnd ? deviceEnd : userEnd;
+    }
+
+    private static bool IsMuted(PushPreferences? preferences, string origin) =>
+        preferences is not null && preferences.MutedOrigins.Contains(origin, StringComparer.Ordinal);
+}

@@ -1,0 +1,92 @@
+namespace Actors.Notifications;
+
+/// <summary>Stores group memberships.</summary>
+internal sealed class GroupStore(Tables tables)
+{
+    private string InsertMembersSql =>
+        $"""
+            INSERT INTO push_group_member (group_id, user_id, added)
+            SELECT @group, value, @at FROM {tables.JsonValues("@users")} AS item WHERE true ON CONFLICT DO NOTHING
+            """;
+
+    /// <summary>Replaces all members in one transaction. Existing members keep the time they were added.</summary>
+    public async ValueTask ReplaceAsync(
+        string group,
+        ImmutableArray<string> users,
+        DateTimeOffset at,
+        CancellationToken cancellationToken
+    ) =>
+        await tables.WriteAsync(
+            $"DELETE FROM push_group_member WHERE group_id = @group AND user_id NOT IN {tables.JsonValues("@users")}; {InsertMembersSql}",
+            new
+            {
+                group,
+                users = JsonSerializer.Serialize(users),
+                at,
+            },
+            cancellationToken
+        );
+
+    public async ValueTask AddAsync(
+        string group,
+        ImmutableArray<string> users,
+        DateTimeOffset at,
+        CancellationToken cancellationToken
+    ) =>
+        await tables.WriteAsync(
+            InsertMembersSql,
+            new
+            {
+                group,
+                users = JsonSerializer.Serialize(users),
+                at,
+            },
+            cancellationToken
+        );
+
+    public ValueTask<int> RemoveAsync(
+        string group,
+        ImmutableArray<string> users,
+        CancellationToken cancellationToken
+    ) =>
+        tables.WriteAsync(
+            $"DELETE FROM push_group_member WHERE group_id = @group AND user_id IN {tables.JsonValues("@users")}",
+            new { group, users = JsonSerializer.Serialize(users) },
+            cancellationToken
+        );
+
+    /// <summary>Returns a page of members in ordinal (UTF-8) order of their ids.</summary>
+    /// <param name="after">The last user id of the previous page, or null for the first page.</param>
+    /// <param name="until">Excludes members who were added after this time. Null includes all members.</param>
+    /// <param name="limit">The page size, 1 to 1,000.</param>
+    public ValueTask<ImmutableArray<string>> ListAsync(
+        string group,
+        string? after,
+        DateTimeOffset? until,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            """
+            SELECT user_id FROM push_group_member
+            WHERE group_id = @group AND user_id > @after AND added <= @until ORDER BY user_id LIMIT @limit
+            """,
+            new
+            {
+                group,
+                after = after ?? "",
+                until = until ?? DateTimeOffset.MaxValue,
+                limit,
+            },
+            row => row.GetString(0),
+            cancellationToken
+        );
+
+    public ValueTask<int> CountAsync(string group, CancellationToken cancellationToken) =>
+        tables.FindAsync(
+            "SELECT count(*) FROM push_group_member WHERE group_id = @group",
+            new { group },
+            row => (int)row.GetInt64(0),
+            cancellationToken
+        );
+}

@@ -1,0 +1,22 @@
+namespace Actors.Notifications;
+
+/// <summary>A message as shown to staff, without its id and URL.</summary>
+/// <param name="Reference">The first 24 hexadecimal digits of the SHA-256 hash of the message id.</param>
+/// <param name="Due">When the message is or was due to be sent.</param>
+/// <param name="Total">The number of recipients, or 0 for a message to a group.</param>
+/// <param name="Told">The number of recipients notified so far.</param>
+/// <param name="Done">Whether all recipients have been processed. Deliveries can still be pending.</param>
+public sealed record ListedMessage(
+    string Reference,
+    string Origin,
+    string Summary,
+    string Body,
+    bool Urgent,
+    DateTimeOffset Created,
+    DateTimeOffset Due,
+    string? User,
+    string? Group,
+    int Total,
+    int Told,
+    bool Done
+);

@@ -1,0 +1,165 @@
+using System.Data.Common;
+
+namespace Actors.Notifications;
+
+/// <summary>Stores the users' notification lists. The content is stored only once, with the message.</summary>
+internal sealed class NotificationStore(Tables tables)
+{
+    private const string SelectByUser = """
+        SELECT n.user_id, n.id, n.message, n.created, n.valid_to, m.content, n.mark, n.marked_at
+        FROM notification n JOIN push_message m ON m.id = n.message WHERE n.user_id = @user
+        """;
+    private const string SelectMark = "SELECT mark FROM notification WHERE user_id = @user AND id = @id";
+    private const string NotExpired = "(valid_to IS NULL OR valid_to > @now)";
+
+    /// <summary>Adds a notification to a user's list and queues its deliveries, in one transaction.</summary>
+    /// <returns>False if the notification already exists, in which case nothing changes.</returns>
+    public async ValueTask<bool> AddAsync(
+        StoredNotification notification,
+        ImmutableArray<NewDelivery> deliveries,
+        CancellationToken cancellationToken
+    )
+    {
+        var insertDeliveries = DeliveryRows.Insert(tables, $"NOT EXISTS ({SelectMark})");
+        var inserted = await tables.WriteAsync(
+            $"""
+            {insertDeliveries};
+            INSERT INTO notification (user_id, id, message, created, valid_to, devices)
+              VALUES (@user, @id, @Message, @Created, @ValidTo, @devices) ON CONFLICT DO NOTHING RETURNING 1
+            """,
+            new
+            {
+                user = notification.User,
+                id = notification.Id,
+                notification.Message,
+                notification.Created,
+                notification.ValidTo,
+                devices = notification.Devices is null ? null : ColumnTypes.Json(notification.Devices),
+                deliveries = DeliveryRows.ToJson(deliveries),
+            },
+            static _ => true,
+            cancellationToken
+        );
+        return !inserted.IsEmpty;
+    }
+
+    /// <summary>
+    /// Returns a page of a user's notifications in descending order of creation time and id, excluding dismissed and
+    /// expired ones.
+    /// </summary>
+    /// <param name="limit">The page size, 1 to 1,000.</param>
+    public ValueTask<ImmutableArray<ListedNotification>> ListAsync(
+        string user,
+        bool unreadOnly,
+        NotificationCursor? before,
+        DateTimeOffset now,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            $"""
+            {SelectByUser} AND n.mark {(
+                unreadOnly ? "= 0" : "< 2"
+            )} AND (n.created, n.id) < (@created, @id) AND {NotExpired}
+            ORDER BY n.created DESC, n.id DESC LIMIT @limit
+            """,
+            new
+            {
+                user,
+                created = before?.Created ?? DateTimeOffset.MaxValue,
+                id = before?.Id ?? "",
+                now,
+                limit,
+            },
+            Read,
+            cancellationToken
+        );
+
+    public ValueTask<ListedNotification?> ReadAsync(string user, string id, CancellationToken cancellationToken) =>
+        tables.FindAsync($"{SelectByUser} AND n.id = @id", new { user, id }, Read, cancellationToken);
+
+    /// <summary>Counts a user's unread, unexpired notifications, up to <paramref name="limit"/>.</summary>
+    public ValueTask<int> CountUnreadAsync(
+        string user,
+        DateTimeOffset now,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        tables.FindAsync(
+            $"""
+            SELECT count(*) FROM (
+              SELECT 1 FROM notification WHERE user_id = @user AND mark = 0 AND {NotExpired} LIMIT @limit) AS new
+            """,
+            new
+            {
+                user,
+                now,
+                limit,
+            },
+            row => (int)row.GetInt64(0),
+            cancellationToken
+        );
+
+    /// <summary>Raises a notification's mark, cancels its pending deliveries and queues the removals.</summary>
+    /// <remarks>The mark is updated last, because the other statements check whether it is about to change.</remarks>
+    /// <returns>The previous mark, or null if the notification does not exist.</returns>
+    public async ValueTask<NotificationMark?> MarkAsync(
+        string user,
+        string id,
+        NotificationMark mark,
+        DateTimeOffset at,
+        ImmutableArray<NewDelivery> removals,
+        CancellationToken cancellationToken
+    )
+    {
+        var before = await tables.WriteAsync(
+            $"""
+            {DeliveryRows.Insert(tables, $"EXISTS ({SelectMark} AND mark < @mark)")};
+            UPDATE push_delivery SET state = 4
+              WHERE notification = @id AND kind = 0 AND user_id = @user AND state < 2
+                AND EXISTS ({SelectMark} AND mark < @mark);
+            {SelectMark};
+            UPDATE notification SET mark = @mark, marked_at = coalesce(marked_at, @at)
+              WHERE user_id = @user AND id = @id AND mark < @mark
+            """,
+            new
+            {
+                user,
+                id,
+                mark,
+                at,
+                deliveries = DeliveryRows.ToJson(removals),
+            },
+            row => (NotificationMark)row.GetInt32(0),
+            cancellationToken
+        );
+        return before.IsEmpty ? null : before[0];
+    }
+
+    /// <summary>Deletes a batch of notifications created before a time, and returns how many were deleted.</summary>
+    /// <remarks>Only the first rows are examined, because insertion order is nearly chronological.</remarks>
+    public ValueTask<int> DeleteAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
+        tables.WriteAsync(
+            """
+            DELETE FROM notification WHERE place IN (
+              SELECT place FROM (SELECT place, created FROM notification ORDER BY place LIMIT @limit) AS oldest
+              WHERE created < @before)
+            """,
+            new { before, limit },
+            cancellationToken
+        );
+
+    private static ListedNotification Read(DbDataReader row) =>
+        new(
+            new StoredNotification(
+                row.GetString(0),
+                row.GetString(1),
+                row.GetString(2),
+                row.Time(3),
+                row.TimeOrNull(4)
+            ),
+            row.Bytes(5),
+            (NotificationMark)row.GetInt32(6),
+            row.TimeOrNull(7)
+        );
+}

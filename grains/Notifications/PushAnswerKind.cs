@@ -1,0 +1,23 @@
+namespace Actors.Notifications;
+
+/// <summary>Classifies a push service's response (RFC 8030, section 5, and facts.md, section 3.2).</summary>
+public enum PushAnswerKind
+{
+    /// <summary>The service accepted the message: 201 or any other success status.</summary>
+    Accepted = 0,
+
+    /// <summary>The subscription has ended: 404 or 410.</summary>
+    Gone = 1,
+
+    /// <summary>A transient failure: 408, 425, 429, 5xx, a connection error or a timeout.</summary>
+    Retry = 2,
+
+    /// <summary>The service rejected the VAPID credentials: 401 or 403.</summary>
+    Refused = 3,
+
+    /// <summary>The message is invalid and must not be retried: 400, 413 or any other status.</summary>
+    Wrong = 4,
+
+    /// <summary>The message was not sent, because the endpoint is not allowed.</summary>
+    Forbidden = 5,
+}

@@ -1,0 +1,28 @@
+namespace Actors.Notifications;
+
+/// <summary>The outcome of a notification on one device. The values are persisted: do not renumber.</summary>
+public enum PushFate
+{
+    /// <summary>The delivery records are too old to determine the outcome.</summary>
+    Unknown = 0,
+    NoDevice = 1,
+    DeviceOff = 2,
+    Muted = 3,
+    QuietHours = 4,
+    Waiting = 5,
+    Retrying = 6,
+
+    /// <summary>The push service accepted the message, but the device has not confirmed displaying it.</summary>
+    Sent = 7,
+    Shown = 8,
+    Refused = 9,
+
+    /// <summary>The push service rejects this installation's VAPID keys.</summary>
+    KeysRefused = 10,
+    Expired = 11,
+    ExpiredInQuietHours = 12,
+
+    /// <summary>The user acknowledged or dismissed the notification before it was sent.</summary>
+    AlreadyRead = 13,
+    Unsubscribed = 14,
+}

@@ -1,0 +1,42 @@
+namespace Actors.Notifications;
+
+/// <summary>
+/// Buffers this process's response statistics until they are published to <see cref="IPushStatisticsGrain"/>. The last
+/// few seconds are lost when the process exits.
+/// </summary>
+internal sealed class PushStatisticsBuffer(TimeProvider time)
+{
+    private readonly Lock _lock = new();
+    private readonly Dictionary<(string Service, DateTimeOffset Hour, int Status), PushResponseStats> _sums = [];
+
+    public void Add(string service, int status, TimeSpan duration)
+    {
+        var now = time.GetUtcNow();
+        var hour = new DateTimeOffset(now.Ticks - now.Ticks % TimeSpan.TicksPerHour, TimeSpan.Zero);
+        Add([new PushResponseStats(service, hour, status, Count: 1, duration, duration)]);
+    }
+
+    /// <summary>Merges entries into the buffer. Also used to put back entries that could not be published.</summary>
+    public void Add(ImmutableArray<PushResponseStats> entries)
+    {
+        lock (_lock)
+        {
+            foreach (var entry in entries)
+            {
+                var key = (entry.Service, entry.Hour, entry.Status);
+                _sums[key] = _sums.TryGetValue(key, out var sum) ? PushResponseTotals.Add(sum, entry) : entry;
+            }
+        }
+    }
+
+    /// <summary>Returns all entries and clears the buffer.</summary>
+    public ImmutableArray<PushResponseStats> Drain()
+    {
+        lock (_lock)
+        {
+            ImmutableArray<PushResponseStats> taken = [.. _sums.Values];
+            _sums.Clear();
+            return taken;
+        }
+    }
+}

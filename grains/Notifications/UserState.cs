@@ -1,0 +1,17 @@
+namespace Actors.Notifications;
+
+/// <summary>The persisted state of <see cref="UserGrain"/>.</summary>
+[GenerateSerializer, Alias("actors.notifications.user-state")]
+internal sealed record UserState
+{
+    /// <summary>The devices, oldest first. Limited by <see cref="PushOptions.MaxDevices"/>.</summary>
+    [Id(0)]
+    public List<StoredDevice> Devices { get; set; } = [];
+
+    [Id(1)]
+    public PushPreferences? Preferences { get; set; }
+
+    /// <summary>The ids of the most recent devices whose subscriptions the push service ended.</summary>
+    [Id(2)]
+    public List<string>? Expired { get; set; }
+}

@@ -1,0 +1,39 @@
+namespace Actors.Notifications;
+
+/// <summary>
+/// Warns at startup about a missing or unreachable VAPID subject. Otherwise the only symptom would be that Apple
+/// devices receive no notifications.
+/// </summary>
+internal sealed partial class VapidSubjectCheck(IOptions<PushOptions> settings, ILogger<VapidSubjectCheck> logger)
+    : IHostedService
+{
+    public Task StartAsync(CancellationToken cancellationToken)
+    {
+        if (settings.Value.Subject is null)
+        {
+            LogNoSubject(logger);
+        }
+        else if (!VapidSubject.LooksReachable(settings.Value.Subject))
+        {
+            LogUnreachable(logger, settings.Value.Subject);
+        }
+
+        return Task.CompletedTask;
+    }
+
+    public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Push:Subject is not set, so Apple's push service will reject all messages. "
+            + "Set it to a contact address, such as mailto:it@your.domain."
+    )]
+    private static partial void LogNoSubject(ILogger logger);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Push:Subject is {Subject}, which is not a public address, so Apple's push service will reject all "
+            + "messages. Use an address on a public domain."
+    )]
+    private static partial void LogUnreachable(ILogger logger, string subject);
+}

@@ -1,0 +1,107 @@
+namespace Actors.Permits;
+
+/// <summary>Opens, updates and closes the alerts of a dossier to match the result of the rules.</summary>
+internal static class AlertLifecycle
+{
+    private const int MaxInstructorsLength = 1_000;
+
+    /// <summary>How long after the decision an alert email may still be sent.</summary>
+    private static readonly TimeSpan s_mailWindow = TimeSpan.FromDays(2);
+
+    /// <summary>The alerts that are emailed to the applicant. All of them concern invalid permit dates.</summary>
+    public static ImmutableArray<AlertCode> MailedCodes { get; } =
+    [AlertCode.StartMissing, AlertCode.EndMissing, AlertCode.EndBeforeStart, AlertCode.TooLong];
+
+    /// <summary>Returns the alerts, ordered by code, after opening those that apply and closing the others.</summary>
+    public static ImmutableArray<PermitAlert> Update(
+        ImmutableArray<PermitAlert> alerts,
+        Dossier dossier,
+        ImmutableArray<AlertCode> activeCodes,
+        DateTimeOffset now
+    ) =>
+        [
+            .. activeCodes
+                .Where(code => !alerts.Any(alert => alert.Code == code))
+                .Select(code => Open(dossier, code, now, comment: null))
+                .Concat(
+                    alerts.Select(alert =>
+                        (alert.ClosedAt is null, activeCodes.Contains(alert.Code)) switch
+                        {
+                            (true, true) => CopyDossierFields(alert, dossier),
+                            (true, false) => Close(CopyDossierFields(alert, dossier), dossier, now),
+                            (false, true) => Open(dossier, alert.Code, now, alert.Comment),
+                            _ => alert,
+                        }
+                    )
+                )
+                .OrderBy(alert => alert.Code),
+        ];
+
+    /// <summary>Returns whether the decision is recent enough for an alert email to be sent.</summary>
+    public static bool IsWithinMailWindow(DateTimeOffset? processedAt, DateTimeOffset now) =>
+        processedAt is not { } decided || now - decided <= s_mailWindow;
+
+    private static PermitAlert Open(Dossier dossier, AlertCode code, DateTimeOffset now, string? comment)
+    {
+        var mail = AlertMail.None;
+        if (MailedCodes.Contains(code))
+        {
+            mail = IsWithinMailWindow(dossier.ProcessedAt, now) ? AlertMail.ToSend : AlertMail.Blocked;
+        }
+
+        var alert = new PermitAlert
+        {
+            Key = dossier.Key,
+            Code = code,
+            Group = dossier.Group,
+            OpenedAt = now,
+            Comment = comment,
+            Mail = mail,
+        };
+        return CopyDossierFields(alert with { MailAt = mail is AlertMail.Blocked ? now : null }, dossier);
+    }
+
+    private static PermitAlert Close(PermitAlert alert, Dossier dossier, DateTimeOffset now)
+    {
+        var isUnsent = alert.Mail is AlertMail.ToSend;
+        return alert with
+        {
+            ClosedAt = now,
+            ClosedBecause = GetCloseReason(alert.Code, dossier),
+            Mail = isUnsent ? AlertMail.Blocked : alert.Mail,
+            MailAt = isUnsent ? now : alert.MailAt,
+        };
+    }
+
+    private static PermitAlert CopyDossierFields(PermitAlert alert, Dossier dossier)
+    {
+        var instructors = string.Join(", ", dossier.InstructorsHistory);
+        return alert with
+        {
+            Group = dossier.Group,
+            State = dossier.State,
+            ProcessedAt = dossier.ProcessedAt,
+            Instructors =
+                instructors.Length <= MaxInstructorsLength
+                    ? instructors
+                    : instructors[..instructors.LastIndexOf(',', MaxInstructorsLength)],
+        };
+    }
+
+    private static string GetCloseReason(AlertCode code, Dossier dossier) =>
+        (code, dossier.State) switch
+        {
+            (_, DossierState.Closed) when MailedCodes.Contains(code) => "les dates de l'APT ont été corrigées",
+            (AlertCode.MessageAfterAcceptance, DossierState.Closed) => "une réponse a été envoyée",
+            (AlertCode.MessageAfterRefusal, DossierState.Refused) => "une réponse a été envoyée",
+            (AlertCode.MessageAfterFiling, DossierState.WithoutContinuation) => "une réponse a été envoyée",
+            (AlertCode.ReceivedTooLong, DossierState.Received)
+            or (AlertCode.InitiatedTooLong, DossierState.Initiated) => "le délai a été recalculé",
+            (_, DossierState.Initiated) => "le dossier est repassé en construction",
+            (_, DossierState.Received) => "le dossier est passé en instruction",
+            (_, DossierState.Closed) => "le dossier a été accepté",
+            (_, DossierState.Refused) => "le dossier a été refusé",
+            (_, DossierState.WithoutContinuation) => "le dossier a été classé sans suite",
+            _ => "l'état du dossier n'est plus connu",
+        };
+}

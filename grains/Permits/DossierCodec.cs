@@ -1,0 +1,24 @@
+using System.Text.Encodings.Web;
+using System.Text.Json.Serialization;
+
+namespace Actors.Permits;
+
+/// <summary>Serializes dossiers and reports for storage. JSON allows members to be added without a migration.</summary>
+internal static class DossierCodec
+{
+    private static readonly JsonSerializerOptions s_options = new(JsonSerializerDefaults.Web)
+    {
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingDefault,
+        // This JSON is never embedded in HTML. Without escaping, an accented letter takes two bytes instead of six.
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+    };
+
+    public static byte[] Encode<T>(T value) => JsonSerializer.SerializeToUtf8Bytes(value, s_options);
+
+    public static T Decode<T>(ReadOnlySpan<byte> bytes) =>
+        JsonSerializer.Deserialize<T>(bytes, s_options)
+        ?? throw new InvalidDataException($"The stored {typeof(T).Name} is null.");
+
+    /// <summary>Compares two dossiers by content. Record equality would compare their arrays by reference.</summary>
+    public static bool AreSame(Dossier one, Dossier other) => Encode(one).AsSpan().SequenceEqual(Encode(other));
+}

@@ -1,0 +1,62 @@
+namespace Actors.Permits;
+
+/// <summary>
+/// Looks up form fields by normalized label (see <see cref="NameKey"/>). If a label is repeated, the first non-empty
+/// value wins.
+/// </summary>
+internal sealed class DossierForm
+{
+    private static readonly string[] s_dateFormats = ["yyyy-MM-dd", "d/M/yyyy"];
+
+    private readonly Dictionary<string, string?> _values = [];
+    private readonly DossierFaults _faults;
+
+    public DossierForm(SourceValue fields, DossierFaults faults)
+    {
+        _faults = faults;
+        foreach (var field in fields.Items())
+        {
+            if (
+                field["type_de_champ"]["libelle"].Text() is { } label
+                && field["value"].Text()?.Trim() is { Length: > 0 } value
+                && !_values.TryAdd(NameKey.From(label), value)
+            )
+            {
+                faults.Add($"« {label} » est là deux fois : la première compte");
+            }
+        }
+    }
+
+    /// <summary>Returns the field's value, or null if it is missing or empty.</summary>
+    public string? GetText(string label) => _values.GetValueOrDefault(NameKey.From(label));
+
+    public DateOnly? GetDate(string label, TimeZoneInfo zone)
+    {
+        // Some date fields contain a full timestamp.
+        var text = GetText(label);
+        if (
+            Times.TryParse(text, zone, out var time)
+            && time?.Year < 2200
+            && zone.ToLocalTime(time.Value) is { TimeOfDay.Ticks: 0 } midnight
+        )
+        {
+            // JavaScript serializes local midnight in UTC, which falls on the previous day.
+            return DateOnly.FromDateTime(midnight);
+        }
+
+        if (
+            DateOnly.TryParseExact(text?.Split('T', ' ')[0], s_dateFormats, out var day)
+            && day.Year is >= 1900 and < 2200
+        )
+        {
+            return day;
+        }
+
+        if (text is not null)
+        {
+            _faults.Add($"« {label} » est « {text} », qui n'est pas une date");
+        }
+
+        return null;
+    }
+}

@@ -1,0 +1,48 @@
+namespace Actors.Permits;
+
+/// <summary>Derives the public permit from a dossier and checks its validity.</summary>
+internal static class PermitRules
+{
+    /// <summary>
+    /// Returns the dossier's permit, or null if the dossier is not accepted or lacks a number, a birth date or valid
+    /// dates.
+    /// </summary>
+    public static Permit? CreatePermit(Dossier dossier)
+    {
+        if (dossier is not { State: DossierState.Closed, Number: { } number, BirthDate: { } birthDate })
+        {
+            return null;
+        }
+
+        var starts = dossier.IsIntroduction ? null : dossier.Starts;
+        var ends = dossier.IsIntroduction ? null : dossier.Ends;
+        var hasValidDates = dossier.IsIntroduction || starts <= ends;
+        if (!hasValidDates)
+        {
+            return null;
+        }
+
+        return new Permit(
+            number,
+            dossier.Key,
+            birthDate,
+            dossier.IsIntroduction,
+            starts,
+            ends,
+            dossier.Siret,
+            Mask(dossier.FirstName ?? ""),
+            Mask(dossier.LastName ?? ""),
+            dossier.Fields
+        );
+    }
+
+    /// <summary>Returns whether the permit is valid on a day. An introduction permit is always valid.</summary>
+    public static bool IsValidOn(this Permit permit, DateOnly day) =>
+        permit.IsIntroduction || (permit.Starts <= day && day <= permit.Ends);
+
+    /// <summary>Masks all but the second character and spaces: <c>Jean Paul</c> becomes <c>*e** ****</c>.</summary>
+    public static string Mask(string name) =>
+        string.Concat(
+            name.EnumerateRunes().Select((rune, index) => index == 1 || rune.Value == ' ' ? rune.ToString() : "*")
+        );
+}

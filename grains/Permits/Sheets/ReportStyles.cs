@@ -1,0 +1,54 @@
+using SpreadCheetah;
+using SpreadCheetah.Styling;
+
+namespace Actors.Permits;
+
+/// <summary>The cell styles of a report.</summary>
+internal sealed class ReportStyles(Spreadsheet book)
+{
+    public StyleId Title { get; } =
+        book.AddStyle(
+            new Style
+            {
+                Font = { Bold = true, Size = 16 },
+                Border = CreateBorder(BorderStyle.DoubleLine),
+                Alignment = Centred,
+            }
+        );
+
+    public StyleId Section { get; } =
+        book.AddStyle(new Style { Font = { Bold = true, Size = 14 }, Border = CreateBorder(BorderStyle.Thin) });
+
+    public StyleId Caption { get; } =
+        book.AddStyle(
+            new Style
+            {
+                Font =
+                {
+                    Bold = true,
+                    Size = 12,
+                    Underline = Underline.Single,
+                },
+            }
+        );
+
+    public StyleId Header { get; } = book.AddStyle(new Style { Font = { Bold = true }, Alignment = Centred });
+
+    public StyleId Text { get; } = book.AddStyle(Workbook.Text with { Alignment = Centred });
+
+    public StyleId Number { get; } = book.AddStyle(new Style { Alignment = Centred });
+
+    public StyleId Link { get; } = book.AddStyle(Workbook.Link);
+
+    private static Alignment Centred =>
+        new() { Horizontal = HorizontalAlignment.Center, Vertical = VerticalAlignment.Center };
+
+    private static Border CreateBorder(BorderStyle style) =>
+        new()
+        {
+            Left = { BorderStyle = style },
+            Right = { BorderStyle = style },
+            Top = { BorderStyle = style },
+            Bottom = { BorderStyle = style },
+        };
+}

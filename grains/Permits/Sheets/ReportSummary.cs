@@ -1,0 +1,156 @@
+using SpreadCheetah;
+using SpreadCheetah.Styling;
+using SpreadCheetah.Worksheets;
+
+namespace Actors.Permits;
+
+/// <summary>
+/// The first sheet of a report. The cell layout matches the legacy report, and the charts are added below it.
+/// </summary>
+internal sealed class ReportSummary(MonthlyReport report)
+{
+    public const int TitleHeight = 24;
+
+    private const int TopNationalities = 10;
+    private const int FirstNationalityRow = 17;
+    private const int RowHeight = 20;
+    private static readonly int[] s_widths = [4, 15, 18, 9, 9, 4, 15, 18, 9, 9];
+
+    private readonly Block[] _blocks =
+    [
+        new('B', "APT + 3mois", report.AcceptedLong),
+        new('G', "APT - 3mois", report.AcceptedShort),
+    ];
+
+    private readonly ImmutableArray<(string Label, long Value)> _decisions =
+    [
+        ("APT acceptées", report.AcceptedLong.Keys.Length + report.AcceptedShort.Keys.Length),
+        ("APT refusées", report.Refused.Keys.Length),
+        ("APT sans suite", report.Filed.Keys.Length),
+    ];
+
+    public IEnumerable<BarChart> Charts =>
+        [
+            new(
+                "Décisions du mois",
+                Left: 1,
+                Top: 28,
+                Right: 10,
+                Bottom: 38,
+                Labels: "$G$4:$G$6",
+                Values: "$H$4:$H$6",
+                _decisions
+            ),
+            .. _blocks.Where(block => block.Top.Length > 0).Select(block => block.Chart),
+        ];
+
+    public async Task WriteAsync(
+        Spreadsheet book,
+        ReportStyles styles,
+        string name,
+        CancellationToken cancellationToken
+    )
+    {
+        var sheet = new WorksheetOptions();
+        foreach (var (column, width) in s_widths.Index())
+        {
+            sheet.Column(column + 1).Width = width;
+        }
+
+        await book.StartWorksheetAsync(name, sheet, cancellationToken);
+        var lastRow = FirstNationalityRow - 1 + _blocks.Max(block => block.Top.Length);
+        var rows = Enumerable.Range(1, lastRow).ToDictionary(row => row, _ => new Cell[s_widths.Length]);
+        SetMerged(2, 'B', 'J', "Rapport Mensuel - synthèse", styles.Title);
+        SetPair(4, 'B', "Année", Workbook.CreateTextCell($"{report.Month.Year}", styles.Text));
+        SetPair(5, 'B', "Mois", Workbook.CreateTextCell(FrenchDates.Month(report.Month.Month), styles.Text));
+        SetPair(6, 'B', "Département", Workbook.CreateTextCell(report.Group.Label, styles.Text));
+        SetPairs(4, 'G', _decisions);
+        foreach (var block in _blocks)
+        {
+            SetMerged(10, block.LabelColumn, block.LastColumn, block.Title, styles.Section);
+            SetPairs(12, block.LabelColumn, [("Acceptées", block.Accepted.Keys.Length)]);
+            SetMerged(
+                14,
+                block.LabelColumn,
+                block.LastColumn,
+                "Top 10 des nationalités les plus concernées",
+                styles.Caption
+            );
+            rows[16][block.LabelColumn - 'A'] = new Cell("Nationalité", styles.Header);
+            rows[16][block.ValueColumn - 'A'] = new Cell("Nombre", styles.Header);
+            SetPairs(FirstNationalityRow, block.LabelColumn, block.Top);
+        }
+
+        foreach (var (row, cells) in rows)
+        {
+            int? height = row switch
+            {
+                2 => TitleHeight,
+                10 or 12 or 14 or 16 => RowHeight,
+                _ => null,
+            };
+            await book.AddRowAsync(cells, new RowOptions { Height = height }, cancellationToken);
+        }
+
+        void SetPair(int row, char column, string label, Cell value)
+        {
+            rows[row][column - 'A'] = Workbook.CreateTextCell(label, styles.Text);
+            rows[row][column - 'A' + 1] = value;
+        }
+
+        void SetPairs(int row, char column, ImmutableArray<(string Label, long Value)> pairs)
+        {
+            foreach (var (label, value) in pairs)
+            {
+                SetPair(row++, column, label, new Cell(value, styles.Number));
+            }
+        }
+
+        // Every cell in a merged range needs the style, because each one draws its own part of the border.
+        void SetMerged(int row, char from, char to, string text, StyleId style)
+        {
+            book.MergeCells($"{from}{row}:{to}{row}");
+            for (var column = from; column <= to; column++)
+            {
+                rows[row][column - 'A'] = new Cell(column == from ? text : null, style);
+            }
+        }
+    }
+
+    /// <summary>A four-column section for the accepted permits of one duration category.</summary>
+    private sealed record Block(char LabelColumn, string Title, ReportCount Accepted)
+    {
+        public char ValueColumn => (char)(LabelColumn + 1);
+
+        public char LastColumn => (char)(LabelColumn + 3);
+
+        public ImmutableArray<(string Label, long Value)> Top { get; } =
+        [
+            .. Accepted
+                .Nationalities.Take(TopNationalities)
+                .Select(item =>
+                    (
+                        item.Nationality.Length == 0
+                            ? "non renseignée"
+                            : Workbook.RemoveInvalidXmlChars(item.Nationality),
+                        (long)item.Count
+                    )
+                ),
+        ];
+
+        public BarChart Chart =>
+            new(
+                $"{Title} : nationalités",
+                Left: LabelColumn - 'A',
+                Top: 39,
+                Right: LastColumn - 'A' + 1,
+                Bottom: 58,
+                Range(LabelColumn),
+                Range(ValueColumn),
+                Top
+            );
+
+        private string Range(char column) =>
+            $"${column}${FirstNationalityRow}:${column}${FirstNationalityRow + Top.Length - 1}";
+    }
+}

@@ -1,0 +1,115 @@
+namespace Actors.Permits;
+
+/// <summary>
+/// Reads an untrusted JSON value leniently. A missing value is read as null. A value of the wrong type is read as null
+/// and recorded as a fault.
+/// </summary>
+/// <param name="Name">The name of the value in fault messages.</param>
+internal readonly record struct SourceValue(JsonElement Json, string Name, DossierFaults Faults)
+{
+    private const int MaxTextLength = 250;
+
+    /// <summary>1 January 2200 in Unix milliseconds. Later timestamps are invalid.</summary>
+    private const long MaxUnixMilliseconds = 7_258_118_400_000;
+
+    /// <summary>Gets a property of this JSON object.</summary>
+    public SourceValue this[string name]
+    {
+        get
+        {
+            if (Json.ValueKind is not JsonValueKind.Object)
+            {
+                AddFault("n'est pas un objet");
+                return new(default, name, Faults);
+            }
+
+            var hasValue = Json.TryGetProperty(name, out var member) && member.ValueKind is not JsonValueKind.Null;
+            return new(hasValue ? member : default, name, Faults);
+        }
+    }
+
+    /// <summary>Returns the elements of this JSON array.</summary>
+    public IEnumerable<SourceValue> Items()
+    {
+        if (Json.ValueKind is not JsonValueKind.Array)
+        {
+            AddFault("n'est pas une liste");
+            return [];
+        }
+
+        var element = this with { Name = $"{Name} a un élément qui" };
+        return Json.EnumerateArray().Select(item => element with { Json = item });
+    }
+
+    /// <summary>Returns the value as text, truncated to a maximum length. Numbers and Booleans are converted.</summary>
+    public string? Text(int max = MaxTextLength)
+    {
+        try
+        {
+            var text = Json.ValueKind switch
+            {
+                JsonValueKind.String => Json.GetString()!.Replace("\0", "", StringComparison.Ordinal),
+                JsonValueKind.Number => Json.GetRawText(),
+                JsonValueKind.True => "oui",
+                JsonValueKind.False => "non",
+                _ => Fault<string>("n'est pas un texte"),
+            };
+            return text?[..Math.Min(text.Length, max)];
+        }
+        catch (InvalidOperationException)
+        {
+            // GetString throws if the string contains an unpaired surrogate.
+            return Fault<string>("n'est pas de l'Unicode");
+        }
+    }
+
+    /// <summary>Parses a non-negative integer from a JSON number or a string of digits.</summary>
+    public long? Number() =>
+        long.TryParse(Text(), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+            ? number
+            : Fault<long?>("n'est pas un nombre entier");
+
+    /// <summary>Parses a timestamp given in Unix milliseconds, in ISO 8601 or as day/month/year.</summary>
+    public DateTimeOffset? Time(TimeZoneInfo zone)
+    {
+        var text = Text();
+        if (
+            long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var milliseconds)
+            && milliseconds is > 0 and < MaxUnixMilliseconds
+        )
+        {
+            return DateTimeOffset.FromUnixTimeMilliseconds(milliseconds);
+        }
+
+        return
+            Json.ValueKind is JsonValueKind.String
+            && Times.TryParse(
+                text,
+                zone,
+                out var time,
+                "d/M/yyyy",
+                "d/M/yyyy H:mm",
+                "d/M/yyyy H:mm:ss",
+                "yyyy-MM-dd HH:mm:ss K"
+            )
+            && time?.Year is > 1970 and < 2200
+            ? time
+            : Fault<DateTimeOffset?>($"est « {text} », qui n'est pas une date");
+    }
+
+    /// <summary>Records a fault and returns the default value.</summary>
+    private T? Fault<T>(string description)
+    {
+        AddFault(description);
+        return default;
+    }
+
+    /// <summary>Records a fault, unless the value is missing.</summary>
+    private void AddFault(string description)
+    {
+        if (Json.ValueKind is not JsonValueKind.Undefined)
+        {
+            Faults.Add($"{Name} {description}");
+        }
+    }
+}

@@ -1,0 +1,20 @@
+namespace Actors.Printing;
+
+/// <summary>The progress of one print of a file.</summary>
+/// <param name="Job">The job's ID, or null if a terminal fetched the file by PIN.</param>
+/// <param name="At">When the print was requested.</param>
+internal sealed record FileProgress(
+    Guid File,
+    string Terminal,
+    Guid? Job,
+    DateTimeOffset At,
+    PrintState State,
+    string? Reason = null
+)
+{
+    public static FileProgress From(Guid file, string terminal, PrintJobInfo job) =>
+        new(file, terminal, job.Id, job.QueuedAt, job.Progress.State, job.Progress.Reason);
+
+    public static FileProgress From(PrintFact print) =>
+        new(print.File, print.Terminal, Job: null, print.At, PrintState.Taken);
+}

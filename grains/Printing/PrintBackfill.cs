@@ -1,0 +1,38 @@
+namespace Actors.Printing;
+
+/// <summary>
+/// Periodically repairs the help desk's lists. It adds the members and files stored by earlier versions, and files
+/// whose row is missing because of a crash during the upload.
+/// </summary>
+internal sealed class PrintBackfill(
+    MemberDirectory members,
+    PrintFileScanner stored,
+    PrintFileList list,
+    IGrainFactory grains,
+    TimeProvider time,
+    ILogger<PrintBackfill> logger
+) : PeriodicService(TimeSpan.FromHours(1), time, logger, initialDelay: TimeSpan.FromSeconds(10))
+{
+    private const int MaxConcurrency = 8;
+
+    protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
+        FanOut.RunStepsAsync(
+            [async () => await members.FillSearchKeysAsync(cancellationToken), () => AddFilesAsync(cancellationToken)],
+            cancellationToken
+        );
+
+    private async Task AddFilesAsync(CancellationToken cancellationToken)
+    {
+        var listed = (await list.ListIdsAsync(cancellationToken)).ToHashSet();
+        var pins = await stored.ListAsync(
+            file => file.StoredName is not null && !listed.Contains(file.Id),
+            cancellationToken
+        );
+        await FanOut.CountAsync(
+            pins,
+            MaxConcurrency,
+            pin => grains.GetPrintFileGrain(pin).AddToListAsync().WaitAsync(cancellationToken),
+            cancellationToken
+        );
+    }
+}

@@ -1,0 +1,11 @@
+namespace Actors.Printing;
+
+/// <summary>The persistent state of a PIN.</summary>
+[GenerateSerializer, Alias("actors.printing.file-state")]
+internal sealed class PrintFileState
+{
+    public const string Name = "print-file";
+
+    [Id(0)]
+    public StoredPrintFile? File { get; set; }
+}

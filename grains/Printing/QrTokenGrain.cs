@@ -1,0 +1,38 @@
+namespace Actors.Printing;
+
+/// <inheritdoc cref="IQrTokenGrain"/>
+internal sealed class QrTokenGrain(
+    [PersistentState("qr-token")] IPersistentState<QrTokenState> state,
+    TimeProvider time
+) : Grain, IQrTokenGrain, IMayBeEmpty
+{
+    private QrTokenState? Unexpired => state.RecordExists && state.State.Until > time.GetUtcNow() ? state.State : null;
+
+    bool IMayBeEmpty.IsEmpty => !state.RecordExists;
+
+    public async Task<bool> BindAsync(string terminal, DateTimeOffset until)
+    {
+        if (Unexpired is { } existing && existing.Terminal != terminal)
+        {
+            return false;
+        }
+
+        await this.StoreAsync(state, new QrTokenState { Terminal = terminal, Until = until });
+
+        // Free the activation: most tokens are never scanned, and every terminal holds two at a time.
+        DeactivateOnIdle();
+        return true;
+    }
+
+    public Task<string?> FindAsync() => Task.FromResult(Unexpired?.Terminal);
+
+    public async Task ReleaseAsync(string terminal)
+    {
+        if (state.RecordExists && state.State.Terminal == terminal)
+        {
+            await this.WriteOrDeactivateAsync(state.ClearStateAsync);
+        }
+
+        DeactivateOnIdle();
+    }
+}

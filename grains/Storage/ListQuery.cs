@@ -1,0 +1,26 @@
+using System.Diagnostics.CodeAnalysis;
+
+namespace Actors.Storage;
+
+/// <summary>The search, sort order and paging of a list request. Endpoints bind it from the query string.</summary>
+/// <param name="Search">
+/// Search words, at most 200 characters in total. A row must contain all of them. Omit to match every row.
+/// </param>
+/// <param name="Sort">The column to sort by. Omit for the default order.</param>
+/// <param name="Descending">Whether to sort that column in descending order.</param>
+/// <param name="Offset">How many rows to skip.</param>
+/// <param name="Limit">How many rows to return, 1 to 1,000.</param>
+public sealed record ListQuery(
+    [AllowNull] string Search = null,
+    [AllowNull] string Sort = null,
+    bool Descending = false,
+    int Offset = 0,
+    int Limit = 50
+)
+{
+    // The request delegate generator emits invalid code for a nullable string constructor parameter, so the
+    // parameters are declared non-nullable and the properties are redeclared here.
+    public string? Search { get; init; } = Search;
+
+    public string? Sort { get; init; } = Sort;
+}

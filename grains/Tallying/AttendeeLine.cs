@@ -1,0 +1,16 @@
+namespace Actors.Tallying;
+
+/// <summary>An item in the list of a campaign's attendees.</summary>
+/// <param name="Uuid">The UUID of the attendee's certificate.</param>
+/// <param name="Status">One of expected, inside, left and revoked.</param>
+/// <param name="FirstEntry">The time of the first check-in, or null if the attendee has not checked in.</param>
+/// <param name="Gate">The gate of the first check-in, or null.</param>
+public sealed record AttendeeLine(
+    Guid Uuid,
+    string Name,
+    string? Email,
+    string? Reference,
+    string Status,
+    DateTimeOffset? FirstEntry,
+    string? Gate
+);

@@ -1,0 +1,65 @@
+using System.Formats.Cbor;
+
+namespace Actors.Tallying;
+
+/// <summary>Encodes a certificate's claims as a CWT claims map (RFC 8392) in deterministic CBOR.</summary>
+internal static class ClaimsCodec
+{
+    private const int Expires = 4;
+    private const int NotBefore = 5;
+    private const int IssuedAt = 6;
+    private const int CertificateId = 7;
+
+    /// <summary>A private claim (RFC 8392 §9.1.1 leaves everything below -65536 to private use).</summary>
+    private const int Data = -65537;
+
+    public static byte[] Encode(CertificateClaims claims)
+    {
+        var writer = new CborWriter(CborConformanceMode.Canonical);
+        writer.WriteStartMap(3 + (claims.Expires is null ? 0 : 1) + (claims.NotBefore is null ? 0 : 1));
+        WriteTime(Expires, claims.Expires);
+        WriteTime(NotBefore, claims.NotBefore);
+        WriteTime(IssuedAt, claims.IssuedAt);
+        writer.WriteInt32(CertificateId);
+        writer.WriteByteString(claims.Id.ToByteArray(bigEndian: true));
+        writer.WriteInt32(Data);
+        writer.WriteStartMap(claims.Data.Length);
+        foreach (var (key, value) in claims.Data)
+        {
+            writer.WriteTextString(key);
+            writer.WriteTextString(value);
+        }
+
+        writer.WriteEndMap();
+        writer.WriteEndMap();
+        return writer.Encode();
+
+        void WriteTime(int claim, long? seconds)
+        {
+            if (seconds is { } value)
+            {
+                writer.WriteInt32(claim);
+                writer.WriteInt64(value);
+            }
+        }
+    }
+
+    /// <summary>Returns the size of the data entries in CBOR, in bytes.</summary>
+    public static int GetDataLength(ImmutableArray<TextPair> data)
+    {
+        const int MaxMapHeaderLength = 2;
+        return MaxMapHeaderLength + data.Sum(entry => TextLength(entry.Key) + TextLength(entry.Value));
+
+        static int TextLength(string text)
+        {
+            var bytes = Encoding.UTF8.GetByteCount(text);
+            var headerLength = bytes switch
+            {
+                < 24 => 1,
+                < 256 => 2,
+                _ => 3,
+            };
+            return headerLength + bytes;
+        }
+    }
+}

@@ -1,0 +1,86 @@
+using System.Threading.Channels;
+
+namespace Actors.Tallying;
+
+/// <summary>
+/// Caches a campaign's occupancy counters on this silo. New events trigger a rate-limited refresh from the campaign
+/// grain, and changed counters are pushed to the reader pages.
+/// </summary>
+internal sealed partial class CounterCache
+{
+    private readonly Channel<bool> _refreshRequests = Channel.CreateBounded<bool>(
+        new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
+    );
+    private readonly string _campaign;
+    private readonly GossipContext _services;
+    private readonly Action<Push> _push;
+    private readonly ILogger _logger;
+    private CampaignCounters? _counters;
+
+    public CounterCache(string campaign, GossipContext services, Action<Push> push)
+    {
+        _campaign = campaign;
+        _services = services;
+        _push = push;
+        _logger = services.Logger;
+        Task.Run(RunRefreshLoopAsync).Ignore();
+    }
+
+    /// <summary>The cached counters. If they are not loaded yet, returns null and requests a refresh.</summary>
+    public CampaignCounters? Counters
+    {
+        get
+        {
+            if (_counters is null)
+            {
+                Refresh();
+            }
+
+            return _counters;
+        }
+    }
+
+    /// <summary>Requests a refresh. Pending requests are coalesced.</summary>
+    public void Refresh() => _refreshRequests.Writer.TryWrite(true);
+
+    private async Task RunRefreshLoopAsync()
+    {
+        await foreach (var _ in _refreshRequests.Reader.ReadAllAsync())
+        {
+            await LoadCountersAsync();
+            await Task.Delay(_services.Options.CounterInterval, _services.Time);
+            if (!_refreshRequests.Reader.TryPeek(out var _))
+            {
+                // The campaign grain may have read a slightly stale log tail, and no later event may come to correct
+                // the counters, so refresh once more.
+                await LoadCountersAsync();
+            }
+        }
+    }
+
+    private async Task LoadCountersAsync()
+    {
+        try
+        {
+            var counters = await _services.Grains.GetCampaignGrain(_campaign).GetCountersAsync();
+            if (counters is null)
+            {
+                return;
+            }
+
+            var previous = Interlocked.Exchange(ref _counters, counters);
+            if (!counters.HasSameValues(previous))
+            {
+                _push(new CountersPush(counters));
+            }
+        }
+        catch (Exception exception) when (exception is not OutOfMemoryException)
+        {
+            LogRefreshFailed(exception, _campaign);
+            Refresh();
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Debug, Message = "Could not refresh the counters of campaign {Campaign}.")]
+    private partial void LogRefreshFailed(Exception exception, string campaign);
+}

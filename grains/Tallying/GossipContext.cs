@@ -1,0 +1,13 @@
+namespace Actors.Tallying;
+
+/// <summary>The dependencies that all <see cref="CampaignGossip"/> instances on a silo share.</summary>
+/// <param name="Node">A random ID that identifies the silo until it restarts.</param>
+internal sealed record GossipContext(
+    Guid Node,
+    IGrainFactory Grains,
+    ITallyLog TallyLog,
+    TimeProvider Time,
+    TallyingOptions Options,
+    TallyingInstruments Instruments,
+    ILogger Logger
+);

@@ -1,0 +1,26 @@
+namespace Actors.Tallying;
+
+/// <summary>Deletes expired log rows every hour. Check-in states and campaign counts are preserved.</summary>
+internal sealed partial class LogRetention(
+    ITallyLog tallyLog,
+    TimeProvider time,
+    IOptions<TallyingOptions> options,
+    ILogger<LogRetention> logger
+) : PeriodicService(TimeSpan.FromHours(1), time, logger)
+{
+    protected override async Task RunOnceAsync(CancellationToken cancellationToken)
+    {
+        var cutoff = Time.GetUtcNow() - options.Value.LogRetention;
+        var deleted = await tallyLog.DeleteBeforeAsync(cutoff, cancellationToken);
+        if (deleted > 0)
+        {
+            LogDeleted(Logger, deleted, options.Value.LogRetention);
+        }
+    }
+
+    [LoggerMessage(
+        Level = LogLevel.Information,
+        Message = "Deleted {Count} events that were received more than {Retention} ago (Tally:LogRetention)."
+    )]
+    private static partial void LogDeleted(ILogger logger, long count, TimeSpan retention);
+}

@@ -1,0 +1,132 @@
+using System.Runtime.InteropServices;
+
+namespace Actors.Tallying;
+
+/// <summary>
+/// Caches the newest rows that this process wrote to the log, without gaps after <c>_start</c>. It saves a database
+/// query for readers that request new events with every scan.
+/// </summary>
+internal sealed class LogTail
+{
+    /// <summary>Half of this covers the rows that a busy silo writes between two polls of the log (3 s).</summary>
+    private const int MaxRows = 131_072;
+
+    private readonly Lock _lock = new();
+    private readonly Dictionary<string, List<Entry>> _campaigns = new(StringComparer.Ordinal);
+    private int _count;
+    private long _start = long.MaxValue;
+    private long _end;
+
+    public long End
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return _end;
+            }
+        }
+    }
+
+    public bool IsInitialized => Volatile.Read(ref _start) != long.MaxValue;
+
+    /// <summary>Initializes the empty tail at the current end of the log. Later calls have no effect.</summary>
+    public void Initialize(long end)
+    {
+        lock (_lock)
+        {
+            if (!IsInitialized)
+            {
+                _start = end;
+                _end = end;
+            }
+        }
+    }
+
+    /// <summary>Adds a batch of rows that was just written.</summary>
+    /// <param name="previous">
+    /// The end of the log before the batch. If another process has written since the last batch, the tail is reset.
+    /// </param>
+    /// <param name="rows">The rows, in log order.</param>
+    public void Add(long previous, long end, IEnumerable<TallyRow> rows)
+    {
+        lock (_lock)
+        {
+            if (previous != _end)
+            {
+                _campaigns.Clear();
+                _start = previous;
+                _count = 0;
+            }
+
+            _end = end;
+            foreach (var row in rows)
+            {
+                ref var campaign = ref CollectionsMarshal.GetValueRefOrAddDefault(_campaigns, row.Scan.Campaign, out _);
+                campaign ??= [];
+                campaign.Add(new Entry(row.Position, [.. row.ToEvents()]));
+                _count++;
+            }
+
+            if (_count > MaxRows)
+            {
+                EvictOlderHalf();
+            }
+        }
+    }
+
+    /// <summary>Returns a campaign's events after a position, or null if the position is before the tail.</summary>
+    public EventPage? Read(string campaign, long after, int limit)
+    {
+        lock (_lock)
+        {
+            if (after < _start)
+            {
+                return null;
+            }
+
+            var rows = _campaigns.TryGetValue(campaign, out var known) ? CollectionsMarshal.AsSpan(known) : [];
+            rows = rows[CountUpTo(rows, after)..];
+            var page = rows[..Math.Min(limit, rows.Length)];
+            var events = ImmutableArray.CreateBuilder<TallyEvent>(page.Length);
+            foreach (var row in page)
+            {
+                events.AddRange(row.Events);
+            }
+
+            return new EventPage(
+                page.IsEmpty ? after : page[^1].Position,
+                rows.Length > page.Length,
+                events.DrainToImmutable()
+            );
+        }
+    }
+
+    private void EvictOlderHalf()
+    {
+        _start += (_end - _start) / 2;
+        foreach (var (campaign, rows) in _campaigns)
+        {
+            var old = CountUpTo(CollectionsMarshal.AsSpan(rows), _start);
+            rows.RemoveRange(0, old);
+            _count -= old;
+            if (rows.Count == 0)
+            {
+                _campaigns.Remove(campaign);
+            }
+        }
+    }
+
+    private static int CountUpTo(ReadOnlySpan<Entry> rows, long position)
+    {
+        var index = rows.BinarySearch(new PositionComparable(position));
+        return index < 0 ? ~index : index + 1;
+    }
+
+    private sealed record Entry(long Position, ImmutableArray<TallyEvent> Events);
+
+    private readonly struct PositionComparable(long position) : IComparable<Entry>
+    {
+        public int CompareTo(Entry? other) => position.CompareTo(other!.Position);
+    }
+}

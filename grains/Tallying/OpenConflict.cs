@@ -1,0 +1,13 @@
+namespace Actors.Tallying;
+
+/// <summary>An unresolved conflict between two scans that admitted the same certificate.</summary>
+/// <param name="EventId">The ID of the later scan. Use it to resolve the conflict.</param>
+public sealed record OpenConflict(
+    Guid EventId,
+    Guid CertificateId,
+    string Name,
+    string ReaderName,
+    DateTimeOffset Time,
+    string FirstReaderName,
+    DateTimeOffset FirstTime
+);

@@ -1,0 +1,65 @@
+namespace Actors.Tallying;
+
+/// <inheritdoc cref="IReaderDirectoryGrain"/>
+internal sealed class ReaderDirectoryGrain(CampaignStore store, TimeProvider time) : Grain, IReaderDirectoryGrain
+{
+    private const int MaxContacts = 10_000;
+
+    /// <summary>Long enough to tolerate several late or lost reports from a silo.</summary>
+    private static readonly TimeSpan s_lease = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan s_saveInterval = TimeSpan.FromSeconds(30);
+
+    private readonly Dictionary<Guid, (ReaderNode Node, DateTimeOffset Until)> _nodes = [];
+    private readonly Dictionary<Guid, ReaderContact> _contacts = [];
+    private readonly HashSet<Guid> _unsaved = [];
+    private DateTimeOffset _savedAt;
+
+    public Task<ImmutableArray<ReaderNode>> ReportAsync(ReaderReport report)
+    {
+        var now = time.GetUtcNow();
+        _nodes[report.Node] = (new ReaderNode(report.Node, report.Readers), now + s_lease);
+        foreach (var contact in report.Contacts)
+        {
+            var shouldUpdate = _contacts.TryGetValue(contact.Reader, out var known)
+                ? known.At <= contact.At && known != contact
+                : _contacts.Count < MaxContacts;
+            if (shouldUpdate)
+            {
+                _contacts[contact.Reader] = contact;
+                _unsaved.Add(contact.Reader);
+            }
+        }
+
+        if (_unsaved.Count > 0 && now - _savedAt >= s_saveInterval)
+        {
+            // Not awaited, because gossip must work without the database. A lost write only leaves "last seen" stale.
+            store.SaveContactsAsync(this.GetId(), [.. _unsaved.Select(reader => _contacts[reader])]).Ignore();
+            _unsaved.Clear();
+            _savedAt = now;
+        }
+
+        return Task.FromResult(GetLiveNodes(now));
+    }
+
+    public Task NotifyConfigurationAsync() =>
+        Task.WhenAll(
+            GetLiveNodes(time.GetUtcNow())
+                .Select(node => GrainFactory.GetReaderGrain(node.Readers[0]).OnConfigurationChangedAsync())
+        );
+
+    public Task<ImmutableArray<ReaderContact>> ReadContactsAsync() =>
+        Task.FromResult<ImmutableArray<ReaderContact>>([.. _contacts.Values]);
+
+    private ImmutableArray<ReaderNode> GetLiveNodes(DateTimeOffset now)
+    {
+        foreach (var (id, node) in _nodes)
+        {
+            if (node.Until < now || node.Node.Readers.IsEmpty)
+            {
+                _nodes.Remove(id);
+            }
+        }
+
+        return [.. _nodes.Values.Select(node => node.Node)];
+    }
+}

@@ -1,0 +1,38 @@
+namespace Actors.Tallying;
+
+/// <summary>An uploaded scan after time correction and the direction check.</summary>
+/// <param name="Problem">For a refused scan, the reason why it was rejected.</param>
+internal sealed record ReceivedScan(Guid Certificate, Scan Scan, ScanOutcome Problem)
+{
+    /// <summary>The key within a batch. It includes the certificate because a faulty page may reuse an ID.</summary>
+    public (Guid Event, Guid Certificate) Key => (Scan.EventId, Certificate);
+
+    public static ReceivedScan Create(
+        ReaderInfo reader,
+        ScanReport report,
+        DateTimeOffset now,
+        TimeSpan offset,
+        DateTimeOffset? notBefore
+    )
+    {
+        var scan = new Scan(
+            report.EventId,
+            reader.Id,
+            reader.Name,
+            reader.Campaign,
+            TimeCorrection.ToMicroseconds(TimeCorrection.Correct(report.ReaderTime, offset, now, notBefore)),
+            report.Type,
+            report.RelatedEventId,
+            TimeCorrection.ToMicroseconds(report.ReaderTime),
+            offset,
+            now,
+            notBefore,
+            report.Offline,
+            reader.Gate,
+            EntryOnly: reader.Direction == ReaderDirection.Entry
+        );
+        return DirectionRules.Allows(reader, scan.Type, scan.Time)
+            ? new(report.CertificateId, scan, report.Problem)
+            : new(report.CertificateId, scan with { Type = TallyEventType.Refused }, DirectionRules.Refusal);
+    }
+}

@@ -1,0 +1,30 @@
+namespace Actors.Tallying;
+
+/// <summary>
+/// Corrects scan times for the reader's clock skew. The corrected time is the reader's time plus the clock offset at
+/// upload, clamped between the reader's last sync and the time of receipt, so that a wrong clock cannot backdate a
+/// scan.
+/// </summary>
+internal static class TimeCorrection
+{
+    /// <summary>Returns the silo's clock minus the reader's clock, or zero if the reader sent no time.</summary>
+    public static TimeSpan GetOffset(DateTimeOffset received, DateTimeOffset? readerNow) =>
+        readerNow is { } now ? received - now : TimeSpan.Zero;
+
+    public static DateTimeOffset Correct(
+        DateTimeOffset readerTime,
+        TimeSpan offset,
+        DateTimeOffset received,
+        DateTimeOffset? lastSync
+    )
+    {
+        // Both values are at most 10,000 years, so the sum cannot overflow.
+        var ticks = readerTime.UtcTicks + offset.Ticks;
+        var floor = lastSync?.UtcTicks ?? 0;
+        return new DateTimeOffset(Math.Min(Math.Max(ticks, floor), received.UtcTicks), TimeSpan.Zero);
+    }
+
+    /// <summary>Truncates to microseconds, which all stores preserve, so that times survive a round trip.</summary>
+    public static DateTimeOffset ToMicroseconds(DateTimeOffset time) =>
+        new(time.UtcTicks - time.UtcTicks % TimeSpan.TicksPerMicrosecond, TimeSpan.Zero);
+}

@@ -1,0 +1,17 @@
+namespace Actors.Webhooks;
+
+/// <summary>Calls every webhook grain periodically, to activate it after startup or the loss of a silo.</summary>
+internal sealed class WebhookActivator(
+    IGrainFactory grains,
+    WebhookStore hooks,
+    TimeProvider time,
+    ILogger<WebhookActivator> logger
+) : PeriodicService(TimeSpan.FromSeconds(5), time, logger)
+{
+    protected override async Task RunOnceAsync(CancellationToken cancellationToken)
+    {
+        var webhooks = await hooks.ListAsync(cancellationToken);
+        var calls = webhooks.Select(hook => grains.GetWebhookGrain(hook.Id).WakeAsync());
+        await Task.WhenAll(calls).WaitAsync(cancellationToken);
+    }
+}

@@ -1,0 +1,52 @@
+using Actors.Notifications;
+
+namespace Actors.Webhooks;
+
+/// <summary>Options for webhook destinations and event retention.</summary>
+internal sealed class WebhookOptions : ISettings
+{
+    public static string Section => "Webhooks";
+
+    /// <summary>
+    /// Host names or IP addresses, as written in webhook URLs, that may be on a private network and may use plain HTTP.
+    /// Default: none.
+    /// </summary>
+    [NotSecret]
+    public IReadOnlyList<string> InternalHosts { get; set; } = [];
+
+    /// <summary>How long events are kept, delivered or not. Default: 30 days.</summary>
+    [Range(typeof(TimeSpan), "2.00:00:00", "3650.00:00:00")]
+    public TimeSpan Retention { get; set; } = TimeSpan.FromDays(30);
+
+    public bool IsInternalHost(string host) =>
+        InternalHosts.Any(allowed =>
+            allowed.Trim('[', ']').Equals(host.Trim('[', ']'), StringComparison.OrdinalIgnoreCase)
+        );
+
+    /// <summary>
+    /// Validates a URL with the rules for push endpoints. The resolved IP address is checked later, on each connection.
+    /// </summary>
+    public bool Allows(string url)
+    {
+        try
+        {
+            var rules = new PushEndpointRules(
+                Options.Create(new PushOptions { AllowPrivateEndpoints = IsInternalHost(new Uri(url).IdnHost) })
+            );
+            return rules.IsAllowed(url, out _, out _);
+        }
+        catch (UriFormatException)
+        {
+            // Uri.TryCreate would not be enough, because it accepts hosts for which IdnHost throws.
+            return false;
+        }
+    }
+
+    public IEnumerable<string> Validate() =>
+        InternalHosts
+            .Where(host => Uri.CheckHostName(host) is UriHostNameType.Unknown)
+            .Select(host =>
+                $"Webhooks:InternalHosts contains '{host}'. "
+                + "Use only host names and IP addresses, without a scheme, port or path."
+            );
+}

@@ -1,0 +1,11 @@
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace Actors.Silo.Hosting;
+
+/// <inheritdoc cref="IDatabaseWitness"/>
+internal sealed class DatabaseWitness(GrainId id, Orleans.Runtime.Silo silo, DatabaseWatch watch)
+    : GrainService(id, silo, NullLoggerFactory.Instance),
+        IDatabaseWitness
+{
+    public Task<bool> SeesDatabaseAsync() => Task.FromResult(watch.IsDatabaseReachable);
+}

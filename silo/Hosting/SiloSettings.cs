@@ -1,0 +1,30 @@
+using Actors.Mail;
+using Actors.Meetings;
+using Actors.Notifications;
+using Actors.Permits;
+using Actors.Printing;
+using Actors.Tallying;
+using Actors.Webhooks;
+
+namespace Actors.Silo.Hosting;
+
+/// <summary>The settings that a dedicated silo process accepts.</summary>
+internal static class SiloSettings
+{
+    public static SettingsCatalog Create() =>
+        new SettingsCatalog()
+            .Add<DataOptions>()
+            .Add<ConnectionStringsOptions>()
+            .Add<ClusterOptions>()
+            .Add<MailOptions>()
+            .Add<OtlpOptions>()
+            .Add<PrometheusOptions>()
+            .Add<TallyingOptions>()
+            .Add<PrintingOptions>()
+            .Add<PublicOptions>()
+            .Add<MeetingOptions>()
+            .Add<PushOptions>()
+            .Add<PermitOptions>()
+            .Add<WebhookOptions>()
+            .AddFramework("Logging", "Environment", "ContentRoot", "ApplicationName", "ShutdownTimeoutSeconds");
+}

@@ -1,0 +1,37 @@
+using System.Text.RegularExpressions;
+
+namespace Actors.Silo.Telemetry;
+
+/// <summary>Masks the secrets that appear in URLs and grain ids: UUIDs that grant access, pins and codes.</summary>
+internal static partial class Masking
+{
+    /// <summary>
+    /// Truncates each UUID to its first 8 digits, which is enough to identify it but not to use it. Pins and codes are
+    /// recognized by their prefix and removed entirely, because they are too short to truncate.
+    /// </summary>
+    public static string MaskSecrets(string text)
+    {
+        var withoutUuids = Uuid()
+            .Replace(text, match =>
+                match.Groups["trace"].Success ? match.Value : string.Concat(match.ValueSpan[..8], "…")
+            );
+        return ShortSecret().Replace(withoutUuids, "${prefix}…");
+    }
+
+    /// <summary>
+    /// Matches a UUID. The <c>trace</c> group marks trace ids, which look the same but are not secret.
+    /// </summary>
+    [GeneratedRegex(
+        """(?<trace> trace=|TraceId:|"TraceId":")?[0-9A-Fa-f]{8}-?(?:[0-9A-Fa-f]{4}-?){3}[0-9A-Fa-f]{12}""",
+        RegexOptions.NonBacktracking
+    )]
+    private static partial Regex Uuid();
+
+    [GeneratedRegex(
+        "(?<prefix>/file/|/print/files/|/static/|/pointage/code/|/pairings/|/print/members/|/print/printers/"
+            + "|/ipp/print/|/join/(?:agent|user|link)/|/ended/|/bbb/room/|/demo/device/|print-file:|qr-token:|pairing:)"
+            + """[0-9A-Za-z_-][^/\s"'?]*|(?<prefix>/apt_validity_check/)[^\s"'?]*""",
+        RegexOptions.NonBacktracking | RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
+    private static partial Regex ShortSecret();
+}

@@ -1,0 +1,13 @@
+using System.Reflection;
+
+namespace Actors.Silo.Telemetry;
+
+/// <summary>The program's version, without build metadata.</summary>
+internal static class ProgramVersion
+{
+    public static string Text { get; } =
+        typeof(ProgramVersion)
+            .Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()
+            ?.InformationalVersion.Split('+')[0]
+        ?? "?";
+}

@@ -1,0 +1,54 @@
+using System.Diagnostics;
+using System.Runtime.CompilerServices;
+using OpenTelemetry.Trace;
+
+namespace Actors.Silo.Telemetry;
+
+/// <summary>
+/// Starts traces only for HTTP requests and calls to the application's SignalR hubs. Timers, reminders and console
+/// polling are not traced.
+/// </summary>
+internal sealed class RequestSampler(double ratio) : Sampler
+{
+    /// <summary>The maximum number of child spans per span. A single import can call 100,000 grains.</summary>
+    public const int MaxChildren = 50;
+
+    private readonly ParentBasedSampler _requests = new(new TraceIdRatioBasedSampler(ratio));
+    private readonly ConditionalWeakTable<Activity, StrongBox<int>> _children = [];
+
+    public override SamplingResult ShouldSample(in SamplingParameters samplingParameters) =>
+        IsRequest(samplingParameters)
+            ? _requests.ShouldSample(samplingParameters)
+            : new(ShouldSampleChild(samplingParameters.ParentContext));
+
+    private static bool IsRequest(in SamplingParameters span) =>
+        span.Name is "Microsoft.AspNetCore.Hosting.HttpRequestIn"
+        || (
+            span is { Name: "Microsoft.AspNetCore.SignalR.Server.InvocationIn", Tags: { } tags }
+            && tags.Any(tag =>
+                tag is { Key: "rpc.service", Value: string hub } && hub.StartsWith("Actors.", StringComparison.Ordinal)
+            )
+        );
+
+    private bool ShouldSampleChild(ActivityContext parent)
+    {
+        if (!parent.TraceFlags.HasFlag(ActivityTraceFlags.Recorded))
+        {
+            return false;
+        }
+
+        // Children can be counted only if the parent is the current activity in this process.
+        if (Activity.Current is not { } local || local.SpanId != parent.SpanId)
+        {
+            return true;
+        }
+
+        // A background loop started by a request, such as gossip, inherits its span and may outlive it by hours.
+        if (local.IsStopped)
+        {
+            return false;
+        }
+
+        return Interlocked.Increment(ref _children.GetOrCreateValue(local).Value) <= MaxChildren;
+    }
+}

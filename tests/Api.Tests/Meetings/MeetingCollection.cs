@@ -1,0 +1,8 @@
+namespace Actors.Api.Tests.Meetings;
+
+/// <summary>The tests that share one <see cref="MeetingApi"/>.</summary>
+[CollectionDefinition(Name)]
+public sealed class MeetingCollection : ICollectionFixture<MeetingApi>
+{
+    public const string Name = "meetings";
+}

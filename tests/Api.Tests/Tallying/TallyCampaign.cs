@@ -1,0 +1,144 @@
+using Orleans.Providers;
+using Orleans.Storage;
+
+namespace Actors.Api.Tests.Tallying;
+
+/// <summary>A campaign and its clients.</summary>
+public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
+{
+    public string Slug { get; } = slug;
+
+    public HttpClient Staff { get; } = api.CreateClientWith();
+
+    /// <summary>A client without a token, like a reader page.</summary>
+    public HttpClient Page { get; } = api.CreateClient();
+
+    public static double Now => (TimeProvider.System.GetUtcNow() - DateTimeOffset.UnixEpoch).TotalSeconds;
+
+    public async Task<string> NewCertificateAsync(object? body = null)
+    {
+        body ??= new { data = new { name = "Ada" }, metadata = new { seat = "12", diet = "none" } };
+        var response = await Staff.PostAsJsonAsync(
+            $"/qrcode/{Slug}/save-certificate/".ToUri(),
+            body,
+            TestContext.Current.CancellationToken
+        );
+        var data = await ReadDataAsync(response);
+        return (string)data["uuid"]!;
+    }
+
+    public async Task<string> NewReaderAsync(object? body = null)
+    {
+        body ??= new
+        {
+            name = "Gate",
+            readable_metadatas = "seat, none",
+            enable_tallying = true,
+        };
+        var response = await Staff.PostAsJsonAsync(
+            $"/qrcode/{Slug}/save-reader/".ToUri(),
+            body,
+            TestContext.Current.CancellationToken
+        );
+        var data = await ReadDataAsync(response);
+        return (string)data["uuid"]!;
+    }
+
+    /// <summary>Stores a reader as version 0.1.0 did: without a creation time that limits its scans.</summary>
+    public async Task<string> NewLegacyReaderAsync(string name = "Gate", ReaderDirection direction = default)
+    {
+        var id = Guid.NewGuid();
+        var grain = api.Services.GetRequiredService<IGrainFactory>().GetReaderGrain(id);
+        var storage = api.Services.GetRequiredKeyedService<IGrainStorage>(
+            ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME
+        );
+        var reader = new ReaderInfo(Slug, name, [], Tally: true, OfflineRoster: false, null, null, null, direction);
+        await storage.WriteStateAsync("reader", grain.GetGrainId(), new GrainState<ReaderInfo>(reader));
+        return id.ToString();
+    }
+
+    /// <summary>Returns a certificate's short code and the URL of its QR code, as staff see them.</summary>
+    public async Task<(string Code, Uri Picture)> GetLinksAsync(string certificate)
+    {
+        using var response = await Staff.GetAsync(
+            $"/api/campaigns/{Slug}/certificates/{certificate}".ToUri(),
+            TestContext.Current.CancellationToken
+        );
+        var view = await response.ReadJsonAsync();
+        return ((string)view["code"]!, ((string)view["qrcodeUrl"]!).ToUri());
+    }
+
+    /// <summary>Returns the public ID by which other readers identify a reader.</summary>
+    public async Task<string> GetPublicIdAsync(string reader)
+    {
+        using var response = await Page.GetAsync(
+            $"/pointage/configuration?uuid={reader}".ToUri(),
+            TestContext.Current.CancellationToken
+        );
+        return (string)(await response.ReadJsonAsync())["reader"]!["id"]!;
+    }
+
+    public async Task RevokeAsync(string certificate)
+    {
+        using var response = await Staff.PostAsync(
+            $"/api/campaigns/{Slug}/certificates/{certificate}/revoke".ToUri(),
+            content: null,
+            TestContext.Current.CancellationToken
+        );
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+    }
+
+    public Task<HttpResponseMessage> PostSyncAsync(string reader, string json) =>
+        Page.PostAsync($"/pointage/?uuid={reader}".ToUri(), Json(json), TestContext.Current.CancellationToken);
+
+    public async Task<JsonNode> SyncAsync(string reader, object body) =>
+        await ReadDataAsync(
+            await Page.PostAsJsonAsync($"/pointage/?uuid={reader}".ToUri(), body, TestContext.Current.CancellationToken)
+        );
+
+    public static object Scan(string certificate, string? id = null, double? at = null) =>
+        new
+        {
+            certificate,
+            @event = id ?? Guid.NewGuid().ToString(),
+            timestamp = at ?? Now,
+        };
+
+    public static StringContent Json(string json, string type = "application/json") =>
+        new(json, Encoding.UTF8, MediaTypeHeaderValue.Parse(type));
+
+    /// <summary>Asserts that the response is a success envelope, and returns its <c>data</c> property.</summary>
+    public static async Task<JsonNode> ReadDataAsync(HttpResponseMessage response)
+    {
+        using (response)
+        {
+            var text = await response.Content.ReadAsStringAsync(TestContext.Current.CancellationToken);
+            Assert.True(response.StatusCode == HttpStatusCode.OK, $"{response.StatusCode}: {text}");
+            var body = JsonNode.Parse(text)!;
+            Assert.Equal(0, (int)body["err"]!);
+            return body["data"]!;
+        }
+    }
+
+    /// <summary>Asserts that the response is an error envelope with the given status and code.</summary>
+    public static async Task ShouldRefuseAsync(HttpResponseMessage response, HttpStatusCode status, string code)
+    {
+        using (response)
+        {
+            var text = await response.Content.ReadAsStringAsync(TestContext.Current.CancellationToken);
+            Assert.True(response.StatusCode == status, $"{response.StatusCode}: {text}");
+            Assert.Equal("application/json", response.Content.Headers.ContentType?.MediaType);
+            var body = JsonNode.Parse(text)!.AsObject();
+            Assert.Equal(["err", "err_class", "err_desc", "data"], body.Select(member => member.Key));
+            Assert.Equal((1, code), ((int)body["err"]!, (string?)body["err_class"]));
+            Assert.False(string.IsNullOrEmpty((string?)body["err_desc"]));
+            Assert.Null(body["data"]);
+        }
+    }
+
+    public void Dispose()
+    {
+        Staff.Dispose();
+        Page.Dispose();
+    }
+}

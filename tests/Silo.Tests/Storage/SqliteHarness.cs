@@ -1,0 +1,36 @@
+namespace Actors.Silo.Tests.Storage;
+
+public sealed class SqliteHarness : IStorageHarness
+{
+    private readonly TemporaryFolder _folder = new();
+    private ServiceProvider _services;
+
+    public SqliteHarness()
+    {
+        TestStorage.CopyEmptyDatabase(_folder.Path);
+        _services = Open();
+    }
+
+    public FakeTimeProvider Clock { get; } = new(new DateTimeOffset(2026, 11, 22, 10, 0, 0, TimeSpan.Zero));
+
+    public T Service<T>()
+        where T : notnull => _services.GetRequiredService<T>();
+
+    public T ServiceInAnotherProcess<T>()
+        where T : notnull => Service<T>();
+
+    public void Restart()
+    {
+        _services.Dispose();
+        _services = Open();
+    }
+
+    public void Dispose()
+    {
+        _services.Dispose();
+        _folder.Dispose();
+    }
+
+    private ServiceProvider Open() =>
+        new ServiceCollection().AddSingleton<TimeProvider>(Clock).AddSqliteStorage(_folder.Path).BuildServiceProvider();
+}

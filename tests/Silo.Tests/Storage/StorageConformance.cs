@@ -1,0 +1,16 @@
+namespace Actors.Silo.Tests.Storage;
+
+/// <summary>Base class for tests that every kind of database must pass. One subclass per database runs them.</summary>
+public abstract class StorageConformance<THarness> : IDisposable
+    where THarness : IStorageHarness, new()
+{
+    protected THarness Storage { get; } = new();
+
+    protected static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public void Dispose()
+    {
+        Storage.Dispose();
+        GC.SuppressFinalize(this);
+    }
+}

@@ -1,0 +1,56 @@
+namespace Actors.SystemKit;
+
+/// <summary>A device on a <see cref="Wifi"/> network.</summary>
+public sealed class WifiHost(Wifi wifi, string name, string bridge, string port, string script)
+{
+    /// <summary>The name of the device's network namespace.</summary>
+    public string Name => name;
+
+    /// <summary>Writes a script that runs a program on this device, and returns its path.</summary>
+    public async Task<string> WrapAsync(string program)
+    {
+        // Write the script from another process. If this process had it open while forking a child, executing it could
+        // fail with ETXTBSY.
+        await Wifi.RunAsync(
+            $"""printf '#!/bin/sh\nexec ip netns exec {name} {program} "$@"\n' >{script}; chmod +x {script}"""
+        );
+        return script;
+    }
+
+    /// <summary>Lets this process reach a loopback port of the device.</summary>
+    public Task ExposeAsync(int loopbackPort) => wifi.RelayAsync(from: null, to: name, loopbackPort);
+
+    /// <summary>Sets client isolation: the access point forwards nothing between two isolated devices.</summary>
+    public Task IsolateAsync(bool isIsolated = true) =>
+        Wifi.RunAsync($"bridge -n {bridge} link set dev {port} isolated {(isIsolated ? "on" : "off")}");
+
+    /// <summary>Starts or stops dropping the device's packets. Its link stays up, so it does not notice.</summary>
+    public Task SetOutOfReachAsync(bool isOut) =>
+        Wifi.RunAsync($"ip -n {bridge} link set {port} {(isOut ? "nomaster" : "master air")}");
+
+    /// <summary>Disconnects the device from the network and removes its address.</summary>
+    public Task LeaveAsync() => Wifi.RunAsync($"ip -n {name} address flush wlan0; ip -n {name} link set wlan0 down");
+
+    /// <summary>Connects the device to the network as 192.168.77.<paramref name="address"/>.</summary>
+    public Task JoinAsync(int address) =>
+        Wifi.RunAsync(
+            $"""
+            ip -n {name} link set wlan0 up
+            ip -n {name} address add 192.168.77.{address}/24 dev wlan0
+            ip -n {name} route add default via 192.168.77.1
+            """
+        );
+
+    /// <summary>Returns the packets and bytes that the device has sent so far.</summary>
+    public async Task<(long Packets, long Bytes)> ReadSentAsync()
+    {
+        var sent = JsonNode.Parse(await Wifi.RunAsync($"ip -n {name} -j -s link show wlan0"))![0]!["stats64"]!["tx"]!;
+        return ((long)sent["packets"]!, (long)sent["bytes"]!);
+    }
+
+    /// <summary>Returns the IDs of the processes that run on the device.</summary>
+    public async Task<IEnumerable<int>> ListProcessesAsync() =>
+        (await Wifi.RunAsync($"ip netns pids {name}"))
+            .Split('\n')
+            .Select(id => int.Parse(id, CultureInfo.InvariantCulture));
+}
