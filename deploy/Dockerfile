@@ -1,17 +1,17 @@
-# The images of a silo, a server and the converter of documents (docs/operate/containers.md). From the root of the repository:
+# Builds the silo, API and document converter images (docs/operate/containers.md). Run from the repository root:
 #   docker build -f deploy/Dockerfile --target silo -t actors-silo .
 #   docker build -f deploy/Dockerfile --target api -t actors-api .
 #   docker build -f deploy/Dockerfile --target converter -t actors-converter .
 
-# The base is any Linux with glibc, libstdc++, OpenSSL, CA certificates, tzdata and bash.
+# The base image can be any Linux with glibc, libstdc++, OpenSSL, CA certificates, tzdata and bash.
 ARG BASE_IMAGE=mcr.microsoft.com/dotnet/runtime-deps:10.0
 ARG SDK_IMAGE=mcr.microsoft.com/dotnet/sdk:10.0
 ARG NODE_IMAGE=docker.io/library/node:22-slim
 ARG DEBIAN_IMAGE=docker.io/library/debian:12-slim
 
-# Opens what strangers send: run it without a network. Its argument is a socket's path, or a port.
+# The converter opens untrusted files, so run it without a network. Its argument is a socket path or a port.
 FROM $DEBIAN_IMAGE AS converter
-# Liberation, Carlito and Caladea have the measures of Microsoft's fonts, so that pages break where they did.
+# Liberation, Carlito and Caladea have the same metrics as Microsoft's fonts, which preserves page breaks.
 RUN mkdir -p /usr/share/man/man1 && apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends \
         tini socat python3-seccomp libvips-tools img2pdf poppler-utils ghostscript cups-filters-core-drivers \
         libreoffice-writer-nogui libreoffice-calc-nogui libreoffice-impress-nogui \
@@ -20,7 +20,8 @@ RUN mkdir -p /usr/share/man/man1 && apt-get update -qq && DEBIAN_FRONTEND=nonint
 COPY api/Printing/convert.sh /
 RUN chmod a+r /convert.sh
 USER 1655:1655
-# as the first process socat would count the orphans of a killed conversion as its connections, and begin the next one too early
+# tini is PID 1. Otherwise, socat would count the orphans of a killed conversion as its own connections and start the
+# next conversion too early.
 ENTRYPOINT ["tini", "--", "bash", "/convert.sh", "--listen"]
 CMD ["/converter/socket"]
 
@@ -33,7 +34,7 @@ FROM $SDK_IMAGE AS build
 WORKDIR /src
 COPY . .
 COPY --from=pages /src/api/wwwroot api/wwwroot
-# The server refers to the silo, so this publishes both programs.
+# The API project references the silo project, so this publishes both programs.
 RUN --mount=type=cache,target=/root/.nuget/packages \
     dotnet publish api --use-current-runtime --self-contained --disable-build-servers -o /out \
         -p:BuildWeb=false -p:RestoreLockedMode=true -p:RunAnalyzers=false \
@@ -42,14 +43,14 @@ RUN --mount=type=cache,target=/root/.nuget/packages \
     && ln -s Actors.Api /out/api && ln -s Actors.Silo /out/silo \
     && chmod -R a+rX /out
 
-# Both images have the same layers, so a machine stores and pulls them once.
+# Both images share the same layers, so a machine pulls and stores them only once.
 FROM $BASE_IMAGE AS programs
-# A tmpfs that is mounted here belongs to root and takes this mode.
+# A tmpfs that is mounted here is owned by root and inherits this mode.
 RUN install -d -m 1777 -o 1654 -g 1654 /data
 COPY --from=build /out /opt/actors
 WORKDIR /opt/actors
 USER 1654:1654
-# Without PGGSSENCMODE Npgsql looks for Kerberos, which the base lacks, and prints an error.
+# Without PGGSSENCMODE, Npgsql looks for Kerberos, which the base image lacks, and prints an error.
 ENV PATH=/opt/actors:$PATH HOME=/tmp Data__Path=/data PGGSSENCMODE=disable
 
 FROM programs AS silo

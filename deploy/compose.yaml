@@ -1,4 +1,5 @@
-# A cluster on one machine (docs/operate/containers.md). It needs ACTORS_NAME and ACTORS_PASSWORD in .env beside this file.
+# A cluster on one machine (docs/operate/containers.md). Set ACTORS_NAME and ACTORS_PASSWORD in a .env file in this
+# folder.
 name: actors
 
 x-service: &service
@@ -23,15 +24,15 @@ x-program: &program
   env_file: .env
   environment:
     ConnectionStrings__Actors: Host=postgres;Database=actors;Username=actors
-    # outside the connection string it may have any character
+    # The password is separate from the connection string so that it can contain any character.
     PGPASSWORD: &password ${ACTORS_PASSWORD:?write a password for the database into deploy/.env}
     ConnectionStrings__Redis: "!/redis/redis.sock"
     Public__Url: https://${ACTORS_NAME:?write the host name of this server into deploy/.env}
     Print__Converter: /converter/socket
-    # the engine chooses the proxy's address; the proxy drops the X-Forwarded headers of clients
+    # The container engine assigns the proxy's address. The proxy discards X-Forwarded headers from clients.
     Proxy__Known: 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16
   volumes: ["redis:/redis:ro"]
-  # uploads pass through /data on their way to the database
+  # Uploads are buffered in /data before they are stored in the database.
   tmpfs: ["/data:size=2g,mode=1777", "/tmp:size=512m,mode=1777"]
 
 services:
@@ -69,7 +70,8 @@ services:
       postgres: { condition: service_healthy }
       redis: { condition: service_healthy }
 
-  # Turns photos and office files into PDF. It has no network and no settings; servers reach it by a socket in its volume.
+  # Converts photos and office files to PDF. It has no network and no settings. API processes connect through a socket
+  # in its volume.
   converter:
     <<: *service
     image: actors-converter
@@ -85,7 +87,7 @@ services:
     <<: *service
     image: ${POSTGRES_IMAGE:-docker.io/library/postgres:17}
     user: postgres
-    # a silo opens up to 18 connections, a server 10
+    # Each silo opens up to 18 connections, and each API process up to 10.
     command: [postgres, -c, max_connections=200]
     environment:
       POSTGRES_USER: actors
@@ -99,7 +101,8 @@ services:
       interval: 5s
       start_period: 3m
 
-  # Holds the list of silos, which must outlast a restart. It is reached by a socket in its volume, so it needs no password.
+  # Stores cluster membership, which must survive a restart. It is reachable only through a socket in its volume, so it
+  # needs no password.
   redis:
     <<: *service
     image: ${REDIS_IMAGE:-docker.io/library/redis:7}

@@ -1,17 +1,17 @@
 #!/usr/bin/env bash
-# A whole cluster on this machine: PostgreSQL, silos, servers and a load balancer, on loopback, in one folder.
-#   deploy/local-cluster.sh up         starts what is missing of it (3 silos, 2 servers); the last line: READY <url> <admin token>
-#   deploy/local-cluster.sh status     its processes, and the silos as the database knows them
-#   deploy/local-cluster.sh kill N     kill -9 of silo N
-#   deploy/local-cluster.sh scale N    silos 1 to N run: starts those that are missing, stops those above
-#   deploy/local-cluster.sh upgrade    replaces the silos, then the servers (or --servers-first), one at a time, by the programs as they are now
-#   deploy/local-cluster.sh api ...    a command of the server on this cluster's database, such as backup FILE
-#   deploy/local-cluster.sh stop       stops all but the database, as for a restore
-#   deploy/local-cluster.sh down       stops everything; the data stay for the next up
-# CLUSTER_DIR      the folder of everything (default ./local-cluster)
-# CLUSTER_PORT     the load balancer's port (default 5080, or a free one where that is taken)
-# CLUSTER_REDIS=1  silos and servers find each other in a Redis, which is started too, instead of in PostgreSQL
-# CLUSTER_SILO, CLUSTER_API  programs already built (Actors.Silo.dll, Actors.Api.dll); without them the first up and each upgrade build them
+# Runs a cluster on loopback, in one folder: PostgreSQL, silos, API processes and a load balancer.
+#   deploy/local-cluster.sh up         starts 3 silos and 2 API processes, then prints READY <url> <admin token>
+#   deploy/local-cluster.sh status     lists the processes and the cluster membership
+#   deploy/local-cluster.sh kill N     kills silo N with kill -9
+#   deploy/local-cluster.sh scale N    starts or stops silos so that silos 1 to N are running
+#   deploy/local-cluster.sh upgrade    rolls out the current build: silos, then API processes (or --servers-first)
+#   deploy/local-cluster.sh api ...    runs an api command, such as backup FILE, on this cluster's database
+#   deploy/local-cluster.sh stop       stops everything except the database, for example before a restore
+#   deploy/local-cluster.sh down       stops everything and keeps the data for the next up
+# CLUSTER_DIR      the folder for all cluster files (default ./local-cluster)
+# CLUSTER_PORT     the load balancer's port (default 5080, or a free port if that is in use)
+# CLUSTER_REDIS=1  also starts Redis, and stores cluster membership there instead of in PostgreSQL
+# CLUSTER_SILO, CLUSTER_API  prebuilt Actors.Silo.dll and Actors.Api.dll (default: built by the first up and by upgrade)
 set -euo pipefail
 
 repository=$(cd "$(dirname "$0")/.." && pwd)
@@ -35,11 +35,11 @@ postgres_program() {
     command -v "$1" 2>/dev/null || ls -d /usr/lib/postgresql/*/bin/"$1" 2>/dev/null | sort -V | tail -1
 }
 
-as_postgres() { # PostgreSQL refuses to run as root
+as_postgres() { # PostgreSQL refuses to run as root.
     if [ "$(id -u)" = 0 ]; then (cd / && runuser -u postgres -- "$@"); else "$@"; fi
 }
 
-# A process is known by its number and by this folder in its environment: numbers are used again.
+# Process IDs are reused, so a process is identified by its ID and by CLUSTER_DIR in its environment.
 pid_of() {
     local file=$run/$1.pid pid
     [ -s "$file" ] || return 1
@@ -47,7 +47,7 @@ pid_of() {
     grep -qzFx "CLUSTER_DIR=$dir" "/proc/$pid/environ" 2>/dev/null && echo "$pid"
 }
 
-supervise() { # runs a silo, and again whenever it ends by itself, as systemd does: one that was taken for dead ends
+supervise() { # Runs a silo and restarts it when it exits, as systemd would. A silo exits when it is declared dead.
     trap 'ended=1' TERM
     while [ -z "${ended:-}" ]; do
         "$@" && break
@@ -55,13 +55,13 @@ supervise() { # runs a silo, and again whenever it ends by itself, as systemd do
     done
 }
 
-start() { # start <name> <program ...>: in a process group of its own
+start() { # start <name> <program ...>: starts the program in its own process group.
     local name=$1; shift
     CLUSTER_DIR=$dir setsid "$@" >>"$log/$name.log" 2>&1 </dev/null &
     echo $! >"$run/$name.pid"
 }
 
-stop() { # stop <name ...>: in order, then by force
+stop() { # stop <name ...>: stops the processes gracefully, then forcibly.
     local name pid
     for name in "$@"; do
         pid=$(pid_of "$name") || continue
@@ -82,7 +82,7 @@ free_port() {
     done
 }
 
-port_of() { # port_of <name> [wished]: chosen once, kept over restarts
+port_of() { # port_of <name> [preferred]: the port is chosen once and kept across restarts.
     local file=$run/$1.port
     if [ ! -s "$file" ]; then
         if [ -n "${2:-}" ] && is_free "$2"; then echo "$2" >"$file"; else free_port >"$file"; fi
@@ -99,13 +99,13 @@ until_answers() { # until_answers <what> <url>
     fail "$1 does not answer at $2 (logs: $log)"
 }
 
-secret_of() { # secret_of <name>: made once, for the owner's eyes
+secret_of() { # secret_of <name>: the secret is generated once and is readable only by the owner.
     local file=$dir/$1
     [ -s "$file" ] || (umask 077; od -An -N24 -tx1 /dev/urandom | tr -d ' \n' >"$file")
     cat "$file"
 }
 
-programs() { # into a new folder each time: running processes go on loading files from theirs
+programs() { # Builds into a new folder each time, because running processes still load files from the old one.
     local built=$dir/programs/$EPOCHSECONDS
     silo=${CLUSTER_SILO:-$built/Actors.Silo.dll} api=${CLUSTER_API:-$built/Actors.Api.dll}
     if [ -z "${CLUSTER_SILO:-}" ] || [ -z "${CLUSTER_API:-}" ]; then
@@ -117,7 +117,7 @@ programs() { # into a new folder each time: running processes go on loading file
     . "$run/programs"
 }
 
-forget_programs() { # those that were built here and run no more
+forget_programs() { # Deletes builds that this script made and that are no longer running.
     local folder
     for folder in "$dir"/programs/*/; do [[ $silo$api == *"$folder"* ]] || rm -rf "$folder"; done
 }
@@ -181,7 +181,7 @@ start_balancer() {
         echo "  timeout server 60s"
         echo "  timeout tunnel 1h"
         echo "  option forwardfor"
-        # only what never reached a server is sent to another one
+        # Retry on another API process only if the connection failed.
         echo "  retries 3"
         echo "  option redispatch 1"
         echo "  retry-on conn-failure"
@@ -198,7 +198,7 @@ start_balancer() {
 
 balancer() { socat - "UNIX-CONNECT:$run/balancer.sock" <<<"$*"; }
 
-until_balancer_says() { # until_balancer_says <server> <pattern of "requests under way,status">
+until_balancer_says() { # until_balancer_says <server> <pattern for "active requests,status">
     for _ in $(seq $((patience * 10))); do
         balancer show stat | cut -d, -f2,5,18 | grep -E "^$1,$2" >/dev/null && return
         sleep 0.1
@@ -206,7 +206,7 @@ until_balancer_says() { # until_balancer_says <server> <pattern of "requests und
     fail "the load balancer does not report $1 as $2"
 }
 
-numbers() { # the silos that were ever started, in order
+numbers() { # Lists the numbers of all silos that were ever started, in order.
     ls "$run" | sed -n 's/^silo-\([0-9]*\)\.port$/\1/p' | sort -n
 }
 
@@ -268,7 +268,7 @@ running() {
 
 running_silos() { local i; for i in $(numbers); do ! pid_of "silo-$i" >/dev/null || echo "$i"; done; }
 
-add_silo() { # returns when it has joined
+add_silo() { # Returns when the silo has joined the cluster.
     pid_of "silo-$1" >/dev/null && return
     start_silo "$1"
     until_active "$(running_silos | wc -l)"
@@ -284,7 +284,8 @@ upgrade() {
 }
 
 replace_silos() {
-    # A spare silo joins first: even a cluster of one goes on serving, and programs that do not start replace nothing.
+    # Add a spare silo first, so that even a one-silo cluster keeps serving and a build that fails to start replaces
+    # nothing.
     local silos spare
     silos=$(running_silos)
     spare=$(($(tail -n 1 <<<"$silos") + 1))
@@ -301,7 +302,7 @@ replace_silos() {
 replace_servers() {
     for i in $(seq $servers); do
         balancer "set server servers/api-$i state drain" >/dev/null
-        # open websockets never end by themselves: their pages dial again
+        # Open WebSockets never drain. Their pages reconnect after the process stops.
         (patience=5 until_balancer_says "api-$i" 0,) 2>/dev/null || true
         stop "api-$i"
         start_server "$i"

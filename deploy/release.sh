@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Makes the files of a release in artifacts/release: for each platform an archive and its CycloneDX bill of
+# Builds a release in artifacts/release: for each platform, an archive and its CycloneDX bill of
 # materials, then SHA256SUMS and NOTES.md.
 #   deploy/release.sh              linux-x64 and linux-arm64
 #   deploy/release.sh linux-x64    only this one

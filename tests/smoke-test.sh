@@ -71,7 +71,7 @@ scan() {
 }
 scan first
 
-# The server writes a PDF, and checks it in a second process of its own program.
+# Actors generates a PDF and then checks it in a child process of the same program.
 admin /api/campaigns/fair/codes.pdf --output "$work/tickets.pdf"
 admin /print/is_union_member --json '{"users":[{"username":"Ada","union_number":"1"}]}' --output /dev/null
 pin=$(get /print/file --json '{"surname":"Ada","number":"1","filename":"a.pdf","options":{}}' | jq --raw-output .pin)

@@ -3,7 +3,7 @@ kind: Deployment
 metadata:
   name: api
 spec:
-  # the autoscaler sets the replicas
+  # The autoscaler sets the number of replicas.
   selector:
     matchLabels: { app.kubernetes.io/name: actors-api }
   minReadySeconds: 10
@@ -16,9 +16,9 @@ spec:
     spec:
       automountServiceAccountToken: false
       terminationGracePeriodSeconds: 60
-      # a service named "mail" would set MAIL_PORT, which is one of our settings
+      # A service named "mail" would otherwise set MAIL_PORT, which is an Actors setting.
       enableServiceLinks: false
-      # as process 1 a program could not end itself by a signal when it crashes
+      # As PID 1, a crashing program could not terminate itself with a signal.
       shareProcessNamespace: true
       securityContext:
         runAsNonRoot: true
@@ -36,14 +36,14 @@ spec:
             - configMapRef: { name: settings }
             - secretRef: { name: actors }
           env:
-            # named, so that a pod does not start without it
+            # Referenced explicitly, so that the pod does not start if the key is missing.
             - name: ConnectionStrings__Actors
               valueFrom:
                 secretKeyRef: { name: actors, key: ConnectionStrings__Actors }
           ports:
             - { name: http, containerPort: 8080 }
           lifecycle:
-            # it goes on serving until the ingress has learnt that it leaves
+            # Keep serving until the ingress has removed this pod.
             preStop:
               sleep: { seconds: 10 }
           startupProbe:
@@ -89,7 +89,7 @@ metadata:
 spec:
   scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: api }
   minReplicas: 2
-  # each opens up to 10 connections to the database
+  # Each replica opens up to 10 database connections.
   maxReplicas: 4
   metrics:
     - type: Resource

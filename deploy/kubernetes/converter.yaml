@@ -1,10 +1,11 @@
-# Turns photos and office files into PDF. A pod of its own: in a server's it would share that one's network and see its secrets.
+# Converts photos and office files to PDF. It runs in a separate pod, because in an API pod it would share that pod's
+# network and could read its secrets.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: converter
 spec:
-  # each takes one file at a time
+  # Each replica converts one file at a time.
   replicas: 2
   selector:
     matchLabels: { app.kubernetes.io/name: actors-converter }
@@ -47,7 +48,7 @@ spec:
   ports:
     - { name: convert, port: 7000, targetPort: convert }
 ---
-# Servers reach it; it reaches nothing.
+# Allows inbound traffic from API pods, and no outbound traffic.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,4 +1,5 @@
-# Silos and servers on a PostgreSQL of yours. An overlay names images and host: docs/operate/kubernetes.md.
+# Silos and API processes that use your own PostgreSQL. Set the images and the host name in an overlay
+# (docs/operate/kubernetes.md).
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: actors
@@ -8,7 +9,7 @@ resources:
   - api.yaml
   - network.yaml
   - converter.yaml
-# The settings of both programs. Its name gets a hash, so a change replaces the pods.
+# The settings for both programs. The ConfigMap's name includes a hash, so a change replaces the pods.
 configMapGenerator:
   - name: settings
     literals:

@@ -15,7 +15,7 @@ spec:
             backend:
               service: { name: api, port: { name: http } }
 ---
-# Servers are reached from the namespace of the ingress controller alone.
+# API pods accept traffic only from the ingress controller's namespace.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -30,7 +30,7 @@ spec:
             matchLabels: { actors/ingress: "true" }
       ports: [{ port: 8080 }]
 ---
-# Silos are reached by silos and servers alone. Probes come from the node, which is always admitted.
+# Silos accept traffic only from silos and API pods. Probes come from the node, which is always allowed.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

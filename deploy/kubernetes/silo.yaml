@@ -3,7 +3,7 @@ kind: Deployment
 metadata:
   name: silo
 spec:
-  # the autoscaler sets the replicas
+  # The autoscaler sets the number of replicas.
   selector:
     matchLabels: { app.kubernetes.io/name: actors-silo }
   minReadySeconds: 10
@@ -13,16 +13,16 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/name: actors-silo
-        # Orleans finds the pods of its cluster by these; the second is Cluster:Id
+        # Orleans finds the pods of its cluster by these labels. The second one must match Cluster:Id.
         orleans/serviceId: actors
         orleans/clusterId: actors
     spec:
       serviceAccountName: silo
-      # after SIGTERM a silo hands its grains over to the others
+      # After SIGTERM, a silo hands its grains over to the other silos.
       terminationGracePeriodSeconds: 60
-      # a service named "mail" would set MAIL_PORT, which is one of our settings
+      # A service named "mail" would otherwise set MAIL_PORT, which is an Actors setting.
       enableServiceLinks: false
-      # as process 1 a program could not end itself by a signal when it crashes
+      # As PID 1, a crashing program could not terminate itself with a signal.
       shareProcessNamespace: true
       securityContext:
         runAsNonRoot: true
@@ -40,7 +40,7 @@ spec:
             - configMapRef: { name: settings }
             - secretRef: { name: actors }
           env:
-            # named, so that a pod does not start without it
+            # Referenced explicitly, so that the pod does not start if the key is missing.
             - name: ConnectionStrings__Actors
               valueFrom:
                 secretKeyRef: { name: actors, key: ConnectionStrings__Actors }
@@ -68,7 +68,7 @@ spec:
             httpGet: { path: /readyz, port: http }
             periodSeconds: 5
             timeoutSeconds: 5
-          # no CPU limit: a throttled silo misses the probes of the others and is declared dead
+          # There is no CPU limit, because a throttled silo misses membership probes and is declared dead.
           resources:
             requests: { cpu: 500m, memory: 512Mi }
             limits: { memory: 2Gi }
@@ -100,7 +100,7 @@ metadata:
 spec:
   scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: silo }
   minReplicas: 3
-  # each opens up to 18 connections to the database
+  # Each replica opens up to 18 database connections.
   maxReplicas: 6
   metrics:
     - type: Resource

@@ -1,5 +1,6 @@
 # promtool test rules alerts.test.yml
-# Each alert fires for the job actors-bad, and not for actors-good, which is well or has a passing fault. A value is a minute.
+# Each alert must fire for the job actors-bad, but not for actors-good, which is healthy or has only a transient fault.
+# Each sample is one minute.
 rule_files: [alerts.yml]
 tests:
   - interval: 1m

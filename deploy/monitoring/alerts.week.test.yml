@@ -1,4 +1,4 @@
-# As alerts.test.yml, for what compares with last week. A value is an hour.
+# Like alerts.test.yml, for alerts that compare with the previous week. Each sample is one hour.
 rule_files: [alerts.yml]
 evaluation_interval: 1h
 tests:

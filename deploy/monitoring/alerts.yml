@@ -1,4 +1,4 @@
-# Alert rules for Prometheus (docs/operate/monitoring.md). Critical means that people are not being served.
+# Prometheus alert rules (docs/operate/monitoring.md). A critical alert means that users are not being served.
 groups:
   - name: actors
     rules:
@@ -7,7 +7,7 @@ groups:
         for: 2m
         labels: { severity: warning }
         annotations:
-          summary: '{{ $labels.instance }} does not answer Prometheus.'
+          summary: 'Prometheus cannot scrape {{ $labels.instance }}.'
           runbook: docs/operate/faults.md#silo-keeps-restarting
 
       - alert: ActorsNoServer
@@ -15,7 +15,7 @@ groups:
         for: 2m
         labels: { severity: critical }
         annotations:
-          summary: 'No api reports its status.'
+          summary: 'No API process is reporting its status.'
           runbook: docs/operate/faults.md#first-look
 
       - alert: ActorsProcessRestarting
@@ -30,7 +30,7 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: 'No silo answers {{ $labels.instance }}.'
+          summary: '{{ $labels.instance }} cannot reach any silo.'
           runbook: docs/operate/faults.md#silo-keeps-restarting
 
       - alert: ActorsSiloSilent
@@ -38,7 +38,7 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: 'A silo has gone without being stopped.'
+          summary: 'A silo exited without a graceful shutdown.'
           runbook: docs/operate/faults.md#silo-keeps-restarting
 
       - alert: ActorsDatabaseDown
@@ -91,14 +91,14 @@ groups:
         for: 5m
         labels: { severity: critical }
         annotations:
-          summary: 'Scans at the doors stay unconfirmed.'
+          summary: 'Check-in scans remain unconfirmed.'
           runbook: docs/operate/faults.md#other-faults
 
       - alert: ActorsPrintsFailing
         expr: sum by (job) (increase(actors_printing_jobs_total{job=~"actors.*", outcome=~"Failed|Stopped"}[15m])) >= 3
         labels: { severity: warning }
         annotations:
-          summary: 'Print jobs fail or stop.'
+          summary: 'Print jobs are failing or stalled.'
           runbook: docs/operate/faults.md#terminal-silent
 
       - alert: ActorsTerminalsSilent
@@ -108,7 +108,7 @@ groups:
         for: 15m
         labels: { severity: warning }
         annotations:
-          summary: 'No terminal is connected, unlike at this time last week.'
+          summary: 'No print terminal is connected, although some were at this time last week.'
           runbook: docs/operate/faults.md#terminal-silent
 
       - alert: ActorsBigBlueButtonDown
@@ -116,7 +116,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: 'A BigBlueButton server does not answer.'
+          summary: 'A BigBlueButton server is not responding.'
           runbook: docs/operate/faults.md#other-faults
 
       - alert: ActorsScheduleFailed
@@ -124,7 +124,7 @@ groups:
         for: 15m
         labels: { severity: warning }
         annotations:
-          summary: 'A schedule of the work permits keeps failing.'
+          summary: 'A scheduled work permit job keeps failing.'
           runbook: docs/operate/faults.md#other-faults
 
       - alert: ActorsMailLate
@@ -132,14 +132,14 @@ groups:
         for: 30m
         labels: { severity: warning }
         annotations:
-          summary: 'Mail does not leave.'
+          summary: 'Emails are not being sent.'
           runbook: docs/operate/faults.md#mail-not-leaving
 
       - alert: ActorsMailGivenUp
         expr: sum by (job) (increase(actors_mail_failed_total{job=~"actors.*"}[1h])) > 0
         labels: { severity: warning }
         annotations:
-          summary: 'A mail was given up.'
+          summary: 'An email failed permanently.'
           runbook: docs/operate/faults.md#mail-not-leaving
 
       - alert: ActorsQueueLate

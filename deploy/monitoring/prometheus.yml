@@ -1,4 +1,4 @@
-# An example to start from (docs/operate/monitoring.md).
+# A sample configuration (docs/operate/monitoring.md).
 global:
   scrape_interval: 15s
   evaluation_interval: 15s
@@ -6,8 +6,8 @@ global:
 rule_files: [alerts.yml]
 
 scrape_configs:
-  # one job for each installation; its name begins with "actors"
+  # Use one job per installation. Its name must begin with "actors".
   - job_name: actors
     static_configs:
-      # Prometheus:Listen of each api and each silo
+      # The Prometheus:Listen address of each API process and each silo.
       - targets: ["127.0.0.1:9464"]

@@ -1,10 +1,11 @@
 #!/usr/bin/env bash
-# Makes the sample files of this folder, and in expected/ the picture of each one's first page. Look at those before committing them.
+# Generates the sample files in this folder, and an image of each first page in expected/. Review the images before you
+# commit them.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 cd "$(mktemp -d)"
 
-# a photo that is upright when its sky is on top; the JPEG lies on its side and says so in its EXIF
+# A photo with the sky at the top. The JPEG is stored rotated, with an EXIF orientation tag.
 cat >photo.svg <<'END'
 <svg xmlns="http://www.w3.org/2000/svg" width="600" height="800"><rect width="600" height="800" fill="#6ab0e8"/><circle cx="140" cy="150" r="80" fill="#ffd23f"/>
 <rect y="560" width="600" height="240" fill="#3f8f4a"/><rect x="280" y="420" width="220" height="190" fill="#f4ead5"/><path d="M250 425 390 290 530 425z" fill="#c0392b"/></svg>

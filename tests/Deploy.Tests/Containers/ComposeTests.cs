@@ -63,7 +63,7 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
         await StepAsync("scaled", async () =>
             Assert.EndsWith(
                 "4 active silos",
-                await guide.RunSectionAsync("Look and scale", Cancel),
+                await guide.RunSectionAsync("Inspect and scale", Cancel),
                 StringComparison.Ordinal
             )
         );

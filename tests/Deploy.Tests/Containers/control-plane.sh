@@ -1,10 +1,11 @@
 #!/usr/bin/env bash
-# Starts Kubernetes without a node, in containers on the network "pods", and writes its files and a kubeconfig into a folder.
+# Starts a Kubernetes control plane without a node, in containers on the "pods" network. Writes its files and a
+# kubeconfig to a folder.
 #   control-plane.sh FOLDER
 set -euo pipefail
 mkdir -p "$1" && cd "$1"
 
-start() { # start <program> <network> <argument ...>: this machine's program in an empty container
+start() { # start <program> <network> <argument ...>: runs a host program in an empty container.
     podman run -d --name "$1" --network "$2" -v "$(command -v "$1"):/usr/bin/$1:ro" -v "$PWD:$PWD" -w "$PWD" "$BASE_IMAGE" "$1" "${@:3}"
 }
 

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# A container engine for the tests, which needs no image registry: Podman behind Docker's API, with storage of its own.
-#   engine.sh start   makes the base images, starts the engine and prints the variables by which `docker` reaches it
-#   engine.sh stop    stops it and removes containers, volumes and networks; their logs and the images stay in artifacts/containers
+# A container engine for tests that needs no image registry: Podman behind the Docker API, with separate storage.
+#   engine.sh start   builds the base images, starts the engine and prints the environment variables for `docker`
+#   engine.sh stop    removes containers, volumes and networks, and stops; logs and images stay in artifacts/containers
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 dir=$(realpath -m "$here/../../../artifacts/containers")
-run=/run/actors-tests-$(cksum <<<"$dir" | cut -d' ' -f1) # the path of a socket must be short
+run=/run/actors-tests-$(cksum <<<"$dir" | cut -d' ' -f1) # A socket path must be short.
 variables=(
     PATH="$dir/bin:$dir/tools/bin:$PATH" DOCKER_HOST="unix://$run/engine.sock" DOCKER_BUILDKIT=0
     CONTAINERS_CONF="$dir/containers.conf" CONTAINERS_STORAGE_CONF="$dir/storage.conf" BUILDAH_ISOLATION=chroot BUILDAH_FORMAT=docker
@@ -18,7 +18,7 @@ fail() { echo "$1" >&2; exit 1; }
 
 configure() {
     mkdir -p "$dir"/{bin,logs,networks,tmp} "$run"
-    # overlay needs the kernel's support, and cannot lie on itself
+    # The overlay driver needs kernel support and cannot run on top of another overlay file system.
     local driver=vfs
     if grep -qw overlay /proc/filesystems && [ "$(stat -fc %T "$dir")" != overlayfs ]; then driver=overlay; fi
     cat >"$CONTAINERS_STORAGE_CONF" <<END
@@ -52,7 +52,7 @@ esac
 END
 }
 
-install_tools() { # Debian has neither a present Compose nor Kubernetes' server
+install_tools() { # Debian has neither a recent Compose nor the Kubernetes API server.
     local needed=(docker-compose etcd kube-apiserver kube-controller-manager kubectl)
     hash "${needed[@]}" 2>/dev/null && return
     hash micromamba 2>/dev/null || fail "Install ${needed[*]}, or micromamba, by which the tests install them."
@@ -83,7 +83,7 @@ make_images() {
     echo "$recipe" >"$dir/recipe"
 }
 
-# Podman leaves health checks to systemd, which may not run here.
+# Podman relies on systemd to run health checks, and systemd might not be running here.
 check_health() {
     while sleep 2; do
         podman ps -q --filter health=starting --filter health=unhealthy | xargs -rn1 podman healthcheck run || true

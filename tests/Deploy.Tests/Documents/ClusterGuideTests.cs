@@ -77,7 +77,7 @@ public sealed class ClusterGuideTests
             await ReportAsync(guide, "Upgrade", "upgrade");
             Assert.NotEqual(old, Assert.Single(await GetVersionsAsync(guide)));
 
-            await ReportAsync(guide, "Prove it", "chaos");
+            await ReportAsync(guide, "Test fault tolerance", "chaos");
             await ReportAsync(guide, "Scale", "scale");
 
             const string Campaigns =

@@ -1,6 +1,8 @@
 #!/usr/bin/env bash
-# machine.sh <empty folder> <repository> <node>: boots this machine's Debian as a container without a network, with the repository at /mnt.
-# What it writes stays in memory. Prints the id of its systemd, and ends with its standard input. Run as root under unshare --mount.
+# machine.sh <empty folder> <repository> <node>: boots the host's Debian as a container without a network, with the
+# repository at /mnt.
+# All writes stay in memory. Prints the process ID of the container's systemd, and exits when standard input closes. Run
+# it as root under unshare --mount.
 set -euo pipefail
 mount -t tmpfs -o mode=755 machine "$1"
 cd "$1"
@@ -10,7 +12,7 @@ for folder in usr etc var; do
 done
 mkdir root/{home,opt,root,srv}
 for link in /bin /sbin /lib*; do [ ! -L "$link" ] || cp -P "$link" root/; done
-# none of this machine's services, databases, .NET or installations of Actors
+# Hide the host's services, databases, .NET and Actors installations.
 rm -rf root/etc/{systemd/system/*,fstab,hostname,machine-id,cups/printers.conf,postgresql/*,actors*} root/var/{lib/{postgresql/*,private,actors*,man-db/auto-update},log/journal} \
     root/usr/{sbin/policy-rc.d,local/sbin/*,bin/dotnet} root/etc/dotnet
 for runtime in root/usr/{lib,share}/dotnet; do [ ! -d "$runtime" ] || mount -t tmpfs none "$runtime"; done

@@ -1,14 +1,14 @@
 # shellcheck shell=bash
-# The beginning of the bash session in which Document runs a document's commands.
+# Initialises the bash session in which Document runs a document's commands.
 exec 2>&1 8>&1 9<&0
 set -Eeuo pipefail
 mkdir -p "${_state:?}"
 _servers=() _command=''
 _server='^([[:alnum:]_]+=("[^"]*"|[^ ]*) +)*(api|silo|dotnet run --project api( --)?)( +--[[:alpha:]][^&|#]*)? *(#.*)?$'
 
-# set -e alone overlooks a failure in "$(…)" that is an argument
+# set -e alone ignores a failure in a "$(…)" that is used as an argument.
 trap ': >"$_state/failed"' ERR
-# The session outlives a failure until the test closes it, so that its processes can still be found and ended.
+# After a failure, keep the session open until the test closes it, so that the test can find and stop its processes.
 trap '_ended $?' EXIT
 _ended() {
     set +e
@@ -31,7 +31,7 @@ curl() {
     command curl --no-progress-meter --max-time 120 "$fail" "$@"
 }
 
-_serve() { # as in another terminal: returns when the server says that it has started
+_serve() { # Runs a program in the background, as if in another terminal, and returns when it reports startup.
     local log=$_state/server-${#_servers[@]}.log
     : >"$log"
     set -m
@@ -54,7 +54,7 @@ _stop() {
     _servers=()
 }
 
-_run() { # command by command, since set -e goes on after "false && true"
+_run() { # Runs one command at a time, because set -e continues after "false && true".
     local _line _lines
     mapfile -t _lines <<<"$1"
     _command=''
