@@ -1,6 +1,7 @@
 import js from '@eslint/js';
 import { defineConfig } from 'eslint/config';
 import tseslint from 'typescript-eslint';
+import { noImportCycles } from './build/no-import-cycles.mjs';
 
 export default defineConfig(
   { ignores: ['node_modules/', 'dist/'] },
@@ -24,7 +25,12 @@ export default defineConfig(
       '@typescript-eslint/no-explicit-any': 'error',
     },
   },
-  // both throw where site data is blocked: see src/ui/site-data.ts
+  // Both throw if site data is blocked. Use src/ui/site-data.ts instead.
   { files: ['src/**'], rules: { 'no-restricted-globals': ['error', 'localStorage', 'sessionStorage'] } },
+  {
+    files: ['src/**/*.ts'],
+    plugins: { local: { rules: { 'no-import-cycles': noImportCycles } } },
+    rules: { 'local/no-import-cycles': 'error' },
+  },
   { files: ['**/*.mjs'], ...tseslint.configs.disableTypeChecked },
 );

@@ -13,7 +13,7 @@ export default defineConfig({
     outDir: '../api/wwwroot',
     emptyOutDir: true,
     target: 'es2022',
-    // the content security policy knows no data: scripts, styles or fonts
+    // The content security policy forbids data: URLs for scripts, styles and fonts.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     reportCompressedSize: false,

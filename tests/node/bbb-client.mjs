@@ -1,4 +1,5 @@
-// Takes {host, secret, urls} as its argument; says what a library that is not ours makes of our join addresses.
+// Takes {host, secret, urls} as its argument and checks the join URLs against a third-party BigBlueButton
+// client.
 import bbb from 'bigbluebutton-js';
 
 const { host, secret, urls } = JSON.parse(process.argv[2]);
@@ -7,9 +8,9 @@ const said = urls.map((text) => {
   const parameters = Object.fromEntries([...url.searchParams].filter(([name]) => name !== 'checksum'));
   const { fullName, meetingID, password, ...more } = parameters;
   return {
-    // the same parameters in the same order: the same address, to the last digit of the checksum
+    // The same parameters in the same order must produce an identical URL and checksum.
     same: bbb.util.constructUrl(bbb.util.normalizeUrl(host), secret, 'join', parameters),
-    // in its own order, as its users call it
+    // Also build the URL with the library's own parameter order, as its users would.
     own: bbb.api(host, secret).administration.join(fullName, meetingID, password, more),
   };
 });

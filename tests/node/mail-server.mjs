@@ -1,5 +1,6 @@
-// Real SMTP servers, controlled by JSON lines on standard input: { id, settings } starts one and { id } stops it.
-// Each output line is { id, message }: first the server's port, then each mail that it accepted, then null when it has stopped.
+// Runs real SMTP servers, controlled by JSON lines on standard input: { id, settings } starts one and { id }
+// stops it.
+// Each output line is { id, message }: first the port, then each accepted mail, then null after stopping.
 // Settings given as an argument start one server whose messages are printed without the envelope.
 import { createInterface } from 'node:readline';
 import ICAL from 'ical.js';
@@ -10,7 +11,7 @@ const servers = new Map();
 const print = (line) => process.stdout.write(`${JSON.stringify(line)}\n`);
 const refuse = (code, text) => Object.assign(new Error(text), { responseCode: code });
 
-// read by a library that knows nothing of ours
+// Parse the mail with an independent library.
 function appointmentOf(file) {
   const calendar = new ICAL.Component(ICAL.parse(new TextDecoder().decode(file.content)));
   const event = new ICAL.Event(calendar.getFirstSubcomponent('vevent'));

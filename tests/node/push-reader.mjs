@@ -1,4 +1,5 @@
-// Reads pushes as a browser does (RFC 8291): one JSON line in, {privateKey, auth, body}; one out, {text} or {error}. All bytes are base64url.
+// Decrypts push messages as a browser does (RFC 8291). Each input line is {privateKey, auth, body}, and each
+// output line is {text} or {error}. All bytes are base64url.
 import { createECDH } from 'node:crypto';
 import { createInterface } from 'node:readline';
 import ece from 'http_ece';

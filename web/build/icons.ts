@@ -9,7 +9,7 @@ const sizes = [
   { name: 'apple-touch-icon.png', source: 'maskable.svg', pixels: 180 },
 ];
 
-/** Draws the icons that manifests and pages name, under fixed addresses. */
+/** Renders the icons used by manifests and pages, and emits them at fixed URLs. */
 export function icons(): Plugin {
   return {
     name: 'actors-icons',

@@ -13,7 +13,9 @@ const header = `
       <h1 data-text="title"></h1>
       <div id="language" class="top-languages"></div>`;
 
-/** What all pages share: the beginning of the head, and the content of an empty `<header class="top">`. */
+/**
+ * Injects the markup that all pages share: the start of the head and the content of `<header class="top">`.
+ */
 export const layout = (): Plugin => ({
   name: 'actors-layout',
   transformIndexHtml: {

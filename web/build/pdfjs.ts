@@ -3,10 +3,10 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import type { Plugin } from 'vite';
 
-/** What pdf.js loads only for files that need it: character maps, the standard fonts, and decoders of images. */
+/** Resources that pdf.js loads on demand: character maps, standard fonts and image decoders. */
 const folders = ['cmaps', 'standard_fonts', 'wasm'];
 
-/** Puts them under /pdfjs/, from our own origin. */
+/** Copies the pdf.js resources to /pdfjs/, so that they are served from this origin. */
 export function pdfjs(): Plugin {
   const root = dirname(createRequire(import.meta.url).resolve('pdfjs-dist/package.json'));
   return {

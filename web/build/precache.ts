@@ -7,10 +7,10 @@ export interface PrecacheManifest {
   readonly urls: readonly string[];
 }
 
-/** What phones at a door hold, with all that these files name. */
+/** The files that readers precache. The assets they reference are added transitively. */
 const held = /^(index\.html|reader\.html|icons\/.*)$/;
 
-/** Addresses of what the first build wrote; the version changes with any byte of it. */
+/** Lists the URLs to precache from the page build. The version is a hash of their names and contents. */
 export function precacheManifest(outDir: string): PrecacheManifest {
   const all = listFiles(outDir);
   const found = new Set(all.filter((file) => held.test(file)));

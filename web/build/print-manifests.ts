@@ -4,7 +4,7 @@ import { acceptedTypes, allFormats } from '../src/print/formats.ts';
 const names = { ru: 'Печать', fr: 'Impression', en: 'Print' };
 const colour = '#0b3f46';
 
-/** What makes an app of the page of those who print, to which phones share files; one for each of its languages. */
+/** Emits one web app manifest per language, making the print page installable and a share target. */
 export function printManifests(): Plugin {
   return {
     name: 'actors-print-manifests',
@@ -38,7 +38,7 @@ function manifest(language: string, name: string): object {
       { src: '/icons/maskable-512.png', sizes: '512x512', type: 'image/png', purpose: 'maskable' },
     ],
     share_target: {
-      // the same as sharePath in src/shared/shared-files.ts
+      // Must match sharePath in src/shared/shared-files.ts.
       action: '/print/share',
       method: 'POST',
       enctype: 'multipart/form-data',

@@ -5,8 +5,8 @@ import { gzipSync } from 'node:zlib';
 const outDir = '../api/wwwroot';
 
 /**
- * What may come over the network before a page works, in bytes of gzip: the page, what it links to, and what its
- * scripts import at once. What a script fetches later, when it is needed, is not in it.
+ * The initial download budget of each page, in gzipped bytes. It covers the HTML, the linked assets and their
+ * static imports, but not dynamic imports.
  */
 const budgets = new Map([
   ['index.html', 9_100],
@@ -18,36 +18,41 @@ const budgets = new Map([
   ['terminal.html', 27_500],
   ['sw.js', 8_800],
 ]);
-/** For a page that has no line above. */
+/** The budget of a page that is not listed above. */
 const otherPage = 25_000;
 
 const kilobytes = (/** @type {number} */ bytes) => `${(bytes / 1000).toFixed(1)} kB`;
 const read = (/** @type {string} */ file) => readFileSync(join(outDir, file));
 
 const pages = readdirSync(outDir).filter((file) => file.endsWith('.html'));
-// a page that is gone takes its budget with it
+// The budget of a deleted page must be deleted too.
 const stale = [...budgets.keys()].filter((file) => file !== 'sw.js' && !pages.includes(file));
 const tooLarge = [...pages, 'sw.js'].filter((page) => !fits(page));
 for (const file of stale) {
   console.error(
-    `${file} has a budget in web/build/sizes.mjs, but the build makes no such page: delete its line.`,
+    `${file} has a budget in web/build/sizes.mjs, but the page does not exist. Delete its entry.`,
   );
 }
 if (tooLarge.length > 0) {
   console.error(
-    `\n${tooLarge.join(', ')}: larger than the budget in web/build/sizes.mjs, and people load it over a phone's network.\n` +
-      'Look above which files grew. Import what is not needed at once with import(), or leave the dependency out;\n' +
-      'if the page is worth its weight, raise its budget to the new size and 15 % in the same change, and say why.',
+    `\n${tooLarge.join(', ')}: over the size budget in web/build/sizes.mjs.\n` +
+      'Check the file sizes above. Load code that is not needed at startup with import(), or drop the dependency.\n' +
+      'If the growth is justified, raise the budget to the new size plus 15% and explain why in the commit.',
   );
 }
 if (tooLarge.length + stale.length > 0) process.exitCode = 1;
 
-/** Says how large a page is, with its largest parts when that is too much. @param {string} page */
+/**
+ * Prints the size of a page and returns whether it is within budget. If not, also prints its files by size.
+ * @param {string} page
+ */
 function fits(page) {
   const parts = [...firstLoad(page)].map((file) => ({ file, size: gzipSync(read(file)).length }));
   const size = parts.reduce((sum, part) => sum + part.size, 0);
   const budget = budgets.get(page) ?? otherPage;
-  console.log(`${page.padEnd(44)} ${kilobytes(size).padStart(10)}  of ${kilobytes(budget)}, gzip, at first`);
+  console.log(
+    `${page.padEnd(44)} ${kilobytes(size).padStart(10)}  of ${kilobytes(budget)}, gzipped initial load`,
+  );
   if (size <= budget) return true;
   for (const part of parts.sort((a, b) => b.size - a.size)) {
     console.log(`  ${part.file.padEnd(42)} ${kilobytes(part.size).padStart(10)}`);
@@ -55,7 +60,10 @@ function fits(page) {
   return false;
 }
 
-/** A page and all that is fetched with it. @param {string} page */
+/**
+ * Returns a page and all files that load with it.
+ * @param {string} page
+ */
 function firstLoad(page) {
   const found = new Set([page]);
   for (const file of found) {

@@ -1,15 +1,15 @@
-export type CameraTrouble = 'denied' | 'missing' | 'busy' | 'failed';
+export type CameraErrorKind = 'denied' | 'missing' | 'busy' | 'failed';
 
 export class CameraError extends Error {
   constructor(
-    readonly trouble: CameraTrouble,
+    readonly kind: CameraErrorKind,
     cause: unknown,
   ) {
     super(cause instanceof Error ? cause.message : String(cause), { cause });
   }
 }
 
-const troubles: Readonly<Record<string, CameraTrouble>> = {
+const errorKinds: Readonly<Record<string, CameraErrorKind>> = {
   NotAllowedError: 'denied',
   SecurityError: 'denied',
   NotFoundError: 'missing',
@@ -18,7 +18,7 @@ const troubles: Readonly<Record<string, CameraTrouble>> = {
   AbortError: 'busy',
 };
 
-/** One camera at a time, shown in the given video element. */
+/** Streams one camera at a time into a video element. */
 export class Camera {
   private stream: MediaStream | null = null;
   private deviceId: string | null = null;
@@ -32,7 +32,7 @@ export class Camera {
     return this.stream !== null;
   }
 
-  /** Not in every browser, and of the cameras of a phone not all have one. */
+  /** Whether the torch can be controlled. This depends on both the browser and the camera. */
   get hasTorch(): boolean {
     const capabilities = this.track?.getCapabilities?.() as { torch?: boolean } | undefined;
     return capabilities?.torch === true;
@@ -47,7 +47,7 @@ export class Camera {
       await this.video.play();
     } catch (error) {
       this.stop();
-      throw new CameraError(troubles[error instanceof Error ? error.name : ''] ?? 'failed', error);
+      throw new CameraError(errorKinds[error instanceof Error ? error.name : ''] ?? 'failed', error);
     }
   }
 
@@ -64,7 +64,7 @@ export class Camera {
     return (await this.list()).length > 1;
   }
 
-  /** The next camera of this device. */
+  /** Switches to the device's next camera. */
   async next(): Promise<void> {
     const cameras = await this.list();
     const current = this.track?.getSettings().deviceId;
@@ -86,7 +86,7 @@ export class Camera {
     try {
       return await get({ deviceId: { exact: this.deviceId } });
     } catch (error) {
-      // the chosen camera was unplugged: any other will do
+      // If the selected camera was unplugged, fall back to any other.
       if (!(error instanceof Error) || !['OverconstrainedError', 'NotFoundError'].includes(error.name))
         throw error;
       this.deviceId = null;

@@ -1,8 +1,8 @@
 import type { DecodeReply } from './zxing.worker';
 
-/** Finds the texts of QR codes in a frame. */
+/** Decodes the QR codes in a video frame. */
 export interface Decoder {
-  /** A thorough look finds more and takes several times as long. */
+  /** Returns the decoded texts. A thorough pass finds more codes but takes several times as long. */
   decode(frame: HTMLCanvasElement, thorough: boolean): Promise<string[]>;
 }
 
@@ -13,7 +13,7 @@ interface NativeDetector {
   getSupportedFormats(): Promise<readonly string[]>;
 }
 
-/** The browser's own detector where it truly reads QR codes, else the WebAssembly one. */
+/** Returns the browser's BarcodeDetector if it can read QR codes, otherwise the WebAssembly decoder. */
 export async function createDecoder(): Promise<Decoder> {
   return (await createNativeDecoder()) ?? createZxingDecoder();
 }
@@ -24,7 +24,7 @@ async function createNativeDecoder(): Promise<Decoder | null> {
   try {
     if (!(await BarcodeDetector.getSupportedFormats()).includes('qr_code')) return null;
     const detector = new BarcodeDetector({ formats: ['qr_code'] });
-    // some builds name the format and fail at the first frame
+    // Some browser builds advertise the format but fail on the first frame.
     const probe = document.createElement('canvas');
     probe.width = probe.height = 32;
     probe.getContext('2d');
@@ -35,7 +35,7 @@ async function createNativeDecoder(): Promise<Decoder | null> {
   }
 }
 
-/** Decodes off the page's thread, so that the picture stays smooth. */
+/** Creates a decoder that runs in a worker, so that the video stays smooth. */
 function createZxingDecoder(): Decoder {
   const worker = new Worker(new URL('./zxing.worker.ts', import.meta.url), { type: 'module' });
   const waiting = new Map<number, { resolve: (texts: string[]) => void; reject: (error: Error) => void }>();

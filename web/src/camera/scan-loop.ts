@@ -4,12 +4,12 @@ const retryMs = 100;
 const absenceMs = 1_000;
 const absentFrames = 3;
 
-/** Most frames are looked at quickly, for a code held into the frame; every third for small, blurred or inverted ones. */
+/** Most frames get a quick pass. Every third gets a thorough one, for small, blurred or inverted codes. */
 const quickSide = 720;
 const thoroughSide = 1080;
 const thoroughEvery = 3;
 
-/** Decodes frame after frame, each only when the one before is done. */
+/** Decodes video frames continuously, one at a time. */
 export class ScanLoop {
   private readonly quick = document.createElement('canvas');
   private readonly thorough = document.createElement('canvas');
@@ -48,17 +48,17 @@ export class ScanLoop {
       if (generation !== this.generation) return;
       for (const text of this.presence.observe(texts, performance.now())) this.onCode(text);
     } catch (error) {
-      // one frame that cannot be decoded; the next may
+      // Skip a frame that fails to decode.
       console.warn(error);
     }
     if (generation === this.generation) this.schedule(generation);
   }
 
-  /** Draws what the person sees: the visible part of the picture, no larger than needed. */
+  /** Draws the visible part of the video, scaled down to at most `maxSide` pixels. */
   private draw(canvas: HTMLCanvasElement, maxSide: number): boolean {
     const { videoWidth, videoHeight, clientWidth, clientHeight } = this.video;
     if (videoWidth === 0 || videoHeight === 0) return false;
-    // what object-fit: cover leaves of it
+    // Reproduce the crop of `object-fit: cover`.
     const cover = Math.max(clientWidth / videoWidth, clientHeight / videoHeight);
     const isSized = clientWidth > 0 && clientHeight > 0;
     const cropWidth = isSized ? Math.min(videoWidth, clientWidth / cover) : videoWidth;
@@ -81,12 +81,12 @@ export class ScanLoop {
 export class Presence {
   private readonly inView = new Map<string, { seenAt: number; absences: number }>();
 
-  /** The codes of one decoded frame; gives those that just came into view. */
+  /** Records the codes of one frame and returns those that just came into view. */
   observe(texts: readonly string[], nowMs: number): string[] {
     for (const [text, state] of this.inView) {
       if (texts.includes(text)) continue;
       state.absences++;
-      // a blurred frame or a slow decoder is no absence
+      // Require both frames and time, so that a blurred frame or a slow decoder does not count as an absence.
       if (state.absences >= absentFrames && nowMs - state.seenAt >= absenceMs) this.inView.delete(text);
     }
     return texts.filter((text) => {

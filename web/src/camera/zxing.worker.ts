@@ -13,7 +13,7 @@ export interface DecodeReply {
   readonly error: string | null;
 }
 
-// at once, while the camera starts: the first code must not wait for it
+// Load the module while the camera starts, so that the first scan does not wait for it.
 void prepareZXingModule({ overrides: { locateFile: () => wasmUrl }, fireImmediately: true });
 
 self.addEventListener('message', ({ data }: MessageEvent<DecodeRequest>) => {

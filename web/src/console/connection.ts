@@ -8,7 +8,10 @@ declare const Blazor: {
 const webSockets = 1;
 const state = document.documentElement.classList;
 
-/** Goes on with the same page if the server still has it; else reloads, which leads to the sign-in page if the session has ended. */
+/**
+ * Resumes the Blazor circuit if it still exists. Otherwise reloads the page, which redirects to sign-in if
+ * the session has ended.
+ */
 async function reconnect(): Promise<void> {
   if (state.contains('offline')) return;
   state.add('offline');
@@ -20,7 +23,7 @@ async function reconnect(): Promise<void> {
     if (!answer || answer.status >= 500) continue;
     if (!answer.ok || !(await Blazor.reconnect().catch(() => false))) return location.reload();
     state.remove('offline');
-    // the server has missed what was typed and closed meanwhile
+    // Replay the dialog closes and the input that the circuit missed while disconnected.
     for (const dialog of document.querySelectorAll('dialog:not([open])'))
       dialog.dispatchEvent(new Event('close'));
     return restoreDrafts(true);
@@ -28,12 +31,12 @@ async function reconnect(): Promise<void> {
 }
 
 export function connect(): Promise<void> {
-  // a first connection that fails is not reported
+  // Blazor does not report a failure of the first connection, so detect it with a timeout.
   setTimeout(() => document.querySelector('main') ?? void reconnect(), 30_000);
   return Blazor.start({
     ssr: { disableDomPreservation: true },
     circuit: {
-      // one request and no negotiation, so that a load balancer needs no sticky sessions
+      // Skip negotiation, so that a load balancer needs no sticky sessions.
       configureSignalR: (builder: { withUrl(url: string, options: object): void }) =>
         builder.withUrl('/_blazor', { skipNegotiation: true, transport: webSockets }),
       reconnectionHandler: { onConnectionDown: reconnect, onConnectionUp: () => undefined },

@@ -1,5 +1,5 @@
-// What is typed into a form is kept in the tab's storage until the form is sent or cancelled, and is put back
-// after a reload or a lost connection. Passwords and files are not kept.
+// Form input is saved in session storage until the form is submitted or cancelled, and is restored after a
+// reload or a lost connection. Passwords and files are not saved.
 import { sessionData } from '../ui/site-data';
 
 type Drafts = Record<string, Record<string, string | boolean> | undefined>;
@@ -13,7 +13,7 @@ const read = (): Drafts => JSON.parse(sessionData.getItem(key()) ?? '{}') as Dra
 const write = (drafts: Drafts): boolean => sessionData.setItem(key(), JSON.stringify(drafts));
 const formOf = (field: HTMLInputElement): string => field.form?.dataset['draft'] ?? '';
 
-/** The last edit comes last, since one field may change another. */
+/** Saves a field's value. Fields are stored in edit order, because one field may change another. */
 export function saveDraft({ target }: Event): void {
   const field = target as HTMLInputElement;
   if (!field.matches(fields)) return;
@@ -23,9 +23,10 @@ export function saveDraft({ target }: Event): void {
   write({ ...drafts, [formOf(field)]: Object.fromEntries([...others, [field.name, value]]) });
 }
 
-/** If the answer is lost, the form comes back with a warning. */
+/** Marks a draft as submitted, so that the form is restored with a warning if the response is lost. */
 export function markSent({ target }: Event): void {
-  const [drafts, form] = [read(), target as HTMLElement];
+  const drafts = read();
+  const form = target as HTMLElement;
   const draft = drafts[form.dataset['draft'] ?? ''];
   form.removeAttribute('data-sent');
   if (draft) draft[sent] = true;
@@ -40,11 +41,11 @@ export function forgetDrafts(): void {
   sessionData.removeItem(key());
 }
 
-/** Fills the fields that are new on the page; with `resend`, sends all typed values to the server again. */
+/** Restores newly rendered fields. With `resend`, also sends all typed values to the circuit again. */
 export function restoreDrafts(resend = false): void {
   const drafts = read();
   for (const button of document.querySelectorAll<HTMLElement>('[data-opens]')) {
-    // no dialog opens by itself in front of somebody who is typing
+    // Do not reopen a dialog while the user is typing.
     const isTyping = document.activeElement?.matches('input, textarea, dialog *');
     if (isNew(button) && drafts[button.dataset['opens'] ?? ''] && !isTyping) button.click();
   }
@@ -60,7 +61,7 @@ export function restoreDrafts(resend = false): void {
 }
 
 function restore(field: HTMLElement, value: string | boolean | undefined, resend: boolean): void {
-  // its option may come later
+  // Wait until the saved option has been rendered.
   if (
     value &&
     field instanceof HTMLSelectElement &&

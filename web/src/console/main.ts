@@ -1,4 +1,5 @@
-// What the console's Razor components (api/Console) cannot do from the server. They call the exports as `staffConsole.…`.
+// JavaScript interop for the console's Razor components (api/Console), which call the exports as
+// `staffConsole.…`.
 import { connect } from './connection';
 import './console.css';
 import { forgetDraft, forgetDrafts, markSent, restoreDrafts, saveDraft } from './drafts';
@@ -15,7 +16,7 @@ export async function saveFile(
   setTimeout(() => URL.revokeObjectURL(href), 60_000);
 }
 
-/** The dialogs on the page, each with what had the focus before it. */
+/** Maps each open dialog to the element that had the focus before it opened. */
 const dialogs = new Map<HTMLDialogElement, Element | null>();
 
 function showDialogs(): void {
@@ -32,7 +33,7 @@ function showDialogs(): void {
   }
 }
 
-/** Without https there is no clipboard: the text is then left selected. */
+/** Copies text. The clipboard API requires HTTPS, so over HTTP the text is only selected. */
 async function copy(button: Element, text: Element): Promise<void> {
   getSelection()?.selectAllChildren(text);
   await navigator.clipboard.writeText(text.textContent);
@@ -40,7 +41,9 @@ async function copy(button: Element, text: Element): Promise<void> {
   setTimeout(() => button.classList.remove('copied'), 2000);
 }
 
-/** An action is often over before the second half of a double click. */
+/**
+ * Prevents a double click from running an action twice. The action often completes before the second click.
+ */
 function ignoreSecondClick(event: MouseEvent): void {
   if (event.detail < 2 || !(event.target as Element).closest('[type=submit], [data-action]')) return;
   event.preventDefault();

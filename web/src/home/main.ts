@@ -19,13 +19,13 @@ async function showKnownReaders(): Promise<void> {
   byId('known').hidden = items.length === 0;
 }
 
-/** The path of a pasted reader link of this site, else null. */
+/** Returns the path of a pasted reader link for this origin, or null. */
 function readerPathIn(pasted: string): string | null {
   try {
     const url = new URL(pasted.trim(), location.origin);
     return url.origin === location.origin && parseReaderPath(url.pathname) ? url.pathname : null;
   } catch {
-    // not an address at all
+    // The text is not a URL.
     return null;
   }
 }

@@ -7,28 +7,28 @@ export * from './preference';
 export { translatePage } from '../ui/page-texts';
 export type PluralKey = Plural<MessageKey>;
 
-/** The words of readers. */
+/** Provides the localised texts of the reader page. */
 export class Translator extends Texts<MessageKey> {
   constructor(language: Language) {
     super(language, words);
   }
 
-  /** What the server says in English, in the person's language where it is known. */
+  /** Translates an API error by its code, falling back to the English description. */
   reason({ code, description }: { readonly code: string; readonly description: string }): string {
     const key = `reason.${code}`;
     return this.has(key) ? this.text(key) : description || code;
   }
 
-  /** "il y a 1 minute"; seconds short, because they change under the reader's eyes. */
+  /** Formats an age, such as "il y a 1 minute". Seconds are abbreviated because they update continuously. */
   ago(seconds: number): string {
     if (seconds < 5) return this.text('time.now');
-    const [value, unit] = coarse(seconds);
+    const [value, unit] = toLargestUnit(seconds);
     const style = unit === 'second' ? 'short' : 'long';
     const format = new Intl.RelativeTimeFormat(this.language, { numeric: 'always', style });
     return format.format(-value, unit);
   }
 
-  /** Today only the hour, else the day too. */
+  /** Formats a Unix time in seconds, omitting the date if it is today. */
   moment(seconds: number, now = new Date()): string {
     const date = new Date(seconds * 1000);
     const isToday = date.toDateString() === now.toDateString();
@@ -41,7 +41,7 @@ export class Translator extends Texts<MessageKey> {
   }
 }
 
-function coarse(seconds: number): [number, Intl.RelativeTimeFormatUnit] {
+function toLargestUnit(seconds: number): [number, Intl.RelativeTimeFormatUnit] {
   if (seconds < 60) return [Math.floor(seconds), 'second'];
   if (seconds < 3600) return [Math.floor(seconds / 60), 'minute'];
   if (seconds < 86_400) return [Math.floor(seconds / 3600), 'hour'];

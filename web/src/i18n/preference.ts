@@ -1,7 +1,7 @@
 import { localData } from '../ui/site-data';
 
 export type Language = 'fr' | 'en';
-/** The pages of printing speak Russian too. */
+/** The printing pages also support Russian. */
 export type PrintLanguage = 'ru' | Language;
 
 export const printLanguages: readonly PrintLanguage[] = ['ru', 'fr', 'en'];
@@ -9,7 +9,7 @@ export const printLanguages: readonly PrintLanguage[] = ['ru', 'fr', 'en'];
 const storageKey = 'actors.language';
 const printStorageKey = 'actors.print.language';
 
-/** French where the browser has neither, as the server has it. */
+/** Returns French or English. The default is French, as in the API. */
 export const preferredLanguage = (): Language => preferred(storageKey, ['fr', 'en'], 'fr');
 
 export const preferredPrintLanguage = (): PrintLanguage => preferred(printStorageKey, printLanguages, 'en');
@@ -19,9 +19,9 @@ export const chooseLanguage = (language: Language): void => void localData.setIt
 export const choosePrintLanguage = (language: PrintLanguage): void =>
   void localData.setItem(printStorageKey, language);
 
-/** What the person chose here before, else the first of the browser's languages that we speak. */
-function preferred<Spoken extends string>(key: string, spoken: readonly Spoken[], otherwise: Spoken): Spoken {
+/** Returns the saved language, or else the first supported language in the browser's preferences. */
+function preferred<Lang extends string>(key: string, supported: readonly Lang[], fallback: Lang): Lang {
   const wanted = [localData.getItem(key), ...navigator.languages.map((language) => language.split('-')[0])];
-  const known = wanted.map((name) => spoken.find((language) => language === name?.toLowerCase()));
-  return known.find((language) => language !== undefined) ?? otherwise;
+  const known = wanted.map((name) => supported.find((language) => language === name?.toLowerCase()));
+  return known.find((language) => language !== undefined) ?? fallback;
 }

@@ -1,6 +1,6 @@
 import { dictionaries } from '../ui/page-texts';
 
-/** What readers say. */
+/** The texts of the reader page. */
 export const words = dictionaries(['fr', 'en'], {
   'language.switch': ['English', 'Français'],
   'language.label': ['EN: English', 'FR : français'],

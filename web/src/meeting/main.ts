@@ -1,39 +1,49 @@
 import { ClockWatch } from '../shared/clock';
-import { Live } from '../shared/hub';
+import { ReconnectingHub } from '../shared/hub';
 import { chooseLanguage, preferredLanguage } from '../i18n/preference';
-import { ask, pause } from '../ui/ask';
+import { request, pause } from '../ui/ask';
 import { byId, create, setText } from '../ui/dom';
 import { showPage } from '../ui/page-texts';
 import { localData } from '../ui/site-data';
-import { changed, countdown, isOpen, keyOf, linkOf, stateOf, type Lobby, type LobbyChange } from './lobby';
+import {
+  applyChange,
+  countdown,
+  isOpen,
+  parseLinkKey,
+  buildJoinUrl,
+  getLobbyState,
+  type Lobby,
+  type LobbyChange,
+} from './lobby';
 import { MeetingTexts, type TextKey } from './texts';
 
-const askMs = 10_000;
+const pollIntervalMs = 10_000;
 const retryMs = 5_000;
 const tickMs = 1_000;
 const nameKey = 'actors.meeting.name';
 
-const key = keyOf(location.hash);
+const key = parseLinkKey(location.hash);
 const guid = decodeURIComponent(location.pathname.split('/')[2] ?? '');
 const texts = new MeetingTexts(preferredLanguage());
 let lobby: Lobby | null = null;
-/** Why the link leads nowhere. */
-let dead: 'unknown' | 'link-used' | 'link-revoked' | null = null;
+/** Why the link cannot be used, or null if it can. */
+let linkError: 'unknown' | 'link-used' | 'link-revoked' | null = null;
 let isLive = false;
 let isOffline = false;
-/** The server's clock minus this one's. */
+/** The API clock minus the device clock, in milliseconds. */
 let offset = 0;
 
 function show(): void {
   setText(byId('connection'), isOffline ? texts.text('offline') : '');
-  if (dead || !lobby) {
+  if (linkError || !lobby) {
     byId('enter').hidden = byId('countdown').hidden = true;
-    say(dead ?? 'loading', dead ? texts.text(dead === 'unknown' ? 'unknown-help' : 'link-help') : '');
+    const helpKey = linkError === 'unknown' ? 'unknown-help' : 'link-help';
+    showState(linkError ?? 'loading', linkError ? texts.text(helpKey) : '');
     return;
   }
 
   const now = Date.now() + offset;
-  const state = stateOf(lobby, now);
+  const state = getLobbyState(lobby, now);
   const { start, place, person } = lobby;
   document.title = `${texts.text(state)} · ${lobby.name}`;
   byId('about').hidden = false;
@@ -42,7 +52,7 @@ function show(): void {
   setText(byId('when'), start === null ? '' : texts.when(start, lobby.duration));
   byId('place').hidden = place === null;
   setText(byId('place'), place === null ? '' : texts.text('place', { place }));
-  say(state, texts.text(`${state}-help`));
+  showState(state, texts.text(`${state}-help`));
   byId('countdown').hidden = state !== 'early';
   setText(byId('countdown'), state === 'early' ? countdown(Date.parse(lobby.opens!) - now) : '');
   byId('enter').hidden = !isOpen(state);
@@ -54,7 +64,7 @@ function show(): void {
   byId('prepare').hidden = lobby.prepare.length === 0 || state === 'over';
 }
 
-function say(state: TextKey, help: string): void {
+function showState(state: TextKey, help: string): void {
   byId('state').dataset['state'] = state;
   setText(byId('words'), texts.text(state));
   setText(byId('help'), help);
@@ -62,16 +72,16 @@ function say(state: TextKey, help: string): void {
 
 async function refresh(): Promise<void> {
   const headers: Record<string, string> = key === '' ? {} : { 'X-Meeting-Link': key };
-  const answer = await ask<Lobby>(`/api/meetings/${encodeURIComponent(guid)}`, { headers });
-  isOffline = answer.kind === 'offline';
-  if (answer.kind === 'ok') {
-    offset = Date.parse(answer.value.now) - Date.now();
+  const result = await request<Lobby>(`/api/meetings/${encodeURIComponent(guid)}`, { headers });
+  isOffline = result.kind === 'offline';
+  if (result.kind === 'ok') {
+    offset = Date.parse(result.value.now) - Date.now();
     if (!lobby)
-      byId('prepare-list').replaceChildren(...answer.value.prepare.map((item) => create('li', '', item)));
-    lobby = answer.value;
-  } else if (answer.kind === 'refused') {
-    if (answer.status === 404 && !lobby) dead = 'unknown';
-    if (answer.status === 410) dead = answer.code === 'link_revoked' ? 'link-revoked' : 'link-used';
+      byId('prepare-list').replaceChildren(...result.value.prepare.map((item) => create('li', '', item)));
+    lobby = result.value;
+  } else if (result.kind === 'refused') {
+    if (result.status === 404 && !lobby) linkError = 'unknown';
+    if (result.status === 410) linkError = result.code === 'link_revoked' ? 'link-revoked' : 'link-used';
   }
   show();
 }
@@ -81,30 +91,34 @@ byId('enter').addEventListener('submit', (event) => {
   if (!lobby) return;
   const name = byId<HTMLInputElement>('full-name').value;
   if (lobby.asksName) localData.setItem(nameKey, name);
-  location.assign(linkOf(lobby.joinUrl, lobby.asksName ? name : ''));
+  location.assign(buildJoinUrl(lobby.joinUrl, lobby.asksName ? name : ''));
 });
 
 async function run(): Promise<void> {
   showPage(texts, chooseLanguage, show);
   byId<HTMLInputElement>('full-name').value = localData.getItem(nameKey) ?? '';
   await refresh();
-  while (!lobby && !dead) {
+  while (!lobby && !linkError) {
     await pause(retryMs);
     await refresh();
   }
-  if (dead) return;
+  if (linkError) return;
   const onChange = (change: LobbyChange) => {
-    lobby = changed(lobby!, change);
+    lobby = applyChange(lobby!, change);
     show();
   };
-  void new Live(`/hubs/meetings?guid=${encodeURIComponent(guid)}`, { State: onChange }, (connected) => {
-    isLive = connected;
-  }).start();
+  void new ReconnectingHub(
+    `/hubs/meetings?guid=${encodeURIComponent(guid)}`,
+    { State: onChange },
+    (connected) => {
+      isLive = connected;
+    },
+  ).start();
   const clock = new ClockWatch();
   window.setInterval(() => (clock.takeJump() === 0 ? show() : void refresh()), tickMs);
   window.setInterval(() => {
     if (!isLive) void refresh();
-  }, askMs);
+  }, pollIntervalMs);
 }
 
 void run();

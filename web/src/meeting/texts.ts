@@ -54,7 +54,7 @@ export class MeetingTexts extends PageTexts<TextKey> {
     super(language, words);
   }
 
-  /** When it is, in the visitor's own time zone, which is named. */
+  /** Formats the meeting time in the visitor's time zone, including the zone name. */
   when(start: string, minutes: number | null): string {
     const date = new Date(start);
     const day = new Intl.DateTimeFormat(this.locale, { dateStyle: 'full' }).format(date);

@@ -1,4 +1,4 @@
-/** A notification, as the server lists it. */
+/** A notification, as returned by the API. */
 export interface Notice {
   readonly id: string;
   readonly origin: string;
@@ -26,7 +26,7 @@ export interface Device {
   readonly on: boolean;
 }
 
-export interface Wishes {
+export interface Preferences {
   readonly mutedOrigins: readonly string[];
   readonly quiet: { readonly from: string; readonly to: string; readonly timeZone: string } | null;
 }
@@ -38,16 +38,23 @@ export interface Delivery {
   readonly shown: string | null;
 }
 
-/** The server, as the views of one user ask it. */
+/** Gives the views access to the API on behalf of the current user. */
 export interface UserService {
-  /** Asks what lies under /push/; throws what is refused. */
-  ask<T>(method: string, path: string, body?: unknown): Promise<T>;
-  /** Does something, and tells the person what was refused. */
+  /** Sends a request to a path under /push/. Throws if it fails. */
+  request<T>(method: string, path: string, body?: unknown): Promise<T>;
+  /** Runs an action and displays any request error. */
   attempt(act: () => Promise<void>): Promise<void>;
 }
 
-/** @param cursor of the page before; null for the first */
-export function askList(service: UserService, onlyNew: boolean, cursor: string | null): Promise<NoticePage> {
+/**
+ * Fetches a page of notifications.
+ * @param cursor The cursor from the previous page, or null for the first page.
+ */
+export function fetchNotifications(
+  service: UserService,
+  onlyNew: boolean,
+  cursor: string | null,
+): Promise<NoticePage> {
   const query = new URLSearchParams({ new: String(onlyNew), limit: '20', ...(cursor ? { cursor } : {}) });
-  return service.ask('GET', `notifications?${query.toString()}`);
+  return service.request('GET', `notifications?${query.toString()}`);
 }

@@ -1,25 +1,25 @@
 import { actionButton } from '../ui/actions';
-import { AskError, pause } from '../ui/ask';
+import { ApiError, pause } from '../ui/ask';
 import { byId, create, setText } from '../ui/dom';
 import type { Delivery, UserService, Device } from './api';
 import type { NotificationTexts, TextKey } from './texts';
 
 const pollMs = 500;
-const polls = 40;
+const maxPolls = 40;
 
-const pathOf = (device: string): string => `subscriptions/${encodeURIComponent(device)}`;
+const getDevicePath = (device: string): string => `subscriptions/${encodeURIComponent(device)}`;
 
-/** What a test came to, as a text. */
-export function outcomeOf(delivery: Delivery | undefined): TextKey {
+/** Returns the text key for the delivery state of a test notification. */
+export function getOutcomeKey(delivery: Delivery | undefined): TextKey {
   if (!delivery) return 'test-pending';
   return delivery.shown !== null ? 'test-shown' : (`test-${delivery.state}` as const);
 }
 
-/** The user's devices. */
+/** Lists and manages the user's devices. */
 export class DevicesView {
   private devices: readonly Device[] = [];
   private own: string | null = null;
-  private readonly said = new Map<string, string>();
+  private readonly statusTexts = new Map<string, string>();
 
   constructor(
     private readonly service: UserService,
@@ -31,11 +31,11 @@ export class DevicesView {
     });
   }
 
-  /** @param own the device that this browser is, or null */
+  /** @param own The device ID of this browser, or null if it is not subscribed. */
   refresh(own: string | null): Promise<void> {
     return this.service.attempt(async () => {
       this.own = own;
-      this.devices = (await this.service.ask<{ items: readonly Device[] }>('GET', 'subscriptions')).items;
+      this.devices = (await this.service.request<{ items: readonly Device[] }>('GET', 'subscriptions')).items;
       byId('devices').hidden = false;
       this.show();
     });
@@ -56,8 +56,8 @@ export class DevicesView {
     };
     const test = button('test', () => this.test(device));
     test.disabled = !device.on;
-    const said = create('p', 'help', this.said.get(device.id) ?? '');
-    said.setAttribute('role', 'status');
+    const statusLine = create('p', 'help', this.statusTexts.get(device.id) ?? '');
+    statusLine.setAttribute('role', 'status');
     const row = create(
       'li',
       'item',
@@ -71,7 +71,7 @@ export class DevicesView {
         button(device.on ? 'pause' : 'resume', () => this.change(device, { on: !device.on })),
         button('remove', () => this.remove(device.id)),
       ),
-      said,
+      statusLine,
     );
     row.dataset['device'] = device.id;
     return row;
@@ -97,49 +97,49 @@ export class DevicesView {
 
   private change(device: Device, change: { name?: string; on?: boolean }): Promise<void> {
     return this.service.attempt(async () => {
-      await this.service.ask('PATCH', pathOf(device.id), change);
+      await this.service.request('PATCH', getDevicePath(device.id), change);
       await this.refresh(this.own);
     });
   }
 
-  /** @param device null for all */
+  /** @param device The device to remove, or null to remove all. */
   private remove(device: string | null): Promise<void> {
     return this.service.attempt(async () => {
-      await this.service.ask('DELETE', device === null ? 'subscriptions' : pathOf(device));
+      await this.service.request('DELETE', device === null ? 'subscriptions' : getDevicePath(device));
       this.onRemoved(device);
     });
   }
 
-  /** Says how the test goes until it is known. */
+  /** Sends a test notification and polls its delivery state until it is final. */
   private test(device: Device): Promise<void> {
     return this.service.attempt(async () => {
       try {
-        const { id } = await this.service.ask<{ id: string }>('POST', `${pathOf(device.id)}/test`);
-        this.say(device, 'test-pending', null);
-        for (let i = 0; i < polls; i++) {
-          const { items } = await this.service.ask<{ items: readonly Delivery[] }>(
+        const { id } = await this.service.request<{ id: string }>('POST', `${getDevicePath(device.id)}/test`);
+        this.showStatus(device, 'test-pending', null);
+        for (let i = 0; i < maxPolls; i++) {
+          const { items } = await this.service.request<{ items: readonly Delivery[] }>(
             'GET',
             `notifications/${id}/deliveries`,
           );
           const delivery = items.find((item) => item.device === device.id);
-          const outcome = outcomeOf(delivery);
-          this.say(device, outcome, delivery?.lastStatus ?? null);
+          const outcome = getOutcomeKey(delivery);
+          this.showStatus(device, outcome, delivery?.lastStatus ?? null);
           if (['test-shown', 'test-failed', 'test-expired', 'test-gone'].includes(outcome)) break;
           await pause(pollMs);
         }
         await this.refresh(this.own);
       } catch (error) {
-        if (!(error instanceof AskError && error.code === 'too_often')) throw error;
-        this.say(device, 'test-refused', null);
+        if (!(error instanceof ApiError && error.code === 'too_often')) throw error;
+        this.showStatus(device, 'test-refused', null);
       }
     });
   }
 
-  private say(device: Device, key: TextKey, status: number | null): void {
+  private showStatus(device: Device, key: TextKey, status: number | null): void {
     const words = this.texts.text(key, { status: status ?? 0 });
-    this.said.set(device.id, words);
+    this.statusTexts.set(device.id, words);
     const row = byId('device-items').querySelector(`[data-device="${CSS.escape(device.id)}"]`);
-    const said = row?.querySelector<HTMLElement>('.help');
-    if (said) setText(said, words);
+    const statusLine = row?.querySelector<HTMLElement>('.help');
+    if (statusLine) setText(statusLine, words);
   }
 }

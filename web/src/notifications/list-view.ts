@@ -1,16 +1,16 @@
-import { openable } from '../shared/push';
+import { toHttpUrl } from '../shared/push';
 import { actionButton } from '../ui/actions';
 import { byId, create, setText } from '../ui/dom';
-import { askList, type UserService, type Notice } from './api';
+import { fetchNotifications, type UserService, type Notice } from './api';
 import type { NotificationTexts } from './texts';
 
-/** The list: new ones or all, the newest first. */
+/** Lists unread or all notifications, newest first. */
 export class ListView {
   private onlyNew = true;
   private items: readonly Notice[] = [];
   private unread = 0;
   private cursor: string | null = null;
-  private asked = 0;
+  private latestRequestId = 0;
 
   constructor(
     private readonly service: UserService,
@@ -21,20 +21,22 @@ export class ListView {
     byId('more').addEventListener('click', () => void this.more());
   }
 
-  /** Asks for as many as are shown. */
+  /** Reloads as many notifications as are currently shown. */
   refresh(): Promise<void> {
-    const asked = ++this.asked;
+    const requestId = ++this.latestRequestId;
     return this.service.attempt(async () => {
       const wanted = this.items.length;
-      let page = await askList(this.service, this.onlyNew, null);
+      let page = await fetchNotifications(this.service, this.onlyNew, null);
       let items = [...page.items];
       while (items.length < wanted && page.cursor) {
-        page = await askList(this.service, this.onlyNew, page.cursor);
+        page = await fetchNotifications(this.service, this.onlyNew, page.cursor);
         items = [...items, ...page.items];
       }
-      // an answer that was overtaken shows what is no more
-      if (asked !== this.asked) return;
-      [this.items, this.unread, this.cursor] = [items, page.unread, page.cursor];
+      // Discard a stale response if a newer refresh has started.
+      if (requestId !== this.latestRequestId) return;
+      this.items = items;
+      this.unread = page.unread;
+      this.cursor = page.cursor;
       byId('list').hidden = false;
       this.show();
     });
@@ -56,13 +58,14 @@ export class ListView {
   }
 
   private choose(onlyNew: boolean): void {
-    [this.onlyNew, this.items] = [onlyNew, []];
+    this.onlyNew = onlyNew;
+    this.items = [];
     void this.refresh();
   }
 
   private more(): Promise<void> {
     return this.service.attempt(async () => {
-      const page = await askList(this.service, this.onlyNew, this.cursor);
+      const page = await fetchNotifications(this.service, this.onlyNew, this.cursor);
       const known = new Set(this.items.map((item) => item.id));
       this.items = [...this.items, ...page.items.filter((item) => !known.has(item.id))];
       this.cursor = page.cursor;
@@ -72,7 +75,7 @@ export class ListView {
 
   private mark(notice: Notice, verb: 'ack' | 'forget'): Promise<void> {
     return this.service.attempt(async () => {
-      await this.service.ask('POST', `notifications/${encodeURIComponent(notice.id)}/${verb}`);
+      await this.service.request('POST', `notifications/${encodeURIComponent(notice.id)}/${verb}`);
       await this.refresh();
     });
   }
@@ -86,11 +89,11 @@ export class ListView {
     row.append(create('p', 'meta', `${notice.origin} · ${texts.moment(notice.created)}${read}`));
     if (notice.body) row.append(create('p', '', notice.body));
     const buttons = create('div', 'buttons');
-    const url = openable(notice.url, location.origin);
+    const url = toHttpUrl(notice.url, location.origin);
     if (url) {
       const link = create('a', 'button button-quiet', texts.text('open'));
       link.href = url;
-      // who opens it has read it
+      // Opening a notification marks it as read.
       if (!notice.acked) link.addEventListener('click', () => void this.mark(notice, 'ack'));
       buttons.append(link);
     }

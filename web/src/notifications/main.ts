@@ -1,9 +1,9 @@
-import { Live } from '../shared/hub';
+import { ReconnectingHub } from '../shared/hub';
 import { closeNotifications, ownDevice } from '../shared/push';
 import { registerWorker } from '../ui/worker';
 import { chooseLanguage, preferredLanguage } from '../i18n/preference';
 import { state, subscribe, unsubscribe, update, type PushState } from '../push/client';
-import { AskError, need } from '../ui/ask';
+import { ApiError, requestOrThrow } from '../ui/ask';
 import { byId, setText } from '../ui/dom';
 import { PageTexts, showPage } from '../ui/page-texts';
 import { sessionData } from '../ui/site-data';
@@ -11,9 +11,9 @@ import type { UserService } from './api';
 import { DevicesView } from './devices-view';
 import { ListView } from './list-view';
 import { words, type TextKey } from './texts';
-import { WishesView } from './wishes-view';
+import { PreferencesView } from './wishes-view';
 
-const askMs = 15_000;
+const pollIntervalMs = 15_000;
 const tokenKey = 'actors.user-token';
 
 const token = takeToken();
@@ -24,15 +24,18 @@ let isLive = false;
 let isOffline = false;
 
 const service: UserService = {
-  // a click that leaves the page does not end what it says
-  ask: (method, path, body) => need(`/push/${path}`, { method, body, token, keepalive: method === 'POST' }),
+  // `keepalive` lets the request complete when the click also navigates away.
+  request: (method, path, body) =>
+    requestOrThrow(`/push/${path}`, { method, body, token, keepalive: method === 'POST' }),
   attempt,
 };
 const list = new ListView(service, texts);
 const devices = new DevicesView(service, texts, (device) => void onRemoved(device));
-const wishes = new WishesView(service, texts, () => setText(byId('connection'), texts.text('saved')));
+const preferences = new PreferencesView(service, texts, () =>
+  setText(byId('connection'), texts.text('saved')),
+);
 
-/** The user's token: given behind the # of the address, kept for this tab, and taken out of the address at once. */
+/** Returns the user token, moving it from the URL fragment to session storage. */
 function takeToken(): string {
   const given = new URLSearchParams(location.hash.replace(/^#/, '')).get('token');
   if (given) {
@@ -54,11 +57,11 @@ async function attempt(act: () => Promise<void>): Promise<void> {
   try {
     await act();
   } catch (error) {
-    if (!(error instanceof AskError)) throw error;
+    if (!(error instanceof ApiError)) throw error;
     isOffline = error.code === 'offline';
     if (error.code === 'user_token_expired' || error.code === 'user_token_needed') {
       sessionData.removeItem(tokenKey);
-      leave('token-expired');
+      showFatalError('token-expired');
     } else if (!isOffline) {
       problem = { key: 'failed', reason: error.message };
     }
@@ -66,13 +69,13 @@ async function attempt(act: () => Promise<void>): Promise<void> {
   }
 }
 
-function leave(key: TextKey): void {
+function showFatalError(key: TextKey): void {
   problem = { key, reason: '' };
   for (const part of ['push', 'list', 'devices', 'wishes']) byId(part).hidden = true;
   show();
 }
 
-/** Subscribes, unsubscribes or mends, and shows how that went. */
+/** Runs an action that changes the push subscription, then displays the result. */
 async function change(act: () => Promise<unknown>): Promise<void> {
   problem = null;
   try {
@@ -92,44 +95,44 @@ async function onRemoved(device: string | null): Promise<void> {
   else await devices.refresh(own ?? null);
 }
 
-async function ask(): Promise<void> {
+async function refreshList(): Promise<void> {
   isOffline = false;
   await list.refresh();
   show();
 }
 
-/** Firefox and Safari get no push that removes what was read. */
+/** Closes a notification that was read. Firefox and Safari do not receive the push that would remove it. */
 async function onRead(id: string): Promise<void> {
-  await ask();
+  await refreshList();
   if (push === 'on') await closeNotifications(await navigator.serviceWorker.ready, id);
 }
 
 async function run(): Promise<void> {
   showPage(texts, chooseLanguage, () => {
-    for (const view of [list, devices, wishes]) view.show();
+    for (const view of [list, devices, preferences]) view.show();
     show();
   });
-  if (token === '') return leave('token-missing');
+  if (token === '') return showFatalError('token-missing');
   byId('push').hidden = false;
   await registerWorker({ onOfflineReady: () => undefined, onUpdate: (apply) => apply() }).catch(
     () => undefined,
   );
   show();
-  await Promise.all([ask(), wishes.refresh(), change(() => update({ token }))]);
-  // whatever is told, the page asks for its list
-  const methods = { Notification: ask, Unread: ask, Removed: onRead, Missed: ask };
+  await Promise.all([refreshList(), preferences.refresh(), change(() => update({ token }))]);
+  // Every hub event reloads the list.
+  const methods = { Notification: refreshList, Unread: refreshList, Removed: onRead, Missed: refreshList };
   const onConnection = (connected: boolean) => {
-    if (connected && !isLive) void ask();
+    if (connected && !isLive) void refreshList();
     isLive = connected;
   };
-  void new Live('/hubs/notifications', methods, onConnection, { token }).start();
+  void new ReconnectingHub('/hubs/notifications', methods, onConnection, { token }).start();
   window.setInterval(() => {
-    if (!isLive) void ask();
-  }, askMs);
+    if (!isLive) void refreshList();
+  }, pollIntervalMs);
 }
 
 byId('push-on').addEventListener('click', () => void change(() => subscribe({ token })));
 byId('push-off').addEventListener('click', () => void change(() => unsubscribe()));
-// another user's link, opened in this tab, differs only behind the #
+// Opening another user's link in this tab changes only the fragment, which does not reload the page.
 window.addEventListener('hashchange', () => location.reload());
 void run();

@@ -1,19 +1,19 @@
 import { byId, create, setText } from '../ui/dom';
-import { askList, type UserService, type Notice, type Wishes } from './api';
+import { fetchNotifications, type UserService, type Notice, type Preferences } from './api';
 import type { NotificationTexts } from './texts';
 
-/** Tests come from the person himself. */
+/** The origin of test notifications, which users send to themselves and cannot mute. */
 const testOrigin = 'test';
 
-/** Services that have written, and those that may not, each once. */
-export function servicesOf(notices: readonly Notice[], muted: readonly string[]): string[] {
+/** Returns the distinct services that have sent notifications or are muted. */
+export function listServices(notices: readonly Notice[], muted: readonly string[]): string[] {
   return [...new Set([...notices.map((notice) => notice.origin), ...muted])]
     .filter((origin) => origin !== testOrigin)
     .sort((one, other) => one.localeCompare(other));
 }
 
-/** When the person wants to be told, and of what. */
-export class WishesView {
+/** Edits the user's preferences: quiet hours and muted services. */
+export class PreferencesView {
   private readonly zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
   private readonly isQuiet = byId<HTMLInputElement>('quiet-on');
   private readonly from = byId<HTMLInputElement>('quiet-from');
@@ -33,32 +33,37 @@ export class WishesView {
 
   show(): void {
     setText(byId('quiet-help'), this.texts.text('quiet-help', { zone: this.zone }));
-    // hours that hold for nothing are nothing to look at
+    // Hide the time fields while quiet hours are off.
     byId('hours').hidden = byId('quiet-help').hidden = !this.isQuiet.checked;
   }
 
   refresh(): Promise<void> {
     return this.service.attempt(async () => {
       const [{ mutedOrigins, quiet }, { items }] = await Promise.all([
-        this.service.ask<Wishes>('GET', 'preferences'),
-        askList(this.service, false, null),
+        this.service.request<Preferences>('GET', 'preferences'),
+        fetchNotifications(this.service, false, null),
       ]);
       this.isQuiet.checked = quiet !== null;
-      if (quiet) [this.from.value, this.to.value] = [quiet.from, quiet.to];
+      if (quiet) {
+        this.from.value = quiet.from;
+        this.to.value = quiet.to;
+      }
       this.show();
-      this.showServices(servicesOf(items, mutedOrigins), mutedOrigins);
+      this.showServices(listServices(items, mutedOrigins), mutedOrigins);
       byId('wishes').hidden = false;
     });
   }
 
   private save(): Promise<void> {
-    const [from, to, timeZone] = [this.from.value, this.to.value, this.zone];
+    const from = this.from.value;
+    const to = this.to.value;
+    const timeZone = this.zone;
     const services = [...byId('service-items').querySelectorAll<HTMLInputElement>('input')];
     return this.service.attempt(async () => {
-      await this.service.ask('PUT', 'preferences', {
+      await this.service.request('PUT', 'preferences', {
         mutedOrigins: services.filter((service) => !service.checked).map((service) => service.value),
         quiet: this.isQuiet.checked ? { from, to, timeZone } : null,
-      } satisfies Wishes);
+      } satisfies Preferences);
       this.onSaved();
     });
   }

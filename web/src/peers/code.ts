@@ -1,40 +1,44 @@
-/** All that one phone needs to know of another to open a WebRTC connection with it. */
+/** The parameters that another phone needs to open a WebRTC connection to this one. */
 export interface LinkCode {
-  /** SHA-256 of its DTLS certificate, in base64 without padding. */
+  /** The SHA-256 hash of the DTLS certificate, in base64 without padding. */
   readonly fingerprint: string;
   readonly ufrag: string;
   readonly password: string;
-  /** An IP address, or the mDNS name behind which a browser without the camera's permission hides it. */
+  /** IP addresses, or the mDNS names that browsers substitute when the page has no camera permission. */
   readonly addresses: readonly { readonly host: string; readonly port: number }[];
 }
 
-/** More would make the QR code hard to read. */
+/** More addresses would make the QR code hard to read. */
 const maxAddresses = 3;
 
-// what passes goes into a session description: no blanks and no line breaks (RFC 8839 §5.4 has the lengths)
+// The fields are inserted into SDP, so they must not contain spaces or line breaks. RFC 8839 §5.4 gives the
+// lengths.
 const pattern =
   /^AL1:([A-Za-z\d+/]{43}) ([A-Za-z\d+/]{4,64}) ([A-Za-z\d+/]{22,64})((?: (?:[\da-f.:]{2,45}|[\da-f-]{36}\.local) \d{1,5}){0,3})$/;
 
 export function formatCode({ fingerprint, ufrag, password, addresses }: LinkCode): string {
-  const places = addresses.flatMap(({ host, port }) => [host, port]);
-  return [`AL1:${fingerprint}`, ufrag, password, ...places].join(' ');
+  const endpoints = addresses.flatMap(({ host, port }) => [host, port]);
+  return [`AL1:${fingerprint}`, ufrag, password, ...endpoints].join(' ');
 }
 
 export function parseCode(text: unknown): LinkCode | null {
-  const [, fingerprint, ufrag, password, places = ''] =
+  const [, fingerprint, ufrag, password, endpoints = ''] =
     (typeof text === 'string' && pattern.exec(text)) || [];
   if (!fingerprint || !ufrag || !password) return null;
-  const addresses = placesIn(places, / (\S+) (\d+)/g);
+  const addresses = parseAddresses(endpoints, / (\S+) (\d+)/g);
   return addresses.every(({ port }) => port <= 0xffff) ? { fingerprint, ufrag, password, addresses } : null;
 }
 
-/** On a screen, a code also says which code its phone has read: a connection meets one, and cannot be told another. */
-export const formatShown = (own: LinkCode, met: LinkCode | null): string =>
-  met ? `${formatCode(own)}=${tagOf(met)}` : formatCode(own);
+/**
+ * Formats the code to display, tagged with the code that this phone has scanned, if any. The tag is needed
+ * because a connection accepts only one remote code.
+ */
+export const formatDisplayCode = (own: LinkCode, scanned: LinkCode | null): string =>
+  scanned ? `${formatCode(own)}=${getTag(scanned)}` : formatCode(own);
 
 /**
- * What a phone does about a code on another's screen.
- * @param own its connection, unless it has none or that has ended
+ * Decides how to handle a code scanned from another phone's screen. Returns null to ignore it.
+ * @param own This phone's connection, or null if it has none or it has ended.
  */
 export function pairingStep(
   text: string,
@@ -43,33 +47,37 @@ export function pairingStep(
   const [shown, tag] = text.split('=');
   const code = parseCode(shown);
   if (!code || code.fingerprint === own?.code.fingerprint) return null;
-  const isUsable = tag === undefined || (own !== null && tag === tagOf(own.code));
+  const isUsable = tag === undefined || (own !== null && tag === getTag(own.code));
   if (isUsable && code.fingerprint === own?.other?.fingerprint) return null;
   const renew = !own || own.other !== null;
-  // a code that is tied to an earlier one of this phone leads nowhere: the other has to read the new one first
-  return { code, renew, meet: tag === undefined || (isUsable && !renew) };
+  // A code tagged with an outdated code of this phone cannot connect. The other phone must scan the new one
+  // first.
+  return { code, renew, connect: tag === undefined || (isUsable && !renew) };
 }
 
-const tagOf = ({ fingerprint }: LinkCode): string => fingerprint.slice(0, 4);
+const getTag = ({ fingerprint }: LinkCode): string => fingerprint.slice(0, 4);
 
-/** Of this browser's own session description. */
-export function codeOfDescription(sdp: string): LinkCode {
+/** Extracts the link code from the local session description. */
+export function parseDescription(sdp: string): LinkCode {
   const field = (name: string) => new RegExp(`^a=${name}(\\S+)`, 'im').exec(sdp)![1]!;
   const bytes = field('fingerprint:sha-256 ').split(':');
-  const places = placesIn(sdp.toLowerCase(), /^a=candidate:\S+ 1 udp \d+ (\S+) (\d+) typ host/gm);
-  // a phone has addresses of its mobile network, too: those of a Wi-Fi come first
-  const rank = ({ host }: (typeof places)[number]) =>
+  const endpoints = parseAddresses(sdp.toLowerCase(), /^a=candidate:\S+ 1 udp \d+ (\S+) (\d+) typ host/gm);
+  // Prefer addresses typical of Wi-Fi over those of the mobile network.
+  const rank = ({ host }: (typeof endpoints)[number]) =>
     [/^(192\.168|172\.(1[6-9]|2\d|3[01]))\./, /^10\./, /\./, /:/].findIndex((kind) => kind.test(host));
   return {
     fingerprint: btoa(String.fromCharCode(...bytes.map((byte) => parseInt(byte, 16)))).replace('=', ''),
     ufrag: field('ice-ufrag:'),
     password: field('ice-pwd:'),
-    addresses: places.sort((a, b) => rank(a) - rank(b)).slice(0, maxAddresses),
+    addresses: endpoints.sort((a, b) => rank(a) - rank(b)).slice(0, maxAddresses),
   };
 }
 
-/** Both phones make an offer and take the other's code as its answer, so that the order of two scans does not matter. */
-export function answerOf(own: LinkCode, other: LinkCode): string {
+/**
+ * Builds an SDP answer from the other phone's code. Both phones create an offer and treat the other's code as
+ * the answer, so the order of the two scans does not matter.
+ */
+export function buildSdpAnswer(own: LinkCode, other: LinkCode): string {
   const bytes = [...atob(other.fingerprint)].map((byte) => byte.charCodeAt(0).toString(16).padStart(2, '0'));
   return [
     'v=0',
@@ -91,14 +99,14 @@ export function answerOf(own: LinkCode, other: LinkCode): string {
   ].join('\r\n');
 }
 
-/** @param round makes them new ones for a browser that has given the same addresses up */
-export const candidatesOf = ({ addresses }: LinkCode, round: number): RTCIceCandidateInit[] =>
+/** @param round Changes the candidate IDs, so that the browser retries addresses that it has given up on. */
+export const buildCandidates = ({ addresses }: LinkCode, round: number): RTCIceCandidateInit[] =>
   addresses.map(({ host, port }, index) => ({
     candidate: `candidate:${round * maxAddresses + index} 1 udp ${2122260223 - index} ${host} ${port} typ host`,
     sdpMid: '0',
   }));
 
-/** A guess by the first half of the addresses; yes where a browser hides them. */
+/** Guesses from address prefixes whether two phones share a network. Assumes so for mDNS names. */
 export function mayShareNetwork(one: LinkCode, other: LinkCode): boolean {
   const network = (host: string) => host.split(/[.:]/, 2).join();
   return one.addresses.some((a) =>
@@ -108,5 +116,5 @@ export function mayShareNetwork(one: LinkCode, other: LinkCode): boolean {
   );
 }
 
-const placesIn = (text: string, place: RegExp) =>
+const parseAddresses = (text: string, place: RegExp) =>
   [...text.matchAll(place)].map(([, host = '', port]) => ({ host, port: Number(port) }));

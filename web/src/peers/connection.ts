@@ -1,14 +1,14 @@
-import { answerOf, candidatesOf, codeOfDescription, type LinkCode } from './code';
+import { buildSdpAnswer, buildCandidates, parseDescription, type LinkCode } from './code';
 
-const gatherMs = 3_000;
-/** Firefox gives up for good 5 seconds after the last address that it was told. */
-const knockMs = 2_000;
+const gatherTimeoutMs = 3_000;
+/** Firefox fails the connection permanently 5 seconds after the last candidate was added. */
+const candidateRetryMs = 2_000;
 
-/** One WebRTC data channel to another phone of the same network; no server of any kind takes part. */
+/** A WebRTC data channel to another phone on the same network. It uses no signalling, STUN or TURN server. */
 export class Connection {
-  /** This side's; it has addresses once it listens. */
+  /** The local code. It has no addresses until `listen` completes. */
   code: LinkCode;
-  /** The other side's, once it was met. */
+  /** The remote code, or null until `connectTo` is called. */
   other: LinkCode | null = null;
   private timer = 0;
 
@@ -17,10 +17,10 @@ export class Connection {
     readonly channel: RTCDataChannel,
     private readonly offer: RTCSessionDescriptionInit,
   ) {
-    this.code = codeOfDescription(offer.sdp!);
+    this.code = parseDescription(offer.sdp!);
   }
 
-  /** No port is open yet, but the rest of its code is known and stays. */
+  /** Creates a connection without opening ports. Its code is final except for the addresses. */
   static async prepare(): Promise<Connection> {
     const peer = new RTCPeerConnection();
     const channel = peer.createDataChannel('gossip', { negotiated: true, id: 0 });
@@ -41,35 +41,38 @@ export class Connection {
     return this.channel.readyState === 'closed' || this.peer.signalingState === 'closed';
   }
 
-  /** Opens its ports in the networks that this phone is in now. */
+  /** Opens ports on the networks that the phone is currently connected to. */
   async listen(): Promise<void> {
     await this.peer.setLocalDescription(this.offer);
     await new Promise<void>((resolve) => {
       const check = () => this.peer.iceGatheringState === 'complete' && resolve();
       this.peer.onicegatheringstatechange = check;
-      // without any network Chromium never ends
-      self.setTimeout(resolve, gatherMs);
+      // Without a network, Chromium never finishes gathering candidates.
+      self.setTimeout(resolve, gatherTimeoutMs);
       check();
     });
-    this.code = codeOfDescription(this.peer.localDescription!.sdp);
+    this.code = parseDescription(this.peer.localDescription!.sdp);
   }
 
-  /** Tries the other's addresses again and again while it is not connected: the other may scan much later, or be out of reach. */
-  async meet(other: LinkCode): Promise<void> {
+  /**
+   * Connects to the other phone, retrying whenever disconnected. The other phone may scan much later or be
+   * out of range.
+   */
+  async connectTo(other: LinkCode): Promise<void> {
     this.other = other;
-    await this.peer.setRemoteDescription({ type: 'answer', sdp: answerOf(this.code, other) });
+    await this.peer.setRemoteDescription({ type: 'answer', sdp: buildSdpAnswer(this.code, other) });
     let round = 0;
-    const knock = () => {
+    const addCandidates = () => {
       if (this.isClosed) return;
-      this.timer = self.setTimeout(knock, knockMs);
+      this.timer = self.setTimeout(addCandidates, candidateRetryMs);
       if (['connected', 'completed'].includes(this.peer.iceConnectionState)) return;
-      // Chromium says so after 15 seconds without an answer, and goes on when it is told a new candidate
+      // Chromium reports failure after 15 seconds without a response, but resumes when given a new candidate.
       if (this.peer.connectionState === 'failed') round++;
-      // an address that this browser does not take is one less to try
-      for (const candidate of candidatesOf(other, round))
+      // Ignore candidates that this browser rejects.
+      for (const candidate of buildCandidates(other, round))
         this.peer.addIceCandidate(candidate).catch(() => {});
     };
-    knock();
+    addCandidates();
   }
 
   close(): void {

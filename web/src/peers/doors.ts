@@ -1,38 +1,42 @@
 import type { ReaderContact } from '../shared/server';
 import { keptSeconds } from '../shared/tally';
 
-/** Another reader of the campaign, and how well this phone knows what it saw. */
+/** Another reader of the campaign, and how current this phone's copy of its scans is. */
 export interface Door {
   readonly reader: string;
   readonly name: string;
   /**
-   * linked: directly, and it works; broken: it did, and is being mended; relayed: its scans come through other phones;
-   * server: both are online; silent: nothing comes.
+   * How its scans reach this phone.
+   * - `linked`: over a working direct link.
+   * - `broken`: the direct link is down and reconnecting.
+   * - `relayed`: through other phones.
+   * - `server`: through the API, because both are online.
+   * - `silent`: they do not.
    */
   readonly way: 'linked' | 'broken' | 'relayed' | 'server' | 'silent';
-  /** Until when all its scans are known here, seconds of true time. */
+  /** The time up to which this phone has all its scans, in Unix seconds (API clock). */
   readonly knownAt: number;
 }
 
-/** One phone of a door, as far as links told of it. */
-export interface HeardPhone {
+/** A phone of another reader, as known from peer links. */
+export interface PeerPhone {
   readonly reader: string;
   readonly name: string;
   readonly knownAt: number;
   readonly link: 'up' | 'down' | null;
 }
 
-/** A beat takes 20 seconds from phone to phone; the server's contacts are fetched every 30. */
+/** Heartbeats take 20 seconds per hop, and contacts are fetched from the API every 30 seconds. */
 const freshSeconds = 70;
-/** A door that is silent for longer was one of another day. */
-const forgottenSeconds = keptSeconds / 2;
+/** A door that has been silent for longer is assumed to belong to an earlier day and is hidden. */
+const hideAfterSeconds = keptSeconds / 2;
 
 /**
- * The least known first.
- * @param lastSync when this phone last read the server's log
+ * Lists the other doors, worst connected first.
+ * @param lastSync When this phone last read the campaign log from the API.
  */
 export function listDoors(
-  phones: readonly HeardPhone[],
+  phones: readonly PeerPhone[],
   contacts: readonly ReaderContact[],
   { now, lastSync, isOnline }: { now: number; lastSync: number; isOnline: boolean },
 ): Door[] {
@@ -44,18 +48,23 @@ export function listDoors(
     doors.set(door.reader, { ...best, knownAt: Math.max(door.knownAt, known?.knownAt ?? 0) });
   };
   for (const { reader, name, knownAt, link } of phones) {
-    // while a link is down, what it brought last is fresh for a while, but nothing follows
+    // The last data from a link that went down still looks recent, but that does not mean it is relayed.
     const isRelayed = hasLink && knownAt > now - (link === 'down' ? 0 : freshSeconds);
-    const way = link === 'up' ? 'linked' : isRelayed ? 'relayed' : link === 'down' ? 'broken' : 'silent';
-    consider({ reader, name, way, knownAt });
+    consider({ reader, name, way: getPeerWay(link, isRelayed), knownAt });
   }
   for (const { reader, name, contact } of contacts) {
     const knownAt = Math.min(contact, lastSync);
     consider({ reader, name, way: isOnline && knownAt > now - freshSeconds ? 'server' : 'silent', knownAt });
   }
   return [...doors.values()]
-    .filter(({ way, knownAt }) => way === 'linked' || knownAt > now - forgottenSeconds)
+    .filter(({ way, knownAt }) => way === 'linked' || knownAt > now - hideAfterSeconds)
     .sort((a, b) => rank(b) - rank(a) || a.name.localeCompare(b.name));
+}
+
+function getPeerWay(link: PeerPhone['link'], isRelayed: boolean): Door['way'] {
+  if (link === 'up') return 'linked';
+  if (isRelayed) return 'relayed';
+  return link === 'down' ? 'broken' : 'silent';
 }
 
 const rank = ({ way }: Door): number => ['linked', 'server', 'relayed', 'broken', 'silent'].indexOf(way);

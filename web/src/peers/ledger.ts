@@ -8,11 +8,14 @@ import {
   type StoredReader,
   type TallyRecord,
 } from '../shared/database';
-import type { Json, PeerNews } from '../shared/server';
+import type { Json, PeersResponse } from '../shared/server';
 import { insideChange, isDisplacedBy, isRefusalOf, keptSeconds } from '../shared/tally';
 import { createKey, importKey, sign, verify } from './signed';
 
-/** The server's word that a phone scans for a reader of this campaign. Times are seconds of true time. */
+/**
+ * A credential, signed by the API, stating that a phone scans for a reader of this campaign. Times are Unix
+ * seconds (API clock).
+ */
 export interface Pass {
   readonly phone: string;
   /** The reader's public id. */
@@ -22,44 +25,44 @@ export interface Pass {
   readonly issued: number;
   readonly expires: number;
   readonly direction?: StoredReader['direction'];
-  /** When the reader was created: no scan counts earlier. */
+  /** When the reader was created. Earlier scan times are clamped to this. */
   readonly notBefore?: number | null;
 }
 
-/** One phone's scans, numbered from 1 and signed by it, as far as this phone has them. */
+/** The local replica of one phone's signed scans, which are numbered from 1. */
 export interface Log {
   pass: Pass;
   signedPass: Signed;
   readonly key: CryptoKey;
-  /** The number of the newest that is here. */
+  /** The sequence number of the newest scan stored here. */
   count: number;
-  /** When that one was made. */
+  /** The time of that scan. */
   last: number;
-  /** Until when all its scans are here. */
+  /** The time up to which all of the phone's scans are stored here. */
   knownAt: number;
-  /** The newest time at which its phone said how many it had made. */
+  /** The phone's latest signed statement of its scan count. */
   head: { readonly signed: Signed; readonly count: number; readonly time: number } | null;
 }
 
-/** All that crosses of a scan. */
+/** The fields of a scan that are sent to other phones. */
 interface SharedScan {
   readonly phone: string;
   readonly number: number;
-  /** When the one before it was made. */
+  /** The time of the previous scan. */
   readonly after: number;
   readonly event: string;
   readonly certificate: string;
   readonly timestamp: number;
   readonly type: string;
   readonly related?: string | undefined;
-  /** The server had not decided it. */
+  /** Whether the scan was made without a decision from the API. */
   readonly offline: boolean;
 }
 
 interface Identity {
   readonly privateKey: CryptoKey;
   readonly publicKey: string;
-  /** The rest comes from the server. */
+  /** This and the following fields are issued by the API. */
   readonly phone?: string;
   readonly passKey?: string;
   readonly revocations?: Signed;
@@ -67,31 +70,34 @@ interface Identity {
 
 export interface Context {
   readonly reader: StoredReader;
-  /** The server's clock as last known, seconds. */
+  /** The estimated API time, in Unix seconds. */
   readonly now: number;
 }
 
 export const maxPhones = 500;
-/** The server gives a pass for any key: one reader must not take all the room. */
-const maxPhonesOfReader = 50;
+/** The API issues a pass for any key, so one reader could otherwise use up all the slots. */
+const maxPhonesPerReader = 50;
 const maxScanLength = 500;
-/** Other doors must not wait as long as a silent server lets this one wait; a little less than the session's timer. */
-const answerSeconds = 0.2;
-/** A little less than scans are kept, since clocks differ. */
+/**
+ * How long a scan waits for the API's decision before it is shared anyway. Slightly less than the session's
+ * timer.
+ */
+const decisionWaitSeconds = 0.2;
+/** A gap in the sequence is accepted only at this age: the retention period minus a margin for clock skew. */
 const gapSeconds = keptSeconds - 3600;
 const confirmSeconds = 120;
-/** Clocks that the server has corrected differ by less. */
+/** The maximum skew between clocks that have been synchronised with the API. */
 const skewSeconds = 300;
 const undeliveredSeconds = 30 * 86_400;
-/** A new pass has to go to every phone: the old one stays until so little of it is left. */
-const renewAtShare = 0.98;
+/** A new pass must reach every phone, so renew only when less than this fraction of the lifetime remains. */
+const renewalThreshold = 0.98;
 
-/** What this phone knows of the campaign's phones and their scans. It takes nothing without a signature that holds. */
+/** Stores the campaign's phones and their scans. Accepts only data with a valid signature. */
 export class Ledger {
   readonly logs = new Map<string, Log>();
   revocations: { signed: Signed; readers: ReadonlySet<string>; issued: number } | null = null;
   private passKey: CryptoKey | null = null;
-  private turn: Promise<unknown> = Promise.resolve();
+  private queue: Promise<unknown> = Promise.resolve();
 
   private constructor(
     private readonly context: Context,
@@ -99,7 +105,7 @@ export class Ledger {
     private identity: Identity,
   ) {}
 
-  /** A new database makes a new key, and so a new phone with its own numbers. */
+  /** Loads the ledger. An empty database gets a new key, and therefore a new phone identity and sequence. */
   static async open(context: Context, database = openDatabase): Promise<Ledger> {
     const db = await database();
     const stored = (await db.get('meta', `identity-${context.reader.uuid}`)) as Identity | undefined;
@@ -130,7 +136,7 @@ export class Ledger {
     return this.identity.publicKey;
   }
 
-  /** Null until the server has given a pass. */
+  /** This phone's log, or null until the API has issued a pass. */
   get own(): Log | null {
     return this.logs.get(this.identity.phone ?? '') ?? null;
   }
@@ -142,7 +148,7 @@ export class Ledger {
 
   sign = (kind: string, members: object): Promise<Signed> => sign(this.identity.privateKey, kind, members);
 
-  async acceptNews({ pass, passKey, revocations }: PeerNews): Promise<void> {
+  async acceptPollResponse({ pass, passKey, revocations }: PeersResponse): Promise<void> {
     const fresh = JSON.parse(pass.text) as Pass;
     if (this.identity.phone !== fresh.phone || this.identity.passKey !== passKey) {
       await this.saveIdentity({ phone: fresh.phone, passKey });
@@ -151,16 +157,19 @@ export class Ledger {
     const held = this.own?.pass;
     const share = held ? (held.expires - fresh.issued) / (fresh.expires - fresh.issued) : 0;
     const hasChanged = held?.name !== fresh.name || held.direction !== fresh.direction;
-    if (share < renewAtShare || share > 1 || hasChanged) await this.acceptPass(pass);
+    if (share < renewalThreshold || share > 1 || hasChanged) await this.acceptPass(pass);
     await this.acceptRevocations(revocations);
   }
 
-  /** The log of a pass's phone; null for what is no pass of this campaign, or ran out longer ago than scans are kept. A revoked one is not kept. */
+  /**
+   * Verifies a pass and returns its phone's log. Returns null if the pass is not for this campaign or expired
+   * more than the retention period ago. A new pass of a revoked reader is not stored.
+   */
   acceptPass(value: unknown): Promise<Log | null> {
-    return this.inTurn(async () => {
+    return this.enqueue(async () => {
       const read = this.passKey && (await verify(this.passKey, 'pass', value));
       if (!read) return null;
-      const pass = read.said as Json & Pass;
+      const pass = read.payload as Json & Pass;
       const known = this.logs.get(pass.phone);
       if (known && known.pass.issued >= pass.issued) return known;
       if (pass.expires < this.context.now - keptSeconds || (!known && !this.hasRoomFor(pass))) return null;
@@ -178,7 +187,7 @@ export class Ledger {
   async acceptRevocations(value: unknown): Promise<void> {
     const read = this.passKey && (await verify(this.passKey, 'revocations', value));
     if (!read) return;
-    const { readers, issued } = read.said as { readers: string[]; issued: number };
+    const { readers, issued } = read.payload as { readers: string[]; issued: number };
     const known = this.revocations;
     if (known && known.issued >= issued) return;
     this.revocations = { signed: read.signed, readers: new Set(readers), issued };
@@ -186,17 +195,20 @@ export class Ledger {
       await this.saveIdentity({ revocations: read.signed });
   }
 
-  /** Numbers and signs what was scanned here since; on disk before anybody hears of it, so that no number is used twice. */
+  /**
+   * Numbers and signs new local scans. They are persisted before being shared, so that a sequence number is
+   * never reused.
+   */
   seal(): Promise<boolean> {
-    return this.inTurn(async () => {
+    return this.enqueue(async () => {
       const { own } = this;
       const db = await this.database();
       const { reader, now } = this.context;
       const ready = (await db.getAllFromIndex('pointage', 'unshared', reader.uuid))
-        .filter(({ answer, related, time }) => answer ?? related ?? time < now - answerSeconds)
+        .filter(({ answer, related, time }) => answer ?? related ?? time < now - decisionWaitSeconds)
         .sort((a, b) => a.time - b.time);
       if (!own || ready.length === 0) return false;
-      // who was turned away is nothing that other doors need to know
+      // Rejected scans are not shared.
       const shared = ready.filter(({ answer }) => answer !== 'seen' && answer !== 'refused');
       const scans = shared.map((record, index) => ({
         phone: own.pass.phone,
@@ -210,7 +222,7 @@ export class Ledger {
         offline: record.answer !== 'confirmed',
       }));
       const rows = await Promise.all(
-        scans.map(async (scan) => this.rowOf(scan, await this.sign('scan', scan))),
+        scans.map(async (scan) => this.toRow(scan, await this.sign('scan', scan))),
       );
       const tx = db.transaction(['pointage', 'peerScans', 'phones'], 'readwrite', { durability: 'strict' });
       const tally = tx.objectStore('pointage');
@@ -222,7 +234,7 @@ export class Ledger {
       await Promise.all([
         ...rows.map((row) => tx.objectStore('peerScans').add(row)),
         ...ready.map(unmark),
-        this.keep(tx.objectStore('phones'), next),
+        this.putPhone(tx.objectStore('phones'), next),
         tx.done,
       ]);
       Object.assign(own, next);
@@ -230,7 +242,7 @@ export class Ledger {
     });
   }
 
-  /** Says how many scans this phone has made until now: so others know how old their knowledge of this door is. */
+  /** Signs the current scan count and time, so that peers can tell how current their replica is. */
   async signHead(): Promise<void> {
     const { own } = this;
     if (!own) return;
@@ -239,10 +251,10 @@ export class Ledger {
   }
 
   acceptHead(log: Log, value: unknown): Promise<void> {
-    return this.inTurn(async () => {
-      const read = this.isHeeded(log) && (await verify(log.key, 'head', value));
+    return this.enqueue(async () => {
+      const read = this.acceptsFrom(log) && (await verify(log.key, 'head', value));
       if (!read) return;
-      const { phone, count, time } = read.said;
+      const { phone, count, time } = read.payload;
       if (phone !== log.pass.phone || typeof count !== 'number' || typeof time !== 'number') return;
       if (time <= (log.head?.time ?? 0) || time > this.context.now + skewSeconds) return;
       log.head = { signed: read.signed, count, time };
@@ -251,18 +263,21 @@ export class Ledger {
     });
   }
 
-  /** Takes those that go on from what is here, up to the first that does not hold; gives how many were new. */
+  /**
+   * Appends the scans that continue the log, stopping at the first invalid one. Returns how many were new.
+   */
   acceptScans(log: Log, first: number, values: readonly unknown[]): Promise<number> {
-    return this.inTurn(async () => {
-      if (!this.isHeeded(log)) return 0;
+    return this.enqueue(async () => {
+      if (!this.acceptsFrom(log)) return 0;
       const unknown = values.slice(Math.max(0, log.count - first + 1));
       const next = { ...log };
       const scans: { scan: SharedScan; signed: Signed }[] = [];
       for (const read of await Promise.all(unknown.map((value) => verify(log.key, 'scan', value)))) {
-        const scan = read && read.signed.text.length <= maxScanLength && parseScan(read.said);
+        const scan = read && read.signed.text.length <= maxScanLength && parseScan(read.payload);
         if (!scan || scan.phone !== log.pass.phone) break;
         if (scan.number <= next.count) continue;
-        // only what every phone has forgotten may be missing: else a phone in between could hide scans for good
+        // Allow a gap only for scans that every phone has pruned. Otherwise a relaying phone could hide scans
+        // permanently.
         if (scan.number > next.count + 1 && scan.after > this.context.now - gapSeconds) break;
         scans.push({ scan, signed: read.signed });
         Object.assign(next, { count: scan.number, last: Math.min(scan.timestamp, this.context.now) });
@@ -284,9 +299,9 @@ export class Ledger {
     );
   }
 
-  /** Forgets old scans, except those that the server may still lack, and phones of which nothing is left. */
+  /** Deletes old scans, except those that the API may still lack, and expired phones without scans. */
   prune(): Promise<void> {
-    return this.inTurn(async () => {
+    return this.enqueue(async () => {
       const { now } = this.context;
       const tx = (await this.database()).transaction(['peerScans', 'phones'], 'readwrite');
       const scans = tx.objectStore('peerScans');
@@ -309,17 +324,17 @@ export class Ledger {
 
   private hasRoomFor({ phone, reader }: Pass): boolean {
     const ofReader = [...this.logs.values()].filter(({ pass }) => pass.reader === reader).length;
-    return phone === this.identity.phone || (this.logs.size < maxPhones && ofReader < maxPhonesOfReader);
+    return phone === this.identity.phone || (this.logs.size < maxPhones && ofReader < maxPhonesPerReader);
   }
 
-  private isHeeded = (log: Log): boolean => log !== this.own && !this.isRevoked(log.pass.reader);
+  private acceptsFrom = (log: Log): boolean => log !== this.own && !this.isRevoked(log.pass.reader);
 
   private knownAt({ knownAt, last, count, head }: Log): number {
-    const told = head && head.count <= count ? head.time : 0;
-    return Math.min(this.context.now, Math.max(knownAt, last, told));
+    const headTime = head && head.count <= count ? head.time : 0;
+    return Math.min(this.context.now, Math.max(knownAt, last, headTime));
   }
 
-  /** As scans of the campaign, where the door looks them up, and as they came, to be passed on. */
+  /** Stores each scan twice: as a tally record for lookups, and in its signed form for forwarding. */
   private async store(log: Log, scans: readonly { scan: SharedScan; signed: Signed }[]): Promise<void> {
     const { reader, now } = this.context;
     const tx = (await this.database()).transaction(['pointage', 'peerScans', 'phones'], 'readwrite');
@@ -331,15 +346,16 @@ export class Ledger {
     ]);
     const events = new Map(taken.flatMap((record) => (record ? [[record.event_uuid, record] as const] : [])));
     const byCertificate = new Map(certificates.map((certificate, index) => [certificate, lists[index]!]));
-    const writes: Promise<unknown>[] = [this.keep(tx.objectStore('phones'), log), tx.done];
+    const writes: Promise<unknown>[] = [this.putPhone(tx.objectStore('phones'), log), tx.done];
     for (const { scan, signed } of scans) {
-      writes.push(tx.objectStore('peerScans').put(this.rowOf(scan, signed)));
-      // it is still relayed: the server knows the direction at the time of the scan, and its log has the last word
+      writes.push(tx.objectStore('peerScans').put(this.toRow(scan, signed)));
+      // Do not count it, but still relay it. The API knows the direction at the time of the scan and is
+      // authoritative.
       if (!allows(log.pass, scan.type)) continue;
       const known = byCertificate.get(scan.certificate)!;
       const isItsOwn = ({ event_uuid, reader: by }: TallyRecord) =>
         event_uuid === scan.related && (isOwn(reader, by) ? reader.id : by) === log.pass.reader;
-      // as at the server, a reader takes back only what it scanned itself
+      // As in the API, a reader can undo only its own scans.
       if (scan.type === 'undo' && !known.some(isItsOwn)) continue;
       const same = events.get(scan.event);
       const subject = { certificate_uuid: scan.certificate, reader: log.pass.reader };
@@ -368,20 +384,22 @@ export class Ledger {
     await Promise.all(writes);
   }
 
-  private rowOf({ phone, number, event, timestamp, offline }: SharedScan, signed: Signed): PeerScan {
+  private toRow({ phone, number, event, timestamp, offline }: SharedScan, signed: Signed): PeerScan {
     const time = Math.min(timestamp, this.context.now);
-    // what another phone says that the server has, the log must show: nothing counts at the doors that the staff cannot see
-    const due = offline ? time : phone === this.identity.phone ? undefined : time + confirmSeconds;
+    // Do not trust a peer's claim that the API has the scan. Relay it unless it appears in the campaign log,
+    // so that staff can see everything that counts at the doors.
+    const dueIfOnline = phone === this.identity.phone ? undefined : time + confirmSeconds;
+    const due = offline ? time : dueIfOnline;
     return { phone, number, campaign: this.campaign, event, time, signed, due };
   }
 
   private async save(log: Log): Promise<void> {
     const tx = (await this.database()).transaction('phones', 'readwrite');
-    await Promise.all([this.keep(tx.store, log), tx.done]);
+    await Promise.all([this.putPhone(tx.store, log), tx.done]);
   }
 
-  /** Another reader of this browser writes the same rows, and may know less. */
-  private async keep(
+  /** Saves a phone's progress without lowering it. Other readers in this browser write the same rows. */
+  private async putPhone(
     phones: { get(phone: string): Promise<StoredPhone | undefined>; put(row: StoredPhone): Promise<unknown> },
     { pass: { phone }, signedPass: pass, count, last, knownAt }: Log,
   ): Promise<void> {
@@ -395,10 +413,10 @@ export class Ledger {
     await (await this.database()).put('meta', this.identity, `identity-${this.context.reader.uuid}`);
   }
 
-  /** One change at a time, however many links bring the same. */
-  private inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const result = this.turn.then(work);
-    this.turn = result.catch(() => {});
+  /** Serialises changes, because several links may deliver the same data concurrently. */
+  private enqueue<T>(work: () => Promise<T>): Promise<T> {
+    const result = this.queue.then(work);
+    this.queue = result.catch(() => {});
     return result;
   }
 }
@@ -411,9 +429,9 @@ function allows({ direction }: Pass, type: string): boolean {
 const isUuid = (value: unknown): boolean =>
   typeof value === 'string' && /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/.test(value);
 
-function parseScan(said: Json): SharedScan | null {
-  const { number, after, event, certificate, timestamp, type, related, offline } = said;
-  const isWhole =
+function parseScan(payload: Json): SharedScan | null {
+  const { number, after, event, certificate, timestamp, type, related, offline } = payload;
+  const isValid =
     Number.isSafeInteger(number) &&
     [after, timestamp].every((time) => typeof time === 'number' && time >= 0) &&
     [event, certificate].every(isUuid) &&
@@ -421,5 +439,5 @@ function parseScan(said: Json): SharedScan | null {
     (type === 'undo' || type === 'resolve'
       ? isUuid(related)
       : (type === 'seen' || type === 'exit') && related === undefined);
-  return isWhole ? (said as Json & SharedScan) : null;
+  return isValid ? (payload as Json & SharedScan) : null;
 }

@@ -4,64 +4,75 @@ import { Connection } from './connection';
 import { Gossip, type Refusal } from './gossip';
 import type { Ledger, Log } from './ledger';
 
-/** More than two beats: a page that the system froze keeps its connection, and says nothing. */
-const silentMs = 50_000;
-/** The last message has to leave before the connection is closed. */
-const farewellMs = 1_000;
+/** More than two heartbeats. A page frozen by the operating system stays connected but sends nothing. */
+const idleTimeoutMs = 50_000;
+/** Allows the last message to be sent before the connection closes. */
+const closeDelayMs = 1_000;
 const probeMs = 5_000;
+const successorGraceMs = 10_000;
 
 export interface LinkOwner {
   readonly ledger: Ledger;
   onJoined(link: Link): void;
-  onNews(kind: 'scans' | 'doors'): void;
+  onUpdate(kind: 'scans' | 'doors'): void;
 }
 
 interface Pair<T> {
-  /** Listens already, so that the other phone knows where to call. */
+  /** Already listening, so that the peer knows its addresses. */
   readonly home: T;
-  /** Opens its ports after the break, in the network of then, and calls the other's home. */
+  /**
+   * Opens its ports only after a disconnection, on the then current network, and connects to the peer's
+   * `home`.
+   */
   readonly away: T;
 }
 
-/** A connection to one phone with its gossip, and two spare connections that replace it after a break without anybody's help. */
+/**
+ * A connection to one phone, its gossip session, and two spare connections for reconnecting automatically.
+ */
 export class Link {
   gossip: Gossip | null = null;
   refusal: Refusal | null = null;
   isEnded = false;
-  /** Since when it does not work, by the monotonic clock. */
+  /** When the link went down (monotonic clock), or null while it is up. */
   downSince: number | null = null;
-  /** The spares, once they are in use; null until then. */
+  /** The links created from the spare connections, or null until the spares are used. */
   successors: Link[] | null = null;
   private spares: Pair<Connection> | null = null;
   private otherSpares: Pair<LinkCode> | null = null;
   private generation = 0;
   private isRenewing = false;
 
-  /** @param deadline by the monotonic clock; it is given up when it has not joined by then */
+  /**
+   * @param deadline The time (monotonic clock) at which the link is dropped if the handshake is incomplete.
+   */
   constructor(
     private readonly owner: LinkOwner,
     readonly connection: Connection,
     public deadline: number,
   ) {
-    // Firefox may deliver a message before it says that the channel is open
+    // Firefox may deliver a message before the open event.
     connection.channel.onopen = () => this.begin();
     connection.channel.onmessage = ({ data }) => this.begin().receive(data);
   }
 
-  /** The other phone's log, once both have accepted each other. */
+  /** The peer's log, or null until both phones have accepted each other. */
   get peer(): Log | null {
     return this.gossip?.isJoined ? this.gossip.peer : null;
   }
 
   get isUp(): boolean {
-    return this.isConnected && performance.now() - this.gossip!.heardAt < silentMs;
+    return this.isConnected && performance.now() - this.gossip!.lastReceivedAt < idleTimeoutMs;
   }
 
   get isConnected(): boolean {
     return !this.isEnded && this.peer !== null && this.connection.isConnected;
   }
 
-  /** Both phones make new spares when one does: what a spare was once told cannot be taken back. */
+  /**
+   * Replaces the spare connections. Both phones must do so, because a connection accepts only one remote
+   * code.
+   */
   async renewSpares(generation = this.generation + 1): Promise<void> {
     this.dropSpares();
     this.generation = generation;
@@ -78,23 +89,25 @@ export class Link {
     }
   }
 
-  /** Puts the spares to use; each new link is handed over as it begins. */
-  async heal(adopt: (link: Link) => void): Promise<void> {
+  /** Reconnects over the spare connections, passing each new link to `adopt`. */
+  async reconnect(adopt: (link: Link) => void): Promise<void> {
     const { spares, otherSpares } = this;
-    const successors: Link[] = (this.successors = []);
+    const successors: Link[] = [];
+    this.successors = successors;
     if (!spares || !otherSpares) return;
     this.spares = null;
     successors.push(...[spares.home, spares.away].map((spare) => new Link(this.owner, spare, Infinity)));
     successors.forEach(adopt);
-    // the other's away calls from an address that nobody knows yet; those of its home only keep Firefox waiting
-    await spares.home.meet({ ...otherSpares.away, addresses: otherSpares.home.addresses });
+    // The address of the peer's `away` is not known yet. Its `home` addresses only keep Firefox from timing
+    // out.
+    await spares.home.connectTo({ ...otherSpares.away, addresses: otherSpares.home.addresses });
     while (!(await isInNetworkOf(otherSpares.home))) {
       await new Promise((resolve) => self.setTimeout(resolve, probeMs));
       if (spares.away.isClosed) return;
     }
     if (spares.away.isClosed) return;
     await spares.away.listen();
-    await spares.away.meet(otherSpares.home);
+    await spares.away.connectTo(otherSpares.home);
   }
 
   close(): void {
@@ -114,14 +127,14 @@ export class Link {
       },
       onEnded: (refusal) => {
         this.refusal = refusal;
-        self.setTimeout(() => this.close(), farewellMs);
+        self.setTimeout(() => this.close(), closeDelayMs);
       },
-      onNews: (kind) => owner.onNews(kind),
-      onSpares: (message) => this.takeSpares(message),
+      onUpdate: (kind) => owner.onUpdate(kind),
+      onSpares: (message) => this.handleSpares(message),
     }));
   }
 
-  private takeSpares(message: Json): void {
+  private handleSpares(message: Json): void {
     const generation = Number(message.generation);
     const [home, away] = [parseCode(message.home), parseCode(message.away)];
     if (generation > this.generation) this.renewSpares(generation).catch(console.warn);
@@ -130,8 +143,8 @@ export class Link {
 
   private dropSpares(): void {
     if (this.spares) closeBoth(this.spares);
-    // the other phone may have joined one of them already
-    for (const link of this.successors ?? []) link.deadline = performance.now() + 10_000;
+    // Allow a grace period, because the peer may already have connected to one of them.
+    for (const link of this.successors ?? []) link.deadline = performance.now() + successorGraceMs;
     this.spares = this.otherSpares = this.successors = null;
   }
 }
@@ -141,7 +154,10 @@ function closeBoth({ home, away }: Pair<Connection>): void {
   away.close();
 }
 
-/** A spare opens its ports once: it must not do so while this phone has no network, or only its mobile one. */
+/**
+ * Returns whether this phone appears to be on the peer's network. A spare opens its ports only once, so it
+ * must not do so while the phone is offline or on mobile data.
+ */
 async function isInNetworkOf(other: LinkCode): Promise<boolean> {
   const probe = await Connection.listening();
   probe.close();

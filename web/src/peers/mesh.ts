@@ -3,50 +3,50 @@ import type { Ledger } from './ledger';
 import { Link, type LinkOwner } from './link';
 
 const superviseMs = 1_000;
-const beatMs = 20_000;
-/** Most breaks are over by then, and the connection goes on by itself. */
-const healAfterMs = 3_000;
+const heartbeatMs = 20_000;
+/** Most interruptions are shorter than this, and the connection recovers without using the spares. */
+const reconnectAfterMs = 3_000;
 const giveUpMs = 3_600_000;
 
-/** This phone's links: at most one that works for each other phone, and what one brings goes on over the others. */
+/** Manages this phone's links. Keeps at most one working link per peer and forwards data between links. */
 export class Mesh implements LinkOwner {
   private readonly links = new Set<Link>();
   private readonly timers = [
     self.setInterval(() => this.supervise(), superviseMs),
-    self.setInterval(() => void this.beat(), beatMs),
+    self.setInterval(() => void this.heartbeat(), heartbeatMs),
   ];
   private isStopped = false;
 
-  /** @param onChange hears of scans that came, and of anything else that the screen shows */
+  /** @param onChange Called when scans arrive or the state of the doors changes. */
   constructor(
     readonly ledger: Ledger,
     private readonly onChange: (kind: 'scans' | 'doors') => void,
   ) {}
 
-  /** Those that work, and those that are being mended. */
+  /** The links that have completed the handshake, including those that are reconnecting. */
   get joined(): Link[] {
     return [...this.links].filter(({ peer }) => peer !== null);
   }
 
-  /** A link that listens, and waits to be told the other phone's code. */
-  async open(patienceMs: number): Promise<Link> {
-    const link = new Link(this, await Connection.listening(), performance.now() + patienceMs);
+  /** Creates a link that listens and waits for the other phone's code. */
+  async open(timeoutMs: number): Promise<Link> {
+    const link = new Link(this, await Connection.listening(), performance.now() + timeoutMs);
     this.adopt(link);
     return link;
   }
 
-  /** Passes on what was scanned here. */
+  /** Sends new local scans to the peers. */
   async share(): Promise<void> {
     try {
       if (!this.isStopped && (await this.ledger.seal()))
         for (const link of this.links) link.gossip?.shareScans();
     } catch (error) {
-      // they stay marked, and go with the next beat
+      // The scans stay marked as unshared and are retried at the next heartbeat.
       console.warn(error);
     }
   }
 
-  /** Passes on what the server said. */
+  /** Forwards revocations and heads to the peers. */
   shareDoors(): void {
     for (const link of this.links) link.gossip?.shareDoors();
   }
@@ -58,37 +58,37 @@ export class Mesh implements LinkOwner {
   }
 
   onJoined(link: Link): void {
-    // of two links that work, one side chooses; else each could close the one that the other kept
+    // Only one side drops duplicate links. Otherwise each could close the link that the other kept.
     const isChooser = this.ledger.own!.pass.phone < link.peer!.pass.phone;
-    if (isChooser) for (const twin of this.twinsOf(link)) this.drop(twin);
-    void this.beat();
+    if (isChooser) for (const duplicate of this.findDuplicates(link)) this.drop(duplicate);
+    void this.heartbeat();
     this.onChange('doors');
   }
 
-  onNews(kind: 'scans' | 'doors'): void {
+  onUpdate(kind: 'scans' | 'doors'): void {
     if (kind === 'doors') this.shareDoors();
     else for (const link of this.links) link.gossip?.shareScans();
     this.onChange(kind);
   }
 
-  private async beat(): Promise<void> {
+  private async heartbeat(): Promise<void> {
     await this.share();
     if (this.joined.length === 0) return;
     await this.ledger.signHead();
-    for (const link of this.links) if (link.isConnected) link.gossip!.beat();
+    for (const link of this.links) if (link.isConnected) link.gossip!.heartbeat();
   }
 
   private supervise(): void {
     const now = performance.now();
     for (const link of this.links) {
       if (link.isEnded) this.drop(link);
-      else if (!link.peer) this.wait(link, now);
+      else if (!link.peer) this.checkHandshake(link, now);
       else if (link.isConnected) this.resume(link);
-      else this.mend(link, now);
+      else this.recover(link, now);
     }
   }
 
-  private wait(link: Link, now: number): void {
+  private checkHandshake(link: Link, now: number): void {
     if (link.refusal) return;
     if (now > link.deadline || link.connection.isClosed) this.drop(link);
   }
@@ -97,17 +97,19 @@ export class Mesh implements LinkOwner {
     if (link.downSince === null) return;
     link.downSince = null;
     if (link.successors) link.renewSpares().catch(console.warn);
-    void this.beat();
+    void this.heartbeat();
   }
 
-  private mend(link: Link, now: number): void {
-    const downMs = now - (link.downSince ??= now);
-    if (downMs > giveUpMs || this.twinsOf(link).some(({ isConnected }) => isConnected)) this.drop(link);
-    else if (downMs >= healAfterMs && !link.successors)
-      link.heal((next) => this.adopt(next)).catch(console.warn);
+  private recover(link: Link, now: number): void {
+    link.downSince ??= now;
+    const downMs = now - link.downSince;
+    if (downMs > giveUpMs || this.findDuplicates(link).some(({ isConnected }) => isConnected))
+      this.drop(link);
+    else if (downMs >= reconnectAfterMs && !link.successors)
+      link.reconnect((next) => this.adopt(next)).catch(console.warn);
   }
 
-  private twinsOf = (link: Link): Link[] =>
+  private findDuplicates = (link: Link): Link[] =>
     this.joined.filter((other) => other !== link && other.peer === link.peer);
 
   private adopt(link: Link): void {

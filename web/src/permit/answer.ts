@@ -1,8 +1,8 @@
-import { ask } from '../ui/ask';
-import type { Question } from './input';
+import { request } from '../ui/ask';
+import type { PermitQuery } from './input';
 import type { PermitTexts, TextKey } from './texts';
 
-/** A permit that holds today, as the server tells it. */
+/** A currently valid permit, as returned by the API. */
 export interface Permit {
   readonly type: 'autorisation' | 'introduction';
   readonly ds_id: number;
@@ -18,36 +18,36 @@ export interface Permit {
   }[];
 }
 
-/** Only the first two say something of the permit. */
+/** The result of a check. Only `valid` and `invalid` say anything about the permit. */
 export type Outcome =
   | { readonly kind: 'valid'; readonly permit: Permit }
   | { readonly kind: 'invalid' }
-  /** Too many wrong guesses came from here. */
+  /** The client was rate limited after too many failed lookups. */
   | { readonly kind: 'limited'; readonly waitSeconds: number }
   | { readonly kind: 'busy' }
   | { readonly kind: 'offline' };
 
-const usualWaitSeconds = 60;
+const defaultWaitSeconds = 60;
 
-/** Says "invalid" to nothing but the server's own word. */
-export async function check({ number, born }: Question): Promise<Outcome> {
-  const answer = await ask(`/api/v1/apt_validity_check/${number}/${born}`, {
-    // an answer that is no JSON comes from somebody in between
+/** Checks a permit. Returns `invalid` only when the API says so explicitly, never after an error. */
+export async function check({ number, born }: PermitQuery): Promise<Outcome> {
+  const result = await request(`/api/v1/apt_validity_check/${number}/${born}`, {
+    // A response that is not JSON comes from a proxy or captive portal.
     read: async (response): Promise<unknown> => response.json().catch(() => null),
   });
-  if (answer.kind === 'offline') return answer;
-  if (answer.kind === 'refused')
-    return answer.status === 429
-      ? { kind: 'limited', waitSeconds: answer.wait || usualWaitSeconds }
+  if (result.kind === 'offline') return result;
+  if (result.kind === 'refused')
+    return result.status === 429
+      ? { kind: 'limited', waitSeconds: result.retryAfterSeconds || defaultWaitSeconds }
       : { kind: 'busy' };
-  const { status, data } = (answer.value ?? {}) as { status?: string; data?: readonly Permit[] };
+  const { status, data } = (result.value ?? {}) as { status?: string; data?: readonly Permit[] };
   const permit = data?.[0];
   if (status === 'valid' && permit) return { kind: 'valid', permit };
   return { kind: status === 'invalid' ? 'invalid' : 'busy' };
 }
 
-/** What the page says to an outcome. */
-export interface Answer {
+/** The texts displayed for an outcome. */
+export interface ResultTexts {
   readonly verdict: string;
   readonly meaning: string;
   readonly facts: readonly Fact[];
@@ -57,16 +57,21 @@ export interface Answer {
 export interface Fact {
   readonly name: string;
   readonly value: string;
-  /** Whether the source wrote it, which writes French. */
+  /** Whether the value comes from the source system, whose data is in French. */
   readonly isFrench: boolean;
 }
 
-export function answerOf(outcome: Outcome, question: Question, at: Date, texts: PermitTexts): Answer {
+export function describeOutcome(
+  outcome: Outcome,
+  query: PermitQuery,
+  at: Date,
+  texts: PermitTexts,
+): ResultTexts {
   const { kind } = outcome;
   const permit = kind === 'valid' ? outcome.permit : null;
   const values = {
-    number: question.number,
-    born: texts.day(question.born),
+    number: query.number,
+    born: texts.day(query.born),
     from: permit?.date_de_debut_apt ? texts.day(permit.date_de_debut_apt) : '',
     to: permit?.date_de_fin_apt ? texts.day(permit.date_de_fin_apt) : '',
     time: kind === 'limited' ? texts.hour(nextMinute(at, outcome.waitSeconds)) : '',
@@ -81,18 +86,18 @@ export function answerOf(outcome: Outcome, question: Question, at: Date, texts: 
   return {
     verdict: texts.text(kind),
     meaning: texts.text(permit && !values.to ? 'valid-introduction' : `${kind}-meaning`, values),
-    facts: permit ? factsOf(permit, texts) : [],
+    facts: permit ? listFacts(permit, texts) : [],
     steps: steps[kind].filter((key) => key !== false).map((key) => texts.text(key, values)),
   };
 }
 
-function factsOf(permit: Permit, texts: PermitTexts): readonly Fact[] {
+function listFacts(permit: Permit, texts: PermitTexts): readonly Fact[] {
   const own = (key: TextKey, value: string) => ({ name: texts.text(key), value, isFrench: false });
   return [
     own('holder', `${permit.prenom} ${permit.nom}`),
     own('birth', texts.day(permit.date_de_naissance)),
     own('permit', String(permit.ds_id)),
-    own('siret', grouped(permit.siret ?? '')),
+    own('siret', formatSiret(permit.siret ?? '')),
     ...permit.champs.map(({ value, type_de_champ: field }) => ({
       name: texts.field(field.libelle),
       value: value ?? '',
@@ -101,10 +106,10 @@ function factsOf(permit: Permit, texts: PermitTexts): readonly Fact[] {
   ].filter((fact) => fact.value.trim() !== '');
 }
 
-/** 123 456 789 00012, as it is printed. */
-export const grouped = (siret: string): string =>
+/** Formats a SIRET number as `123 456 789 00012`. */
+export const formatSiret = (siret: string): string =>
   siret.replace(/^(\d{3})(\d{3})(\d{3})(\d{5})$/, '$1 $2 $3 $4');
 
-/** The hour is told without its seconds. */
+/** Rounds up to a whole minute, because the time is displayed without seconds. */
 const nextMinute = (from: Date, seconds: number): Date =>
   new Date(Math.ceil((from.getTime() + seconds * 1_000) / 60_000) * 60_000);

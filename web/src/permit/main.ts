@@ -1,12 +1,19 @@
 import { chooseLanguage, preferredLanguage } from '../i18n/preference';
 import { byId, create, setText } from '../ui/dom';
 import { showPage } from '../ui/page-texts';
-import { answerOf, check, type Outcome } from './answer';
-import { birthDateIn, linkOf, numberIn, questionIn, typedDate, type Question } from './input';
+import { describeOutcome, check, type Outcome } from './answer';
+import {
+  parseBirthDate,
+  buildSharedLink,
+  parsePermitNumber,
+  parseSharedLink,
+  formatInputDate,
+  type PermitQuery,
+} from './input';
 import { PermitTexts } from './texts';
 
-/** One look tells the answers apart, without colours too. */
-const signs: Readonly<Record<Outcome['kind'], string>> = {
+/** The SVG icon path for each outcome, so that outcomes do not differ by colour alone. */
+const iconPaths: Readonly<Record<Outcome['kind'], string>> = {
   valid: 'M4 13l5 5L20 6',
   invalid: 'M5 5l14 14M19 5L5 19',
   limited: 'M12 6v7l4 3M12 2a10 10 0 1 1 0 20a10 10 0 1 1 0-20',
@@ -15,36 +22,36 @@ const signs: Readonly<Record<Outcome['kind'], string>> = {
 };
 
 const texts = new PermitTexts(preferredLanguage());
-let shown: { readonly question: Question; readonly outcome: Outcome; readonly at: Date } | null = null;
+let shown: { readonly question: PermitQuery; readonly outcome: Outcome; readonly at: Date } | null = null;
 let isChecking = false;
-/** Fields that were wrong when last sent. */
-let wrong: readonly ('number' | 'born')[] = [];
+/** The fields that failed validation at the last submission. */
+let invalidFields: readonly ('number' | 'born')[] = [];
 
 const field = (id: 'number' | 'born') => byId<HTMLInputElement>(id);
 
 function show(): void {
   setText(byId('progress'), isChecking ? texts.text('checking') : '');
   for (const id of ['number', 'born'] as const) {
-    setText(byId(`${id}-problem`), wrong.includes(id) ? texts.text(`${id}-problem`) : '');
-    field(id).setAttribute('aria-invalid', String(wrong.includes(id)));
+    setText(byId(`${id}-problem`), invalidFields.includes(id) ? texts.text(`${id}-problem`) : '');
+    field(id).setAttribute('aria-invalid', String(invalidFields.includes(id)));
   }
   byId('answer').hidden = shown === null;
   document.title = `${shown ? texts.text(shown.outcome.kind) : 'Actors'} · ${texts.text('title')}`;
   if (shown) showAnswer(shown.outcome, shown.question, shown.at);
 }
 
-function showAnswer(outcome: Outcome, question: Question, at: Date): void {
-  const answer = answerOf(outcome, question, at, texts);
+function showAnswer(outcome: Outcome, question: PermitQuery, at: Date): void {
+  const answer = describeOutcome(outcome, question, at, texts);
   const isKnown = outcome.kind === 'valid' || outcome.kind === 'invalid';
   byId('answer').dataset['kind'] = outcome.kind;
-  document.getElementById('sign')?.setAttribute('d', signs[outcome.kind]);
+  document.getElementById('sign')?.setAttribute('d', iconPaths[outcome.kind]);
   setText(byId('verdict'), answer.verdict);
   setText(byId('meaning'), answer.meaning);
   byId('facts').replaceChildren(
     ...answer.facts.map(({ name, value, isFrench }) => {
-      const said = create('dd', '', value);
-      if (isFrench) said.lang = 'fr';
-      return create('div', '', create('dt', '', name), said);
+      const definition = create('dd', '', value);
+      if (isFrench) definition.lang = 'fr';
+      return create('div', '', create('dt', '', name), definition);
     }),
   );
   byId('steps').replaceChildren(...answer.steps.map((step) => create('li', '', step)));
@@ -54,47 +61,54 @@ function showAnswer(outcome: Outcome, question: Question, at: Date): void {
   byId('share').hidden = !isKnown;
 }
 
-async function ask(question: Question): Promise<void> {
+async function runCheck(question: PermitQuery): Promise<void> {
   if (isChecking) return;
   isChecking = true;
-  // a green answer to another question would be taken for this one's
+  // Clear the previous result, which could be mistaken for the result of this check.
   shown = null;
-  [field('number').value, field('born').value] = [question.number, typedDate(question.born)];
+  field('number').value = question.number;
+  field('born').value = formatInputDate(question.born);
   show();
   const outcome = await check(question);
   isChecking = false;
   shown = { question, outcome, at: new Date() };
   show();
-  // has it read out, and brings it into sight: on a phone it stands above the form
+  // Focus the result for screen readers and scroll to it, because on a phone it is above the form.
   byId('verdict').focus();
   byId('answer').scrollIntoView({ block: 'start' });
 }
 
 function send(): void {
-  const [number, born] = [numberIn(field('number').value), birthDateIn(field('born').value, new Date())];
+  const number = parsePermitNumber(field('number').value);
+  const born = parseBirthDate(field('born').value, new Date());
   shown = null;
-  wrong = [...(number === null ? (['number'] as const) : []), ...(born === null ? (['born'] as const) : [])];
+  invalidFields = [
+    ...(number === null ? (['number'] as const) : []),
+    ...(born === null ? (['born'] as const) : []),
+  ];
   show();
-  if (number !== null && born !== null) void ask({ number, born });
-  else if (wrong[0]) field(wrong[0]).focus();
+  if (number !== null && born !== null) void runCheck({ number, born });
+  else if (invalidFields[0]) field(invalidFields[0]).focus();
 }
 
-async function share(question: Question): Promise<void> {
-  const link = linkOf(question, location.href);
+async function share(question: PermitQuery): Promise<void> {
+  const link = buildSharedLink(question, location.href);
   try {
     await navigator.clipboard.writeText(link);
     setText(byId('shared'), texts.text('shared'));
   } catch {
-    // not allowed, or no secure page
+    // Clipboard access was denied, or the page is not a secure context.
     window.prompt(texts.text('share-prompt'), link);
   }
 }
 
-/** Asks what a shared link asks, and takes it out of the address: whoever has this browser next need not read it. */
+/**
+ * Runs the check in a shared link and removes it from the URL, so that the browser's next user cannot see it.
+ */
 function open(): void {
-  const question = questionIn(location.hash, new Date());
+  const question = parseSharedLink(location.hash, new Date());
   if (location.hash) history.replaceState(null, '', location.pathname + location.search);
-  if (question) void ask(question);
+  if (question) void runCheck(question);
 }
 
 byId('check').addEventListener('submit', (event) => {
@@ -102,7 +116,7 @@ byId('check').addEventListener('submit', (event) => {
   send();
 });
 byId('again').addEventListener('click', () => {
-  if (shown) void ask(shown.question);
+  if (shown) void runCheck(shown.question);
 });
 byId('share').addEventListener('click', () => {
   if (shown) void share(shown.question);

@@ -120,7 +120,7 @@ export class PermitTexts extends PageTexts<TextKey> {
     super(language, words);
   }
 
-  /** What the source calls a field, in the visitor's language where we know it. */
+  /** Translates a field label of the source system, if a translation exists. */
   field(label: string): string {
     const key = label.trim().replace('’', "'");
     return this.has(key) ? this.text(key) : label;

@@ -1,10 +1,10 @@
 import type { Job } from '../printing/jobs';
 import type { PrintOptions } from '../printing/pages';
-import { ask, readProblem, type Answer, type Refused } from '../ui/ask';
+import { request, readProblem, type ApiResult, type ErrorResponse } from '../ui/ask';
 import { formatNames } from './formats';
 import type { TextKey } from './texts';
 
-/** What the server says of a file. */
+/** A file, as returned by the API. */
 export interface PrintFile {
   readonly pin: string;
   readonly name: string;
@@ -17,15 +17,15 @@ export interface PrintFile {
   readonly job: Job | null;
 }
 
-/** Who prints. */
+/** The member who owns a file. */
 export interface Owner {
   readonly surname: string;
   readonly number: string;
 }
 
 /**
- * What those who print ask, without any token: a pin is enough. The owner's surname goes with it, since while strangers try
- * many pins only those who know it are answered.
+ * The client for the printing API. Requests are authorised by PIN, without a token. They include the owner's
+ * surname, which the API requires while it detects PIN guessing.
  */
 export class PrintApi {
   constructor(
@@ -33,39 +33,45 @@ export class PrintApi {
     private readonly surname: () => string | undefined,
   ) {}
 
-  register(owner: Owner, filename: string, options: PrintOptions): Promise<Answer<{ readonly pin: string }>> {
+  register(
+    owner: Owner,
+    filename: string,
+    options: PrintOptions,
+  ): Promise<ApiResult<{ readonly pin: string }>> {
     const body = { ...owner, filename, source: 'actors-print', options: toContract(options) };
-    return ask(`${this.prefix}/file`, { body });
+    return request(`${this.prefix}/file`, { body });
   }
 
-  change(pin: string, options: PrintOptions): Promise<Answer<unknown>> {
-    return ask(this.address(`${this.prefix}/file`, pin), {
+  change(pin: string, options: PrintOptions): Promise<ApiResult<unknown>> {
+    return request(this.address(`${this.prefix}/file`, pin), {
       method: 'PATCH',
       body: { options: toContract(options) },
     });
   }
 
-  remove(pin: string, owner: Owner): Promise<Answer<unknown>> {
+  remove(pin: string, owner: Owner): Promise<ApiResult<unknown>> {
     const query = new URLSearchParams({ ...owner }).toString();
-    return ask(`${this.prefix}/file/${encodeURIComponent(pin)}?${query}`, { method: 'DELETE' });
+    return request(`${this.prefix}/file/${encodeURIComponent(pin)}?${query}`, { method: 'DELETE' });
   }
 
-  print(qrToken: string, pins: readonly string[]): Promise<Answer<unknown>> {
-    return ask(`${this.prefix}/qr`, { body: { qr_token: qrToken, files: pins, surname: this.surname() } });
+  print(qrToken: string, pins: readonly string[]): Promise<ApiResult<unknown>> {
+    return request(`${this.prefix}/qr`, {
+      body: { qr_token: qrToken, files: pins, surname: this.surname() },
+    });
   }
 
-  find(pin: string): Promise<Answer<PrintFile>> {
-    return ask(this.address('/api/print/files', pin));
+  find(pin: string): Promise<ApiResult<PrintFile>> {
+    return request(this.address('/api/print/files', pin));
   }
 
-  cancelJob(pin: string): Promise<Answer<unknown>> {
-    return ask(this.address('/api/print/files', pin, '/job'), { method: 'DELETE' });
+  cancelJob(pin: string): Promise<ApiResult<unknown>> {
+    return request(this.address('/api/print/files', pin, '/job'), { method: 'DELETE' });
   }
 
-  /** The content, to look at. */
+  /** Downloads a file for the preview. Returns null on failure. */
   async content(storedName: string): Promise<Uint8Array | null> {
     try {
-      // as the browser keeps it: it never changes
+      // The content is immutable, so allow the HTTP cache.
       const response = await fetch(`${this.prefix}/static/${encodeURIComponent(storedName)}`);
       return response.ok ? new Uint8Array(await response.arrayBuffer()) : null;
     } catch {
@@ -74,8 +80,8 @@ export class PrintApi {
   }
 
   /**
-   * fetch tells nothing of how much was sent, XMLHttpRequest does.
-   * @param conversion null for a PDF
+   * Uploads a file. Uses XMLHttpRequest because fetch does not report upload progress.
+   * @param conversion The conversion options, or null for a PDF.
    */
   upload(
     pin: string,
@@ -83,24 +89,24 @@ export class PrintApi {
     onProgress: (part: number) => void,
     signal: AbortSignal,
     conversion: { readonly fill: boolean } | null,
-  ): Promise<Answer<unknown>> {
+  ): Promise<ApiResult<unknown>> {
     return new Promise((resolve) => {
-      const request = new XMLHttpRequest();
+      const xhr = new XMLHttpRequest();
       const form = new FormData();
-      // a file of a phone's own storage may come without a type
+      // Files picked on a phone may have no MIME type.
       form.append('file', new File([file], file.name, { type: 'application/pdf' }));
-      request.upload.addEventListener('progress', ({ loaded, total }) => onProgress(loaded / total));
-      // whatever ended it
-      request.addEventListener('loadend', () => {
-        const { status, responseText } = request;
+      xhr.upload.addEventListener('progress', ({ loaded, total }) => onProgress(loaded / total));
+      // `loadend` fires on success, error and abort.
+      xhr.addEventListener('loadend', () => {
+        const { status, responseText } = xhr;
         if (status === 0) resolve({ kind: 'offline' });
         else if (status < 400) resolve({ kind: 'ok', value: null });
-        else resolve(readProblem(status, responseText, request.getResponseHeader('retry-after')));
+        else resolve(readProblem(status, responseText, xhr.getResponseHeader('retry-after')));
       });
-      signal.addEventListener('abort', () => request.abort());
-      if (conversion) request.open('PUT', this.address('/api/print/files', pin, '/document', conversion));
-      else request.open('POST', this.address(`${this.prefix}/file`, pin));
-      request.send(conversion ? file : form);
+      signal.addEventListener('abort', () => xhr.abort());
+      if (conversion) xhr.open('PUT', this.address('/api/print/files', pin, '/document', conversion));
+      else xhr.open('POST', this.address(`${this.prefix}/file`, pin));
+      xhr.send(conversion ? file : form);
     });
   }
 
@@ -117,10 +123,10 @@ const toContract = ({ pages, copies, twoSided }: PrintOptions): object => ({
   two_sided: twoSided,
 });
 
-/** What the person was about to do. */
-export type Deed = 'register' | 'upload' | 'change' | 'print' | 'cancel' | 'remove' | 'printer';
+/** The operation that a request performs. It selects the error message. */
+export type Operation = 'register' | 'upload' | 'change' | 'print' | 'cancel' | 'remove' | 'printer';
 
-/** What is wrong, and what to do. */
+/** An error message to display: a text key and its placeholder values. */
 export interface Problem {
   readonly key: TextKey;
   readonly values: Readonly<Record<string, string | number>>;
@@ -132,6 +138,9 @@ interface Limits {
   readonly formats: readonly string[];
 }
 
+/** A wait of at least this long is displayed in minutes. */
+const longWaitSeconds = 100;
+
 export const problem = (key: TextKey, values: Problem['values'] = {}): Problem => ({ key, values });
 
 export const megabytes = (bytes: number): number => Math.floor(bytes / 1024 / 1024);
@@ -142,32 +151,41 @@ export const limitValues = ({ maxSize, maxSheets, formats }: Limits): Problem['v
   formats: formatNames(formats),
 });
 
-/** Why a document that was printed or mailed has no pin. */
-export const problemOfCode = (code: string, limits: Limits): Problem =>
+/** Returns the message for a document that was sent by IPP or email and rejected. */
+export const problemFromCode = (code: string, limits: Limits): Problem =>
   problem(keys[code] ?? 'not-converted', { ...limitValues(limits), pages: '?' });
 
-/** Null when nothing is wrong. @param pages how many the file has, 0 while nobody knows */
-export function problemOf(deed: Deed, answer: Answer<unknown>, limits: Limits, pages = 0): Problem | null {
-  if (answer.kind === 'ok') return null;
-  if (answer.kind === 'offline') return problem('offline');
-  const seconds = answer.wait ?? 60;
-  // print-api's errors have words alone: the server says in them how many sheets are left
-  const left = /(\d+) are left/.exec(answer.message)?.[1];
-  const key = keyOf(deed, answer);
-  return problem(
-    key === 'wait' && seconds >= 100 ? 'wait-long' : key === 'quota' && left ? 'quota-left' : key,
-    {
-      status: answer.status,
-      ...limitValues(limits),
-      pages: pages || '?',
-      seconds,
-      minutes: Math.ceil(seconds / 60),
-      left: left ?? '',
-    },
-  );
+/**
+ * Returns the error message for a result, or null on success.
+ * @param pages The file's page count, or 0 if it is unknown.
+ */
+export function toProblem(
+  operation: Operation,
+  result: ApiResult<unknown>,
+  limits: Limits,
+  pages = 0,
+): Problem | null {
+  if (result.kind === 'ok') return null;
+  if (result.kind === 'offline') return problem('offline');
+  const seconds = result.retryAfterSeconds ?? 60;
+  // Errors in the print-api format have no structured fields, so parse the remaining quota from the message.
+  const left = /(\d+) are left/.exec(result.message)?.[1];
+  let key = getErrorKey(operation, result);
+  if (key === 'wait' && seconds >= longWaitSeconds) key = 'wait-long';
+  if (key === 'quota' && left) key = 'quota-left';
+  return problem(key, {
+    status: result.status,
+    ...limitValues(limits),
+    pages: pages || '?',
+    seconds,
+    minutes: Math.ceil(seconds / 60),
+    left: left ?? '',
+  });
 }
 
-/** By the problem's code; else by the status, and where it matters by what was asked before it. */
+/**
+ * Text keys by error code, by operation and HTTP status, and by status alone, in that order of precedence.
+ */
 const keys: Readonly<Record<string, TextKey>> = {
   file_format: 'wrong-format',
   file_not_converted: 'not-converted',
@@ -201,15 +219,15 @@ const keys: Readonly<Record<string, TextKey>> = {
   'print 503': 'terminal-full',
 };
 
-function keyOf(deed: Deed, { status, code, message }: Refused): TextKey {
-  // an upload's refusals differ by their words alone
+function getErrorKey(operation: Operation, { status, code, message }: ErrorResponse): TextKey {
+  // Upload errors can be distinguished only by their message.
   if (message.includes('too many files')) return 'too-much-kept';
-  if (deed === 'upload' && message.includes('count of page')) return 'too-many-sheets';
-  if (deed === 'upload' && message.includes('end is missing')) return 'truncated';
-  if (deed === 'upload' && message.includes('orrupted')) return 'corrupted';
-  return keys[code] ?? keys[`${deed} ${status}`] ?? keys[status] ?? 'failed';
+  if (operation === 'upload' && message.includes('count of page')) return 'too-many-sheets';
+  if (operation === 'upload' && message.includes('end is missing')) return 'truncated';
+  if (operation === 'upload' && message.includes('orrupted')) return 'corrupted';
+  return keys[code] ?? keys[`${operation} ${status}`] ?? keys[status] ?? 'failed';
 }
 
-/** A lost answer and another try: the content is there all the same. */
-export const isUploadedAlready = (answer: Answer<unknown>): boolean =>
-  answer.kind === 'refused' && answer.status === 415 && answer.message.includes('already');
+/** Returns whether a retried upload was rejected only because an earlier attempt succeeded. */
+export const isUploadedAlready = (result: ApiResult<unknown>): boolean =>
+  result.kind === 'refused' && result.status === 415 && result.message.includes('already');

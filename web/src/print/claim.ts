@@ -1,27 +1,30 @@
-import { ask, type Answer } from '../ui/ask';
+import { request, type ApiResult } from '../ui/ask';
 
 /** The right to send one job to the terminal whose QR code opened this page. */
 export interface Claim {
   readonly claim: string;
   readonly terminal: string | null;
-  /** By this device's clock, in milliseconds of the epoch. */
+  /** The expiry time in Unix milliseconds (device clock). */
   readonly expiresAt: number;
 }
 
-/** It is kept in the history entry, which survives a reload even where site data is blocked. */
+/**
+ * Returns the unexpired claim. It is stored in the history entry, which survives a reload even if site data
+ * is blocked.
+ */
 export function currentClaim(): Claim | null {
   const claim = history.state as Claim | null;
   return claim && claim.expiresAt > Date.now() ? claim : null;
 }
 
-/** Also takes the code out of the address. */
+/** Stores the claim and removes the QR token from the URL. */
 export const setClaim = (claim: Claim | null): void => history.replaceState(claim, '', location.pathname);
 
-export async function claimTerminal(qrToken: string): Promise<Answer<unknown>> {
-  const answer = await ask<Claim & { expiresIn: number }>('/api/print/claims', { body: { qrToken } });
-  if (answer.kind === 'ok')
-    setClaim({ ...answer.value, expiresAt: Date.now() + answer.value.expiresIn * 1_000 });
-  // while the server is away or busy the code remains in the address, and a reload tries it again
-  else if (answer.kind === 'refused' && answer.status < 500 && answer.status !== 429) setClaim(null);
-  return answer;
+export async function claimTerminal(qrToken: string): Promise<ApiResult<unknown>> {
+  const result = await request<Claim & { expiresIn: number }>('/api/print/claims', { body: { qrToken } });
+  if (result.kind === 'ok')
+    setClaim({ ...result.value, expiresAt: Date.now() + result.value.expiresIn * 1_000 });
+  // After a transient failure, the QR token stays in the URL so that a reload retries it.
+  else if (result.kind === 'refused' && result.status < 500 && result.status !== 429) setClaim(null);
+  return result;
 }

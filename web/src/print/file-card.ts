@@ -1,5 +1,5 @@
 import type { Job } from '../printing/jobs';
-import { reasonWords } from '../printing/reasons';
+import { describeReason } from '../printing/reasons';
 import { byId, setText } from '../ui/dom';
 import { translate } from '../ui/page-texts';
 import { isPhoto } from './formats';
@@ -11,7 +11,7 @@ const copiedMs = 2_000;
 
 let lastId = 0;
 
-/** A copy of the page's template, whose ids are its own. */
+/** Clones the card template and makes its element IDs unique. */
 function fromTemplate(texts: PrintTexts): HTMLElement {
   const { content } = byId<HTMLTemplateElement>('file-card');
   const element = content.firstElementChild!.cloneNode(true) as HTMLElement;
@@ -24,7 +24,7 @@ function fromTemplate(texts: PrintTexts): HTMLElement {
   return element;
 }
 
-/** One file on the page. */
+/** Displays one file with its PIN, options and status. */
 export class FileCard {
   readonly element: HTMLElement;
   private readonly pages: HTMLInputElement;
@@ -32,8 +32,8 @@ export class FileCard {
   private readonly twoSided: HTMLInputElement;
   private readonly preview: Preview;
   private isCopied = false;
-  /** The content whose proof was unfolded. */
-  private proved: string | null = null;
+  /** The stored name of the content whose preview was last expanded for approval. */
+  private previewedName: string | null = null;
 
   constructor(
     readonly file: SentFile,
@@ -45,10 +45,10 @@ export class FileCard {
     this.copies = this.part('[name=copies]');
     this.twoSided = this.part('[name=two-sided]');
     this.preview = new Preview(this.element, file, texts);
-    const acts = {
+    const actions = {
       copy: () => this.copy(),
       share: () => this.share(),
-      'take-back': () => file.takeBack(),
+      'take-back': () => file.cancelJob(),
       again: onRetry,
       approve: () => this.approve(),
       refit: () => {
@@ -59,7 +59,7 @@ export class FileCard {
       stop: () => file.stop(),
       remove: () => this.remove(),
     };
-    for (const [name, act] of Object.entries(acts)) {
+    for (const [name, act] of Object.entries(actions)) {
       this.part(`[name=${name}]`).addEventListener('click', () => void act());
     }
     const select = this.part<HTMLInputElement>('[name=select]');
@@ -75,7 +75,7 @@ export class FileCard {
         twoSided: this.twoSided.checked,
       }),
     );
-    options.addEventListener('change', () => (file.canTryAgain ? onRetry() : void file.save()));
+    options.addEventListener('change', () => (file.canRetry ? onRetry() : void file.save()));
     options.addEventListener('toggle', () => {
       if (options.open) this.preview.open();
       else this.preview.close();
@@ -94,38 +94,38 @@ export class FileCard {
     const bar = this.part<HTMLProgressElement>('progress');
     if (phase === 'checking') bar.removeAttribute('value');
     else bar.value = file.progress;
-    this.say('.name', file.name);
-    this.say('.phase', this.phaseWords());
-    this.say('.pin', isReady ? (file.pin ?? '') : '');
+    this.setPartText('.name', file.name);
+    this.setPartText('.phase', this.describePhase());
+    this.setPartText('.pin', isReady ? (file.pin ?? '') : '');
     this.part('.pin').setAttribute('aria-label', `${texts.text('pin')} ${[...(file.pin ?? '')].join(' ')}`);
-    this.say('.job', job ? jobWords(job, texts) : '');
+    this.setPartText('.job', job ? describeJob(job, texts) : '');
     this.part('.job').dataset['state'] = job?.state ?? '';
-    this.say('.problem', problem ? texts.text(problem.key, problem.values) : '');
-    this.say('.expiry', isReady ? this.expiryWords() : '');
-    this.say('[name=copy]', texts.text(this.isCopied ? 'copied' : 'copy'));
-    this.say('[name=refit]', texts.text(file.fill ? 'fit' : 'fill'));
+    this.setPartText('.problem', problem ? texts.text(problem.key, problem.values) : '');
+    this.setPartText('.expiry', isReady ? this.describeExpiry() : '');
+    this.setPartText('[name=copy]', texts.text(this.isCopied ? 'copied' : 'copy'));
+    this.setPartText('[name=refit]', texts.text(file.fill ? 'fit' : 'fill'));
     const shown = {
       refit: isPhoto(file.format),
       select: isReady,
       copy: isReady && 'clipboard' in navigator,
       share: isReady && 'share' in navigator,
       'take-back': job?.state === 'queued',
-      again: file.canTryAgain,
+      again: file.canRetry,
       stop: isSending || phase === 'waiting',
       remove: phase === 'ready' || phase === 'refused',
-      options: file.pin !== null && (isReady || file.canTryAgain || (isProof && file.storedName !== null)),
+      options: file.pin !== null && (isReady || file.canRetry || (isProof && file.storedName !== null)),
     };
     for (const [name, isShown] of Object.entries(shown)) this.part(`[name=${name}]`).hidden = !isShown;
     bar.hidden = !isSending;
     this.element.classList.toggle('is-proof', isProof);
-    if (isProof && file.storedName !== null && file.storedName !== this.proved) {
-      this.proved = file.storedName;
+    if (isProof && file.storedName !== null && file.storedName !== this.previewedName) {
+      this.previewedName = file.storedName;
       this.part<HTMLDetailsElement>('details').open = true;
     }
     this.showOptions();
   }
 
-  /** When the card goes away. */
+  /** Removes the card and releases its preview. */
   close(): void {
     this.preview.close();
     this.element.remove();
@@ -139,13 +139,13 @@ export class FileCard {
 
   private showOptions(): void {
     const { texts } = this;
-    const { sheets, fault, options } = this.file;
+    const { sheets, optionsError: fault, options } = this.file;
     const count = sheets === null ? '' : ` · ${texts.text('sheets', { count: texts.number(sheets) })}`;
-    this.say('summary', texts.text('options') + count);
+    this.setPartText('summary', texts.text('options') + count);
     this.pages.placeholder = texts.text('pages-all');
     this.pages.setAttribute('aria-invalid', String(fault?.key === 'pages-form' || fault?.key === 'beyond'));
     this.copies.setAttribute('aria-invalid', String(fault?.key === 'copies-form'));
-    // who types keeps what is typed
+    // Do not overwrite a field while the user is typing in it.
     if (document.activeElement !== this.pages) this.pages.value = options.pages;
     if (document.activeElement !== this.copies) this.copies.value = String(options.copies);
     this.twoSided.checked = options.twoSided;
@@ -156,11 +156,11 @@ export class FileCard {
     return this.element.querySelector<T>(selector)!;
   }
 
-  private say(selector: string, words: string): void {
+  private setPartText(selector: string, words: string): void {
     setText(this.part(selector), words);
   }
 
-  private phaseWords(): string {
+  private describePhase(): string {
     const { phase, progress, isProof, format } = this.file;
     if (isProof) return this.texts.text('proof');
     if (phase === 'checking' && format !== 'pdf') return this.texts.text('converting');
@@ -169,11 +169,11 @@ export class FileCard {
     return phase === 'sending' ? this.texts.text('sending', { part }) : '';
   }
 
-  private expiryWords(): string {
+  private describeExpiry(): string {
     const { expiresAt } = this.file;
     if (expiresAt === null) return '';
     if (expiresAt <= Date.now()) return this.texts.text('expired');
-    const time = untilWords(expiresAt, Date.now(), this.texts.language);
+    const time = formatTimeUntil(expiresAt, Date.now(), this.texts.language);
     return this.texts.text('expires', { time, moment: this.texts.moment(new Date(expiresAt)) });
   }
 
@@ -181,7 +181,7 @@ export class FileCard {
     try {
       await navigator.clipboard.writeText(this.file.pin ?? '');
     } catch {
-      // not allowed: the pin is there to be read
+      // Clipboard access was denied. The PIN is still visible.
       return;
     }
     this.isCopied = true;
@@ -197,7 +197,7 @@ export class FileCard {
     try {
       await navigator.share({ text: this.texts.text('share-text', values) });
     } catch {
-      // put away by the person
+      // The user dismissed the share sheet.
     }
   }
 
@@ -208,18 +208,18 @@ export class FileCard {
   }
 }
 
-/** Where a job is, in words; only what the terminal reported. */
-export function jobWords({ state, sheet, of, ...job }: Job, texts: PrintTexts): string {
+/** Describes a job's state as reported by the terminal. */
+export function describeJob({ state, sheet, of, ...job }: Job, texts: PrintTexts): string {
   const terminal = job.terminal ?? texts.text('a-terminal');
-  const reason = job.reason ? reasonWords(job.reason, texts.language) : null;
+  const reason = job.reason ? describeReason(job.reason, texts.language) : null;
   if (state === 'printing' && sheet !== null && of !== null)
     return texts.text('state-sheet', { terminal, sheet, of });
   if (state === 'failed' && reason) return texts.text('state-failed-reason', { terminal, reason });
   return texts.text(`state-${state}`, { terminal, reason: reason ?? texts.text('reason-none') });
 }
 
-/** "in 6 days": the largest unit of which there is at least one. */
-export function untilWords(expiresAt: number, now: number, language: string): string {
+/** Formats the time until expiry in minutes, hours or days, such as "in 6 days". */
+export function formatTimeUntil(expiresAt: number, now: number, language: string): string {
   const minutes = Math.max(1, Math.floor((expiresAt - now) / 60_000));
   const format = new Intl.RelativeTimeFormat(language, { numeric: 'always' });
   if (minutes < 60) return format.format(minutes, 'minute');

@@ -1,5 +1,8 @@
-/** The endings of each format that the server may convert. It judges a file by its bytes; a name only saves sending one in vain. */
-const endings: Readonly<Record<string, readonly string[]>> = {
+/**
+ * File extensions of the formats where they differ from the format name. The API detects the format from the
+ * content, so the extension only avoids useless uploads.
+ */
+const extensions: Readonly<Record<string, readonly string[]>> = {
   jpeg: ['jpg', 'jpeg'],
   heic: ['heic', 'heif'],
 };
@@ -9,17 +12,25 @@ export const allFormats = ['pdf', ...photos, 'docx', 'odt', 'xlsx', 'ods', 'pptx
 
 export const isPhoto = (format: string | null): boolean => photos.includes(format ?? '');
 
-/** For a file picker and a share target. */
+/** Returns the extensions and MIME types for a file picker or share target. */
 export const acceptedTypes = (formats: readonly string[]): string[] =>
   formats.flatMap((format) => [
-    ...(endings[format] ?? [format]).map((ending) => `.${ending}`),
-    ...(isPhoto(format) ? [`image/${format}`] : format === 'pdf' ? ['application/pdf'] : []),
+    ...(extensions[format] ?? [format]).map((extension) => `.${extension}`),
+    ...getMimeTypes(format),
   ]);
 
-/** Which of these formats a file says it is; null for none. */
-export function formatOf(file: { name: string; type: string }, formats: readonly string[]): string | null {
-  const signs = [file.type, /\.[^.]*$/.exec(file.name.toLowerCase())?.[0]];
-  return formats.find((format) => acceptedTypes([format]).some((type) => signs.includes(type))) ?? null;
+function getMimeTypes(format: string): string[] {
+  if (isPhoto(format)) return [`image/${format}`];
+  return format === 'pdf' ? ['application/pdf'] : [];
+}
+
+/** Returns the format that matches a file's MIME type or extension, or null. */
+export function detectFormat(
+  file: { name: string; type: string },
+  formats: readonly string[],
+): string | null {
+  const hints = [file.type, /\.[^.]*$/.exec(file.name.toLowerCase())?.[0]];
+  return formats.find((format) => acceptedTypes([format]).some((type) => hints.includes(type))) ?? null;
 }
 
 export const formatNames = (formats: readonly string[]): string => formats.join(', ').toUpperCase();

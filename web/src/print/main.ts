@@ -1,28 +1,28 @@
 import { choosePrintLanguage, preferredPrintLanguage } from '../i18n/preference';
 import type { PrintConfiguration } from '../printing/jobs';
-import { takeShared } from '../shared/shared-files';
-import { insist } from '../ui/ask';
+import { takeSharedFiles } from '../shared/shared-files';
+import { retryUntilOk } from '../ui/ask';
 import { byId, create, setText } from '../ui/dom';
 import { whenInstallable } from '../ui/installable';
 import { PageTexts, showPage } from '../ui/page-texts';
-import { limitValues, PrintApi, problem, problemOf, type Owner, type Problem } from './api';
+import { limitValues, PrintApi, problem, toProblem, type Owner, type Problem } from './api';
 import { claimTerminal, currentClaim, setClaim } from './claim';
 import { FileCard } from './file-card';
 import { acceptedTypes } from './formats';
 import { forgetAll, myFiles, rememberedOwner, rememberOwner } from './my-files';
-import { linkedCode, PrintDialog } from './print-dialog';
+import { parseLinkCode, PrintDialog } from './print-dialog';
 import { PrinterPanel } from './printer';
 import { SentFile, type PrintService } from './sent-file';
 import { words, type TextKey } from './texts';
 
-const askAgainMs = 5_000;
-const maxAtOnce = 10;
+const retryDelayMs = 5_000;
+const maxFilesPerJob = 10;
 
 const texts = new PageTexts(preferredPrintLanguage(), words);
 let owner = rememberedOwner();
 let limits: PrintConfiguration | null = null;
 let cards: readonly FileCard[] = [];
-/** Files go one after the other, so that the first is there soon. */
+/** Uploads run sequentially, so that the first file is ready sooner. */
 let sending: Promise<void> = Promise.resolve();
 let claimTimer = 0;
 let printer: PrinterPanel | null = null;
@@ -56,9 +56,9 @@ function showProblem(id: string, shown: Problem | null): void {
 }
 
 async function followLink(service: PrintService): Promise<void> {
-  const code = linkedCode(location.hash);
+  const code = parseLinkCode(location.hash);
   if (code === '') return;
-  showProblem('page-problem', problemOf('print', await claimTerminal(code), service.limits));
+  showProblem('page-problem', toProblem('print', await claimTerminal(code), service.limits));
   showClaim();
 }
 
@@ -76,21 +76,22 @@ function showSelection(): void {
 }
 
 function typedOwner(): Owner | null {
-  const [surname, number] = [field('surname').value.trim(), field('number').value.trim()];
+  const surname = field('surname').value.trim();
+  const number = field('number').value.trim();
   return surname === '' || number === '' ? null : { surname, number };
 }
 
-function serviceOf(configuration: PrintConfiguration): PrintService {
+function createService(configuration: PrintConfiguration): PrintService {
   return {
     api: new PrintApi(configuration.prefix, () => owner?.surname),
     limits: configuration,
     owner: () => owner ?? typedOwner(),
-    welcome: (known) => {
+    onOwnerAccepted: (known) => {
       owner = known;
       byId('no-storage').hidden = rememberOwner(known);
       setText(byId('owner-problem'), '');
       show();
-      sendAgain('not-a-member', 'owner-missing');
+      retryUploads('not-a-member', 'owner-missing');
     },
     isHidden: () => document.hidden,
   };
@@ -104,10 +105,10 @@ function addCard(file: SentFile, isNew: boolean): void {
       card.close();
       cards = cards.filter((other) => other !== card);
     }
-    if (file.problem?.key === 'not-a-member') askOwner('not-a-member');
+    if (file.problem?.key === 'not-a-member') promptForOwner('not-a-member');
     card.show();
     showSelection();
-    // on a small screen the pin, or why there is none, is below the edge
+    // On a small screen, the PIN or the error would be out of view.
     if (owner && file.phase !== phase) card.element.scrollIntoView({ block: 'nearest' });
     phase = file.phase;
   };
@@ -116,9 +117,12 @@ function addCard(file: SentFile, isNew: boolean): void {
   else byId('files').append(card.element);
 }
 
-/** What was remembered is wrong, or there is none. */
-function askOwner(why: TextKey): void {
-  if (owner) [field('surname').value, field('number').value] = [owner.surname, owner.number];
+/** Shows the owner form, because the saved owner is missing or was rejected. */
+function promptForOwner(why: TextKey): void {
+  if (owner) {
+    field('surname').value = owner.surname;
+    field('number').value = owner.number;
+  }
   owner = null;
   setText(byId('owner-problem'), texts.text(why));
   show();
@@ -128,13 +132,13 @@ function send(file: SentFile): void {
   sending = sending.then(() => file.send());
 }
 
-/** What was refused for a reason that is gone; that includes the file whose answer is still to come. */
-function sendAgain(...reasons: readonly TextKey[]): void {
+/** Retries the files that failed for one of these reasons, after the current upload completes. */
+function retryUploads(...reasons: readonly TextKey[]): void {
   sending = sending.then(async () => {
     for (const { file } of cards) {
       if (file.phase !== 'refused' || !reasons.some((reason) => reason === file.problem?.key)) continue;
       await file.send();
-      // each further file would count as another wrong guess
+      // Stop, because each further file would count as another failed attempt.
       if (file.problem?.key === 'not-a-member') return;
     }
   });
@@ -148,7 +152,7 @@ function accept(service: PrintService, files: readonly File[]): void {
     send(file);
   }
   if (!service.owner()) {
-    askOwner('owner-missing');
+    promptForOwner('owner-missing');
     (field('surname').value.trim() === '' ? field('surname') : field('number')).focus();
   }
   show();
@@ -156,12 +160,12 @@ function accept(service: PrintService, files: readonly File[]): void {
 
 async function print(service: PrintService, code: string): Promise<Problem | null> {
   const files = selected();
-  if (files.length > maxAtOnce) return problem('too-many-files');
+  if (files.length > maxFilesPerJob) return problem('too-many-files');
   for (const file of files) {
     if (!(await file.save())) return file.problem;
   }
   const pins = files.map((file) => file.pin ?? '');
-  const refused = problemOf('print', await service.api.print(code, pins), service.limits);
+  const refused = toProblem('print', await service.api.print(code, pins), service.limits);
   if (!refused || ['qr-unknown', 'terminal-full'].includes(refused.key)) setClaim(null);
   showProblem('page-problem', null);
   if (refused?.key === 'offline') return refused;
@@ -171,7 +175,7 @@ async function print(service: PrintService, code: string): Promise<Problem | nul
   return refused;
 }
 
-/** At the claimed terminal; without one it asks for a code. */
+/** Prints at the claimed terminal, or prompts for a terminal code if there is no claim. */
 async function printNow(service: PrintService, dialog: PrintDialog): Promise<void> {
   showProblem('selection-problem', null);
   const claim = currentClaim();
@@ -189,13 +193,13 @@ function listen(service: PrintService): void {
   picker.disabled = false;
   picker.addEventListener('change', () => {
     accept(service, [...(picker.files ?? [])]);
-    // the same file may be chosen again
+    // Reset the picker, so that the same file can be selected again.
     picker.value = '';
   });
   byId('owner').addEventListener('change', () => {
     if (!typedOwner()) return;
     setText(byId('owner-problem'), '');
-    sendAgain('not-a-member', 'owner-missing');
+    retryUploads('not-a-member', 'owner-missing');
   });
   const page = document.body;
   page.addEventListener('dragover', (event) => {
@@ -213,7 +217,7 @@ function listen(service: PrintService): void {
   byId('print-now').addEventListener('click', () => void printNow(service, dialog));
   for (const event of ['hashchange', 'online'])
     window.addEventListener(event, () => void followLink(service));
-  window.addEventListener('online', () => sendAgain('offline'));
+  window.addEventListener('online', () => retryUploads('offline'));
   window.addEventListener('beforeunload', (event) => {
     const isSending = cards.some(({ file }) => ['waiting', 'sending', 'checking'].includes(file.phase));
     if (isSending) event.preventDefault();
@@ -227,12 +231,12 @@ async function refreshAll(): Promise<void> {
   for (const { file } of cards) await file.refresh();
 }
 
-function printerOf(service: PrintService): PrinterPanel {
+function createPrinterPanel(service: PrintService): PrinterPanel {
   return new PrinterPanel(
     {
       ...service,
-      askOwner: (why) => {
-        askOwner(why);
+      promptForOwner: (why) => {
+        promptForOwner(why);
         field('surname').focus();
       },
       add: (pin, name) => {
@@ -246,24 +250,24 @@ function printerOf(service: PrintService): PrinterPanel {
 }
 
 async function begin(): Promise<void> {
-  limits = await insist<PrintConfiguration>('/api/print/configuration', askAgainMs, (isAnswered) =>
+  limits = await retryUntilOk<PrintConfiguration>('/api/print/configuration', retryDelayMs, (isAnswered) =>
     setText(byId('page-problem'), isAnswered ? '' : texts.text('no-configuration')),
   );
-  const service = serviceOf(limits);
+  const service = createService(limits);
   listen(service);
   void followLink(service);
   for (const file of myFiles(Date.now())) addCard(SentFile.remembered(service, file), false);
-  printer = printerOf(service);
+  printer = createPrinterPanel(service);
   void printer.refresh();
   show();
-  // where site data is blocked caches fail, and nothing can have been shared
-  accept(service, await takeShared().catch(() => []));
+  // The Cache API fails if site data is blocked. No files can have been shared in that case.
+  accept(service, await takeSharedFiles().catch(() => []));
   if (location.hash === '#share-lost') setText(byId('page-problem'), texts.text('share-lost'));
   await refreshAll();
 }
 
-/** The page as an app of its own, to which a phone's other apps share files. */
-async function beApp(): Promise<void> {
+/** Makes the page installable and registers the service worker that receives shared files. */
+async function setUpApp(): Promise<void> {
   whenInstallable('actors.print.install-later', {
     show(install, later) {
       byId('install-now').onclick = install;
@@ -272,12 +276,12 @@ async function beApp(): Promise<void> {
     },
     hide: () => (byId('install').hidden = true),
   });
-  // the site's own worker holds the pages of readers, which nobody needs here
+  // Use a separate service worker, because the main one precaches the reader pages.
   await navigator.serviceWorker?.register('/print-worker.js', { scope: '/print' });
 }
 
-/** In another language it is installed under another name. */
-function nameApp(): void {
+/** Sets the title and the manifest, so that the app is installed under its localised name. */
+function localiseApp(): void {
   document.title = `Actors · ${texts.text('title')}`;
   const link = document.querySelector<HTMLLinkElement>('link[rel=manifest]') ?? create('link', '');
   link.rel = 'manifest';
@@ -288,15 +292,15 @@ function nameApp(): void {
 byId('forget').addEventListener('click', () => {
   if (!window.confirm(texts.text('forget-sure'))) return;
   forgetAll();
-  // what is answered before the page is gone is forgotten with it
+  // Clear again on unload, in case a pending response has saved something.
   window.addEventListener('pagehide', forgetAll);
   location.reload();
 });
 byId('owner').addEventListener('submit', (event) => event.preventDefault());
 showPage(texts, choosePrintLanguage, () => {
-  nameApp();
+  localiseApp();
   show();
 });
-// without a worker sharing does not work, everything else does
-beApp().catch(console.warn);
+// Only the share target depends on the service worker.
+setUpApp().catch(console.warn);
 void begin();

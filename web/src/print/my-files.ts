@@ -5,7 +5,7 @@ import { localData } from '../ui/site-data';
 export interface MyFile {
   readonly pin: string;
   readonly name: string;
-  /** When the server forgets it, in milliseconds of the epoch. */
+  /** When the API deletes the file, in Unix milliseconds. */
   readonly expiresAt: number;
 }
 
@@ -15,7 +15,7 @@ const printerKey = 'actors.print.printer';
 const linkedKey = 'actors.print.printer-from-link';
 const maxFiles = 50;
 
-/** The newest first, without those that the server has forgotten. */
+/** Returns the unexpired files, newest first. */
 export function myFiles(now: number): readonly MyFile[] {
   const files = read(filesKey);
   return (Array.isArray(files) ? (files as (Partial<MyFile> | null)[]) : [])
@@ -38,12 +38,12 @@ export function rememberedOwner(): Owner | null {
   return typeof owner?.surname === 'string' && typeof owner.number === 'string' ? (owner as Owner) : null;
 }
 
-/** False where the browser stores nothing. */
+/** Saves the owner. Returns false if storage is unavailable. */
 export function rememberOwner(owner: Owner): boolean {
   return write(ownerKey, owner);
 }
 
-/** The secret of the personal printer. */
+/** Returns the saved secret of the personal printer. */
 export function rememberedPrinter(): string | null {
   const secret = read(printerKey);
   return typeof secret === 'string' ? secret : null;
@@ -54,12 +54,12 @@ export function isPrinterFromLink(): boolean {
   return read(linkedKey) === true;
 }
 
-/** False where the browser stores nothing. */
+/** Saves the printer's secret. Returns false if storage is unavailable. */
 export function rememberPrinter(secret: string | null, isFromLink: boolean): boolean {
   return write(linkedKey, isFromLink) && write(printerKey, secret);
 }
 
-/** Forgets who printed here and what. */
+/** Deletes the saved owner, files and printer from this device. */
 export function forgetAll(): void {
   localData.removeItem(ownerKey);
   localData.removeItem(filesKey);

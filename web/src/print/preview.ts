@@ -5,13 +5,14 @@ import { button, create, setText } from '../ui/dom';
 import type { SentFile } from './sent-file';
 import type { PrintTexts } from './texts';
 
-const shownAtOnce = 12;
-const [thumbnailDpi, proofDpi] = [22, 40];
+const pageSize = 12;
+const thumbnailDpi = 22;
+const proofDpi = 40;
 
-/** One file is open at a time: they share the library's worker. */
-let last: Promise<void> = Promise.resolve();
+/** Serialises loading and unloading, because all previews share one pdf.js worker. */
+let loadQueue: Promise<void> = Promise.resolve();
 
-/** Small pictures of the pages, a dozen at a time; a tap leaves a page out or takes it in. */
+/** Shows page thumbnails, twelve at a time. Tapping one includes or excludes that page. */
 export class Preview {
   private readonly help: HTMLElement;
   private readonly grid: HTMLElement;
@@ -32,19 +33,19 @@ export class Preview {
     this.grid = part('.thumbnails');
     this.earlier = part('[name=earlier]');
     this.later = part('[name=later]');
-    this.earlier.addEventListener('click', () => this.turn(-shownAtOnce));
-    this.later.addEventListener('click', () => this.turn(shownAtOnce));
+    this.earlier.addEventListener('click', () => this.turn(-pageSize));
+    this.later.addEventListener('click', () => this.turn(pageSize));
   }
 
   open(): void {
     this.isWanted = true;
-    last = last.then(() => this.load());
+    loadQueue = loadQueue.then(() => this.load());
   }
 
-  /** Lets go of the memory, which phones have little of. */
+  /** Unloads the document, because phones have little memory. */
   close(): void {
     this.isWanted = false;
-    last = last.then(() => this.unload());
+    loadQueue = loadQueue.then(() => this.unload());
   }
 
   show(): void {
@@ -53,7 +54,7 @@ export class Preview {
     setText(this.help, texts.text(this.hasFailed ? 'preview-failed' : 'preview-help'));
     this.help.hidden = !this.hasFailed && count < 2;
     this.earlier.hidden = this.first === 1;
-    this.later.hidden = this.first + shownAtOnce > count;
+    this.later.hidden = this.first + pageSize > count;
     const chosen = this.chosen(count);
     for (const thumbnail of this.grid.querySelectorAll<HTMLButtonElement>('button')) {
       const page = Number(thumbnail.value);
@@ -69,7 +70,7 @@ export class Preview {
       this.pdf = content && this.isWanted ? await openPdf(content) : null;
       this.hasFailed = content === null;
     } catch {
-      // the library cannot read what the server could, or the other way round
+      // pdf.js cannot parse every file that the API accepts.
       this.hasFailed = true;
     }
     this.show();
@@ -93,7 +94,7 @@ export class Preview {
   private async draw(): Promise<void> {
     const { pdf, first } = this;
     if (!pdf) return;
-    const count = Math.min(shownAtOnce, pdf.numPages - first + 1);
+    const count = Math.min(pageSize, pdf.numPages - first + 1);
     const thumbnails = Array.from({ length: count }, (_, i) => this.thumbnail(first + i));
     this.grid.replaceChildren(...thumbnails);
     this.show();
@@ -104,7 +105,7 @@ export class Preview {
         const { canvas } = await renderPage(pdf, first + i, dotsPerInch * Math.min(2, devicePixelRatio));
         thumbnail.prepend(canvas);
       } catch {
-        // closed meanwhile, or one page that cannot be drawn: its number is enough
+        // The preview was closed or the page failed to render. The thumbnail still shows the page number.
       }
     }
   }
@@ -119,7 +120,7 @@ export class Preview {
   private toggle(page: number): void {
     const count = this.pdf?.numPages ?? 0;
     const pages = togglePage(this.chosen(count), page, count);
-    // the last page stays: printing nothing is no wish
+    // At least one page must stay selected.
     if (pages === null) return;
     this.file.choose({ ...this.file.options, pages });
     void this.file.save();
@@ -131,8 +132,8 @@ export class Preview {
   }
 }
 
-/** Page numbers as text, runs of them as ranges: 1-3,7. */
-export function pagesText(numbers: readonly number[]): string {
+/** Formats page numbers, collapsing consecutive ones into ranges: `1-3,7`. */
+export function formatPageRanges(numbers: readonly number[]): string {
   const runs: { from: number; to: number }[] = [];
   for (const number of numbers) {
     const run = runs.at(-1);
@@ -142,9 +143,12 @@ export function pagesText(numbers: readonly number[]): string {
   return runs.map(({ from, to }) => (from === to ? `${from}` : `${from}-${to}`)).join(',');
 }
 
-/** Puts a page in or out; the order in which the person has the others stays. Empty text for all pages; null for none. */
+/**
+ * Adds or removes a page, preserving the order of the others. Returns the new page range: an empty string for
+ * all pages, or null for none.
+ */
 export function togglePage(numbers: readonly number[], page: number, count: number): string | null {
-  // before the first larger one, which is its place wherever the pages are in order
+  // Insert before the first larger number, so that a sorted list stays sorted.
   const larger = numbers.findIndex((number) => number > page);
   const at = larger < 0 ? numbers.length : larger;
   const chosen = numbers.includes(page)
@@ -152,5 +156,5 @@ export function togglePage(numbers: readonly number[], page: number, count: numb
     : [...numbers.slice(0, at), page, ...numbers.slice(at)];
   if (chosen.length === 0) return null;
   const isAll = chosen.length === count && chosen.every((number, i) => number === i + 1);
-  return isAll ? '' : pagesText(chosen);
+  return isAll ? '' : formatPageRanges(chosen);
 }

@@ -3,7 +3,7 @@ import type { Problem } from './api';
 import type { Scanner } from './scanner';
 import type { PrintTexts } from './texts';
 
-/** Asks for the terminal's code: by the camera, or typed. */
+/** Prompts the user to scan or type the terminal's code. */
 export class PrintDialog {
   private readonly dialog = byId<HTMLDialogElement>('print-dialog');
   private readonly code = byId<HTMLInputElement>('code');
@@ -11,7 +11,7 @@ export class PrintDialog {
   private scanner: Scanner | null = null;
   private opened = 0;
 
-  /** @param print prints by a code; gives what is wrong, or null. */
+  /** @param print Prints at the terminal with the given code. Returns the error, or null on success. */
   constructor(
     private readonly prefix: string,
     private readonly texts: PrintTexts,
@@ -19,14 +19,14 @@ export class PrintDialog {
   ) {
     byId('print-form').addEventListener('submit', (event) => {
       event.preventDefault();
-      const code = typedCode(this.code.value, this.prefix);
+      const code = normaliseCode(this.code.value, this.prefix);
       if (code === '') this.showProblem(this.texts.text('code-missing'));
       else void this.send(code);
     });
     byId('print-close').addEventListener('click', () => this.dialog.close());
     this.dialog.addEventListener('close', () => this.stopCamera());
     document.addEventListener('visibilitychange', () => {
-      // nobody sees the picture: the camera's light goes out
+      // Turn the camera off while the page is hidden.
       if (document.hidden) this.stopCamera();
       else if (this.dialog.open) void this.startCamera();
     });
@@ -55,16 +55,16 @@ export class PrintDialog {
     }
   }
 
-  private stopCamera(trouble?: 'denied' | 'missing' | 'busy' | 'failed'): void {
+  private stopCamera(error?: 'denied' | 'missing' | 'busy' | 'failed'): void {
     this.opened++;
     this.scanner?.stop();
     this.scanner = null;
-    this.showCamera(false, trouble ? this.texts.text(`camera-${trouble}`) : '');
+    this.showCamera(false, error ? this.texts.text(`camera-${error}`) : '');
   }
 
-  private showCamera(isOn: boolean, trouble: string): void {
+  private showCamera(isOn: boolean, error: string): void {
     byId('scan').hidden = !isOn;
-    setText(byId('camera-problem'), trouble);
+    setText(byId('camera-problem'), error);
     setText(byId('code-label'), this.texts.text(isOn ? 'code' : 'code-only'));
   }
 
@@ -83,15 +83,18 @@ export class PrintDialog {
   }
 }
 
-/** The terminal's code as it goes to the server: scanned texts as they are, typed ones without what people put in between. */
-export function typedCode(text: string, prefix: string): string {
+/**
+ * Normalises a terminal code. Scanned codes are unchanged. Typed codes are upper-cased and lose spaces and
+ * hyphens.
+ */
+export function normaliseCode(text: string, prefix: string): string {
   const trimmed = text.trim();
   if (prefix !== '' && trimmed.startsWith(prefix)) return trimmed;
   const symbols = [...trimmed.replace(/[\s-]/g, '').toUpperCase()];
-  // Cyrillic letters that look like the Latin ones on the screen
+  // Map Cyrillic letters to the Latin letters they resemble.
   return symbols.map((symbol) => 'ABEKMHOPCTYX'['АВЕКМНОРСТУХ'.indexOf(symbol)] ?? symbol).join('');
 }
 
-/** The code of `/print#qr=…`; empty when there is none. */
-export const linkedCode = (hash: string): string =>
+/** Returns the code in `/print#qr=…`, or an empty string. */
+export const parseLinkCode = (hash: string): string =>
   new URLSearchParams(hash.replace(/^#/, '')).get('qr')?.trim() ?? '';

@@ -1,7 +1,7 @@
 import type { PrintConfiguration } from '../printing/jobs';
-import { ask, type Answer } from '../ui/ask';
+import { request, type ApiResult } from '../ui/ask';
 import { byId, setText } from '../ui/dom';
-import { problem, problemOf, problemOfCode, type Owner, type Problem } from './api';
+import { problem, toProblem, problemFromCode, type Owner, type Problem } from './api';
 import { isPrinterFromLink, rememberedPrinter, rememberPrinter } from './my-files';
 import type { PrintTexts } from './texts';
 
@@ -21,21 +21,21 @@ interface Printer {
   readonly jobs: readonly { id: number; name: string; pin: string | null; problem: string | null }[];
 }
 
-/** What the panel needs of the page. */
+/** The page services that the printer panel uses. */
 export interface PrinterPage {
   readonly limits: PrintConfiguration;
   owner(): Owner | null;
-  welcome(owner: Owner): void;
-  askOwner(why: 'not-a-member' | 'printer-who'): void;
-  /** A file that was printed or mailed. */
+  onOwnerAccepted(owner: Owner): void;
+  promptForOwner(why: 'not-a-member' | 'printer-who'): void;
+  /** Adds a file that was received by IPP or email. */
   add(pin: string, name: string): void;
 }
 
 const route = '/api/print/printers';
-const askAgainMs = 4_000;
+const pollIntervalMs = 4_000;
 const maxFiles = 50;
 
-/** The member's personal printer: its address for print dialogs, and the pins of what was sent to it. */
+/** Shows the member's personal printer: its IPP address and the PINs of the documents sent to it. */
 export class PrinterPanel {
   private secret = rememberedPrinter();
   private isFromLink = isPrinterFromLink();
@@ -49,8 +49,8 @@ export class PrinterPanel {
     private readonly page: PrinterPage,
     private readonly texts: PrintTexts,
   ) {
-    const acts = { create: () => this.create(), notify: () => this.notify(), end: () => this.end() };
-    for (const [name, act] of Object.entries(acts))
+    const actions = { create: () => this.create(), notify: () => this.notify(), end: () => this.end() };
+    for (const [name, act] of Object.entries(actions))
       byId(`printer-${name}`).addEventListener('click', () => void act());
     this.submitMailForm('mail-request', 'POST', 'mail/codes', 'address');
     this.submitMailForm('mail-confirm', 'PUT', 'mail', 'code');
@@ -59,36 +59,36 @@ export class PrinterPanel {
     byId('printer').hidden = false;
   }
 
-  /** Asks now, and again while the page is looked at. */
+  /** Fetches the printer's state and keeps polling while the page is visible. */
   async refresh(): Promise<void> {
     await this.followLink();
     const { secret } = this;
     if (secret === null || document.hidden) return this.show();
-    const answer = await ask<Printer>(`${route}/${secret}`);
+    const result = await request<Printer>(`${route}/${secret}`);
     if (secret !== this.secret) return;
-    if (answer.kind === 'ok') this.accept(answer.value);
-    else if (answer.kind === 'refused' && answer.status === 404) this.use(null, problem('printer-gone'));
+    if (result.kind === 'ok') this.accept(result.value);
+    else if (result.kind === 'refused' && result.status === 404) this.use(null, problem('printer-gone'));
     this.show();
     window.clearTimeout(this.timer);
-    this.timer = window.setTimeout(() => void this.refresh(), askAgainMs);
+    this.timer = window.setTimeout(() => void this.refresh(), pollIntervalMs);
   }
 
   show(): void {
     const { printer, texts } = this;
-    const say = (id: string, shown: Problem | null) =>
+    const showProblem = (id: string, shown: Problem | null) =>
       setText(byId(id), shown ? texts.text(shown.key, shown.values) : '');
-    say('printer-problem', this.problem);
+    showProblem('printer-problem', this.problem);
     byId('printer-new').hidden = this.secret !== null;
     byId('printer-known').hidden = printer === null;
     const newest = printer?.jobs[0];
-    const why = newest?.problem ? problemOfCode(newest.problem, this.page.limits) : null;
+    const why = newest?.problem ? problemFromCode(newest.problem, this.page.limits) : null;
     setText(byId('printer-refused'), why ? `${newest?.name} — ${texts.text(why.key, why.values)}` : '');
     if (!printer) return;
     const { address, mail } = printer;
     const command = `lpadmin -p counter -E -v ${address} -m everywhere`;
     const lines = { address, linux: command, macos: command, windows: address.replace(/^ipp/, 'http') };
     for (const [name, line] of Object.entries(lines)) setText(byId(`printer-${name}`), line);
-    say('printer-owner', problem('printer-owner', { surname: printer.surname }));
+    showProblem('printer-owner', problem('printer-owner', { surname: printer.surname }));
     const code = byId<HTMLImageElement>('printer-code');
     code.alt = texts.text('printer-code');
     if (!code.src.includes(this.secret ?? '')) code.src = `${route}/${this.secret}/qr.svg`;
@@ -97,10 +97,10 @@ export class PrinterPanel {
     if (!mail) return;
     const { to, from, pending } = mail;
     const unbound = this.isFromLink ? 'mail-elsewhere' : 'mail-new';
-    say('printer-mail-help', problem(from ? 'mail-known' : unbound, { to, from: from ?? '' }));
-    say('mail-address-label', problem(from ? 'mail-other-address' : 'mail-address'));
-    say('mail-code-label', problem('mail-code', { pending: pending ?? '' }));
-    say('mail-problem', this.mailProblem);
+    showProblem('printer-mail-help', problem(from ? 'mail-known' : unbound, { to, from: from ?? '' }));
+    showProblem('mail-address-label', problem(from ? 'mail-other-address' : 'mail-address'));
+    showProblem('mail-code-label', problem('mail-code', { pending: pending ?? '' }));
+    showProblem('mail-problem', this.mailProblem);
     // A link may be a stranger's. Confirming an address there would hand over the member's emailed documents.
     byId('mail-request').hidden = this.isFromLink;
     byId('mail-confirm').hidden = this.isFromLink || pending === null;
@@ -115,12 +115,15 @@ export class PrinterPanel {
     let isSending = false;
     const send = async () => {
       isSending = true;
-      const answer = await ask(`${route}/${this.secret}/${path}`, { method, body: { [field]: input.value } });
+      const result = await request(`${route}/${this.secret}/${path}`, {
+        method,
+        body: { [field]: input.value },
+      });
       isSending = false;
-      this.mailProblem = this.problemOf(answer);
-      if (answer.kind === 'ok') input.value = '';
+      this.mailProblem = this.toProblem(result);
+      if (result.kind === 'ok') input.value = '';
       await this.refresh();
-      if (answer.kind === 'ok' && field === 'address') byId('mail-code').focus();
+      if (result.kind === 'ok' && field === 'address') byId('mail-code').focus();
     };
     byId(id).addEventListener('submit', (event) => {
       event.preventDefault();
@@ -137,7 +140,10 @@ export class PrinterPanel {
     }
   }
 
-  /** Whoever made a link reads all that is printed through it: the person is asked, by its owner's name. */
+  /**
+   * Adopts the printer in a link after the user confirms its owner's name. Confirmation is needed because the
+   * link's creator can read everything printed through it.
+   */
   private async followLink(): Promise<void> {
     const linked = /^#printer=(\w+)$/.exec(location.hash)?.[1];
     if (linked === undefined) return;
@@ -149,57 +155,58 @@ export class PrinterPanel {
       this.problem = problem('printer-kept');
       return;
     }
-    const answer = await ask<Printer>(`${route}/${linked}`);
-    if (answer.kind !== 'ok') this.problem = this.problemOf(answer);
-    else if (window.confirm(this.texts.text('printer-link', { surname: answer.value.surname })))
+    const result = await request<Printer>(`${route}/${linked}`);
+    if (result.kind !== 'ok') this.problem = this.toProblem(result);
+    else if (window.confirm(this.texts.text('printer-link', { surname: result.value.surname })))
       this.use(linked, null, true);
   }
 
   private async hasPrinter(): Promise<boolean> {
     if (this.secret === null) return false;
-    const answer = await ask(`${route}/${this.secret}`);
-    return answer.kind !== 'refused' || answer.status !== 404;
+    const result = await request(`${route}/${this.secret}`);
+    return result.kind !== 'refused' || result.status !== 404;
   }
 
   private async create(): Promise<void> {
     const owner = this.page.owner();
-    if (!owner) return this.page.askOwner('printer-who');
+    if (!owner) return this.page.promptForOwner('printer-who');
     const button = byId<HTMLButtonElement>('printer-create');
     button.disabled = true;
-    const answer = await ask<{ secret: string }>(route, {
+    const result = await request<{ secret: string }>(route, {
       body: { ...owner, language: this.texts.language },
     });
     button.disabled = false;
-    if (answer.kind === 'refused' && answer.status === 403) return this.page.askOwner('not-a-member');
-    if (answer.kind === 'ok') this.page.welcome(owner);
-    this.use(answer.kind === 'ok' ? answer.value.secret : null, this.problemOf(answer));
+    if (result.kind === 'refused' && result.status === 403) return this.page.promptForOwner('not-a-member');
+    if (result.kind === 'ok') this.page.onOwnerAccepted(owner);
+    this.use(result.kind === 'ok' ? result.value.secret : null, this.toProblem(result));
     await this.refresh();
   }
 
   private async notify(): Promise<void> {
-    const answer = await ask<{ token: string }>(`${route}/${this.secret}/tokens`, { method: 'POST' });
-    if (answer.kind === 'ok') location.assign(`/notifications#token=${answer.value.token}`);
-    this.problem = this.problemOf(answer);
+    const result = await request<{ token: string }>(`${route}/${this.secret}/tokens`, { method: 'POST' });
+    if (result.kind === 'ok') location.assign(`/notifications#token=${result.value.token}`);
+    this.problem = this.toProblem(result);
     this.show();
   }
 
   private async end(): Promise<void> {
     if (!window.confirm(this.texts.text('printer-end-sure'))) return;
-    const answer = await ask(`${route}/${this.secret}`, { method: 'DELETE' });
-    if (answer.kind === 'ok') this.use(null);
-    else this.problem = this.problemOf(answer);
+    const result = await request(`${route}/${this.secret}`, { method: 'DELETE' });
+    if (result.kind === 'ok') this.use(null);
+    else this.problem = this.toProblem(result);
     this.show();
   }
 
   private use(secret: string | null, why: Problem | null = null, isFromLink = false): void {
     this.isFromLink = isFromLink;
-    [this.secret, this.printer] = [secret, null];
+    this.secret = secret;
+    this.printer = null;
     this.mailProblem = null;
     const isStored = rememberPrinter(secret, isFromLink);
     this.problem = isStored || secret === null ? why : problem('printer-no-storage');
   }
 
-  private problemOf(answer: Answer<unknown>): Problem | null {
-    return problemOf('printer', answer, this.page.limits);
+  private toProblem(result: ApiResult<unknown>): Problem | null {
+    return toProblem('printer', result, this.page.limits);
   }
 }

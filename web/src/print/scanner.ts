@@ -1,4 +1,4 @@
-import { Camera, CameraError, type CameraTrouble } from '../camera/camera';
+import { Camera, CameraError, type CameraErrorKind } from '../camera/camera';
 import { createDecoder, type Decoder } from '../camera/decoder';
 import { ScanLoop } from '../camera/scan-loop';
 
@@ -6,18 +6,19 @@ export interface Scanner {
   stop(): void;
 }
 
-/** One for as often as the camera is opened. */
+/** The decoder is created once and reused each time the camera opens. */
 let decoding: Promise<Decoder> | null = null;
 
-/** Films until it is stopped; tells every code that comes into view. */
+/** Starts the camera and reports each code that comes into view until stopped. */
 export async function scan(
   video: HTMLVideoElement,
   onCode: (text: string) => void,
   onEnded: () => void,
-): Promise<Scanner | CameraTrouble> {
+): Promise<Scanner | CameraErrorKind> {
   const camera = new Camera(video, onEnded);
   try {
-    const [decoder] = await Promise.all([(decoding ??= createDecoder()), camera.start()]);
+    decoding ??= createDecoder();
+    const [decoder] = await Promise.all([decoding, camera.start()]);
     const loop = new ScanLoop(video, decoder, onCode);
     loop.start();
     return {
@@ -28,6 +29,6 @@ export async function scan(
     };
   } catch (error) {
     camera.stop();
-    return error instanceof CameraError ? error.trouble : 'failed';
+    return error instanceof CameraError ? error.kind : 'failed';
   }
 }

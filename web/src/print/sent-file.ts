@@ -1,33 +1,33 @@
-import { isUnderWay, type Job, type PrintConfiguration } from '../printing/jobs';
+import { isInProgress, type Job, type PrintConfiguration } from '../printing/jobs';
 import { pageNumbers, sheetCount, type PrintOptions } from '../printing/pages';
-import type { Answer } from '../ui/ask';
+import type { ApiResult } from '../ui/ask';
 import {
   isUploadedAlready,
   limitValues,
   problem,
-  problemOf,
-  type Deed,
+  toProblem,
+  type Operation,
   type Owner,
   type PrintApi,
   type PrintFile,
   type Problem,
 } from './api';
-import { formatOf } from './formats';
+import { detectFormat } from './formats';
 import { forgetFile, rememberFile, type MyFile } from './my-files';
 
-/** What all files of the page share. */
+/** The services shared by all files on the page. */
 export interface PrintService {
   readonly api: PrintApi;
   readonly limits: PrintConfiguration;
   owner(): Owner | null;
-  /** The server knows this person. */
-  welcome(owner: Owner): void;
+  /** Called when the API has accepted the owner. */
+  onOwnerAccepted(owner: Owner): void;
   isHidden(): boolean;
 }
 
 export type Phase = 'waiting' | 'sending' | 'checking' | 'refused' | 'ready' | 'removed';
 
-const worthAnotherTry: readonly string[] = [
+const retryableProblems: readonly string[] = [
   'offline',
   'wait',
   'busy',
@@ -41,31 +41,31 @@ const worthAnotherTry: readonly string[] = [
   'copies-form',
 ];
 
-/** When to ask for a file again, in milliseconds; null for never: nobody looks. */
-export function askAgainIn(job: Job | null, isHidden: boolean): number | null {
+/** Returns a file's polling interval in milliseconds, or null while the page is hidden. */
+export function getPollIntervalMs(job: Job | null, isHidden: boolean): number | null {
   if (isHidden) return null;
-  // terminals that report nothing never get beyond 'taken'
-  if (isUnderWay(job) && job?.state !== 'taken') return 1_000;
-  // its pin may be typed at a terminal at any time
+  // Jobs on terminals that do not report progress stay in 'taken'.
+  if (isInProgress(job) && job?.state !== 'taken') return 1_000;
+  // Keep polling, because the PIN may be typed at a terminal at any time.
   return job?.state === 'done' ? 15_000 : 3_000;
 }
 
-/** One file, from the choice on the device until the server has forgotten it. */
+/** Tracks one file from selection through upload and printing until it is deleted. */
 export class SentFile {
   phase: Phase;
-  /** How much of it is sent, from 0 to 1. */
+  /** The upload progress, from 0 to 1. */
   progress = 0;
   problem: Problem | null = null;
-  /** As the person wants it; the server may not know yet. */
+  /** The options selected by the user, which may not be saved yet. */
   options: PrintOptions = { pages: '', copies: 1, twoSided: false };
   job: Job | null = null;
   expiresAt: number | null = null;
   isSelected = false;
-  /** What the server made of it is shown, and its pin when the person has approved that. */
+  /** Whether the converted document awaits the user's approval. The PIN is hidden until then. */
   isProof = false;
   /** Whether a photo fills the page. */
   fill = false;
-  /** The name of its content on the server. */
+  /** The name under which the API stores the content. */
   storedName: string | null = null;
   onChange: () => void = () => undefined;
   private pages = 0;
@@ -77,7 +77,7 @@ export class SentFile {
   constructor(
     private readonly service: PrintService,
     readonly name: string,
-    /** Null for what was sent before. */
+    /** Null for a file that was uploaded earlier. */
     readonly file: File | null,
     public pin: string | null = null,
   ) {
@@ -94,82 +94,91 @@ export class SentFile {
     return file;
   }
 
-  /** Null for what was sent before, or cannot be printed. */
+  /** Null for a file that was uploaded earlier or has an unsupported format. */
   get format(): string | null {
-    return this.file && formatOf(this.file, this.service.limits.formats);
+    return this.file && detectFormat(this.file, this.service.limits.formats);
   }
 
-  get canTryAgain(): boolean {
-    return this.phase === 'refused' && (this.problem === null || worthAnotherTry.includes(this.problem.key));
+  get canRetry(): boolean {
+    return (
+      this.phase === 'refused' && (this.problem === null || retryableProblems.includes(this.problem.key))
+    );
   }
 
-  /** What is wrong with the wishes; null when nothing is. */
-  get fault(): Problem | null {
+  /** The validation error of the print options, or null if they are valid. */
+  get optionsError(): Problem | null {
     const { maxSheets } = this.service.limits;
     const { copies, pages } = this.options;
     if (!Number.isInteger(copies) || copies < 1 || copies > maxSheets)
       return problem('copies-form', { sheets: maxSheets });
     const numbers = pageNumbers(pages, this.pages);
     if (numbers === 'form') return problem('pages-form');
-    // before the upload nobody knows how many there are
+    // The page count is unknown before the upload.
     if (numbers === 'beyond' && this.pages > 0) return problem('beyond', { pages: this.pages });
     return (this.sheets ?? 0) > maxSheets ? problem('too-many-sheets', { sheets: maxSheets }) : null;
   }
 
-  /** Null while nobody knows how many pages there are. */
+  /** The number of sheets, or null if the page count is unknown or the page range is invalid. */
   get sheets(): number | null {
     const numbers = pageNumbers(this.options.pages, this.pages);
     return this.pages === 0 || typeof numbers === 'string' ? null : sheetCount(numbers.length, this.options);
   }
 
-  /** Registers and uploads it; after a refusal again. */
+  /** Registers and uploads the file. Can be called again to retry after a failure. */
   async send(): Promise<void> {
     if (!this.file || this.phase === 'removed' || this.phase === 'ready') return;
-    const unfit = this.unfit(this.file);
-    if (unfit) return this.become('refused', unfit);
+    const validationError = this.validate(this.file);
+    if (validationError) return this.setPhase('refused', validationError);
     this.transfer = new AbortController();
     const { signal } = this.transfer;
-    this.become('sending');
+    this.setPhase('sending');
     if (this.pin === null) await this.register(signal);
     if (this.pin === null || signal.aborted) return;
-    if (this.options !== this.saved && !(await this.save())) return this.become('refused', this.problem);
-    const answer = await this.service.api.upload(
+    if (this.options !== this.saved && !(await this.save())) return this.setPhase('refused', this.problem);
+    const result = await this.service.api.upload(
       this.pin,
       this.file,
-      (part) => this.progressed(part),
+      (part) => this.onProgress(part),
       signal,
       this.format === 'pdf' ? null : { fill: this.fill },
     );
     if (signal.aborted) return;
-    if (answer.kind !== 'ok' && !isUploadedAlready(answer))
-      return this.become('refused', this.problemOf('upload', answer));
+    if (result.kind !== 'ok' && !isUploadedAlready(result))
+      return this.setPhase('refused', this.toProblem('upload', result));
     this.isProof = this.format !== 'pdf';
     this.isSelected = !this.isProof;
-    this.become('ready');
+    this.setPhase('ready');
     await this.refresh();
   }
 
   approve(): void {
-    [this.isProof, this.isSelected] = [false, true];
+    this.isProof = false;
+    this.isSelected = true;
     this.onChange();
   }
 
-  /** Gives the pin back, so that the photo can be sent again: a file has one content. */
+  /**
+   * Releases the PIN so that the photo can be uploaded with another fit. A file's content cannot be replaced.
+   */
   refit(fill: boolean): void {
     this.release();
-    [this.fill, this.isProof, this.isRemembered] = [fill, false, false];
-    [this.pin, this.storedName, this.progress] = [null, null, 0];
-    this.become('waiting');
+    this.fill = fill;
+    this.isProof = false;
+    this.isRemembered = false;
+    this.pin = null;
+    this.storedName = null;
+    this.progress = 0;
+    this.setPhase('waiting');
   }
 
-  /** The person does not want it any more; its pin is given back. */
+  /** Cancels the upload and releases the PIN. */
   stop(): void {
     this.transfer.abort();
     this.release();
     this.end();
   }
 
-  /** Its bytes: of the device where a PDF was chosen, else the server's. */
+  /** Returns the PDF bytes, from the local file if it is a PDF and otherwise from the API. */
   async content(): Promise<Uint8Array | null> {
     if (this.file && this.format === 'pdf') return new Uint8Array(await this.file.arrayBuffer());
     return this.storedName === null ? null : this.service.api.content(this.storedName);
@@ -177,40 +186,43 @@ export class SentFile {
 
   choose(options: PrintOptions): void {
     this.options = options;
-    this.showProblem(this.fault);
+    this.showProblem(this.optionsError);
   }
 
-  /** Tells the server what is wished; false when it does not know it. */
+  /** Saves the print options. Returns false if they are invalid or the request fails. */
   async save(): Promise<boolean> {
-    this.showProblem(this.fault);
+    this.showProblem(this.optionsError);
     if (this.problem) return false;
     if (this.pin === null || this.options === this.saved) return true;
-    const wished = this.options;
-    const answer = await this.service.api.change(this.pin, wished);
-    if (answer.kind === 'ok') this.saved = wished;
-    this.showProblem(this.problemOf('change', answer));
-    return answer.kind === 'ok';
+    const requested = this.options;
+    const result = await this.service.api.change(this.pin, requested);
+    if (result.kind === 'ok') this.saved = requested;
+    this.showProblem(this.toProblem('change', result));
+    return result.kind === 'ok';
   }
 
-  /** Asks where it is, and again when that may have changed. */
+  /** Fetches the file's state and schedules the next poll. */
   async refresh(): Promise<void> {
     clearTimeout(this.timer);
     if (this.pin === null || this.phase !== 'ready') return;
     const { saved, pin } = this;
-    const answer = await this.service.api.find(pin);
+    const result = await this.service.api.find(pin);
     if (this.isRemoved() || pin !== this.pin) return;
-    if (answer.kind === 'ok') this.accept(answer.value, saved);
-    else if (answer.kind === 'refused' && answer.status === 404) return this.gone(this.pin);
+    if (result.kind === 'ok') this.accept(result.value, saved);
+    else if (result.kind === 'refused' && result.status === 404) return this.handleDeleted(this.pin);
     this.onChange();
-    const pause = askAgainIn(this.job, this.service.isHidden());
+    const pause = getPollIntervalMs(this.job, this.service.isHidden());
     if (pause === null) return;
-    const isLimited = answer.kind === 'refused' && answer.status === 429;
-    this.timer = setTimeout(() => void this.refresh(), isLimited ? (answer.wait ?? 60) * 1_000 : pause);
+    const isLimited = result.kind === 'refused' && result.status === 429;
+    this.timer = setTimeout(
+      () => void this.refresh(),
+      isLimited ? (result.retryAfterSeconds ?? 60) * 1_000 : pause,
+    );
   }
 
-  async takeBack(): Promise<void> {
+  async cancelJob(): Promise<void> {
     if (this.pin === null) return;
-    this.problem = this.problemOf('cancel', await this.service.api.cancelJob(this.pin));
+    this.problem = this.toProblem('cancel', await this.service.api.cancelJob(this.pin));
     await this.refresh();
     this.onChange();
   }
@@ -219,20 +231,20 @@ export class SentFile {
     const owner = this.service.owner();
     if (this.pin === null) return this.end();
     if (!owner) return this.showProblem(problem('owner-missing'));
-    const answer = await this.service.api.remove(this.pin, owner);
-    if (answer.kind === 'ok' || (answer.kind === 'refused' && answer.status === 404)) this.end();
-    else this.showProblem(this.problemOf('remove', answer));
+    const result = await this.service.api.remove(this.pin, owner);
+    if (result.kind === 'ok' || (result.kind === 'refused' && result.status === 404)) this.end();
+    else this.showProblem(this.toProblem('remove', result));
   }
 
   private async register(signal: AbortSignal): Promise<void> {
     const owner = this.service.owner();
-    if (!owner) return this.become('refused', problem('owner-missing'));
-    const wished = this.options;
-    const answer = await this.service.api.register(owner, this.name, wished);
-    if (answer.kind !== 'ok') return this.become('refused', this.problemOf('register', answer));
-    this.pin = answer.value.pin;
-    this.saved = wished;
-    this.service.welcome(owner);
+    if (!owner) return this.setPhase('refused', problem('owner-missing'));
+    const requested = this.options;
+    const result = await this.service.api.register(owner, this.name, requested);
+    if (result.kind !== 'ok') return this.setPhase('refused', this.toProblem('register', result));
+    this.pin = result.value.pin;
+    this.saved = requested;
+    this.service.onOwnerAccepted(owner);
     if (signal.aborted) void this.service.api.remove(this.pin, owner);
   }
 
@@ -242,18 +254,19 @@ export class SentFile {
     if (info.job && info.job.id !== this.job?.id) this.isSelected = false;
     this.job = info.job;
     this.expiresAt = Date.parse(info.expiresAt);
-    // options that are unsaved, or were changed during the request, are kept
+    // Keep options that are unsaved or were changed during the request.
     if (this.options === savedBefore) this.options = this.saved = info.options;
-    // only once: who has forgotten his files since, perhaps in another tab, does not want them back
+    // Save it only once, so that it does not reappear after the user clears the list, possibly in another
+    // tab.
     if (!this.isRemembered)
       rememberFile({ pin: info.pin, name: this.name, expiresAt: this.expiresAt }, Date.now());
     this.isRemembered = true;
   }
 
-  private gone(pin: string): void {
+  private handleDeleted(pin: string): void {
     forgetFile(pin, Date.now());
-    // who has just sent it wants to know; what lies in the list goes
-    if (this.file) this.become('refused', problem('pin-gone'));
+    // Show an error for a file that was just uploaded. Remove older files silently.
+    if (this.file) this.setPhase('refused', problem('pin-gone'));
     else this.end();
   }
 
@@ -268,30 +281,31 @@ export class SentFile {
   private end(): void {
     clearTimeout(this.timer);
     if (this.pin !== null) forgetFile(this.pin, Date.now());
-    this.become('removed');
+    this.setPhase('removed');
   }
 
   private isRemoved(): boolean {
     return this.phase === 'removed';
   }
 
-  private unfit(file: File): Problem | null {
+  private validate(file: File): Problem | null {
     const { limits } = this.service;
     if (this.format === null) return problem('wrong-format', limitValues(limits));
     if (file.size > limits.maxSize) return problem('too-large', limitValues(limits));
-    return file.size === 0 ? problem(this.format === 'pdf' ? 'corrupted' : 'not-converted') : this.fault;
+    if (file.size === 0) return problem(this.format === 'pdf' ? 'corrupted' : 'not-converted');
+    return this.optionsError;
   }
 
-  private progressed(part: number): void {
+  private onProgress(part: number): void {
     this.progress = part;
-    this.become(part < 1 ? 'sending' : 'checking');
+    this.setPhase(part < 1 ? 'sending' : 'checking');
   }
 
-  private problemOf(deed: Deed, answer: Answer<unknown>): Problem | null {
-    return problemOf(deed, answer, this.service.limits, this.pages);
+  private toProblem(operation: Operation, result: ApiResult<unknown>): Problem | null {
+    return toProblem(operation, result, this.service.limits, this.pages);
   }
 
-  private become(phase: Phase, why: Problem | null = null): void {
+  private setPhase(phase: Phase, why: Problem | null = null): void {
     if (this.isRemoved()) return;
     this.phase = phase;
     this.showProblem(why);

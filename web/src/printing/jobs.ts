@@ -1,4 +1,4 @@
-/** Where a job is, as its terminal says. */
+/** The state of a job, as reported by its terminal. */
 export type JobState =
   'queued' | 'taken' | 'printing' | 'stopped' | 'done' | 'failed' | 'unknown' | 'cancelled';
 
@@ -12,13 +12,13 @@ export interface Job {
   readonly queuedAt: string;
 }
 
-/** Whether anything may still change. */
-export function isUnderWay(job: Job | null): boolean {
+/** Returns whether a job has not reached a final state. */
+export function isInProgress(job: Job | null): boolean {
   return job !== null && !['done', 'failed', 'unknown', 'cancelled'].includes(job.state);
 }
 
 export interface PrintConfiguration {
-  /** Where print-api's routes lie. */
+  /** The path prefix of the print-api compatible routes. */
   readonly prefix: string;
   readonly maxSize: number;
   readonly maxSheets: number;
@@ -26,6 +26,6 @@ export interface PrintConfiguration {
   readonly pinSymbols: string;
   readonly qrTokenPrefix: string;
   readonly qrTokenLength: number;
-  /** pdf, and what the server converts. */
+  /** The accepted formats: `pdf` and those that the API can convert. */
   readonly formats: readonly string[];
 }

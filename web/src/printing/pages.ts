@@ -9,7 +9,10 @@ export type PagesProblem = 'form' | 'beyond';
 
 const part = /^([1-9]\d{0,8})(?:-([1-9]\d{0,8}))?$/;
 
-/** The pages to print, in order; what is wrong with the text otherwise. A huge range is never expanded. */
+/**
+ * Parses a page range into page numbers in print order, or returns the error. Ranges are validated before
+ * they are expanded.
+ */
 export function pageNumbers(text: string, count: number): readonly number[] | PagesProblem {
   const parts = text.replace(/\s/g, '');
   if (parts === '') return Array.from({ length: count }, (_, i) => i + 1);
@@ -26,7 +29,7 @@ export function pageNumbers(text: string, count: number): readonly number[] | Pa
   return numbers;
 }
 
-/** How many sheets of paper it takes. */
+/** Returns the number of sheets of paper needed. */
 export function sheetCount(pages: number, { copies, twoSided }: PrintOptions): number {
   return (twoSided ? Math.ceil(pages / 2) : pages) * copies;
 }

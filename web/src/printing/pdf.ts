@@ -1,10 +1,10 @@
 import type { PDFDocumentProxy } from 'pdfjs-dist';
 
 const pointsPerInch = 72;
-/** A canvas beyond this is refused by browsers, or costs more memory than a phone has. */
+/** A larger canvas is rejected by browsers or exhausts a phone's memory. */
 const maxPixels = 16_000_000;
 
-/** Opens a PDF; rejects what cannot be read. The library is loaded only now. */
+/** Opens a PDF, loading pdf.js on first use. Rejects if the file is unreadable. */
 export async function openPdf(data: Uint8Array): Promise<PDFDocumentProxy> {
   const { getDocument, GlobalWorkerOptions } = await import('pdfjs-dist');
   GlobalWorkerOptions.workerPort ??= new Worker(
@@ -24,12 +24,12 @@ export async function openPdf(data: Uint8Array): Promise<PDFDocumentProxy> {
 
 export interface RenderedPage {
   readonly canvas: HTMLCanvasElement;
-  /** Of the paper, in points of 1/72 inch. */
+  /** The paper size, in points (1/72 inch). */
   readonly width: number;
   readonly height: number;
 }
 
-/** Draws a page at so many dots per inch, or fewer where it would be too large. */
+/** Renders a page at the given resolution, reduced if the canvas would be too large. */
 export async function renderPage(
   pdf: PDFDocumentProxy,
   number: number,

@@ -1,7 +1,7 @@
 import type { PrintLanguage } from '../i18n/preference';
 import { dictionaries } from '../ui/page-texts';
 
-/** Why terminals say that they stand or failed, in words. */
+/** The localised reasons that terminals report for a stopped or failed job. */
 const reasons = dictionaries(['ru', 'fr', 'en'], {
   'paper-out': ['кончилась бумага', 'plus de papier', 'no paper'],
   'paper-jam': ['застряла бумага', 'bourrage papier', 'paper jam'],
@@ -23,6 +23,6 @@ const reasons = dictionaries(['ru', 'fr', 'en'], {
   ],
 });
 
-/** A reason in words; as the terminal gave it where we have none. */
-export const reasonWords = (reason: string, language: PrintLanguage): string =>
+/** Translates a reason. Returns an unknown reason unchanged. */
+export const describeReason = (reason: string, language: PrintLanguage): string =>
   (reasons[language] as Readonly<Record<string, string>>)[reason] ?? reason;

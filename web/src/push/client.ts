@@ -1,39 +1,42 @@
 import {
-  bytesOf,
+  decodeBase64Url,
   closeNotifications,
   flush,
   forgetDevice,
   hasStorage,
-  isMadeWith,
-  keepDevice,
+  usesKey,
+  saveDevice,
   ownDevice,
 } from '../shared/push';
-import { ask, AskError, need } from '../ui/ask';
+import { request, ApiError, requestOrThrow } from '../ui/ask';
 
-export { AskError as PushError } from '../ui/ask';
+export { ApiError as PushError } from '../ui/ask';
 
-/** What a portal's page gives. */
+/** The options that a portal page passes to the push client. */
 export interface PushOptions {
-  /** The address of this service; the page's own when left out. */
+  /** The base URL of the Actors API. Defaults to the page's origin. */
   readonly base?: string;
-  /** A token of the user, from POST /api/users/{id}/tokens. */
+  /** A user token from POST /api/users/{id}/tokens. */
   readonly token: string;
-  /** The page's service worker; the one that is in charge when left out. */
+  /** The service worker registration. Defaults to the page's active one. */
   readonly worker?: ServiceWorkerRegistration;
 }
 
-/** Whether this browser is told of anything, or why not. */
+/** Whether this browser receives push notifications, or why it does not. */
 export type PushState = 'on' | 'off' | 'denied' | 'install' | 'unsupported';
 
-/** A browser that is subscribed. */
+/** A subscribed device. */
 export interface Subscribed {
   readonly id: string;
 }
 
-/** The device of this browser, if `update` found that it is another user's. */
+/** This browser's device ID, if `update` found that it belongs to another user. */
 let foreignDevice: string | null = null;
 
-/** How this browser stands for the user of the last `update`. On iPhones a site has to be on the home screen first. */
+/**
+ * Returns the push state for the user of the last `update`. On iOS the site must first be added to the home
+ * screen.
+ */
 export async function state(): Promise<PushState> {
   if (!('serviceWorker' in navigator) || !('Notification' in window) || !('PushManager' in window)) {
     return /iPhone|iPad/.test(navigator.userAgent) ? 'install' : 'unsupported';
@@ -44,34 +47,34 @@ export async function state(): Promise<PushState> {
   return Notification.permission === 'granted' && own && own.id !== foreignDevice ? 'on' : 'off';
 }
 
-/** Subscribes this browser; to be called from a click, for the browser asks the person. */
+/** Subscribes this browser. Call it from a click handler, because the browser prompts for permission. */
 export async function subscribe(options: PushOptions): Promise<Subscribed> {
   if ((await Notification.requestPermission()) !== 'granted') {
-    throw new AskError('denied', 'The person, or the browser for him, said no.');
+    throw new ApiError('denied', 'Notification permission was denied.');
   }
-  if (!(await hasStorage())) throw new AskError('unsupported', 'The browser blocks site data.');
+  if (!(await hasStorage())) throw new ApiError('unsupported', 'The browser blocks site data.');
   const own = await ownDevice();
-  if (own && (await statusOf(own.id, options)) !== 'listed') {
-    // a new endpoint, so that nothing that is on its way to the former owner arrives
+  if (own && (await fetchDeviceStatus(own.id, options)) !== 'listed') {
+    // Get a new endpoint, so that pushes in flight to the previous user are not delivered.
     await endSubscription(options);
   }
   return renew(options);
 }
 
-/** To be called at each opening of a page: renews the subscription that this user asked for here. Undefined without one. */
+/** Renews this user's subscription, or returns undefined if there is none. Call it on every page load. */
 export async function update(options: PushOptions): Promise<Subscribed | undefined> {
   foreignDevice = null;
   const own = await ownDevice();
   if (!own || (await state()) !== 'on') return undefined;
-  if (userOf(own.token) !== userOf(options.token)) {
+  if (parseUserId(own.token) !== parseUserId(options.token)) {
     foreignDevice = own.id;
     return undefined;
   }
   await flush();
-  const status = await statusOf(own.id, options);
+  const status = await fetchDeviceStatus(own.id, options);
   if (status === 'listed') return renew(options);
-  // a subscription that expired is renewed; one that its user removed from elsewhere is not
-  const subscription = await (await workerOf(options)).pushManager.getSubscription();
+  // Renew an expired subscription, but not one that the user removed from another device.
+  const subscription = await (await getWorker(options)).pushManager.getSubscription();
   if (!subscription || status === 'expired') {
     await subscription?.unsubscribe();
     return renew(options);
@@ -85,46 +88,52 @@ export async function unsubscribe(options: Partial<PushOptions> = {}): Promise<v
   if (!(await hasStorage())) return;
   const own = await ownDevice();
   const isForeign =
-    own && options.token ? userOf(own.token) !== userOf(options.token) : own?.id === foreignDevice;
+    own && options.token ? parseUserId(own.token) !== parseUserId(options.token) : own?.id === foreignDevice;
   if (!isForeign) await endSubscription(options);
 }
 
-const baseOf = (options: PushOptions): string => (options.base ?? location.origin).replace(/\/$/, '');
+const getBaseUrl = (options: PushOptions): string => (options.base ?? location.origin).replace(/\/$/, '');
 
-const workerOf = async (options: Partial<PushOptions>) => options.worker ?? navigator.serviceWorker.ready;
+const getWorker = async (options: Partial<PushOptions>) => options.worker ?? navigator.serviceWorker.ready;
 
-/** The third line of a token's claims; see UserTokens in api/Notifications. */
-const userOf = (token: string): string | undefined =>
-  new TextDecoder().decode(bytesOf(token.slice('usr_'.length, token.indexOf('.')))).split('\n')[2];
+/** Returns the user ID, which is the third line of a token's claims. See UserTokens in api/Notifications. */
+const parseUserId = (token: string): string | undefined =>
+  new TextDecoder().decode(decodeBase64Url(token.slice('usr_'.length, token.indexOf('.')))).split('\n')[2];
 
 async function renew(options: PushOptions): Promise<Subscribed> {
-  const base = baseOf(options);
-  const worker = await workerOf(options);
-  const { publicKey } = await need<{ publicKey: string }>(`${base}/push/public-key`, {
+  const base = getBaseUrl(options);
+  const worker = await getWorker(options);
+  const { publicKey } = await requestOrThrow<{ publicKey: string }>(`${base}/push/public-key`, {
     token: options.token,
   });
   let subscription = await worker.pushManager.getSubscription();
-  if (subscription && !isMadeWith(subscription, publicKey)) {
+  if (subscription && !usesKey(subscription, publicKey)) {
     await subscription.unsubscribe();
     subscription = null;
   }
   subscription ??= await worker.pushManager.subscribe({
     userVisibleOnly: true,
-    applicationServerKey: bytesOf(publicKey),
+    applicationServerKey: decodeBase64Url(publicKey),
   });
   const replaces = (await ownDevice())?.id ?? null;
-  const { device, token } = await need<{ device: Subscribed; token: string }>(`${base}/push/subscriptions`, {
-    token: options.token,
-    body: { ...subscription.toJSON(), replaces },
-  });
-  await keepDevice({ base, id: device.id, token, key: publicKey });
+  const { device, token } = await requestOrThrow<{ device: Subscribed; token: string }>(
+    `${base}/push/subscriptions`,
+    {
+      token: options.token,
+      body: { ...subscription.toJSON(), replaces },
+    },
+  );
+  await saveDevice({ base, id: device.id, token, key: publicKey });
   return device;
 }
 
-/** Whether a device is one of this user's, or was until its push service dropped it. */
-async function statusOf(id: string, options: PushOptions): Promise<'listed' | 'expired' | 'unknown'> {
-  const url = `${baseOf(options)}/push/subscriptions`;
-  const { items, expired } = await need<{ items: Subscribed[]; expired?: string[] }>(url, {
+/** Returns whether a device belongs to this user, or did until the push service expired it. */
+async function fetchDeviceStatus(
+  id: string,
+  options: PushOptions,
+): Promise<'listed' | 'expired' | 'unknown'> {
+  const url = `${getBaseUrl(options)}/push/subscriptions`;
+  const { items, expired } = await requestOrThrow<{ items: Subscribed[]; expired?: string[] }>(url, {
     token: options.token,
   });
   if (items.some((device) => device.id === id)) return 'listed';
@@ -132,13 +141,13 @@ async function statusOf(id: string, options: PushOptions): Promise<'listed' | 'e
 }
 
 async function endSubscription(options: Partial<PushOptions>): Promise<void> {
-  const worker = await workerOf(options);
+  const worker = await getWorker(options);
   await (await worker.pushManager.getSubscription())?.unsubscribe();
   await closeNotifications(worker);
   const own = await ownDevice();
-  // where it does not arrive, the browser is subscribed no more: the push service tells the server
+  // Ignore a failure. The push service reports the ended subscription to the API at the next push.
   if (own)
-    await ask(`${own.base}/push/subscriptions/${encodeURIComponent(own.id)}`, {
+    await request(`${own.base}/push/subscriptions/${encodeURIComponent(own.id)}`, {
       method: 'DELETE',
       token: own.token,
     });

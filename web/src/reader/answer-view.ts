@@ -1,20 +1,24 @@
 import { byId, create, setText, useIcon } from '../ui/dom';
-import { isUnreliableYes, type Answer } from './judge';
+import { isUnreliableAccept, type ScanResult } from './judge';
 import { translator } from './messages';
 
 const dismissAfterMs = 2_500;
 const localDismissAfterMs = 4_000;
 const metadataDismissAfterMs = 6_000;
-/** Nobody stands beside a kiosk to put its answers away. */
+/** A kiosk is unattended, so every result is dismissed automatically. */
 const kioskDismissAfterMs = 5_000;
-/** A yes makes room quickly for the next in the queue, anything else wants to be read. */
+/**
+ * The minimum display times. An accepted scan yields quickly to the next, while other results need reading.
+ */
 const holdMs = 700;
-const troubleHoldMs = 2_000;
+const problemHoldMs = 2_000;
 
-/** The answer, over everything: colour, icon and words; a yes goes away by itself. */
-export class AnswerView {
-  answer: Answer | null = null;
-  /** Answers of all kinds go away by themselves, and nothing can be taken back. */
+/**
+ * Shows a scan result full screen, with a colour, icon and text. Accepted scans are dismissed automatically.
+ */
+export class ScanResultView {
+  answer: ScanResult | null = null;
+  /** In kiosk mode, all results are dismissed automatically and undo is hidden. */
   isKiosk = false;
   private readonly dialog = byId<HTMLDialogElement>('answer');
   private timer = 0;
@@ -22,9 +26,9 @@ export class AnswerView {
   private shownAt = 0;
 
   constructor(
-    /** What a yes has to say beside itself. */
+    /** Returns the warning to show with an accepted entry, if any. */
     private readonly warning: () => string,
-    /** The names of the doors with which this phone is linked. */
+    /** Returns the names of the doors that are directly linked to this phone. */
     private readonly linked: () => readonly string[],
     onDismissed: () => void,
     onUndo: (event: string) => void,
@@ -40,11 +44,12 @@ export class AnswerView {
     });
   }
 
-  /** Resolves when another answer may take the place of the one on screen. */
+  /** Resolves when the next result may replace the current one. */
   async whenFree(): Promise<void> {
     if (!this.answer) return;
-    const isYes = (isEvent(this.answer) || this.answer.tone === 'valid') && !isUnreliableYes(this.answer);
-    const leftMs = (isYes ? holdMs : troubleHoldMs) - (performance.now() - this.shownAt);
+    const isAccepted =
+      (isEvent(this.answer) || this.answer.tone === 'valid') && !isUnreliableAccept(this.answer);
+    const leftMs = (isAccepted ? holdMs : problemHoldMs) - (performance.now() - this.shownAt);
     if (leftMs <= 0) return;
     await new Promise<void>((resolve) => {
       self.setTimeout(resolve, leftMs);
@@ -52,12 +57,12 @@ export class AnswerView {
     });
   }
 
-  show(answer: Answer, now: number): void {
+  show(answer: ScanResult, now: number): void {
     this.answer = answer;
     this.shownAt = performance.now();
     const { tone, certificate } = answer;
     const isLocal = isEvent(answer) && answer.local;
-    const isUnreliable = isUnreliableYes(answer);
+    const isUnreliable = isUnreliableAccept(answer);
     Object.assign(this.dialog.dataset, {
       tone,
       unreliable: isUnreliable,
@@ -91,7 +96,7 @@ export class AnswerView {
     else this.dismissAfter(this.isKiosk ? kioskDismissAfterMs : null);
   }
 
-  /** What this reader may read beyond the certificate's data; keeps the answer until the person is done. */
+  /** Shows the certificate's metadata, or an offline notice if it is null, and extends the display time. */
   showMetadata(certificate: string, metadata: Readonly<Record<string, string>> | null): void {
     if (this.answer?.certificate?.certificate !== certificate) return;
     const entries = Object.entries(metadata ?? {});
@@ -114,15 +119,15 @@ export class AnswerView {
   }
 }
 
-/** An entry or exit that was taken: it can be taken back. */
-export const isEvent = (answer: Answer): answer is Extract<Answer, { tone: 'first' | 'left' }> =>
+/** Returns whether the result is an accepted entry or exit, which can be undone. */
+export const isEvent = (answer: ScanResult): answer is Extract<ScanResult, { tone: 'first' | 'left' }> =>
   answer.tone === 'first' || answer.tone === 'left';
 
 const rows = (entries: readonly (readonly [string, string])[]): HTMLElement[] =>
   entries.flatMap(([key, value]) => [create('dt', '', key), create('dd', '', value)]);
 
-function reasons(answer: Answer, now: number): string[] {
-  if (isUnreliableYes(answer)) return [translator.text('answer.incomplete-reason')];
+function reasons(answer: ScanResult, now: number): string[] {
+  if (isUnreliableAccept(answer)) return [translator.text('answer.incomplete-reason')];
   switch (answer.tone) {
     case 'seen': {
       const { first } = answer;
@@ -149,10 +154,10 @@ function reasons(answer: Answer, now: number): string[] {
   }
 }
 
-function notes(answer: Answer): string[] {
+function notes(answer: ScanResult): string[] {
   const lines: string[] = [];
   if (isEvent(answer) && answer.local) lines.push(translator.text('answer.local-note'));
-  if (answer.incomplete && !isUnreliableYes(answer)) lines.push(translator.text('answer.incomplete-note'));
+  if (answer.incomplete && !isUnreliableAccept(answer)) lines.push(translator.text('answer.incomplete-note'));
   if (answer.outdated) lines.push(translator.text('answer.outdated'));
   const end = answer.certificate?.validityEnd ?? null;
   if (end !== null && answer.tone !== 'refused' && answer.tone !== 'left') {
@@ -164,7 +169,10 @@ function notes(answer: Answer): string[] {
 const nameKeys = /^(name|nom complet|full name|fullname|display_name|nom|last_name|title|titre)$/i;
 const givenKeys = /^(prénom|prenom|first_name|firstname|given_name|given name)$/i;
 
-/** The name to show large, and the rest; without a known name, the first entry is it. */
+/**
+ * Splits certificate data into the display name and the other fields. Uses the first field if there is no
+ * name field.
+ */
 export function splitData(data: Readonly<Record<string, string>> | null | undefined) {
   const all = Object.entries(data ?? {}).filter(([, value]) => value.trim() !== '');
   const given = all.find(([key]) => givenKeys.test(key.trim()));
@@ -173,11 +181,11 @@ export function splitData(data: Readonly<Record<string, string>> | null | undefi
   return { name: parts.join(' '), entries: all.filter((entry) => entry !== given && entry !== family) };
 }
 
-/** Tells certificates without a name apart: the beginning of the uuid, which opens nothing. */
+/** Returns a UUID prefix that identifies a certificate without a name. The prefix grants no access. */
 export const shortId = ({ certificate }: { readonly certificate: string }): string =>
   `${certificate.slice(0, 8)}…`;
 
-/** The last entry or exit made here, to be taken back when it was a mistake. */
+/** Shows the last entry or exit on this device, with an undo button. */
 export class LastScan {
   private last: { readonly event: string; readonly name: string; readonly at: number } | null = null;
 
@@ -188,7 +196,7 @@ export class LastScan {
     });
   }
 
-  remember(answer: Answer, at: number): void {
+  remember(answer: ScanResult, at: number): void {
     if (!isEvent(answer)) return;
     const name = splitData(answer.certificate.data).name || shortId(answer.certificate);
     this.last = { event: answer.event, name, at };

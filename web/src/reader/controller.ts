@@ -1,12 +1,13 @@
 import { byId } from '../ui/dom';
 import { requestBackgroundSync } from '../ui/worker';
-import { AnswerView, isEvent, LastScan } from './answer-view';
+import { ScanResultView, isEvent, LastScan } from './answer-view';
 import type { DoorsView } from './doors-view';
 import { signal, unlockSound } from './feedback';
-import { isUnreliableYes, ScanService, type Answer } from './judge';
+import { isUnreliableAccept, type ScanResult } from './judge';
 import { Kiosk } from './kiosk';
 import { notices, translator } from './messages';
 import { ReviewList } from './review';
+import { ScanService } from './scan-service';
 import { listenToCodes, listenToTabs, SearchPanel } from './search';
 import type { Session, Snapshot } from './session';
 import { Stage } from './stage';
@@ -16,12 +17,12 @@ import { listenToWedge } from './wedge';
 
 const tickMs = 1_000;
 const undoneMs = 4_000;
-/** What a person showed; whatever else the camera met is not worth a row of the log. */
+/** The rejections that are logged. Unrelated codes that the camera happens to see are not. */
 const recordedProblems: readonly string[] = ['forged', 'foreign', 'expired', 'early', 'revoked'];
 
-/** Wires one session to the widgets. */
+/** Connects a session to the page's views. */
 export class Controller {
-  private readonly answers = new AnswerView(
+  private readonly answers = new ScanResultView(
     () => this.counter.warning(),
     () => this.doors?.linked ?? [],
     () => this.render(),
@@ -36,7 +37,7 @@ export class Controller {
   private readonly reviews: ReviewList;
   private readonly search: SearchPanel;
   private readonly selectTab: ReturnType<typeof listenToTabs>;
-  /** Loaded after the rest: the first scan does not wait for it. */
+  /** Loaded lazily, so that it does not delay the first scan. */
   private doors: DoorsView | null = null;
   private snapshot: Snapshot | null = null;
   private isRefreshing = false;
@@ -70,7 +71,7 @@ export class Controller {
       for (const dialog of document.querySelectorAll('dialog')) dialog.close();
     });
     listenToWedge((text) => {
-      // a reader that has expired or was refused is closed for hand scanners too
+      // Ignore hardware scanners too while the reader is expired or rejected.
       if (byId('app').hidden) return;
       unlockSound();
       this.read(text);
@@ -91,13 +92,13 @@ export class Controller {
     await this.stage.startIfAllowed();
   }
 
-  /** While this reader may not be used. */
+  /** Stops scanning while the reader cannot be used. */
   suspend(): void {
     this.stage.stop();
     this.answers.dismiss();
   }
 
-  /** Counts what changed in the database and shows it. */
+  /** Reloads the state from the database and renders it. */
   async refresh(): Promise<void> {
     this.doors?.share();
     if (this.isRefreshing) {
@@ -127,13 +128,13 @@ export class Controller {
     await this.refresh();
   }
 
-  /** In another language. */
+  /** Renders the page again after a language change. */
   retranslate(): void {
     for (const part of [this.stage, this.kiosk, this.lastScan, notices, this.reviews, this]) part.render();
     this.search.refresh();
   }
 
-  /** At the next second. */
+  /** Renders the status views. Called every second. */
   render(): void {
     this.statusBar.render(this.snapshot);
     this.doors?.render(this.snapshot?.cursor.lastSync ?? null);
@@ -141,7 +142,7 @@ export class Controller {
   }
 
   private tick(): void {
-    // a running synchronisation may have learned that more pages are waiting
+    // A running sync may have found that more pages remain to be downloaded.
     if (this.session.loop.isRunning && !this.isRefreshing) void this.refresh();
     else this.render();
   }
@@ -157,7 +158,7 @@ export class Controller {
       );
       await this.doors.peers.wake();
     } catch (error) {
-      // the network went during the first opening: it is tried again when that is back
+      // The network was lost during the first load. The import is retried when it returns.
       console.warn(error);
     }
   }
@@ -167,10 +168,10 @@ export class Controller {
     void this.loadDoors();
   }
 
-  /** A certificate, or the code of a phone that wants to link; at a kiosk no stranger may ask for that. */
+  /** Handles a scanned certificate or pairing code. Pairing codes are ignored at an unattended kiosk. */
   private read(text: string): void {
     if (!text.startsWith('AL1:')) this.scans.submit(text);
-    else if (!this.answers.isKiosk) void this.doors?.pairing.take(text);
+    else if (!this.answers.isKiosk) void this.doors?.pairing.handleCode(text);
   }
 
   private visibilityChanged(): void {
@@ -183,8 +184,8 @@ export class Controller {
     this.stage.resume();
   }
 
-  private answered(answer: Answer): void {
-    signal(isUnreliableYes(answer) ? 'unconfirmed' : answer.tone);
+  private answered(answer: ScanResult): void {
+    signal(isUnreliableAccept(answer) ? 'unconfirmed' : answer.tone);
     this.lastScan.remember(answer, this.session.now);
     const certificate = answer.certificate?.certificate ?? '';
     if (answer.tone !== 'refused') void this.showMetadata(certificate);

@@ -6,11 +6,11 @@ import { Peers } from './peers';
 import type { Session } from './session';
 import type { Stage } from './stage';
 
-/** The rest is one touch away. */
-const doorsInSight = 3;
-const atWorkSeconds = 600;
+/** The number of doors on the main screen. The dialog lists all of them. */
+const maxVisibleDoors = 3;
+const activeWithinSeconds = 600;
 
-/** With whom this phone is connected and how old its knowledge of each door is: always in sight; touched, in whole sentences. */
+/** Shows how each other door is connected and how current its data is, as a summary and a details dialog. */
 export class DoorsView {
   readonly peers: Peers;
   readonly pairing: Pairing;
@@ -41,20 +41,20 @@ export class DoorsView {
     }
   }
 
-  /** The doors with which this phone is linked now, directly. */
+  /** The names of the directly linked doors. */
   get linked(): string[] {
     return this.doors.filter(({ way }) => way === 'linked').map(({ name }) => name);
   }
 
-  /** Whether links reach every door that was at work in the last minutes. */
-  get areAllHeard(): boolean {
+  /** Whether peer links reach every door that was recently active. */
+  get areAllReachable(): boolean {
     const doors = this.peers.doors(this.lastSync);
     const isMissing = ({ way, knownAt }: Door) =>
-      way !== 'linked' && way !== 'relayed' && knownAt > this.session.now - atWorkSeconds;
+      way !== 'linked' && way !== 'relayed' && knownAt > this.session.now - activeWithinSeconds;
     return doors.some(({ way }) => way === 'linked') && !doors.some(isMissing);
   }
 
-  /** Until when every other door is known, where links have a part in it. */
+  /** The time up to which all other doors' scans are known, or null if no peer links are involved. */
   get knownAt(): number | null {
     if (!this.doors.some(({ way }) => way !== 'server' && way !== 'silent')) return null;
     return Math.min(...this.doors.map((door) => door.knownAt));
@@ -66,7 +66,8 @@ export class DoorsView {
 
   render(lastSync: number | null): void {
     this.lastSync = lastSync;
-    const doors = (this.doors = this.peers.doors(lastSync));
+    const doors = this.peers.doors(lastSync);
+    this.doors = doors;
     const { canLink } = this.peers;
     const isOffline = this.session.link.link !== 'online';
     const isCutOff = doors.some(({ way }) => way === 'broken' || way === 'silent');
@@ -80,7 +81,7 @@ export class DoorsView {
     byId('doors-advice').hidden = !isAlone;
     setText(byId('doors-advice'), translator.text(doors.length > 0 ? 'doors.advice' : 'doors.advice-alone'));
     const lines = doors
-      .slice(0, doorsInSight)
+      .slice(0, maxVisibleDoors)
       .map((door) => ({ way: door.way, text: this.describe(door, 'doors') }));
     const more = doors.length - lines.length;
     const shown = JSON.stringify([lines, more, translator.language]);

@@ -1,4 +1,4 @@
-import type { Answer } from './judge';
+import type { ScanResult } from './judge';
 import { localData } from '../ui/site-data';
 
 const storageKey = 'actors.sound';
@@ -23,7 +23,7 @@ const note =
 
 const yes = { vibration: [60], notes: [note('sine', 880, 0, 0.12), note('sine', 1320, 0.12, 0.2)] };
 
-/** Told apart with the phone in the pocket: rising, falling, twice the same, low and long, three short ones. */
+/** The sound and vibration of each result, distinct enough to recognise without looking at the screen. */
 const signals = {
   valid: yes,
   first: yes,
@@ -41,7 +41,7 @@ const signals = {
       note('triangle', 500, 0.32, 0.2),
     ],
   },
-} satisfies Record<Answer['tone'], unknown>;
+} satisfies Record<ScanResult['tone'], unknown>;
 
 export const isSoundOn = (): boolean => localData.getItem(storageKey) !== 'off';
 
@@ -50,14 +50,14 @@ export function toggleSound(): void {
   unlockSound();
 }
 
-/** To be called from a touch or key: browsers allow sound only from then on. */
+/** Enables audio. Call it from a user gesture, which browsers require before playing sound. */
 export function unlockSound(): void {
   if (!isSoundOn() || !('AudioContext' in self)) return;
   audio ??= new AudioContext();
   if (audio.state === 'suspended') void audio.resume();
 }
 
-export function signal(tone: Answer['tone']): void {
+export function signal(tone: ScanResult['tone']): void {
   const { vibration, notes } = signals[tone];
   navigator.vibrate?.(vibration);
   if (!isSoundOn() || audio?.state !== 'running') return;

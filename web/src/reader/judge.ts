@@ -9,7 +9,8 @@ import {
   type StoredReader,
   type TallyRecord,
 } from '../shared/database';
-import type { EventOutcome, ScanProblem } from '../shared/server';
+import type { ScanProblem } from '../shared/outcomes';
+import type { EventOutcome } from '../shared/server';
 import {
   isIncomplete,
   loadCursor,
@@ -18,25 +19,23 @@ import {
   updateRecord,
   yieldToEarlier,
 } from '../shared/tally';
-import type { AnswerView } from './answer-view';
-import type { Session } from './session';
 
 type ProblemReason = ScanProblem | 'malformed' | 'too-large' | 'not-saved';
 
-interface About {
-  /** The newest that is known of the certificate. */
+interface CertificateContext {
+  /** The newest known version of the certificate. */
   readonly certificate: StoredCertificate;
-  /** The code that was shown is older than what is known. */
+  /** Whether the scanned code is older than that version. */
   readonly outdated: boolean;
   /** This device lacked scans or revocations when it looked the certificate up. */
   readonly incomplete?: boolean;
 }
 
-interface Scan extends About {
+interface Scan extends CertificateContext {
   readonly event: string;
-  /** When this very scan was made, if the code had to be shown again. */
+  /** The time of the original scan, if the code was presented again because that scan was unconfirmed. */
   readonly ownScanAt: number | null;
-  /** An entry of somebody who had left. */
+  /** Whether this is a re-entry after an exit. */
   readonly returning: boolean;
 }
 
@@ -44,47 +43,57 @@ interface SeenBefore {
   readonly time: number;
   readonly readerName: string;
   readonly mine: boolean;
-  /** The server has not heard of that scan yet. */
+  /** Whether that scan has not reached the API yet. */
   readonly pending: boolean;
 }
 
-export type Answer =
-  /** A reader that does not tally: it holds, nothing is recorded. */
-  | (About & { readonly tone: 'valid' })
-  /** An entry or an exit; local when nobody but this device was asked. */
+export type ScanResult =
+  /** The certificate is valid. Nothing is recorded, because the reader does not tally. */
+  | (CertificateContext & { readonly tone: 'valid' })
+  /** An accepted entry or exit. `local` means that this device decided without the API. */
   | (Scan & { readonly tone: 'first' | 'left'; readonly local: boolean })
   | (Scan & { readonly tone: 'unconfirmed' })
-  | (About & { readonly tone: 'seen'; readonly first: SeenBefore | null })
-  | (Partial<About> & {
+  | (CertificateContext & { readonly tone: 'seen'; readonly first: SeenBefore | null })
+  | (Partial<CertificateContext> & {
       readonly tone: 'refused';
       readonly reason: ProblemReason;
       readonly time: number | null;
       readonly detail?: string;
     });
 
-/** A yes that only this device gave, while it lacked scans or revocations. */
-export function isUnreliableYes(answer: Answer): boolean {
-  const isLocalYes = answer.tone === 'valid' || (answer.tone === 'first' && answer.local);
-  return isLocalYes && answer.incomplete === true;
+/** Returns whether this device accepted a scan locally while it lacked scans or revocations. */
+export function isUnreliableAccept(answer: ScanResult): boolean {
+  const isLocalAccept = answer.tone === 'valid' || (answer.tone === 'first' && answer.local);
+  return isLocalAccept && answer.incomplete === true;
 }
 
-/** What became of asking the server about one scan. */
-export type Asked =
+/** The result of submitting one scan to the API. */
+export type Submission =
   | { readonly kind: 'decided'; readonly outcome: EventOutcome }
   | { readonly kind: 'offline' }
-  /** Asked, but no answer in time: it may have arrived. */
+  /** The request timed out, but may have been processed. */
   | { readonly kind: 'unknown' };
 
-/** From a code in view to an answer on the screen. */
+/** The part of a reader's session that evaluating a scan depends on. */
+export interface JudgeSession {
+  readonly reader: StoredReader;
+  readonly direction: Direction;
+  /** Reloads the signing keys and returns whether they changed. */
+  refreshKeys(): Promise<boolean>;
+  /** Submits a scan to the API. */
+  submit(record: TallyRecord): Promise<Submission>;
+}
+
+/** Verifies a scanned code, records the scan and determines the result to display. */
 export class Judge {
   private verifier: { keys: readonly SigningKey[]; verifier: CertificateVerifier } | null = null;
 
   constructor(
-    private readonly session: Pick<Session, 'reader' | 'direction' | 'refreshKeys' | 'ask'>,
+    private readonly session: JudgeSession,
     private readonly database: () => Promise<ActorsDb> = openDatabase,
   ) {}
 
-  async judgeText(text: string): Promise<Answer> {
+  async judgeText(text: string): Promise<ScanResult> {
     let reading = await this.read(text);
     if (reading.kind === 'foreign' && (await this.session.refreshKeys())) reading = await this.read(text);
     if (reading.kind !== 'signed') return refused(reading.kind);
@@ -101,14 +110,14 @@ export class Judge {
     });
   }
 
-  /** For a certificate found by its typed code or by name. */
-  async judge(shown: StoredCertificate): Promise<Answer> {
-    // before the lookups: a download that ends meanwhile was not part of them
+  /** Evaluates a certificate that was verified, or found by typed code or by name. */
+  async judge(shown: StoredCertificate): Promise<ScanResult> {
+    // Check before the lookups, which would not include a download that finishes in the meantime.
     const incomplete = await this.isIncomplete();
     const certificate = await this.remember(shown);
     const { reader, direction } = this.session;
     const about = { certificate, outdated: certificate.version > shown.version, incomplete };
-    // who is inside may leave, whatever became of the certificate
+    // Allow an exit even if the certificate has since expired or been revoked.
     if (reader.tally && direction === 'exit') return this.tally(about, direction);
     if (certificate.revoked) return refused('revoked', about);
     const validity = validityAt(certificate, serverNow(reader));
@@ -116,7 +125,7 @@ export class Judge {
     return reader.tally ? this.tally(about, direction) : { tone: 'valid', ...about };
   }
 
-  private async tally(about: About, direction: Direction): Promise<Answer> {
+  private async tally(about: CertificateContext, direction: Direction): Promise<ScanResult> {
     const { reader } = this.session;
     try {
       const db = await this.database();
@@ -124,18 +133,18 @@ export class Judge {
       if (kind === 'seen') return answerSeen(record, reader, about);
       const ownScanAt = kind === 'mine' ? record.time : null;
       const event = { event: record.event_uuid, ownScanAt, returning: record.returning ?? false, ...about };
-      const asked = knownOutcome(record) ?? (await this.session.ask(record));
+      const submission = knownOutcome(record) ?? (await this.session.submit(record));
       const earlier =
-        kind === 'new' && asked.kind === 'offline' ? await yieldToEarlier(db, reader, record) : null;
+        kind === 'new' && submission.kind === 'offline' ? await yieldToEarlier(db, reader, record) : null;
       if (earlier) return answerSeen(earlier, reader, about);
       const answer =
-        asked.kind === 'decided'
-          ? answerFromServer(event, asked.outcome, reader)
-          : answerLocally(event, asked.kind, direction);
+        submission.kind === 'decided'
+          ? answerFromServer(event, submission.outcome, reader)
+          : answerLocally(event, submission.kind, direction);
       await updateRecord(db, record.event_uuid, { answer: givenAnswer(answer) });
       return answer;
     } catch (error) {
-      // no yes without a scan on disk
+      // Never accept a scan that was not persisted.
       const detail = error instanceof Error ? error.message : String(error);
       return { ...refused('not-saved', about), detail };
     }
@@ -152,7 +161,7 @@ export class Judge {
     try {
       return isIncomplete(reader, await loadCursor(await this.database(), reader.uuid));
     } catch {
-      // without its storage this device knows no revocation
+      // Without storage, this device knows of no revocations.
       return true;
     }
   }
@@ -161,19 +170,19 @@ export class Judge {
     try {
       return await rememberCertificate(await this.database(), shown);
     } catch {
-      // checking needs no storage; counting does, and says so itself
+      // Verification works without storage. Tallying reports its own storage error.
       return shown;
     }
   }
 }
 
-/** What the server has decided of a scan, as far as this device knows. */
-export function knownOutcome({ sent, outcome, first, returning = false }: TallyRecord): Asked | null {
+/** Returns the API's decision on a scan if it is stored on this device, or null. */
+export function knownOutcome({ sent, outcome, first, returning = false }: TallyRecord): Submission | null {
   if (sent === 0 || !outcome) return null;
   return { kind: 'decided', outcome: { outcome, first: first ?? null, returning } };
 }
 
-function answerSeen(record: TallyRecord, reader: StoredReader, about: About): Answer {
+function answerSeen(record: TallyRecord, reader: StoredReader, about: CertificateContext): ScanResult {
   const { time, reader_name: readerName, sent } = record;
   return {
     tone: 'seen',
@@ -182,7 +191,7 @@ function answerSeen(record: TallyRecord, reader: StoredReader, about: About): An
   };
 }
 
-function answerFromServer(event: Scan, decision: EventOutcome, reader: StoredReader): Answer {
+function answerFromServer(event: Scan, decision: EventOutcome, reader: StoredReader): ScanResult {
   const { outcome, first, returning = false } = decision;
   const { certificate, outdated } = event;
   switch (outcome) {
@@ -201,79 +210,39 @@ function answerFromServer(event: Scan, decision: EventOutcome, reader: StoredRea
     case 'reinstated':
     case 'unchanged':
     case 'resolved':
-      // the last four are outcomes of undos and resolves, which nobody waits for
+      // The last four are outcomes of undo and resolve events, which are not expected here.
       return { tone: 'unconfirmed', ...event };
     default:
       return refused(outcome, { certificate, outdated });
   }
 }
 
-/** Offline a certificate nobody was seen with is let in, and marked so; when the server was asked and stayed silent it is not. */
-function answerLocally(event: Scan, asked: 'offline' | 'unknown', direction: Direction): Answer {
-  return asked === 'offline' && event.ownScanAt === null
+/**
+ * Decides without the API. When offline, a new scan is accepted and marked as local. After a timeout it is
+ * unconfirmed.
+ */
+function answerLocally(event: Scan, submission: 'offline' | 'unknown', direction: Direction): ScanResult {
+  return submission === 'offline' && event.ownScanAt === null
     ? { tone: direction === 'exit' ? 'left' : 'first', local: true, ...event }
     : { tone: 'unconfirmed', ...event };
 }
 
-type Refused = Extract<Answer, { tone: 'refused' }>;
+type Refused = Extract<ScanResult, { tone: 'refused' }>;
 
-const refused = (reason: ProblemReason, about?: About): Refused => ({
+const refused = (reason: ProblemReason, about?: CertificateContext): Refused => ({
   tone: 'refused',
   reason,
-  time: timeOfProblem(reason, about?.certificate),
+  time: getProblemTime(reason, about?.certificate),
   ...about,
 });
 
-/** Since when, or until when, a certificate is refused. */
-export function timeOfProblem(reason: ProblemReason, certificate?: StoredCertificate | null): number | null {
+/** Returns when an expired certificate ended or an early one starts. Returns null for other reasons. */
+export function getProblemTime(reason: ProblemReason, certificate?: StoredCertificate | null): number | null {
   if (reason === 'expired') return certificate?.validityEnd ?? null;
   return reason === 'early' ? (certificate?.validityStart ?? null) : null;
 }
 
-function givenAnswer(answer: Answer): NonNullable<TallyRecord['answer']> {
+function givenAnswer(answer: ScanResult): NonNullable<TallyRecord['answer']> {
   if (answer.tone === 'first' || answer.tone === 'left') return answer.local ? 'local' : 'confirmed';
   return answer.tone === 'valid' ? 'confirmed' : answer.tone;
-}
-
-const maxWaiting = 8;
-
-/** Takes codes from camera, scanner, field and list, one at a time and in order. */
-export class ScanService {
-  private readonly waiting: (string | StoredCertificate)[] = [];
-  private isRunning = false;
-
-  constructor(
-    private readonly session: Session,
-    private readonly view: AnswerView,
-    private readonly onBusy: (busy: boolean) => void,
-    private readonly onAnswer: (answer: Answer) => void,
-  ) {}
-
-  submit(shown: string | StoredCertificate): void {
-    if (this.waiting.length < maxWaiting) this.waiting.push(shown);
-    if (!this.isRunning) void this.run();
-  }
-
-  /** A scan that was not confirmed may have been decided meanwhile. */
-  async recheck(): Promise<void> {
-    const { answer } = this.view;
-    if (this.isRunning || answer?.tone !== 'unconfirmed') return;
-    const record = await (await openDatabase()).get('pointage', answer.event);
-    if (record?.sent === 1 && this.view.answer === answer) this.submit(answer.certificate);
-  }
-
-  private async run(): Promise<void> {
-    this.isRunning = true;
-    for (let shown = this.waiting.shift(); shown !== undefined; shown = this.waiting.shift()) {
-      await this.view.whenFree();
-      this.onBusy(true);
-      await this.session.checkClock();
-      const { judge } = this.session;
-      const answer = await (typeof shown === 'string' ? judge.judgeText(shown) : judge.judge(shown));
-      this.onBusy(false);
-      this.view.show(answer, this.session.now);
-      this.onAnswer(answer);
-    }
-    this.isRunning = false;
-  }
 }

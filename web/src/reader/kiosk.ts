@@ -4,7 +4,7 @@ import { translator } from './messages';
 
 const storageKey = 'actors.kiosk';
 const iterations = 200_000;
-const freeTries = 5;
+const attemptsBeforeBackoff = 5;
 const firstWaitMs = 30_000;
 const maxWaitMs = 900_000;
 const minLength = 4;
@@ -16,36 +16,40 @@ interface StoredLock {
   readonly waitUntil: number;
 }
 
-type Unlocking = 'unlocked' | 'wrong' | { readonly waitSeconds: number };
+type UnlockResult = 'unlocked' | 'wrong' | { readonly waitSeconds: number };
 
-/** The code of a reader that stands alone: kept as a slow hash, guesses wait, and a reload changes neither. */
+/**
+ * The kiosk's unlock code, stored as a PBKDF2 hash. Failed attempts cause a backoff that survives a reload.
+ */
 export class KioskLock {
   get isLocked(): boolean {
     return localData.getItem(storageKey) !== null;
   }
 
-  /** False when the code is too short. */
+  /** Locks the kiosk. Returns false if the code is too short. */
   async lock(code: string): Promise<boolean> {
     if (code.length < minLength) return false;
     const salt = toHex(crypto.getRandomValues(new Uint8Array(16)));
-    this.store({ salt, hash: await hashOf(code, salt), tries: 0, waitUntil: 0 });
+    this.store({ salt, hash: await hashCode(code, salt), tries: 0, waitUntil: 0 });
     return true;
   }
 
-  async unlock(code: string): Promise<Unlocking> {
+  async unlock(code: string): Promise<UnlockResult> {
     const stored = localData.getItem(storageKey);
     if (stored === null) return 'unlocked';
     const lock = JSON.parse(stored) as StoredLock;
     const leftMs = lock.waitUntil - Date.now();
-    // longer than any wait: the clock was set back
+    // A remaining time above the maximum means that the clock was set back, so ignore it.
     if (leftMs > 0 && leftMs <= maxWaitMs) return { waitSeconds: Math.ceil(leftMs / 1000) };
-    if ((await hashOf(code, lock.salt)) === lock.hash) {
+    if ((await hashCode(code, lock.salt)) === lock.hash) {
       localData.removeItem(storageKey);
       return 'unlocked';
     }
     const tries = lock.tries + 1;
     const waitMs =
-      tries < freeTries ? 0 : Math.min(maxWaitMs, firstWaitMs * 2 ** Math.min(10, tries - freeTries));
+      tries < attemptsBeforeBackoff
+        ? 0
+        : Math.min(maxWaitMs, firstWaitMs * 2 ** Math.min(10, tries - attemptsBeforeBackoff));
     this.store({ ...lock, tries, waitUntil: waitMs > 0 ? Date.now() + waitMs : 0 });
     return waitMs > 0 ? { waitSeconds: Math.ceil(waitMs / 1000) } : 'wrong';
   }
@@ -55,7 +59,7 @@ export class KioskLock {
   }
 }
 
-async function hashOf(code: string, salt: string): Promise<string> {
+async function hashCode(code: string, salt: string): Promise<string> {
   const bytes = new TextEncoder();
   const key = await crypto.subtle.importKey('raw', bytes.encode(code), 'PBKDF2', false, ['deriveBits']);
   const parameters = { name: 'PBKDF2', hash: 'SHA-256', salt: bytes.encode(salt), iterations };
@@ -65,7 +69,7 @@ async function hashOf(code: string, salt: string): Promise<string> {
 const toHex = (bytes: Uint8Array): string =>
   Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 
-/** Locks the page for a reader that stands alone, and unlocks it by its code. */
+/** Locks the page for unattended use and unlocks it with a code. */
 export class Kiosk {
   private readonly dialog = byId<HTMLDialogElement>('kiosk-dialog');
   private readonly field = byId<HTMLInputElement>('kiosk-code');
@@ -83,7 +87,7 @@ export class Kiosk {
       event.preventDefault();
       void this.submit();
     });
-    // locked or unlocked in another tab
+    // Follow lock changes made in another tab.
     self.addEventListener('storage', ({ key }) => {
       if (key === storageKey) this.render();
     });
@@ -103,7 +107,7 @@ export class Kiosk {
   }
 
   private async submit(): Promise<void> {
-    const error = await this.turn(this.field.value);
+    const error = await this.toggle(this.field.value);
     setText(byId('kiosk-error'), error);
     this.field.value = '';
     if (error) return;
@@ -111,8 +115,8 @@ export class Kiosk {
     this.render();
   }
 
-  /** Locks or unlocks; gives what is wrong. */
-  private async turn(code: string): Promise<string> {
+  /** Locks or unlocks the kiosk. Returns an error message, or an empty string on success. */
+  private async toggle(code: string): Promise<string> {
     if (!this.lock.isLocked) return (await this.lock.lock(code)) ? '' : translator.text('kiosk.short');
     const result = await this.lock.unlock(code);
     if (result === 'unlocked') return '';

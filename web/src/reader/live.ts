@@ -2,14 +2,14 @@ import { backoffMs, type SyncResult } from '../shared/sync';
 
 export type Link = 'online' | 'offline' | 'slow';
 
-const silencesUntilDown = 2;
+const timeoutsUntilDown = 2;
 const downMs = 15_000;
-/** Each scan has a synchronisation follow it, which finds out sooner. */
+/** How long to assume the network is down. The sync after each scan usually detects recovery sooner. */
 const lostMs = 10_000;
 
-/** What is known of the way to the server: nobody at a door waits twice for an answer that does not come. */
+/** Tracks API connectivity as a circuit breaker, so that scans do not wait for repeated timeouts. */
 export class LinkState {
-  private silences = 0;
+  private timeouts = 0;
   private downUntil = 0;
   private current: Link = 'online';
 
@@ -19,29 +19,30 @@ export class LinkState {
     return navigator.onLine ? this.current : 'offline';
   }
 
-  /** No use in asking now; synchronisation keeps trying meanwhile. */
+  /** Whether scans should skip the API. The sync loop keeps retrying in the meantime. */
   get isKnownToBeDown(): boolean {
     return !navigator.onLine || performance.now() < this.downUntil;
   }
 
-  /** What became of a request. */
-  note(result: SyncResult['kind'] | 'ok'): void {
+  /** Records the result of a request. */
+  record(result: SyncResult['kind'] | 'ok'): void {
     if (result === 'busy') return;
     if (result === 'offline') {
       this.downUntil = Math.max(this.downUntil, performance.now() + lostMs);
       this.current = 'offline';
     } else if (result === 'unknown') {
-      if (++this.silences >= silencesUntilDown) this.downUntil = performance.now() + downMs;
+      this.timeouts++;
+      if (this.timeouts >= timeoutsUntilDown) this.downUntil = performance.now() + downMs;
       this.current = 'slow';
     } else {
-      this.silences = 0;
+      this.timeouts = 0;
       this.downUntil = 0;
       this.current = 'online';
     }
     this.onChange(this.link);
   }
 
-  /** The browser says that the network came or went. */
+  /** Handles the browser's online and offline events. */
   networkChanged(): void {
     if (navigator.onLine) this.downUntil = 0;
     this.onChange(this.link);
@@ -52,7 +53,7 @@ const intervalMs = 30_000;
 const refusedIntervalMs = 300_000;
 const busyMs = 3_000;
 
-/** One synchronisation at a time: at once when asked, else every 30 s, more rarely while it fails. */
+/** Runs one sync at a time, on request or every 30 seconds, with backoff after failures. */
 export class SyncLoop {
   isRunning = false;
   private again = false;
@@ -61,7 +62,7 @@ export class SyncLoop {
 
   constructor(
     private readonly run: () => Promise<SyncResult>,
-    /** Gives the result when one ended. */
+    /** Called with null when a sync starts, and with the result when it ends. */
     private readonly onChange: (result: SyncResult | null) => void,
   ) {}
 
@@ -81,7 +82,7 @@ export class SyncLoop {
     try {
       result = await this.run();
     } catch (error) {
-      // a storage that fails now may work again: the loop must outlive it
+      // Storage failures may be transient, so keep the loop running.
       console.error(error);
       result = { kind: 'unknown', retryAfterSeconds: null };
     }

@@ -8,15 +8,15 @@ import { countPending } from '../shared/tally';
 import { byId, create } from '../ui/dom';
 import { registerWorker } from '../ui/worker';
 import { Controller } from './controller';
-import { notices, offerInstallation, Opening, speak, translator } from './messages';
+import { notices, offerInstallation, StartScreen, setLanguage, translator } from './messages';
 import { openReader, Session } from './session';
 import { openStorage } from './storage';
 
 const offlineReadyMs = 8_000;
 const retryMs = 5_000;
 
-speak(preferredLanguage());
-const opening = new Opening();
+setLanguage(preferredLanguage());
+const opening = new StartScreen();
 let session: Session | null = null;
 let controller: Controller | null = null;
 
@@ -47,7 +47,7 @@ function main(): void {
 function switchLanguage(): void {
   const language = translator.language === 'fr' ? 'en' : 'fr';
   chooseLanguage(language);
-  speak(language);
+  setLanguage(language);
   opening.render();
   controller?.retranslate();
 }
@@ -62,7 +62,7 @@ function onUpdate(apply: () => void): void {
   notices.show('update', { actions: [['notice.update-action', apply]] });
 }
 
-/** The stored configuration opens the reader at once; the server's replaces it when it comes. */
+/** Opens the reader from the stored configuration, if any, and then refreshes it from the API. */
 async function open(uuid: string): Promise<void> {
   try {
     const stored = await (await openStorage()).get('readers', uuid);
@@ -77,7 +77,7 @@ async function open(uuid: string): Promise<void> {
   }
 }
 
-/** At the first opening, loads beside the configuration what would follow it one request after the other. */
+/** On first use, downloads SignalR and the decoder in parallel with the configuration. */
 function preload(): void {
   const urls = 'BarcodeDetector' in self ? [] : [decoderUrl, wasmUrl];
   const files = urls.map(async (url) => (await fetch(url, { priority: 'low' })).arrayBuffer());
@@ -93,7 +93,7 @@ async function run(reader: StoredReader): Promise<void> {
   await refreshed;
 }
 
-/** Closes the reader while it cannot be used. */
+/** Refreshes the page after a session change, and suspends the reader while it is invalid or rejected. */
 async function changed(): Promise<void> {
   if (!session || !controller) return;
   await session.checkClock();
@@ -102,7 +102,7 @@ async function changed(): Promise<void> {
   if (validity !== 'valid') {
     controller.suspend();
     const time = validity === 'expired' ? reader.validityEnd : reader.validityStart;
-    opening.show(validity, { time: translator.moment(time!) }, await pendingOf(reader.uuid));
+    opening.show(validity, { time: translator.moment(time!) }, await countUnsent(reader.uuid));
   } else if (problem) {
     controller.suspend();
     await showProblem(reader.uuid, problem);
@@ -114,10 +114,10 @@ async function changed(): Promise<void> {
 
 async function showProblem(uuid: string, problem: NonNullable<Session['problem']>): Promise<void> {
   const kind = problem.status === 404 ? 'unknown' : 'refused';
-  opening.show(kind, { reason: translator.reason(problem) }, await pendingOf(uuid));
+  opening.show(kind, { reason: translator.reason(problem) }, await countUnsent(uuid));
 }
 
-const pendingOf = async (uuid: string): Promise<number> => countPending(await openDatabase(), uuid);
+const countUnsent = async (uuid: string): Promise<number> => countPending(await openDatabase(), uuid);
 
 function waitForNetwork(uuid: string): void {
   opening.show('offline');

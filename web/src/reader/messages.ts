@@ -2,16 +2,16 @@ import { translatePage, Translator, type Language, type MessageKey } from '../i1
 import { byId, create, setText } from '../ui/dom';
 import { whenInstallable } from '../ui/installable';
 
-/** The page's words, in the language of now. */
+/** The translator for the current language. */
 export let translator = new Translator('fr');
 
-export function speak(language: Language): void {
+export function setLanguage(language: Language): void {
   translator = new Translator(language);
   translatePage(translator);
   byId('language').lang = byId('opening-language').lang = language === 'fr' ? 'en' : 'fr';
 }
 
-/** The gravest first. */
+/** The level of each notice, in order of priority. */
 const levels = {
   database: 'error',
   refused: 'error',
@@ -29,13 +29,16 @@ const levels = {
 export type NoticeId = keyof typeof levels;
 
 export interface Notice {
-  /** Its own text, unless another says more. */
+  /** Overrides the notice's default text. */
   readonly text?: MessageKey;
   readonly values?: Readonly<Record<string, string>>;
   readonly actions?: readonly (readonly [label: MessageKey, run: () => void])[];
 }
 
-/** Sentences above the camera, at most two at a time and one hint: the camera is what the page is for. */
+/**
+ * Shows notices above the camera. To leave room for it, at most two are visible, and at most one is
+ * informational.
+ */
 class Notices {
   private readonly shown = new Map<NoticeId, Notice>();
 
@@ -76,7 +79,7 @@ class Notices {
 
 export const notices = new Notices();
 
-/** Offers installation in a line of ours, where the browser allows it. */
+/** Shows an installation notice if the browser supports installation. */
 export function offerInstallation(to: Pick<Notices, 'show' | 'hide'> = notices): void {
   whenInstallable('actors.install-later', {
     show(install, later) {
@@ -87,18 +90,18 @@ export function offerInstallation(to: Pick<Notices, 'show' | 'hide'> = notices):
   });
 }
 
-type OpeningKind =
+type StartScreenKind =
   'unknown' | 'expired' | 'early' | 'refused' | 'offline' | 'storage' | 'insecure' | 'loading';
 
-/** What is there before, or instead of, the reader. */
-export class Opening {
-  private last: Parameters<Opening['show']> = ['loading'];
+/** The loading or error screen that is shown instead of the reader. */
+export class StartScreen {
+  private last: Parameters<StartScreen['show']> = ['loading'];
 
   constructor() {
     byId('opening-retry').addEventListener('click', () => location.reload());
   }
 
-  show(kind: OpeningKind, values: Readonly<Record<string, string>> = {}, pending = 0): void {
+  show(kind: StartScreenKind, values: Readonly<Record<string, string>> = {}, pending = 0): void {
     this.last = [kind, values, pending];
     const canRetry = kind !== 'loading' && kind !== 'insecure';
     byId('app').hidden = true;
@@ -110,7 +113,7 @@ export class Opening {
     byId('opening-retry').hidden = !canRetry;
   }
 
-  /** Says the same again, in the language of now. */
+  /** Renders the screen again in the current language. */
   render(): void {
     if (!byId('opening').hidden) this.show(...this.last);
   }

@@ -1,4 +1,4 @@
-import { formatShown, pairingStep } from '../peers/code';
+import { formatDisplayCode, pairingStep } from '../peers/code';
 import type { Link } from '../peers/link';
 import { byId, setText } from '../ui/dom';
 import { qrPicture } from '../ui/qr-picture';
@@ -8,20 +8,22 @@ import type { Peers } from './peers';
 import type { Stage } from './stage';
 
 const unreachableMs = 15_000;
-/** The other phone may still be looking for this one's code, or wants to read that it is connected. */
+/** How long the panel stays open after pairing, because the other phone may still be pointed at it. */
 const doneMs = 4_000;
 
-/** A link made by hand: this phone's code above the camera, which reads the other's. */
+/**
+ * Pairs two phones manually. Shows this phone's code above the camera, which scans the other phone's code.
+ */
 export class Pairing {
   private link: Link | null = null;
-  private metAt = 0;
+  private scannedAt = 0;
   private joinedAt: number | null = null;
   private isOpen = false;
   private isFailed = false;
   private isTooEarly = false;
-  private turn: Promise<void> = Promise.resolve();
-  /** The fingerprint of the last code that was accepted or refused: it stays in the camera's sight for a while. */
-  private served: string | null = null;
+  private queue: Promise<void> = Promise.resolve();
+  /** The fingerprint of the last accepted or rejected code. It is ignored while it remains in view. */
+  private handledFingerprint: string | null = null;
 
   constructor(
     private readonly peers: Peers,
@@ -32,31 +34,31 @@ export class Pairing {
     byId('pairing-retry').addEventListener('click', () => void this.open());
   }
 
-  /** With a new code each time. */
+  /** Opens the pairing panel with a new code. */
   open(): Promise<void> {
-    return this.inTurn(() => {
-      this.served = null;
+    return this.enqueue(() => {
+      this.handledFingerprint = null;
       return this.begin();
     });
   }
 
   close(): void {
-    this.forget();
+    this.reset();
     this.isOpen = false;
     this.render();
   }
 
-  /** Takes the other phone's code, also when nobody has asked for a link here yet. */
-  take(text: string): Promise<void> {
-    return this.inTurn(async () => {
+  /** Handles the other phone's code, opening the panel if necessary. */
+  handleCode(text: string): Promise<void> {
+    return this.enqueue(async () => {
       const step = pairingStep(text, this.link && !this.link.isEnded ? this.link.connection : null);
-      if (!step || step.code.fingerprint === this.served) return;
+      if (!step || step.code.fingerprint === this.handledFingerprint) return;
       if (step.renew) await this.begin();
-      this.isTooEarly = !step.meet;
-      if (!step.meet || !this.link) return;
-      this.metAt = performance.now();
+      this.isTooEarly = !step.connect;
+      if (!step.connect || !this.link) return;
+      this.scannedAt = performance.now();
       signal('valid');
-      await this.link.connection.meet(step.code);
+      await this.link.connection.connectTo(step.code);
       this.draw(this.link);
     });
   }
@@ -77,7 +79,8 @@ export class Pairing {
     const isUnderWay = ['starting', 'scan', 'again', 'scanned'].includes(state);
     byId('pairing-code').hidden = !isUnderWay && state !== 'no-network' && state !== 'unreachable';
     byId('pairing-retry').hidden = isUnderWay || state === 'done';
-    if (this.link?.peer || this.link?.refusal) this.served = this.link.connection.other!.fingerprint;
+    if (this.link?.peer || this.link?.refusal)
+      this.handledFingerprint = this.link.connection.other!.fingerprint;
   }
 
   private state() {
@@ -90,18 +93,19 @@ export class Pairing {
     if (this.isFailed || link?.isEnded) return 'failed';
     if (!link) return 'starting';
     const { other, code } = link.connection;
-    if (other) return performance.now() - this.metAt < unreachableMs ? 'scanned' : 'unreachable';
-    return this.isTooEarly ? 'again' : code.addresses.length > 0 ? 'scan' : 'no-network';
+    if (other) return performance.now() - this.scannedAt < unreachableMs ? 'scanned' : 'unreachable';
+    if (this.isTooEarly) return 'again';
+    return code.addresses.length > 0 ? 'scan' : 'no-network';
   }
 
   private async begin(): Promise<void> {
-    this.forget();
+    this.reset();
     this.isOpen = true;
     this.showCamera();
     this.render();
     byId('pairing-title').focus();
-    // browsers tell a phone's true address only to a page that may use the camera
-    await Promise.all([this.stage.startUnlessOn(), this.peers.hold({ steal: true })]);
+    // Browsers reveal the local IP address only to pages with camera permission.
+    await Promise.all([this.stage.startUnlessOn(), this.peers.acquireLinks({ steal: true })]);
     const link = await this.peers.mesh!.open(Infinity);
     if (!this.isOpen) return link.close();
     this.link = link;
@@ -109,21 +113,22 @@ export class Pairing {
   }
 
   private draw({ connection }: Link): void {
-    byId('pairing-code').replaceChildren(qrPicture(formatShown(connection.code, connection.other)));
+    byId('pairing-code').replaceChildren(qrPicture(formatDisplayCode(connection.code, connection.other)));
   }
 
-  private inTurn(work: () => Promise<void>): Promise<void> {
+  private enqueue(work: () => Promise<void>): Promise<void> {
     const failed = (error: unknown) => {
       console.warn(error);
       this.isFailed = true;
     };
-    return (this.turn = this.turn
+    this.queue = this.queue
       .then(work)
       .catch(failed)
-      .then(() => this.render()));
+      .then(() => this.render());
+    return this.queue;
   }
 
-  private forget(): void {
+  private reset(): void {
     if (!this.link?.peer) this.link?.close();
     this.link = this.joinedAt = null;
     this.isFailed = this.isTooEarly = false;

@@ -3,35 +3,38 @@ import { Ledger } from '../peers/ledger';
 import type { Link } from '../peers/link';
 import { Mesh } from '../peers/mesh';
 import { Rendezvous } from '../peers/rendezvous';
-import { onAnnounced } from '../shared/bridge';
+import { onChangeAnnounced } from '../shared/bridge';
 import { isOwn } from '../shared/database';
 import type { ReaderContact } from '../shared/server';
 import type { Session } from './session';
 import { isInMemory } from './storage';
 
-/** The phones go on trying, but people are asked to connect them again: after a router's restart nothing else helps. */
-const mendingMs = 20_000;
+/**
+ * After this long, the user is asked to pair again, although retries continue. Only pairing helps after a
+ * router restart.
+ */
+const reconnectGraceMs = 20_000;
 const contactsEveryMs = 25_000;
 const pruneEveryMs = 3_600_000;
-/** Of phones that are online and hear the same scan, one hands it in and the others find it in the log. */
-const relayWithinMs = 3_000;
+/** The maximum jitter before relaying, so that one phone uploads a scan and the others find it in the log. */
+const maxRelayJitterMs = 3_000;
 
-/** A session's links with other phones. Knows no element of the page. */
+/** Manages a session's links to other phones. Does not access the DOM. */
 export class Peers {
-  /** Null in a browser without WebRTC, and while another tab of this reader has the links. */
+  /** Null if the browser lacks WebRTC or another tab of this reader owns the links. */
   mesh: Mesh | null = null;
   private rendezvous: Rendezvous | null = null;
   private contacts: readonly ReaderContact[] = [];
   private contactsAt = Number.NEGATIVE_INFINITY;
   private prunedAt = Number.NEGATIVE_INFINITY;
-  private holding: Promise<void> = Promise.resolve();
+  private acquiring: Promise<void> = Promise.resolve();
   private relayTimer: number | null = null;
 
   constructor(
     private readonly session: Session,
     private readonly onChange: () => void,
   ) {
-    onAnnounced(() => this.share());
+    onChangeAnnounced(() => this.share());
   }
 
   get canLink(): boolean {
@@ -39,36 +42,37 @@ export class Peers {
   }
 
   /**
-   * A moment at which the network may be back, or this tab came to the front. It takes the links from another tab only while the
-   * server can make them anew.
+   * Called when the network may have returned or the tab becomes visible. Takes over the links from another
+   * tab only if the API is reachable to set them up again.
    */
   async wake(): Promise<void> {
     this.rendezvous?.request();
     if (document.visibilityState === 'hidden') return;
-    await this.hold({ ifAvailable: true });
+    await this.acquireLinks({ ifAvailable: true });
     if (this.canLink && !this.mesh && (await this.session.refreshContacts()))
-      await this.hold({ steal: true });
+      await this.acquireLinks({ steal: true });
   }
 
-  /** Resolves when this tab has the links, or knows that it does not get them. */
-  async hold(options: LockOptions): Promise<void> {
-    await this.holding;
+  /** Requests the lock on this reader's links. Resolves when it is acquired or known to be unavailable. */
+  async acquireLinks(options: LockOptions): Promise<void> {
+    await this.acquiring;
     if (this.mesh || !this.canLink) return;
-    await (this.holding = new Promise((resolve) => {
+    this.acquiring = new Promise((resolve) => {
       const keep = async (lock: object | null) => {
         if (lock) await this.start();
         resolve();
         if (lock) await new Promise(() => {});
       };
-      // Web Locks are blocked together with storage
+      // Web Locks are unavailable when storage is blocked.
       const held = isInMemory
         ? keep({})
         : navigator.locks.request(`actors-peers-${this.session.reader.uuid}`, options, keep);
       held.catch(() => resolve(this.stop()));
-    }));
+    });
+    await this.acquiring;
   }
 
-  /** Something was scanned or taken back here. */
+  /** Sends new local scans and undos to the peers. */
   share(): void {
     void this.mesh?.share();
   }
@@ -76,17 +80,21 @@ export class Peers {
   doors(lastSync: number | null): Door[] {
     const { reader, now, link } = this.session;
     const { ledger, joined = [] } = this.mesh ?? {};
-    const isMending = ({ downSince }: Link) => performance.now() - (downSince ?? Infinity) < mendingMs;
+    const isReconnecting = ({ downSince }: Link) =>
+      performance.now() - (downSince ?? Infinity) < reconnectGraceMs;
     const phones = [...(ledger?.logs.values() ?? [])]
       .filter((log) => log !== ledger?.own)
       .map((log) => {
         const links = joined.filter(({ peer }) => peer === log);
-        const state = links.some(({ isUp }) => isUp) ? 'up' : links.some(isMending) ? 'down' : null;
-        // over a link that works and has caught up, a scan comes at once
+        let state: 'up' | 'down' | null = null;
+        if (links.some(({ isUp }) => isUp)) state = 'up';
+        else if (links.some(isReconnecting)) state = 'down';
+        // A working link that has caught up delivers scans immediately.
         const isLive = state === 'up' && log.count >= (log.head?.count ?? 0);
         return { ...log.pass, knownAt: isLive ? now : log.knownAt, link: state } as const;
       })
-      // this reader's link on another phone is another door, but not each key that this browser once had
+      // Another phone of the same reader counts as a door only while linked. This hides this browser's old
+      // keys.
       .filter((phone) => phone.link !== null || !isOwn(reader, phone.reader));
     const contacts = this.contacts.filter((contact) => !isOwn(reader, contact.reader));
     const doors = listDoors(phones, contacts, {
@@ -101,8 +109,8 @@ export class Peers {
     this.contacts = await this.session.contacts();
     const ledger = await Ledger.open(this.session);
     if (this.mesh) return;
-    this.mesh = new Mesh(ledger, (kind) => (kind === 'scans' ? this.heard() : this.onChange()));
-    this.rendezvous = new Rendezvous(this.session, this.mesh, () => this.reported(ledger));
+    this.mesh = new Mesh(ledger, (kind) => (kind === 'scans' ? this.onPeerScans() : this.onChange()));
+    this.rendezvous = new Rendezvous(this.session, this.mesh, () => this.onPolled(ledger));
     this.rendezvous.request();
     this.share();
     this.onChange();
@@ -115,16 +123,16 @@ export class Peers {
     this.onChange();
   }
 
-  private heard(): void {
+  private onPeerScans(): void {
     this.session.changed();
     if (this.session.link.link !== 'online') return;
     this.relayTimer ??= self.setTimeout(() => {
       this.relayTimer = null;
       void this.session.relay();
-    }, Math.random() * relayWithinMs);
+    }, Math.random() * maxRelayJitterMs);
   }
 
-  private async reported(ledger: Ledger): Promise<void> {
+  private async onPolled(ledger: Ledger): Promise<void> {
     if (performance.now() - this.contactsAt >= contactsEveryMs && (await this.session.refreshContacts())) {
       this.contactsAt = performance.now();
       this.contacts = await this.session.contacts();

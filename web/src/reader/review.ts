@@ -1,19 +1,21 @@
 import { isOwn, openDatabase, type StoredCertificate, type TallyRecord } from '../shared/database';
 import type { ReviewItem } from '../shared/review';
-import { isScanProblem } from '../shared/server';
+import { isScanProblem } from '../shared/outcomes';
 import { button, byId, create, setText } from '../ui/dom';
 import { splitData } from './answer-view';
 import { signal } from './feedback';
-import { timeOfProblem } from './judge';
+import { getProblemTime } from './judge';
 import { notices, translator } from './messages';
 import type { Session } from './session';
 
 const minPauseMs = 250;
-/** A phone with very many scans looks for trouble more rarely, so that scanning stays quick. */
-const pausePerWork = 20;
+/**
+ * The delay is a multiple of the last check's duration, so that a large database does not slow down scanning.
+ */
+const pauseFactor = 20;
 const maxRows = 200;
 
-/** The list of what a person should look at: kept up to date, and announced when a certificate was seen twice. */
+/** Lists the scans that need manual review, and alerts the operator to new duplicate entries. */
 export class ReviewList {
   private readonly dialog = byId<HTMLDialogElement>('review-dialog');
   private items: readonly ReviewItem[] = [];
@@ -27,9 +29,9 @@ export class ReviewList {
     byId('review-close').addEventListener('click', () => this.dialog.close());
   }
 
-  /** Something changed: look soon, once for many changes. */
+  /** Schedules a refresh, coalescing repeated requests. */
   request(): void {
-    this.timer ??= self.setTimeout(() => void this.look(), this.pauseMs);
+    this.timer ??= self.setTimeout(() => void this.refresh(), this.pauseMs);
   }
 
   render(): void {
@@ -41,16 +43,16 @@ export class ReviewList {
     if (this.dialog.open) void this.renderRows();
   }
 
-  private async look(): Promise<void> {
+  private async refresh(): Promise<void> {
     this.timer = null;
     const startedAt = performance.now();
     try {
       this.items = await this.session.review();
     } catch {
-      // a storage that does not answer is reported where it is written
+      // Storage failures are reported by the code that writes.
       return;
     } finally {
-      this.pauseMs = Math.max(minPauseMs, (performance.now() - startedAt) * pausePerWork);
+      this.pauseMs = Math.max(minPauseMs, (performance.now() - startedAt) * pauseFactor);
     }
     this.render();
     const known = this.conflicts;
@@ -73,7 +75,7 @@ export class ReviewList {
 
   private async renderRows(): Promise<void> {
     const items = this.items.slice(0, maxRows);
-    // scans at other doors must not replace a button under the finger
+    // Skip unchanged content, so that scans at other doors do not replace a button during a tap.
     const content = JSON.stringify([translator.language, items]);
     if (content === this.shown) return;
     this.shown = content;
@@ -103,18 +105,18 @@ export class ReviewList {
     if (item.kind === 'conflict') {
       return translator.text('review.conflict-text', {
         firstTime: translator.moment(item.first.time),
-        firstReader: this.nameOf(item.first),
+        firstReader: this.getReaderName(item.first),
         laterTime: translator.moment(record.time),
-        laterReader: this.nameOf(record),
+        laterReader: this.getReaderName(record),
       });
     }
-    const time = isScanProblem(record.outcome) ? timeOfProblem(record.outcome, certificate) : null;
+    const time = isScanProblem(record.outcome) ? getProblemTime(record.outcome, certificate) : null;
     const values = { time: time === null ? '' : translator.moment(time) };
     const problem = isScanProblem(record.outcome) ? translator.text(`refused.${record.outcome}`, values) : '';
     return `${translator.moment(record.time)} · ${record.refusal ?? problem}`;
   }
 
-  private nameOf({ reader, reader_name }: TallyRecord): string {
+  private getReaderName({ reader, reader_name }: TallyRecord): string {
     if (isOwn(this.session.reader, reader)) return translator.text('review.you');
     return reader_name || translator.text('review.unknown-reader');
   }

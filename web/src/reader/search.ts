@@ -9,7 +9,7 @@ import type { CodeProblem, Session } from './session';
 const modes = ['scan', 'code', 'search'] as const;
 type Mode = (typeof modes)[number];
 
-/** The ways to a certificate: camera, typed code, name. Gives the function that selects one. */
+/** Sets up the camera, code and search tabs. Returns a function that selects a tab. */
 export function listenToTabs(onMode: (mode: Mode) => void): (mode: Mode) => void {
   const select = (mode: Mode) => {
     for (const other of modes) {
@@ -35,7 +35,7 @@ export function listenToTabs(onMode: (mode: Mode) => void): (mode: Mode) => void
   return select;
 }
 
-/** Takes the code that is printed under a QR code. */
+/** Sets up the form for the short code that is printed under a QR code. */
 export function listenToCodes(session: Session, onFound: (certificate: StoredCertificate) => void): void {
   const field = byId<HTMLInputElement>('code');
   const show = (problem: CodeProblem | null) => {
@@ -64,7 +64,7 @@ export function listenToCodes(session: Session, onFound: (certificate: StoredCer
 const maxResults = 30;
 const typingPauseMs = 150;
 
-/** Finds a person without a code, among what this device holds. */
+/** Searches the certificates stored on this device by name. */
 export class SearchPanel {
   private readonly field = byId<HTMLInputElement>('search');
   private readonly results = byId('search-results');
@@ -83,7 +83,7 @@ export class SearchPanel {
     void this.search();
   }
 
-  /** What this device knows has changed, or the language. */
+  /** Repeats the search after the data or the language has changed. */
   refresh(): void {
     if (!byId('panel-search').hidden) this.searchSoon();
   }
@@ -100,7 +100,7 @@ export class SearchPanel {
     this.show(found.slice(0, maxResults));
   }
 
-  /** Leaves a list that did not change alone, and the focus where it was in one that did. */
+  /** Renders the results if they have changed, preserving the focus. */
   private show(found: readonly StoredCertificate[]): void {
     const content = JSON.stringify([translator.language, found]);
     if (content === this.shown) return;

@@ -1,4 +1,4 @@
-import { announceChange, onAnnounced } from '../shared/bridge';
+import { announceChange, onChangeAnnounced } from '../shared/bridge';
 import { ClockWatch, offsetAfterJump, serverNow } from '../shared/clock';
 import {
   isOwn,
@@ -9,7 +9,7 @@ import {
   type StoredReader,
   type TallyRecord,
 } from '../shared/database';
-import { Live } from '../shared/hub';
+import { ReconnectingHub } from '../shared/hub';
 import { hasScansToRelay } from '../shared/relay';
 import { otherReaders, review, type OtherReader, type ReviewItem } from '../shared/review';
 import {
@@ -49,7 +49,7 @@ import {
   saveCounters,
   unsentInsideChange,
 } from '../shared/tally';
-import { Judge, knownOutcome, type Asked } from './judge';
+import { Judge, knownOutcome, type Submission } from './judge';
 import { LinkState, SyncLoop } from './live';
 import { isInMemory } from './storage';
 
@@ -57,28 +57,28 @@ export type Snapshot = Awaited<ReturnType<Session['snapshot']>>;
 
 export type CodeProblem = 'invalid' | 'not-found' | 'offline' | 'limited';
 
-// a connection that died unnoticed must not cost much: the same event by HTTP is the same scan
+// Keep this short, because the connection may be dead. The HTTP fallback is idempotent by event ID.
 const hubTimeoutMs = 800;
 const httpTimeoutMs = 2_000;
-/** Other doors hear of a scan with its answer, or after so long without one. */
+/** A scan is shared with peers when the API responds, or after this delay. */
 const shareAfterMs = 250;
 const certificatesEveryMs = 60_000;
 const pruneEveryMs = 3_600_000;
 
-/** One reader at work: its storage, its way to the server, its answers. Knows no element of the page. */
+/** The state of an open reader: its storage, API connection and scan evaluation. Does not access the DOM. */
 export class Session {
   readonly judge = new Judge(this);
   readonly link: LinkState;
   readonly loop: SyncLoop;
-  /** What the operator of a reader for both directions chose. */
+  /** The direction selected by the operator of a bidirectional reader. */
   chosen: Direction = 'entry';
-  /** Why the server does not let this reader work, since it last said so. */
+  /** The API's latest rejection of this reader, or null if it is accepted. */
   problem: Extract<Failure, { kind: 'refused' }> | null = null;
-  /** Its links with other phones, once they are loaded. */
-  doors: { share(): void; readonly areAllHeard: boolean } | null = null;
-  private readonly hub: Live;
+  /** The links to other phones, or null until that module has loaded. */
+  doors: { share(): void; readonly areAllReachable: boolean } | null = null;
+  private readonly hub: ReconnectingHub;
   private readonly clock = new ClockWatch();
-  /** Jumps forward that were taken for sleep since the server last gave its time. */
+  /** The forward clock jumps attributed to device sleep since the last time sync with the API. */
   private ignoredJumps: number[] = [];
   private clockChecked: Promise<unknown> = Promise.resolve();
   private isConfigurationDue = false;
@@ -95,8 +95,8 @@ export class Session {
       () => this.synchronise(),
       (result) => this.synchronised(result),
     );
-    // pushes are lost while it is down: the page synchronises whenever it comes or goes
-    this.hub = new Live(
+    // Hub messages are lost while disconnected, so sync whenever the connection state changes.
+    this.hub = new ReconnectingHub(
       `/hubs/readers?reader=${reader.uuid}`,
       {
         Events: (message) => this.receive(message),
@@ -105,27 +105,27 @@ export class Session {
         Configuration: () => this.configurationChanged(),
       },
       (connected) => {
-        if (connected) this.link.note('ok');
+        if (connected) this.link.record('ok');
         if (connected !== this.isLive) this.loop.request();
         this.isLive = connected;
       },
       { delayMs: backoffMs },
     );
-    onAnnounced(onChange);
+    onChangeAnnounced(onChange);
   }
 
-  /** What the next scan is. */
+  /** The direction of the next scan. */
   get direction(): Direction {
     const { direction = 'entry' } = this.reader;
     return direction === 'both' ? this.chosen : direction;
   }
 
-  /** The server's clock as last known, seconds. */
+  /** The estimated API time, in Unix seconds. */
   get now(): number {
     return serverNow(this.reader);
   }
 
-  /** Resolves when `now` can be used: at once, unless the device's clock was just set. */
+  /** Resolves when `now` is reliable. That is immediately, unless the device clock has just changed. */
   async checkClock(): Promise<void> {
     const jump = this.clock.takeJump();
     if (jump !== 0) this.clockChecked = this.followClock(jump).catch(console.error);
@@ -137,7 +137,7 @@ export class Session {
     this.loop.request();
   }
 
-  /** A moment at which the network may be back. */
+  /** Reconnects and syncs. Called when the network may have returned. */
   wake(): void {
     this.link.networkChanged();
     this.start();
@@ -155,33 +155,35 @@ export class Session {
     return { cursor, pending: pending.length, counters: counters && { ...counters, inside } };
   }
 
-  /** Reads every scan of the campaign: not for each change. */
+  /**
+   * Returns the scans that need review. Reads all of the campaign's scans, so do not call it on every change.
+   */
   async review(): Promise<ReviewItem[]> {
     return review(await this.records());
   }
 
-  /** Reads every scan of the campaign: not for each change. */
+  /** Returns the other readers. Reads all of the campaign's scans, so do not call it on every change. */
   async otherReaders(): Promise<OtherReader[]> {
     return otherReaders(await this.records(), await this.contacts(), (id) => isOwn(this.reader, id));
   }
 
-  /** When the server last heard of each reader, as it last said. */
+  /** Returns the cached time of each reader's last contact with the API. */
   async contacts(): Promise<readonly ReaderContact[]> {
     return ((await (await openDatabase()).get('meta', this.contactsKey)) ?? []) as readonly ReaderContact[];
   }
 
-  /** Brings the server what other phones could not. */
+  /** Starts a sync if there are scans from other phones to relay to the API. */
   async relay(): Promise<void> {
     if (await hasScansToRelay(await openDatabase(), this.reader)) this.loop.request();
   }
 
-  /** The database changed: this page and others look again. */
+  /** Notifies this page and other tabs that the database has changed. */
   changed(): void {
     announceChange();
     this.onChange();
   }
 
-  /** Asks the server when it last heard of the other readers; false when it does not say now. */
+  /** Fetches and caches the readers' last contact times. Returns false on failure. */
   async refreshContacts(): Promise<boolean> {
     const reply = this.link.isKnownToBeDown ? null : await fetchContacts(this.reader.uuid);
     if (reply?.kind !== 'ok') return false;
@@ -193,28 +195,28 @@ export class Session {
     return (await openDatabase()).getAllFromIndex('certificates', 'campaign', this.reader.campaign.slug);
   }
 
-  /** Takes an own scan or exit back. */
+  /** Undoes an entry or exit made on this device. */
   async undo(event: string): Promise<void> {
     await recordUndo(await openDatabase(), this.reader, event);
     this.loop.request();
     this.changed();
   }
 
-  /** Marks a scan as dealt with, for all readers. */
+  /** Marks a scan as resolved for all readers. */
   async resolve(scan: TallyRecord): Promise<void> {
     await recordResolve(await openDatabase(), this.reader, scan);
     this.loop.request();
     this.changed();
   }
 
-  /** A code was shown that this page refused: the campaign's log shall know. */
+  /** Records a locally rejected code for the campaign log. */
   async refused(certificate: string, reason: string): Promise<void> {
     if (!this.reader.tally) return;
     await recordRefused(await openDatabase(), this.reader, certificate, reason);
     this.loop.request();
   }
 
-  /** Only the server can tell whose code it is. */
+  /** Looks up a certificate by its short code. This requires the API. */
   async byCode(code: string): Promise<StoredCertificate | CodeProblem> {
     const reply = await fetchByCode(this.reader.uuid, code);
     if (reply.kind === 'ok') return { ...reply.value, campaign: this.reader.campaign.slug };
@@ -222,11 +224,12 @@ export class Session {
     return reply.kind === 'offline' || reply.retryAfterSeconds === null ? 'offline' : 'limited';
   }
 
-  /** Null when it cannot be had now. */
+  /** Fetches a certificate's metadata. Returns null if the API is unreachable. */
   async metadata(certificate: string): Promise<Record<string, string> | null> {
     if (this.reader.readableMetadata.length === 0) return {};
     const reply = await fetchMetadata(this.reader.campaign.slug, this.reader.uuid, certificate);
-    return reply.kind === 'ok' ? reply.value : reply.kind === 'refused' ? {} : null;
+    if (reply.kind === 'ok') return reply.value;
+    return reply.kind === 'refused' ? {} : null;
   }
 
   async refreshConfiguration(): Promise<void> {
@@ -241,7 +244,7 @@ export class Session {
     this.onChange();
   }
 
-  /** Fetches the configuration again; true when the keys changed. */
+  /** Reloads the configuration and returns whether the signing keys changed. */
   async refreshKeys(): Promise<boolean> {
     if (this.link.isKnownToBeDown) return false;
     const kids = () => this.reader.keys.map(({ kid }) => kid).join();
@@ -250,39 +253,39 @@ export class Session {
     return kids() !== before;
   }
 
-  /** The decision on one scan, stored: by the live connection, else by HTTP, else not now. */
-  async ask(record: TallyRecord): Promise<Asked> {
+  /** Submits a scan over the hub, falling back to HTTP, and stores the API's decision. */
+  async submit(record: TallyRecord): Promise<Submission> {
     const db = await openDatabase();
     const slow = self.setTimeout(() => this.doors?.share(), shareAfterMs);
-    const asked = await this.askServer(db, record).finally(() => self.clearTimeout(slow));
+    const submission = await this.sendScan(db, record).finally(() => self.clearTimeout(slow));
     announceChange();
-    if (asked.kind === 'decided') return asked;
-    // a synchronisation beside the question may have brought the answer
+    if (submission.kind === 'decided') return submission;
+    // A concurrent sync may have stored the outcome.
     const stored = await db.get('pointage', record.event_uuid);
-    return (stored && knownOutcome(stored)) ?? asked;
+    return (stored && knownOutcome(stored)) ?? submission;
   }
 
-  private async askServer(db: ActorsDb, record: TallyRecord): Promise<Asked> {
+  private async sendScan(db: ActorsDb, record: TallyRecord): Promise<Submission> {
     if (this.link.isKnownToBeDown || (await awaitsRelay(db, record))) return { kind: 'offline' };
-    // a scan that overtakes older ones must say that they follow, and only HTTP can
+    // A scan sent ahead of older ones needs the `more` flag, which only the HTTP endpoint supports.
     const overtakes = (await countPending(db, this.reader.uuid)) > 1;
-    const answer = overtakes ? null : await this.askHub(record);
+    const answer = overtakes ? null : await this.sendScanOverHub(record);
     if (answer) {
       await recordOutcome(db, record.event_uuid, answer);
-      this.link.note('ok');
+      this.link.record('ok');
       return { kind: 'decided', outcome: answer };
     }
     const reply = await syncOne(db, this.reader, record, httpTimeoutMs);
-    if (reply.kind !== 'refused') this.link.note(reply.kind);
+    if (reply.kind !== 'refused') this.link.record(reply.kind);
     if (reply.kind === 'offline') return reply;
     if (reply.kind === 'ok' && reply.value.more) this.loop.request();
-    // a router without its uplink: what the server could have said of other doors, their phones have said
-    if (reply.kind === 'unknown' && this.doors?.areAllHeard) return { kind: 'offline' };
+    // The router may have lost its uplink. If peer links cover all doors, it is safe to decide locally.
+    if (reply.kind === 'unknown' && this.doors?.areAllReachable) return { kind: 'offline' };
     const outcome = reply.kind === 'ok' ? reply.value.outcomes.get(record.event_uuid) : undefined;
     return outcome ? { kind: 'decided', outcome } : { kind: 'unknown' };
   }
 
-  private async askHub(record: TallyRecord): Promise<EventOutcome | null> {
+  private async sendScanOverHub(record: TallyRecord): Promise<EventOutcome | null> {
     const request = {
       certificate: record.certificate_uuid,
       event: record.event_uuid,
@@ -291,7 +294,7 @@ export class Session {
       now: Date.now() / 1000,
     };
     const answer = this.hub.open?.invoke('Scan', request).then(parseOutcome, () => null) ?? null;
-    return within(hubTimeoutMs, answer);
+    return withTimeout(hubTimeoutMs, answer);
   }
 
   private async followClock(jump: number): Promise<void> {
@@ -301,7 +304,7 @@ export class Session {
       this.reader = { ...this.reader, clockOffset };
       await saveClockOffset(await openDatabase(), this.reader);
     }
-    await within(this.link.isKnownToBeDown ? 0 : httpTimeoutMs, this.refreshConfiguration());
+    await withTimeout(this.link.isKnownToBeDown ? 0 : httpTimeoutMs, this.refreshConfiguration());
   }
 
   private get contactsKey(): string {
@@ -316,12 +319,12 @@ export class Session {
     await this.checkClock();
     const db = await openDatabase();
     const { tally } = this.reader;
-    // Web Locks are blocked together with storage
+    // Web Locks are unavailable when storage is blocked.
     const sync = isInMemory ? exchangeAll : syncReader;
     const result: SyncResult = tally ? await sync(db, this.reader) : { kind: 'synced', unconfirmed: 0 };
     if (result.kind !== 'synced') return result;
     if (this.isConfigurationDue) await this.refreshConfiguration();
-    // only while the server answers: offline this device is all there is to recognise a certificate by
+    // Prune only while online, because offline the local scans are the only way to detect duplicates.
     if (performance.now() - this.prunedAt >= pruneEveryMs) {
       this.prunedAt = performance.now();
       await pruneScans(db, this.now);
@@ -334,7 +337,7 @@ export class Session {
   }
 
   private synchronised(result: SyncResult | null): void {
-    if (result) this.link.note(result.kind);
+    if (result) this.link.record(result.kind);
     if (result?.kind === 'refused') void this.refreshConfiguration();
     if (result?.kind === 'synced') announceChange();
     this.onChange();
@@ -357,11 +360,11 @@ export class Session {
   }
 }
 
-/** Null when it takes longer. */
-const within = <T>(timeoutMs: number, work: Promise<T> | null): Promise<T | null> =>
+/** Returns the result of `work`, or null on timeout. */
+const withTimeout = <T>(timeoutMs: number, work: Promise<T> | null): Promise<T | null> =>
   Promise.race([work, new Promise<null>((resolve) => self.setTimeout(() => resolve(null), timeoutMs))]);
 
-/** Fetches the reader's configuration and stores it, on disk before this returns. */
+/** Fetches the reader's configuration and stores it durably before returning. */
 export async function openReader(uuid: string): Promise<Reply<StoredReader>> {
   const reply = await fetchConfiguration(uuid);
   if (reply.kind !== 'ok') return reply;

@@ -6,10 +6,10 @@ import { isSoundOn, toggleSound, unlockSound } from './feedback';
 import { translator } from './messages';
 import { askForPersistence } from './storage';
 
-/** An answer usually comes sooner; one that does not is announced. */
+/** The delay after which a pending scan shows a progress hint. */
 const slowMs = 400;
 
-/** The camera picture and its buttons. */
+/** The camera view and its controls. */
 export class Stage {
   private readonly root = byId('panel-scan');
   private readonly video = byId<HTMLVideoElement>('video');
@@ -40,13 +40,13 @@ export class Stage {
     this.torch.addEventListener('click', () => void this.toggleTorch());
   }
 
-  /** Starts without a touch where the camera was allowed before. */
+  /** Starts the camera automatically if permission was already granted. */
   async startIfAllowed(): Promise<void> {
     try {
       const permission = await navigator.permissions.query({ name: 'camera' });
       if (permission.state === 'granted') await this.start();
     } catch {
-      // browsers without this permission's name wait for the button
+      // This browser cannot query the camera permission, so wait for the start button.
     }
   }
 
@@ -66,7 +66,7 @@ export class Stage {
     this.render();
   }
 
-  /** While the page or the tab is out of sight. */
+  /** Pauses decoding while the page or the camera tab is hidden. */
   pause(): void {
     this.loop?.stop();
   }
@@ -86,7 +86,8 @@ export class Stage {
   }
 
   render(): void {
-    this.root.dataset.camera = this.starting ? 'starting' : this.camera.isOn ? 'on' : 'off';
+    const cameraState = this.camera.isOn ? 'on' : 'off';
+    this.root.dataset.camera = this.starting ? 'starting' : cameraState;
     byId('stage-tools').hidden = !this.camera.isOn;
     this.showHint();
     const isLit = this.torch.getAttribute('aria-pressed') === 'true';
@@ -109,7 +110,7 @@ export class Stage {
     this.root.dataset.camera = 'starting';
     try {
       const decoder = (this.decoder ??= createDecoder());
-      // it loads while the camera starts; its failure is told below
+      // The decoder loads while the camera starts. A failure is handled where it is awaited below.
       decoder.catch(() => {});
       await start();
       this.loop ??= new ScanLoop(this.video, await decoder, this.onCode);
@@ -130,7 +131,7 @@ export class Stage {
   }
 
   private explain(error: unknown): string {
-    const trouble = error instanceof CameraError ? error.trouble : 'failed';
+    const trouble = error instanceof CameraError ? error.kind : 'failed';
     const reason = error instanceof Error ? error.message : String(error);
     return translator.text(`camera.${trouble}`, { reason });
   }
@@ -141,18 +142,18 @@ export class Stage {
       await this.camera.setTorch(lit);
       this.torch.setAttribute('aria-pressed', String(lit));
     } catch {
-      // the camera promised a light and has none
+      // The camera advertised a torch that does not work.
       this.torch.hidden = true;
     }
     this.render();
   }
 
-  /** The screen of a phone at a door stays on while its camera is. */
+  /** Keeps the screen on while the camera is running. */
   private async keepAwake(): Promise<void> {
     try {
       this.wakeLock = (await navigator.wakeLock?.request('screen')) ?? null;
     } catch {
-      // a low battery refuses it; scanning works all the same
+      // The wake lock can be denied on low battery. Scanning works without it.
       this.wakeLock = null;
     }
   }

@@ -8,7 +8,7 @@ import type { Session, Snapshot } from './session';
 const directions: readonly Direction[] = ['entry', 'exit'];
 const staleSeconds = 300;
 
-/** What is always in sight: who this is, whether it is connected, what waits, how old its knowledge is, and the direction. */
+/** Shows the reader's name, connectivity, unsent scans, last sync time and direction. */
 export class StatusBar {
   private readonly root = document.querySelector<HTMLElement>('.status')!;
 
@@ -45,10 +45,10 @@ export class StatusBar {
     this.renderDirection();
   }
 
-  /** @param lastSync null while this device lacks scans or revocations */
+  /** @param lastSync Null while this device lacks scans or revocations. */
   private renderSync(lastSync: number | null, isSyncing: boolean): void {
     const age = lastSync === null ? null : Math.max(0, this.session.now - lastSync);
-    const isStale = age === null || (age > staleSeconds && !this.session.doors?.areAllHeard);
+    const isStale = age === null || (age > staleSeconds && !this.session.doors?.areAllReachable);
     this.root.dataset.stale = String(age === null || (isStale && !isSyncing));
     byId('sync').setAttribute('aria-busy', String(isSyncing));
     byId('sync').title = translator.text('sync.now');
@@ -60,7 +60,7 @@ export class StatusBar {
     );
   }
 
-  /** Entries or exits, where the reader's operator may choose; in sight where scans are exits. */
+  /** Renders the direction selector, which is hidden for entry-only readers. */
   private renderDirection(): void {
     const { reader, direction } = this.session;
     byId('direction').hidden = !reader.tally || (reader.direction ?? 'entry') === 'entry';
@@ -80,12 +80,12 @@ export class StatusBar {
   }
 }
 
-/** Numbers as old as this say so. */
+/** Older counters are shown as estimates. */
 const freshSeconds = 60;
-/** A door that is silent as long as this may be cut off. */
+/** A door that has been silent for longer is flagged as possibly disconnected. */
 const silentSeconds = 300;
 
-/** Who is inside, always in sight; touched, by gate. */
+/** Shows the occupancy, with a dialog for the totals per gate. */
 export class CounterView {
   private readonly button = byId('counter');
   private readonly dialog = byId<HTMLDialogElement>('counter-dialog');
@@ -102,7 +102,9 @@ export class CounterView {
     byId('counter-close').addEventListener('click', () => this.dialog.close());
   }
 
-  /** @param doorsKnownAt until when all other doors are known, where links between phones have a part in it */
+  /**
+   * @param doorsKnownAt The time up to which all other doors' scans are known, or null without peer links.
+   */
   render(counters: KnownCounters | null, doorsKnownAt: number | null): void {
     this.counters = counters;
     this.button.hidden =
@@ -124,7 +126,7 @@ export class CounterView {
     if (this.dialog.open) this.renderDialog();
   }
 
-  /** For an answer that lets one more in. */
+  /** Returns the capacity warning for an accepted entry, or an empty string. */
   warning(): string {
     return this.isFull ? translator.text('answer.full', this.values()) : '';
   }
@@ -133,7 +135,7 @@ export class CounterView {
     return { inside: String(this.counters?.inside), limit: String(this.counters?.limit) };
   }
 
-  /** What is known at once, and then what the server says. */
+  /** Renders the cached readers immediately, then refreshes them from the API. */
   private async openReaders(): Promise<void> {
     await this.renderReaders();
     if (await this.session.refreshContacts()) await this.renderReaders();
@@ -141,13 +143,13 @@ export class CounterView {
 
   private async renderReaders(): Promise<void> {
     const readers = await this.session.otherReaders();
-    const ageOf = (time: number) => Math.max(0, this.session.now - time);
+    const getAge = (time: number) => Math.max(0, this.session.now - time);
     const rows = readers.flatMap(({ name, at, scan }) => {
-      const contact = translator.text('counter.reader-contact', { ago: translator.ago(ageOf(at)) });
+      const contact = translator.text('counter.reader-contact', { ago: translator.ago(getAge(at)) });
       const last =
-        scan === null ? '' : translator.text('counter.reader-scan', { ago: translator.ago(ageOf(scan)) });
+        scan === null ? '' : translator.text('counter.reader-scan', { ago: translator.ago(getAge(scan)) });
       const when = create('dd', '', last ? `${contact} · ${last}` : contact);
-      when.dataset.silent = String(ageOf(at) > silentSeconds);
+      when.dataset.silent = String(getAge(at) > silentSeconds);
       return [create('dt', '', name), when];
     });
     byId('counter-readers').replaceChildren(
@@ -183,7 +185,7 @@ export class CounterView {
   }
 }
 
-/** @param age of an estimate, the seconds since the server's last number */
+/** @param age The age of an estimate in seconds, or null if the count is current. */
 export function insideText(counters: KnownCounters, age: number | null, words = translator): string {
   const number = words.number(counters.inside);
   const inside = age === null ? number : words.text('counter.about', { number });

@@ -3,9 +3,9 @@ import { looksLikeCertificate, parseCertificateText } from '../shared/certificat
 type Keystroke = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'altKey' | 'timeStamp'>;
 
 interface Character {
-  /** As the system's layout read it. */
+  /** The character in the system's keyboard layout. */
   readonly typed: string;
-  /** As a US keyboard would: most scanners pretend to be one, and other layouts garble that. */
+  /** The character in the US layout. Most scanners emulate a US keyboard, which other layouts garble. */
   readonly asUs: string;
   readonly time: number;
   readonly fieldBefore: string;
@@ -25,31 +25,34 @@ const minCertificateLength = 20;
 const maxLength = 8_192;
 const carriageReturn = 13;
 
-/** Recognises a scanner that types: a certificate by its content at any speed, other codes by their speed. */
+/**
+ * Detects input from a keyboard-wedge scanner: certificates by their content, and other codes by typing
+ * speed.
+ */
 export class WedgeDetector {
   private characters: Character[] = [];
   private altCode = 0;
 
-  /** A complete scan at its Enter or Tab, else null. */
+  /** Processes a keystroke. Returns the scan when Enter or Tab completes one, otherwise null. */
   press({ key, code, shiftKey, altKey, timeStamp: time }: Keystroke, fieldBefore = ''): WedgeScan | null {
     const pauseMs = time - (this.characters.at(-1)?.time ?? time);
     if (pauseMs > maxPauseMs || this.characters.length >= maxLength) this.characters = [];
     let asUs = usCharacter(code, shiftKey);
     if (altKey && /^Numpad\d$/.test(code)) {
-      // "Alt mode" types each character as its decimal code; a number below 13 is not complete yet
+      // "Alt mode" types each character as its decimal code. A number below 13 is still incomplete.
       this.altCode = this.altCode * 10 + Number(asUs);
       if (this.altCode < carriageReturn) return null;
       key = asUs = String.fromCharCode(this.altCode);
     }
     this.altCode = 0;
     if (['Enter', 'Tab', '\r'].includes(key) || code === 'Enter') return this.finish(time);
-    // dead keys and input methods report a name instead of a character; Caps Lock inverts the case
+    // Dead keys and input methods report a name instead of a character. Caps Lock inverts the case.
     const typed = key.length === 1 ? key.toUpperCase().charAt(0) : asUs;
     if (typed) this.characters.push({ typed, asUs: asUs ?? typed, time, fieldBefore });
     return null;
   }
 
-  /** Whether a certificate has begun. */
+  /** Whether the buffer contains the start of a certificate. */
   get isScanning(): boolean {
     return this.candidates().length > 0;
   }
@@ -62,7 +65,10 @@ export class WedgeDetector {
     return scan;
   }
 
-  /** Whatever begins like a certificate, in either reading; a prefix or a scan that broke off may precede it. */
+  /**
+   * Returns every suffix that starts like a certificate, in either layout. This skips scanner prefixes and
+   * partial scans.
+   */
   private candidates(): WedgeScan[] {
     return (['typed', 'asUs'] as const).flatMap((reading) => {
       const all = this.characters.map((character) => character[reading]).join('');
@@ -72,7 +78,7 @@ export class WedgeDetector {
     });
   }
 
-  /** The last characters, if they came faster than a person types. */
+  /** Returns the trailing characters that arrived faster than a person can type. */
   private burst(end: number): WedgeScan | null {
     const all = this.characters;
     const pause = all.findLastIndex(({ time }, i) => (all[i + 1]?.time ?? end) - time > maxBurstGapMs);
@@ -82,7 +88,7 @@ export class WedgeDetector {
   }
 }
 
-/** Takes what a plugged-in scanner types anywhere on the page, and keeps it out of fields and buttons. */
+/** Captures keyboard-wedge scans anywhere on the page and keeps them out of fields and buttons. */
 export function listenToWedge(onScan: (text: string) => void): void {
   const detector = new WedgeDetector();
   document.addEventListener(
@@ -93,7 +99,7 @@ export function listenToWedge(onScan: (text: string) => void): void {
       const field = event.target instanceof HTMLInputElement ? event.target : null;
       const scan = detector.press(event, field?.value);
       if (!scan) {
-        // a space would press the focused button, the other two open Firefox's quick find
+        // A space would press the focused button, and the other two keys open Firefox's quick find.
         const acts = event.code === 'Space' || [' ', '/', "'"].includes(event.key);
         if (acts && !field && detector.isScanning) event.preventDefault();
         return;
@@ -124,7 +130,7 @@ const otherKeys: Readonly<Record<string, readonly [string, string]>> = {
   NumpadDecimal: ['.', '.'],
 };
 
-/** What a US keyboard types with this physical key; null for keys that certificates do not need. */
+/** Returns the US-layout character of a physical key, or null for keys that certificates do not use. */
 function usCharacter(code: string, shift: boolean): string | null {
   const letter = /^Key([A-Z])$/.exec(code)?.[1];
   if (letter) return letter;

@@ -1,11 +1,11 @@
-/** What pages and the worker both know, and tell each other. */
+/** The channel over which pages and the service worker announce database changes. */
 const channel = openChannel();
 
 function openChannel(): BroadcastChannel | null {
   try {
     return new BroadcastChannel('actors');
   } catch {
-    // missing, or blocked with the site's data
+    // BroadcastChannel is unsupported, or site data is blocked.
     return null;
   }
 }
@@ -13,12 +13,13 @@ function openChannel(): BroadcastChannel | null {
 export const skipWaiting = 'skip-waiting';
 export const outboxTag = 'tally-outbox';
 
-/** The database changed: whoever shows it should look again. */
+/** Notifies other tabs and the service worker that the database has changed. */
 export const announceChange = (): void => channel?.postMessage('events');
 
-export const onAnnounced = (listener: () => void): void => channel?.addEventListener('message', listener);
+export const onChangeAnnounced = (listener: () => void): void =>
+  channel?.addEventListener('message', listener);
 
-/** Which reader a page is; the uuid in the address is its capability. */
+/** Parses a reader URL path. The UUID in it is the reader's secret credential. */
 export function parseReaderPath(pathname: string): { campaign: string; reader: string } | null {
   const [, campaign, reader] = /^\/qrcode\/([^/]+)\/open-reader\/([\da-f-]{32,36})\/?$/i.exec(pathname) ?? [];
   const uuid = reader?.replaceAll('-', '').toLowerCase();

@@ -1,4 +1,4 @@
-/** What our certificates are made of; anything else (floats, null, indefinite lengths) is refused. */
+/** The CBOR subset used in certificates. Floats, null and indefinite lengths are rejected. */
 export type CborValue = number | string | boolean | Uint8Array<ArrayBuffer> | CborValue[] | CborMap | CborTag;
 export type CborMap = Map<number | string, CborValue>;
 
@@ -15,7 +15,9 @@ const maxBytes = 4096;
 const maxDepth = 8;
 const maxItems = 1024;
 
-/** Reads exactly one item in its shortest form (RFC 8949 §4.2.1, order of keys aside); null for anything else. */
+/**
+ * Decodes exactly one item in shortest form (RFC 8949 §4.2.1, except for key order). Returns null otherwise.
+ */
 export function decodeCbor(bytes: Uint8Array): CborValue | null {
   if (bytes.length > maxBytes) return null;
   try {
@@ -110,7 +112,7 @@ function decodeText(bytes: Uint8Array): string {
   try {
     return utf8.decode(bytes);
   } catch {
-    // a TypeError is how the decoder says "not UTF-8"
+    // The decoder throws a TypeError for invalid UTF-8.
     throw new MalformedCbor();
   }
 }

@@ -4,7 +4,7 @@ export interface SigningKey extends JsonWebKey {
   readonly kid: string;
 }
 
-/** What a certificate's QR code says: a CWT claims map (RFC 8392). Times are seconds since the Unix epoch. */
+/** The CWT claims (RFC 8392) in a certificate's QR code. Times are Unix seconds. */
 export interface Claims {
   readonly certificate: string;
   readonly issuedAt: number;
@@ -27,13 +27,13 @@ const maxSeconds = 253402300799;
 
 export const looksLikeCertificate = (text: string): boolean => text.startsWith(prefix);
 
-/** The message in a QR code's text, before its signature is checked; null when there is none. */
+/** Parses the text of a QR code without verifying its signature. Returns null if it is malformed. */
 export function parseCertificateText(text: string) {
   const bytes = looksLikeCertificate(text) ? decodeBase45(text.slice(prefix.length)) : null;
   return bytes && parseCoseSign1(bytes);
 }
 
-/** Checks a QR code's text against a campaign's public keys, without a network. */
+/** Verifies the text of a QR code offline, against a campaign's public keys. */
 export class CertificateVerifier {
   private readonly keys: Promise<readonly { kid: string; key: CryptoKey }[]>;
 
@@ -45,7 +45,7 @@ export class CertificateVerifier {
     if (text.length > maxLength) return { kind: 'too-large' };
     const message = parseCertificateText(text);
     if (!message) return { kind: 'malformed' };
-    // key ids are short and may collide: every key of that id gets its try
+    // Key IDs are short and may collide, so try every key with this ID.
     const kid = base64Url(message.keyId);
     const candidates = (await this.keys).filter((entry) => entry.kid === kid);
     const signed = signedBytes(message.protectedHeader, message.payload);
@@ -59,7 +59,7 @@ export class CertificateVerifier {
   }
 }
 
-/** Of a certificate or of a reader; the end itself is too late. */
+/** Returns the validity of a certificate or reader at the given time. The end time is exclusive. */
 export function validityAt(
   {
     validityStart,
@@ -79,7 +79,7 @@ async function importKeys(jwks: readonly SigningKey[]): Promise<{ kid: string; k
       const key = await crypto.subtle.importKey('jwk', { kty, crv, x, y }, algorithm, false, ['verify']);
       return { kid, key };
     } catch {
-      // a point that is not on the curve verifies nothing
+      // Skip a key whose point is not on the curve.
       return null;
     }
   });
@@ -94,7 +94,7 @@ const base64Url = (bytes: Uint8Array): string =>
 
 const alphabet = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:';
 
-/** Bytes in the alphabet of a QR code's alphanumeric mode (RFC 9285); null when the text is not base45. */
+/** Decodes base45 (RFC 9285). Returns null if the text is invalid. */
 export function decodeBase45(text: string): Uint8Array<ArrayBuffer> | null {
   if (text.length % 3 === 1) return null;
   const bytes: number[] = [];
@@ -108,7 +108,9 @@ export function decodeBase45(text: string): Uint8Array<ArrayBuffer> | null {
   return Uint8Array.from(bytes);
 }
 
-/** A COSE_Sign1 message (RFC 9052 §4.2), ES256, before its signature is checked; null when it is none. */
+/**
+ * Parses an ES256 COSE_Sign1 message (RFC 9052 §4.2) without verifying it. Returns null if it is malformed.
+ */
 export function parseCoseSign1(bytes: Uint8Array) {
   const message = decodeCbor(bytes);
   if (!(message instanceof CborTag) || message.tag !== cose.sign1Tag || !Array.isArray(message.value))
@@ -126,20 +128,20 @@ export function parseCoseSign1(bytes: Uint8Array) {
   }
   const header = decodeCbor(protectedHeader);
   if (!(header instanceof Map) || header.get(cose.algorithm) !== cose.es256) return null;
-  // a header that we do not know may be critical (RFC 9052 §3.1)
+  // Reject unknown headers, because they may be critical (RFC 9052 §3.1).
   if ([...header.keys()].some((label) => label !== cose.algorithm && label !== cose.keyId)) return null;
   const keyId = header.get(cose.keyId);
   return keyId instanceof Uint8Array ? { protectedHeader, keyId, payload, signature } : null;
 }
 
-/** Sig_structure (RFC 9052 §4.4) without external data. */
+/** Builds the Sig_structure (RFC 9052 §4.4) without external data. */
 export function signedBytes(protectedHeader: Uint8Array, payload: Uint8Array): Uint8Array<ArrayBuffer> {
   const context = new TextEncoder().encode('Signature1');
   const [header, body] = [byteString(protectedHeader), byteString(payload)];
   return Uint8Array.of(0x84, 0x60 | context.length, ...context, ...header, ...byteString([]), ...body);
 }
 
-/** With its head as CBOR writes it, for up to 64 KiB. */
+/** Encodes a CBOR byte string of less than 64 KiB. */
 function byteString(bytes: ArrayLike<number>): number[] {
   const { length } = bytes;
   const long = length < 256 ? [0x58, length] : [0x59, length >> 8, length & 0xff];
@@ -150,10 +152,10 @@ export function decodeClaims(payload: Uint8Array): Claims | null {
   const map = decodeCbor(payload);
   if (!(map instanceof Map) || [...map.keys()].some((key) => !knownClaims.includes(key))) return null;
   const id = map.get(claim.id);
-  const issuedAt = timeOf(map.get(claim.issuedAt));
-  const notBefore = timeOf(map.get(claim.notBefore));
-  const expires = timeOf(map.get(claim.expires));
-  const data = dataOf(map.get(claim.data));
+  const issuedAt = parseTime(map.get(claim.issuedAt));
+  const notBefore = parseTime(map.get(claim.notBefore));
+  const expires = parseTime(map.get(claim.expires));
+  const data = parseData(map.get(claim.data));
   if (!(id instanceof Uint8Array) || id.length !== 16) return null;
   if (typeof issuedAt !== 'number' || notBefore === false || expires === false || !data) return null;
   const hex = Array.from(id, (byte) => byte.toString(16).padStart(2, '0')).join('');
@@ -161,21 +163,21 @@ export function decodeClaims(payload: Uint8Array): Claims | null {
   return { certificate, issuedAt, notBefore, expires, data };
 }
 
-/** A time, null when absent, false when it is none. */
-function timeOf(value: CborValue | undefined): number | null | false {
+/** Returns a time claim, null if it is absent, or false if it is invalid. */
+function parseTime(value: CborValue | undefined): number | null | false {
   if (value === undefined) return null;
   return typeof value === 'number' && value >= 0 && value <= maxSeconds ? value : false;
 }
 
-function dataOf(value: CborValue | undefined): Record<string, string> | null {
+function parseData(value: CborValue | undefined): Record<string, string> | null {
   if (!(value instanceof Map) || value.size > maxEntries) return null;
   const isText = [...value].every(([key, text]) => typeof key === 'string' && typeof text === 'string');
   return isText ? (Object.fromEntries(value) as Record<string, string>) : null;
 }
 
 /**
- * A typed code, whose certificate only the server can tell: case, dashes and blanks do not matter, I and L are read as 1,
- * O as 0; null when it is none.
+ * Normalises a typed short code, or returns null if it is invalid. Ignores case, hyphens and spaces, and
+ * reads I and L as 1 and O as 0.
  */
 export function parseShortCode(typed: string): string | null {
   const code = typed.replace(/[-\s]/g, '').toUpperCase().replace(/[IL]/g, '1').replace(/O/g, '0');

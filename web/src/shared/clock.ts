@@ -1,24 +1,24 @@
 import type { StoredReader } from './database';
 
 const minJumpSeconds = 2;
-/** A clock that is set by hand is right to a minute or two. */
+/** A manually set clock is accurate to a minute or two. */
 const correctedWithinSeconds = 120;
 
-/** The server's clock as last known, seconds. */
+/** Returns the estimated API time, in Unix seconds. */
 export const serverNow = (reader: StoredReader): number => Date.now() / 1000 + reader.clockOffset;
 
-/** When this page or worker started, by the device's clock as it is set now. */
+/** Returns when this page or worker started, in Unix seconds according to the current device clock. */
 export const origin = (): number => (Date.now() - performance.now()) / 1000;
 
-/** Whether an origin is this page's, and the clock has not jumped since. */
+/** Returns whether a clock origin belongs to this page and the clock has not jumped since. */
 export const isCurrentOrigin = (known: number | undefined): boolean =>
   known !== undefined && Math.abs(origin() - known) < minJumpSeconds;
 
-/** Notices that the device's clock was set, by comparing it with the monotonic one. */
+/** Detects changes to the device clock by comparing it with the monotonic clock. */
 export class ClockWatch {
   private origin = origin();
 
-  /** Seconds by which the clock has jumped since it last did; 0 when it has not. */
+  /** Returns the clock jump since the last detected one, in seconds, or 0 if there is none. */
   takeJump(): number {
     const jump = origin() - this.origin;
     if (Math.abs(jump) < minJumpSeconds) return 0;
@@ -28,9 +28,9 @@ export class ClockWatch {
 }
 
 /**
- * The offset until the server can be asked. The monotonic clock stops while a phone sleeps, which looks like
- * a jump forward: such a jump counts only when it makes a wrong clock right. A jump back that undoes one
- * of those `ignored` does not count either.
+ * Estimates the clock offset after a jump, until the API can be reached. The monotonic clock stops while a
+ * phone sleeps, which looks like a forward jump, so a forward jump counts only if it corrects a wrong clock.
+ * A backward jump counts unless it reverses one of the `ignored` jumps.
  */
 export function offsetAfterJump(offset: number, jump: number, ignored: readonly number[] = []): number {
   if (ignored.some((forward) => Math.abs(forward + jump) < Math.min(correctedWithinSeconds, forward / 4)))

@@ -1,6 +1,6 @@
 import { openDB, type DBSchema, type IDBPDatabase, type IDBPTransaction, type StoreNames } from 'idb';
 import type { SigningKey } from './certificate';
-import type { FirstScan, Outcome } from './server';
+import type { FirstScan, Outcome } from './outcomes';
 
 /** A scan, own or learned from the server. Names are those of the first tallying clients. */
 export interface TallyRecord {

@@ -2,7 +2,7 @@ import type { HubConnection } from '@microsoft/signalr';
 
 export type HubMethods = Readonly<Record<string, (message: never) => unknown>>;
 
-/** A connection that is not started yet. The library is loaded by the first one. */
+/** Builds a SignalR connection without starting it. Loads the library on first use. */
 export async function buildHub(
   url: string,
   methods: HubMethods,
@@ -21,14 +21,14 @@ export async function buildHub(
   return connection;
 }
 
-/** A live connection that tries again for ever. Without it the page asks by itself. */
-export class Live {
+/** A SignalR connection that retries forever. Pages fall back to polling while it is down. */
+export class ReconnectingHub {
   private connection: HubConnection | null = null;
   private isStarting = false;
   private failures = 0;
   private timer = 0;
 
-  /** @param onConnection hears of each one that began, that ended, and of each try that failed */
+  /** @param onConnection Called on every connect, disconnect and failed attempt. */
   constructor(
     private readonly url: string,
     private readonly methods: HubMethods,
@@ -36,19 +36,22 @@ export class Live {
     private readonly options: { token?: string; delayMs?: (failures: number) => number } = {},
   ) {}
 
-  /** The connection, while there is one. */
+  /** The connection, or null while disconnected. */
   get open(): HubConnection | null {
-    // the library's own state names are strings
+    // Compare with the string value, because importing the enum would load the library eagerly.
     return this.connection?.state === ('Connected' as HubConnection['state']) ? this.connection : null;
   }
 
-  /** Fails while there is no connection. What the server says with its handshake is answered before `start` has ended. */
+  /**
+   * Invokes a hub method, or throws if disconnected. Does not check `open`, because messages that arrive with
+   * the handshake are handled before `start` completes.
+   */
   async invoke<T>(method: string, value: unknown): Promise<T> {
     if (!this.connection) throw new Error('not connected');
     return this.connection.invoke<T>(method, value);
   }
 
-  /** To be called again when the network may be back: nobody waits for the next try then. */
+  /** Connects. Call it again when the network may have returned, to skip the retry delay. */
   async start(): Promise<void> {
     if (this.isStarting || this.open) return;
     self.clearTimeout(this.timer);
@@ -56,20 +59,20 @@ export class Live {
     try {
       if (!this.connection) {
         this.connection = await buildHub(this.url, this.methods, this.options);
-        this.connection.onclose((error) => this.lost(error));
+        this.connection.onclose((error) => this.scheduleReconnect(error));
       }
       await this.connection.start();
       this.failures = 0;
       this.onConnection(true);
     } catch {
-      // no websocket here or no server now: HTTP does the work meanwhile
-      this.lost();
+      // WebSockets are blocked or the API is down. The page uses HTTP in the meantime.
+      this.scheduleReconnect();
     } finally {
       this.isStarting = false;
     }
   }
 
-  private lost(error?: Error): void {
+  private scheduleReconnect(error?: Error): void {
     this.onConnection(false, error);
     const delay = this.options.delayMs?.(++this.failures) ?? 5_000;
     this.timer = self.setTimeout(() => void this.start(), delay);

@@ -3,18 +3,21 @@ const plain = new Map(
   'ß:ss æ:ae œ:oe ø:o ł:l đ:d ð:d þ:th ħ:h ı:i ς:σ'.split(' ').map((pair) => [pair[0], pair.slice(2)]),
 );
 
-/** The words of a name without case and accents. Joined, they compare as `grains/NameKey.cs` does. */
+/** Splits a name into words without case or accents. Joined, they compare like `NameKey` in the C# code. */
 export const nameWords = (text: string): string[] =>
   text
     .normalize('NFKD')
     .toLowerCase()
     .replace(/[\p{M}\p{Cf}]/gu, '')
     .replace(/[^ -~]/g, (letter) => plain.get(letter) ?? letter)
-    // U+02B9 to U+02BF are apostrophes that count as letters
+    // U+02B9 to U+02BF are apostrophes that Unicode classifies as letters.
     .split(/[^\p{L}\p{N}]|[\u02b9-\u02bf]/u)
     .filter(Boolean);
 
-/** Whether the typed words, each or all as one, begin at a word of the text: `obrien`, `Smith, Anna`, `Mc Donald`. */
+/**
+ * Returns whether the typed words, separately or joined, match word prefixes of the text. For example,
+ * `obrien`, `Smith, Anna` and `Mc Donald` all find the expected name.
+ */
 export function matchesName(text: string, typed: readonly string[]): boolean {
   const words = nameWords(text);
   const begins = (part: string) =>

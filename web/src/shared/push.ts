@@ -1,17 +1,17 @@
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
 
-/** What this browser is at the server. */
+/** This browser's device registration. */
 export interface OwnDevice {
-  /** The server's address, without a slash at its end. */
+  /** The API's base URL, without a trailing slash. */
   readonly base: string;
   readonly id: string;
-  /** Good for this device alone, for as long as the server knows it. */
+  /** A token for this device only, valid for as long as the device is registered. */
   readonly token: string;
-  /** The server's key with which it was subscribed. */
+  /** The VAPID public key used for the subscription. */
   readonly key: string;
 }
 
-/** What the server is to know. */
+/** A POST request waiting in the outbox. */
 interface Report {
   readonly path: string;
   readonly body: string | null;
@@ -22,15 +22,15 @@ interface PushSchema extends DBSchema {
   outbox: { key: number; value: Report };
 }
 
-/** By it the browser wakes the worker when the network is back. */
+/** The Background Sync tag that wakes the service worker when the network returns. */
 export const pushSyncTag = 'actors-push';
 
 const maxReports = 500;
 const timeoutMs = 10_000;
 let opened: Promise<IDBPDatabase<PushSchema>> | null = null;
 
-/** What pages and the worker of this origin know in common. */
-export async function memory(): Promise<IDBPDatabase<PushSchema>> {
+/** Opens the push database, which this origin's pages and service worker share. */
+export async function openPushDatabase(): Promise<IDBPDatabase<PushSchema>> {
   opened ??= openDB<PushSchema>('actors-push', 1, {
     upgrade(database) {
       database.createObjectStore('device');
@@ -46,19 +46,19 @@ export async function memory(): Promise<IDBPDatabase<PushSchema>> {
   return opened;
 }
 
-/** False where the browser blocks site data. */
-export const hasStorage = (): Promise<boolean> => memory().then(Boolean, () => false);
+/** Returns false if the browser blocks site data. */
+export const hasStorage = (): Promise<boolean> => openPushDatabase().then(Boolean, () => false);
 
 export const ownDevice = async (): Promise<OwnDevice | undefined> =>
-  (await hasStorage()) ? (await memory()).get('device', 'own') : undefined;
+  (await hasStorage()) ? (await openPushDatabase()).get('device', 'own') : undefined;
 
-export async function keepDevice(device: OwnDevice): Promise<void> {
-  await (await memory()).put('device', device, 'own');
+export async function saveDevice(device: OwnDevice): Promise<void> {
+  await (await openPushDatabase()).put('device', device, 'own');
 }
 
-/** Forgets what this browser was, and what it still had to say. */
+/** Deletes the device registration and clears the outbox. */
 export async function forgetDevice(): Promise<void> {
-  const change = (await memory()).transaction(['device', 'outbox'], 'readwrite');
+  const change = (await openPushDatabase()).transaction(['device', 'outbox'], 'readwrite');
   await Promise.all([
     change.objectStore('device').clear(),
     change.objectStore('outbox').clear(),
@@ -66,39 +66,41 @@ export async function forgetDevice(): Promise<void> {
   ]);
 }
 
-/** Tells the server what became of a notification, now or when the network is back. */
+/** Reports a notification's status through the outbox. Returns whether the outbox was fully sent. */
 export const reportNotification = (id: string, verb: 'shown' | 'ack' | 'forget'): Promise<boolean> =>
   report({ path: `/push/notifications/${encodeURIComponent(id)}/${verb}`, body: null });
 
-/** The browser has a new subscription: the device is the same. */
+/** Reports a new push subscription for the existing device. */
 export const reportSubscription = (subscription: PushSubscriptionJSON): Promise<boolean> =>
   report({ path: '/push/subscriptions', body: JSON.stringify(subscription) });
 
 async function report(next: Report): Promise<boolean> {
-  await remember(next);
+  await enqueueReport(next);
   return flush();
 }
 
-/** Written down before it is sent; of too many the oldest go. */
-export async function remember(next: Report): Promise<void> {
-  const change = (await memory()).transaction('outbox', 'readwrite');
+/** Adds a report to the outbox, dropping the oldest ones if it is full. */
+export async function enqueueReport(next: Report): Promise<void> {
+  const change = (await openPushDatabase()).transaction('outbox', 'readwrite');
   await change.store.add(next);
   const keys = await change.store.getAllKeys();
   await Promise.all(keys.slice(0, -maxReports).map((key) => change.store.delete(key)));
   await change.done;
 }
 
-/** Sends what waits, in order, one page or worker at a time; whether nothing waits any more. */
+/**
+ * Sends the outbox in order, under a lock shared by pages and the worker. Returns false if a retry is needed.
+ */
 export async function flush(): Promise<boolean> {
   return navigator.locks.request('actors-push-outbox', async () => {
     const device = await ownDevice();
-    const database = await memory();
+    const database = await openPushDatabase();
     for (const key of await database.getAllKeys('outbox')) {
       const next = await database.get('outbox', key);
       if (!next || !device) break;
       const status = await send(device, next);
       if (status === 401) {
-        // the server knows this device no more, and with it nothing of what it says
+        // The device is no longer registered, so its remaining reports would be rejected too.
         await forgetDevice();
         return true;
       }
@@ -122,28 +124,28 @@ async function send({ base, token }: OwnDevice, { path, body }: Report): Promise
   }
 }
 
-/** Takes a notification off the screen; without an id, all that were pushed. */
+/** Closes the notification with this ID, or all pushed notifications if there is no ID. */
 export async function closeNotifications(worker: ServiceWorkerRegistration, id?: string): Promise<void> {
   for (const shown of await worker.getNotifications()) {
     const data: unknown = shown.data;
-    if (isFields(data) && data.id && (id === undefined || data.id === id)) shown.close();
+    if (isObject(data) && data.id && (id === undefined || data.id === id)) shown.close();
   }
 }
 
-/** Bytes of a base64url text. */
-export const bytesOf = (text: string): Uint8Array<ArrayBuffer> =>
+/** Decodes base64url. */
+export const decodeBase64Url = (text: string): Uint8Array<ArrayBuffer> =>
   Uint8Array.from(atob(text.replace(/-/g, '+').replace(/_/g, '/')), (character) => character.charCodeAt(0));
 
 /** Whether a subscription was made with this key. */
-export function isMadeWith(subscription: PushSubscription, key: string): boolean {
+export function usesKey(subscription: PushSubscription, key: string): boolean {
   const made = subscription.options.applicationServerKey;
-  return made !== null && new Uint8Array(made).join() === bytesOf(key).join();
+  return made !== null && new Uint8Array(made).join() === decodeBase64Url(key).join();
 }
 
-/** What a push carries; one with `remove` only takes a notification away. */
+/** The payload of a push message. If `remove` is set, it only closes a notification. */
 export type PushPayload = NonNullable<ReturnType<typeof readPayload>>;
 
-/** Reads a push; null when it is none of ours. */
+/** Parses a push payload. Returns null if it is not an Actors notification. */
 export function readPayload(text: string) {
   let json: unknown;
   try {
@@ -151,38 +153,38 @@ export function readPayload(text: string) {
   } catch {
     return null;
   }
-  if (!isFields(json)) return null;
-  const id = textOf(json.id);
+  if (!isObject(json)) return null;
+  const id = asString(json.id);
   if (id === '') return null;
   const actions: readonly unknown[] = Array.isArray(json.actions) ? json.actions : [];
   return {
     id,
-    tag: textOf(json.tag) || id,
+    tag: asString(json.tag) || id,
     remove: json.remove === true,
-    summary: textOf(json.summary),
-    body: textOf(json.body),
-    url: textOf(json.url) || null,
-    icon: textOf(json.icon) || null,
-    image: textOf(json.image) || null,
-    locale: textOf(json.locale),
+    summary: asString(json.summary),
+    body: asString(json.body),
+    url: asString(json.url) || null,
+    icon: asString(json.icon) || null,
+    image: asString(json.image) || null,
+    locale: asString(json.locale),
     actions: actions
-      .filter(isFields)
+      .filter(isObject)
       .map(({ action, title, url }) => ({
-        action: textOf(action),
-        title: textOf(title),
-        url: textOf(url) || null,
+        action: asString(action),
+        title: asString(title),
+        url: asString(url) || null,
       }))
       .filter(({ action, title }) => action !== '' && title !== ''),
   };
 }
 
-const isFields = (value: unknown): value is Readonly<Record<string, unknown>> =>
+const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null;
 
-const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
+const asString = (value: unknown): string => (typeof value === 'string' ? value : '');
 
-/** The address that a click opens, or null where it is none of the web. */
-export function openable(url: string | null, base: string): string | null {
+/** Resolves a URL against `base`. Returns null unless it is HTTP or HTTPS. */
+export function toHttpUrl(url: string | null, base: string): string | null {
   if (url === null) return null;
   try {
     const { protocol, href } = new URL(url, base);

@@ -4,25 +4,25 @@ import { postRelay } from './server';
 
 const batchSize = 500;
 const maxBatches = 400;
-/** The staff may reopen a reader that has ended. */
+/** Retry delays by outcome. `reader_ended` is retried because staff may reopen the reader. */
 const retrySeconds = { reader_ended: 600, unconfirmed: 20 } as Readonly<Record<string, number>>;
 
-const dueOf = (reader: StoredReader) =>
+const getDueRange = (reader: StoredReader) =>
   IDBKeyRange.bound([reader.campaign.slug, 0], [reader.campaign.slug, serverNow(reader)]);
 
 async function listDue(db: ActorsDb, reader: StoredReader) {
   const own = (await db.get('meta', `identity-${reader.uuid}`)) as { phone?: string } | undefined;
-  const due = await db.getAllKeysFromIndex('peerScans', 'due', dueOf(reader));
+  const due = await db.getAllKeysFromIndex('peerScans', 'due', getDueRange(reader));
   return { all: due, own: due.filter(([phone]) => phone === own?.phone) };
 }
 
-/** Whether this phone carries scans of others that the server may lack. */
+/** Returns whether this phone holds scans from other phones that the API may lack. */
 export async function hasScansToRelay(db: ActorsDb, reader: StoredReader): Promise<boolean> {
   const { all, own } = await listDue(db, reader);
   return all.length > own.length;
 }
 
-/** This phone's own scans that went by its outbox need no relay. */
+/** Marks this phone's scans as delivered if the outbox has already sent them. */
 export async function settleOwnScans(db: ActorsDb, reader: StoredReader): Promise<void> {
   const { own } = await listDue(db, reader);
   if (own.length === 0) return;
@@ -36,14 +36,14 @@ export async function settleOwnScans(db: ActorsDb, reader: StoredReader): Promis
 }
 
 /**
- * Hands in what phones scanned without the server and its log does not have, the oldest first. This phone's own go with them:
- * an exit here must not overtake the entry at another door. What fails is tried again by the next synchronisation.
- * True when the server took any.
+ * Uploads peer scans that are missing from the campaign log, oldest first. This phone's scans are included,
+ * so that an exit cannot overtake the entry at another door. The next sync retries failures. Returns whether
+ * any scans were uploaded.
  */
 export async function relayScans(db: ActorsDb, reader: StoredReader): Promise<boolean> {
   let hasSent = false;
   for (let batch = 0; batch < maxBatches; batch++) {
-    const rows = await db.getAllFromIndex('peerScans', 'due', dueOf(reader), batchSize);
+    const rows = await db.getAllFromIndex('peerScans', 'due', getDueRange(reader), batchSize);
     if (rows.length === 0) break;
     const tally = db.transaction('pointage').store;
     const records = await Promise.all(rows.map(({ event }) => tally.get(event)));
@@ -59,7 +59,8 @@ export async function relayScans(db: ActorsDb, reader: StoredReader): Promise<bo
       const wait = retrySeconds[outcome];
       const due = wait === undefined ? undefined : serverNow(reader) + wait;
       await tx.objectStore('peerScans').put({ ...row, due });
-      // what the server decided comes back by its log; what it does not take holds nothing up, and is not in its count
+      // Decided scans come back through the log. A rejected scan must not block later scans or affect the
+      // count.
       const record =
         outcome === '' || outcome === 'reader_ended' ? await tx.objectStore('pointage').get(row.event) : null;
       if (record?.peerChange !== undefined)

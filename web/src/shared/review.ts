@@ -1,5 +1,6 @@
 import type { TallyRecord } from './database';
-import { isScanProblem, type ReaderContact } from './server';
+import { isScanProblem } from './outcomes';
+import type { ReaderContact } from './server';
 import { currentVisit } from './tally';
 
 /**

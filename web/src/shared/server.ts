@@ -1,50 +1,16 @@
 import { origin } from './clock';
 import type { SigningKey } from './certificate';
 import type { Signed, StoredCertificate, StoredReader, TallyRecord } from './database';
+import { decisions, type FirstScan, type Outcome } from './outcomes';
 
-/** Refusals and outages are values; only bugs throw. */
+/** The result of an API request. Rejections and outages are returned as values, and only bugs throw. */
 export type Reply<T> = { readonly kind: 'ok'; readonly value: T } | Failure;
 export type Failure =
   | { readonly kind: 'refused'; readonly status: number; readonly code: string; readonly description: string }
-  /** The request did not get through. */
+  /** The request failed with a network error. */
   | { readonly kind: 'offline' }
-  /** It may have arrived, but no usable answer came back. */
+  /** The request may have been processed, but there was no usable response. */
   | { readonly kind: 'unknown'; readonly retryAfterSeconds: number | null };
-
-const scanProblems = [
-  'forged',
-  'foreign',
-  'expired',
-  'early',
-  'revoked',
-  'unknown',
-  'absent',
-  'direction',
-] as const;
-const decisions = [
-  ...scanProblems,
-  'first',
-  'duplicate',
-  'left',
-  'undone',
-  'reinstated',
-  'unchanged',
-  'resolved',
-] as const;
-
-/** Why somebody is not let in or out. */
-export type ScanProblem = (typeof scanProblems)[number];
-export type Outcome = (typeof decisions)[number] | 'unconfirmed';
-
-export const isScanProblem = (outcome: unknown): outcome is ScanProblem =>
-  scanProblems.includes(outcome as ScanProblem);
-
-export interface FirstScan {
-  readonly event: string | null;
-  readonly reader: string;
-  readonly readerName: string;
-  readonly time: number;
-}
 
 export interface EventOutcome {
   readonly outcome: Outcome;
@@ -55,27 +21,27 @@ export interface EventOutcome {
 /** An event of the campaign's log. */
 export type LoggedEvent = Omit<TallyRecord, 'campaign'>;
 
-export interface SyncAnswer {
+export interface SyncResponse {
   readonly cursor: string;
   readonly more: boolean;
-  /** The server could not read its log, and events are missing from this answer. */
+  /** Whether events are missing from this response because the API could not read the log. */
   readonly gap: boolean;
   readonly events: readonly LoggedEvent[];
   readonly outcomes: ReadonlyMap<string, EventOutcome>;
   readonly counters: Counters | null;
 }
 
-/** Who is inside, as the server counted. */
+/** The occupancy counters, as computed by the API. */
 export interface Counters {
   readonly inside: number;
   readonly entries: number;
   readonly exits: number;
-  /** How many may be inside; null when nobody said. */
+  /** The capacity, or null if there is no limit. */
   readonly limit: number | null;
   readonly gates: readonly { readonly gate: string; readonly entries: number; readonly exits: number }[];
 }
 
-/** When the server last heard of a reader's page, seconds of true time. */
+/** The time of a reader's last contact with the API, in Unix seconds (API clock). */
 export interface ReaderContact {
   readonly reader: string;
   readonly name: string;
@@ -92,88 +58,88 @@ export interface CertificatePage {
 
 export interface SyncOptions {
   readonly limit: number;
-  /** Older scans follow in another request: what this one brings must not make them look late. */
+  /** Whether older scans follow in another request, so that the API does not treat them as late. */
   readonly more: boolean;
-  /** How many scans this device holds beside those of the request; the staff see it. */
+  /** The number of unsent scans that are not in this request. It is shown to staff. */
   readonly unsent?: number;
   readonly timeoutMs?: number;
 }
 
-/** A link code on its way between two phones. */
+/** A link code that the API relays between two phones. */
 export interface PeerCall {
-  /** To the server, whom it is for; from the server, who sent it. */
+  /** The recipient in a request, or the sender in a response. */
   readonly phone: string;
   readonly code: string;
-  /** The code that it answers. */
+  /** The code of the call that this one answers, if any. */
   readonly answers?: string | null | undefined;
-  /** From the server, the public id of the sender's reader. */
+  /** The public ID of the sender's reader. Set only in responses. */
   readonly reader?: string | null;
 }
 
-export interface PeerNews {
+export interface PeersResponse {
   readonly pass: Signed;
   readonly passKey: string;
   readonly revocations: Signed;
-  /** Whom this phone may call, the most promising first. */
+  /** The phones that this phone may call, best candidates first. */
   readonly phones: readonly string[];
   readonly calls: readonly PeerCall[];
 }
 
 const defaultTimeoutMs = 15_000;
-/** Somebody at the door waits for it. */
-const quickMs = 5_000;
+/** The timeout for requests that an operator is waiting for. */
+const interactiveTimeoutMs = 5_000;
 
 export async function fetchConfiguration(reader: string): Promise<Reply<StoredReader>> {
   const sentAt = Date.now() / 1000;
-  return ask(`/pointage/configuration?uuid=${reader}`, (body) =>
+  return request(`/pointage/configuration?uuid=${reader}`, (body) =>
     parseConfiguration(body, (sentAt + Date.now() / 1000) / 2),
   );
 }
 
 export const fetchContacts = (reader: string): Promise<Reply<ReaderContact[]>> =>
-  ask(`/pointage/readers?uuid=${reader}`, parseContacts);
+  request(`/pointage/readers?uuid=${reader}`, parseContacts);
 
 export const fetchCertificates = (reader: string, cursor: string | null): Promise<Reply<CertificatePage>> =>
-  ask(
+  request(
     `/pointage/certificates?${new URLSearchParams({ uuid: reader, ...(cursor === null ? {} : { cursor }) })}`,
     parseCertificatePage,
   );
 
 export const fetchByCode = (reader: string, code: string): Promise<Reply<CertificateStatus>> =>
-  ask(`/pointage/code/${code}?uuid=${reader}`, parseCertificate, quickMs);
+  request(`/pointage/code/${code}?uuid=${reader}`, parseCertificate, interactiveTimeoutMs);
 
 export const fetchMetadata = (
   campaign: string,
   reader: string,
   certificate: string,
 ): Promise<Reply<Record<string, string>>> =>
-  ask(
+  request(
     `/qrcode/${encodeURIComponent(campaign)}/read-metadata/${reader}?certificate=${certificate}`,
     textMap,
-    quickMs,
+    interactiveTimeoutMs,
   );
 
-/** Sends scans and fetches what others saw since. */
+/** Uploads scans and fetches the events logged since the cursor. */
 export async function postSync(
   reader: string,
   records: readonly TallyRecord[],
   since: string | null,
   { limit, more, unsent, timeoutMs }: SyncOptions,
-): Promise<Reply<SyncAnswer>> {
+): Promise<Reply<SyncResponse>> {
   const events = records.map(
     ({ certificate_uuid, event_uuid, timestamp, type, related, reason, answer }) => ({
-      // a forged code names none
+      // A forged code has no certificate ID.
       certificate: certificate_uuid || undefined,
       event: event_uuid,
       timestamp,
       type,
       related,
       reason: reason || undefined,
-      // the others' pages cannot know what this one told its operator
+      // Lets other readers know that the operator got a result without the API's decision.
       offline: answer === 'local' || answer === 'unconfirmed' || undefined,
     }),
   );
-  // what is undefined is left out
+  // Undefined properties are omitted from the JSON.
   const body = {
     events,
     since: since ?? undefined,
@@ -183,29 +149,29 @@ export async function postSync(
     unsent,
   };
   const keepalive = events.length > 0 && events.length <= 50;
-  return ask(`/pointage/?uuid=${reader}`, parseSyncAnswer, timeoutMs, { ...post(body), keepalive });
+  return request(`/pointage/?uuid=${reader}`, parseSyncResponse, timeoutMs, { ...post(body), keepalive });
 }
 
-/** @param key this phone's public key, for which it gets a pass */
+/** @param key This phone's public key, for which the API issues a pass. */
 export const postPeers = (
   reader: string,
   key: string,
   calls: readonly PeerCall[],
-): Promise<Reply<PeerNews>> =>
-  ask(
+): Promise<Reply<PeersResponse>> =>
+  request(
     `/pointage/peers?uuid=${reader}`,
-    (data) => (isJson(data) && isJson(data.pass) ? (data as Json & PeerNews) : null),
+    (data) => (isJson(data) && isJson(data.pass) ? (data as Json & PeersResponse) : null),
     defaultTimeoutMs,
     post({ key, calls }),
   );
 
-/** The outcomes by event, of those that the server found genuine. */
+/** Uploads peer scans. Returns the outcomes by event ID for the scans whose signatures are valid. */
 export const postRelay = (
   reader: string,
   passes: readonly Signed[],
   scans: readonly Signed[],
 ): Promise<Reply<Record<string, string>>> =>
-  ask(
+  request(
     `/pointage/relay?uuid=${reader}`,
     (data) => (isJson(data) ? textMap(data.outcomes) : null),
     defaultTimeoutMs,
@@ -218,7 +184,7 @@ const post = (body: object): RequestInit => ({
   body: JSON.stringify(body),
 });
 
-async function ask<T>(
+async function request<T>(
   url: string,
   parse: (data: unknown) => T | null,
   timeoutMs = defaultTimeoutMs,
@@ -229,7 +195,7 @@ async function ask<T>(
   try {
     response = await fetch(url, { ...init, cache: 'no-store', signal: AbortSignal.timeout(timeoutMs) });
     body = await response.json().catch((error: unknown) => {
-      // a body that is no JSON is a portal's or proxy's page, not an answer
+      // A body that is not JSON comes from a captive portal or proxy.
       if (error instanceof SyntaxError) return undefined;
       throw error;
     });
@@ -260,20 +226,20 @@ const text = (value: unknown): string => (typeof value === 'string' ? value : ''
 
 const list = (value: unknown): readonly Json[] => (Array.isArray(value) ? value.filter(isJson) : []);
 
-/** Seconds since the Unix epoch, from a number or an ISO date. */
+/** Parses a number or an ISO date as Unix seconds. */
 function seconds(value: unknown): number | null {
   const time = typeof value === 'string' ? Date.parse(value) / 1000 : value;
   return typeof time === 'number' && Number.isFinite(time) ? time : null;
 }
 
-/** Texts by key; numbers and booleans become texts. */
+/** Parses an object as a string map, converting numbers and booleans to strings. */
 function textMap(value: unknown): Record<string, string> | null {
   if (!isJson(value)) return null;
   const pairs = Object.entries(value).filter(([, entry]) => entry !== null && typeof entry !== 'object');
   return Object.fromEntries(pairs.map(([key, entry]) => [key, String(entry)]));
 }
 
-/** Cursors are opaque: kept and given back as they came. */
+/** Cursors are opaque and are sent back unchanged. */
 const parseCursor = (value: unknown): string | null =>
   typeof value === 'number' ? String(value) : text(value) || null;
 
@@ -298,16 +264,19 @@ function parseConfiguration(body: unknown, deviceNow: number): StoredReader | nu
   };
 }
 
-/** A scan against its reader's direction has the outcome "absent", which older pages know, and a reason. */
-const outcomeOf = ({ outcome, reason }: Json): unknown => (reason === 'direction' ? reason : outcome);
+/**
+ * For compatibility with older pages, the API reports a wrong direction as "absent" with the reason
+ * "direction".
+ */
+const getRawOutcome = ({ outcome, reason }: Json): unknown => (reason === 'direction' ? reason : outcome);
 
 export function parseOutcome(value: unknown): EventOutcome | null {
   if (!isJson(value)) return null;
-  const outcome = [...decisions, 'unconfirmed' as const].find((known) => known === outcomeOf(value));
+  const outcome = [...decisions, 'unconfirmed' as const].find((known) => known === getRawOutcome(value));
   return outcome ? { outcome, first: parseFirst(value.first), returning: value.returning === true } : null;
 }
 
-/** The hub's names are not those of HTTP. */
+/** Accepts the property names of both the hub and the HTTP API. */
 function parseFirst(value: unknown): FirstScan | null {
   if (!isJson(value)) return null;
   const time = seconds(value.timestamp ?? value.time);
@@ -336,13 +305,13 @@ function parseEvent(value: Json): LoggedEvent[] {
       reader_name: text(value.reader_name),
       type: text(value.type) || 'seen',
       own: false,
-      outcome: decisions.find((known) => known === outcomeOf(value)),
+      outcome: decisions.find((known) => known === getRawOutcome(value)),
       related: text(value.related) || undefined,
     },
   ];
 }
 
-function parseSyncAnswer(value: unknown): SyncAnswer | null {
+function parseSyncResponse(value: unknown): SyncResponse | null {
   if (!isJson(value)) return null;
   const cursor = parseCursor(value.timestamp);
   if (cursor === null) return null;
@@ -390,7 +359,8 @@ const parseContacts = (value: unknown): ReaderContact[] | null =>
 
 function parseCertificate(value: unknown): CertificateStatus | null {
   if (!isJson(value) || !text(value.certificate)) return null;
-  const [version, data] = [seconds(value.version) ?? 0, textMap(value.data)];
+  const version = seconds(value.version) ?? 0;
+  const data = textMap(value.data);
   return {
     certificate: text(value.certificate),
     revoked: value.revoked === true,

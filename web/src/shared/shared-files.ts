@@ -1,12 +1,12 @@
 const cacheName = 'actors-shared-files';
 
-/** Where phones send what somebody shares from another app to the installed page. */
+/** The share target URL, to which the browser posts files shared from other apps. */
 export const sharePath = '/print/share';
 
 const nameHeader = 'x-name';
 
-/** Keeps files that were shared until the page takes them. */
-export async function keepShared(files: readonly File[]): Promise<void> {
+/** Caches shared files until the page collects them. */
+export async function saveSharedFiles(files: readonly File[]): Promise<void> {
   const cache = await caches.open(cacheName);
   for (const file of files) {
     const headers = { 'content-type': file.type, [nameHeader]: encodeURIComponent(file.name) };
@@ -14,9 +14,9 @@ export async function keepShared(files: readonly File[]): Promise<void> {
   }
 }
 
-/** What was shared since the last time; each file is given once. */
-export async function takeShared(): Promise<readonly File[]> {
-  // browsers know no caches on a page that is not secure, and share nothing to it
+/** Returns the shared files and removes them from the cache. */
+export async function takeSharedFiles(): Promise<readonly File[]> {
+  // Neither the Cache API nor share targets are available outside a secure context.
   if (!('caches' in globalThis) || !(await caches.has(cacheName))) return [];
   const cache = await caches.open(cacheName);
   const files: File[] = [];

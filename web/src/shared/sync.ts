@@ -7,7 +7,7 @@ import {
   postSync,
   type Failure,
   type Reply,
-  type SyncAnswer,
+  type SyncResponse,
   type SyncOptions,
 } from './server';
 import {
@@ -24,32 +24,35 @@ import {
 export type SyncResult =
   | { readonly kind: 'synced'; readonly unconfirmed: number }
   | Failure
-  /** Another tab or the worker is at it. */
+  /** Another tab or the service worker is already syncing. */
   | { readonly kind: 'busy' };
 
 const batchSize = 500;
 const maxRounds = 400;
-/** Two measurements of one clock over a slow network may differ by so much. */
+/** The tolerance between two clock offset measurements over a slow network. */
 const offsetErrorSeconds = 15;
 const baseDelayMs = 2_000;
 const maxDelayMs = 120_000;
 
-/** Exponential with jitter: many phones that lost the same network do not come back in the same second. */
+/**
+ * Returns an exponential backoff with jitter, so that phones that lost the same network do not retry
+ * together.
+ */
 export function backoffMs(failures: number, random: () => number = Math.random): number {
   const ceiling = Math.min(maxDelayMs, baseDelayMs * 2 ** Math.max(0, failures - 1));
   return Math.round(ceiling * (0.5 + random() / 2));
 }
 
-/** Sends the outbox and fetches what others saw, until nothing is left of either. */
+/** Sends the outbox and fetches other readers' events until both are exhausted. */
 export async function syncReader(db: ActorsDb, reader: StoredReader): Promise<SyncResult> {
   return navigator.locks.request(`actors-sync-${reader.uuid}`, { ifAvailable: true }, (lock) =>
     lock ? exchangeAll(db, reader) : { kind: 'busy' as const },
   );
 }
 
-/** The same without the lock, for a database that no other tab or worker sees. */
+/** Syncs without taking the lock. Call it directly only for a database that no other tab or worker shares. */
 export async function exchangeAll(db: ActorsDb, reader: StoredReader): Promise<SyncResult> {
-  const retimed = await retime(db, reader.uuid);
+  const retimed = await correctTimestamps(db, reader.uuid);
   if (retimed.kind === 'offline' || retimed.kind === 'unknown') return retimed;
   const relayed = await relay(db, reader);
   if (relayed.kind === 'offline' || relayed.kind === 'unknown') return relayed;
@@ -69,12 +72,12 @@ export async function exchangeAll(db: ActorsDb, reader: StoredReader): Promise<S
     const more = untried.length > size;
     const reply = await exchange(db, reader, batch, { limit: batchSize, more });
     if (reply.kind === 'refused' && [400, 413, 422].includes(reply.status)) {
-      // one bad scan must not hold up the others: look for it in smaller batches, then in none at all
+      // One invalid scan must not block the outbox. Isolate it with smaller batches and finally an empty one.
       if (batch.length > 1) {
         size = Math.ceil(batch.length / 4);
         continue;
       }
-      if (await blame(db, reader, batch[0], reply.description || reply.code)) continue;
+      if (await diagnoseRejection(db, reader, batch[0], reply.description || reply.code)) continue;
     }
     if (reply.kind === 'refused') {
       const { code, description } = reply;
@@ -90,7 +93,7 @@ export async function exchangeAll(db: ActorsDb, reader: StoredReader): Promise<S
   return { kind: 'synced', unconfirmed };
 }
 
-/** Reads the log first: what another phone has brought already is not sent again. */
+/** Relays peer scans. Reads the log first, to skip scans that another phone has already uploaded. */
 async function relay(db: ActorsDb, reader: StoredReader): Promise<Reply<unknown>> {
   if (!(await hasScansToRelay(db, reader))) return { kind: 'ok', value: null };
   const read = await readLog(db, reader);
@@ -104,8 +107,8 @@ async function readLog(db: ActorsDb, reader: StoredReader): Promise<Reply<unknow
   }
 }
 
-/** The clock may have been set while no page watched it: scans whose true time is certain move with it. */
-async function retime(db: ActorsDb, reader: string): Promise<Reply<unknown>> {
+/** Corrects the timestamps of unsent scans if the device clock changed while no page was open. */
+async function correctTimestamps(db: ActorsDb, reader: string): Promise<Reply<unknown>> {
   const pending = await pendingOf(db, reader);
   const earlier = pending.filter(({ clockOrigin }) => clockOrigin && !isCurrentOrigin(clockOrigin));
   if (earlier.length === 0) return { kind: 'ok', value: null };
@@ -119,7 +122,7 @@ async function retime(db: ActorsDb, reader: string): Promise<Reply<unknown>> {
   return reply;
 }
 
-/** An undo or a resolve goes with the event that it names or after it: the server does not know of the other yet. */
+/** Removes undo and resolve events whose target is neither in this batch nor already sent. */
 async function withTargets(db: ActorsDb, batch: readonly TallyRecord[]): Promise<TallyRecord[]> {
   const sent = new Set(batch.map(({ event_uuid }) => event_uuid));
   const kept: TallyRecord[] = [];
@@ -131,8 +134,11 @@ async function withTargets(db: ActorsDb, batch: readonly TallyRecord[]): Promise
   return kept;
 }
 
-/** Finds out whether a body was refused for its only scan or for its cursor; true when that is settled. */
-async function blame(
+/**
+ * Determines whether a request was rejected for its only scan or for its cursor, and then marks the scan as
+ * rejected or resets the cursor. Returns whether it did either.
+ */
+async function diagnoseRejection(
   db: ActorsDb,
   reader: StoredReader,
   suspect: TallyRecord | undefined,
@@ -149,24 +155,24 @@ async function blame(
   return true;
 }
 
-/** One scan alone, for the person who waits at the door; the rest follows by itself. */
+/** Sends one scan ahead of the outbox, because the operator is waiting for the result. */
 export async function syncOne(
   db: ActorsDb,
   reader: StoredReader,
   record: TallyRecord,
   timeoutMs: number,
-): Promise<Reply<SyncAnswer>> {
+): Promise<Reply<SyncResponse>> {
   const more = (await countPending(db, reader.uuid)) > 1;
   return exchange(db, reader, [record], { limit: 50, more, timeoutMs });
 }
 
-/** One request, and what it brings is stored. */
+/** Sends one sync request and stores the response. */
 async function exchange(
   db: ActorsDb,
   reader: StoredReader,
   records: readonly TallyRecord[],
   options: SyncOptions,
-): Promise<Reply<SyncAnswer>> {
+): Promise<Reply<SyncResponse>> {
   const [{ events: since }, pending] = await Promise.all([
     loadCursor(db, reader.uuid),
     countPending(db, reader.uuid),
@@ -177,7 +183,7 @@ async function exchange(
   return reply;
 }
 
-/** Revocations and newest versions, page by page. */
+/** Downloads certificate updates and revocations, page by page. */
 export async function syncCertificates(db: ActorsDb, reader: StoredReader): Promise<Reply<null>> {
   for (let round = 0; round < maxRounds; round++) {
     const since = (await loadCursor(db, reader.uuid)).certificates;

@@ -8,15 +8,15 @@ import {
   type StoredReader,
   type TallyRecord,
 } from './database';
+import { isScanProblem } from './outcomes';
 import {
   isJson,
-  isScanProblem,
   parseEvents,
   type CertificatePage,
   type Counters,
   type EventOutcome,
   type LoggedEvent,
-  type SyncAnswer,
+  type SyncResponse,
 } from './server';
 
 /** What this device knows of a certificate that is shown. */
@@ -256,7 +256,7 @@ export async function applySync(
   db: ActorsDb,
   reader: StoredReader,
   since: string | null,
-  answer: SyncAnswer,
+  answer: SyncResponse,
 ): Promise<void> {
   // first, or they would replace newer ones that are pushed meanwhile
   await saveCounters(db, reader, answer.counters);

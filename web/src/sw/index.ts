@@ -12,7 +12,7 @@ const prefix = 'actors-shell-';
 const cacheName = prefix + __PRECACHE__.version;
 
 self.addEventListener('install', (event) => {
-  // what the server alone answers need not wake the worker first, where the browser can tell that by itself
+  // Where static routing is supported, let API requests bypass the service worker.
   void (event as RoutedInstallEvent).addRoutes?.({
     condition: { or: [{ urlPattern: '/pointage/*' }, { urlPattern: '/qrcode/*/read-metadata/*' }] },
     source: 'network',
@@ -33,14 +33,14 @@ self.addEventListener('fetch', (event) => {
   const { origin, pathname } = new URL(request.url);
   if (request.method !== 'GET' || origin !== self.location.origin) return;
   if (request.mode === 'navigate' && parseReaderPath(pathname)) {
-    // it opens at once and without a network; what it shows it fetches itself
-    event.respondWith(cachedElseNetwork('/reader.html', request));
-    // where there is no Background Sync, a started worker is the chance to send what waits
+    // Serve the page from the cache, so that it opens immediately and offline.
+    event.respondWith(cacheFirst('/reader.html', request));
+    // For browsers without Background Sync, use this opportunity to send the outbox.
     event.waitUntil(sendPending());
   } else if (request.mode === 'navigate' && pathname === '/') {
-    event.respondWith(networkElseCached('/index.html', request));
+    event.respondWith(networkFirst('/index.html', request));
   } else if (__PRECACHE__.urls.includes(pathname) && !pathname.endsWith('.html')) {
-    event.respondWith(cachedElseNetwork(pathname, request));
+    event.respondWith(cacheFirst(pathname, request));
   }
 });
 
@@ -50,13 +50,13 @@ self.addEventListener('sync', ((event: SyncEvent) => {
 
 listenToPushes();
 
-/** All or nothing; past the HTTP cache, so that no older file gets into this version. */
+/** Precaches all files atomically. Revalidates the HTTP cache, so that no stale file enters this version. */
 async function precache(): Promise<void> {
   const cache = await caches.open(cacheName);
   await cache.addAll(__PRECACHE__.urls.map((url) => new Request(url, { cache: 'no-cache' })));
 }
 
-/** Only caches of this prefix are ours to delete. */
+/** Deletes the precaches of older versions, leaving unrelated caches alone. */
 async function dropOldCaches(): Promise<void> {
   const old = (await caches.keys()).filter((name) => name.startsWith(prefix) && name !== cacheName);
   await Promise.all(old.map((name) => caches.delete(name)));
@@ -65,10 +65,10 @@ async function dropOldCaches(): Promise<void> {
 const cached = async (path: string): Promise<Response | undefined> =>
   (await caches.open(cacheName)).match(path);
 
-const cachedElseNetwork = async (path: string, request: Request): Promise<Response> =>
+const cacheFirst = async (path: string, request: Request): Promise<Response> =>
   (await cached(path)) ?? fetch(request);
 
-async function networkElseCached(path: string, request: Request): Promise<Response> {
+async function networkFirst(path: string, request: Request): Promise<Response> {
   try {
     return await fetch(request);
   } catch (error) {
@@ -78,7 +78,9 @@ async function networkElseCached(path: string, request: Request): Promise<Respon
   }
 }
 
-/** Sends the outbox of every tallying reader of this device; a rejection has the browser try again later. */
+/**
+ * Sends the outbox of every tallying reader. With `failIfPending`, throws so that Background Sync retries.
+ */
 async function sendPending({ failIfPending = false } = {}): Promise<void> {
   const db = await openDatabase();
   let left = 0;
@@ -87,8 +89,8 @@ async function sendPending({ failIfPending = false } = {}): Promise<void> {
     if ((await countPending(db, reader.uuid)) === 0 && !(await hasScansToRelay(db, reader))) continue;
     const result = await syncReader(db, reader);
     if (result.kind === 'synced') announceChange();
-    // what the server refuses is not sent sooner by asking again
+    // Retrying does not help if the API rejects the reader.
     if (result.kind !== 'refused') left += await countPending(db, reader.uuid);
   }
-  if (failIfPending && left > 0) throw new Error(`${left} scans wait for the network`);
+  if (failIfPending && left > 0) throw new Error(`${left} scans are still unsent.`);
 }

@@ -1,4 +1,4 @@
 import { listenToPushes } from './push';
 
-// for the worker of a portal on another site: importScripts('https://…/push/sw.js')
+// A portal on another site loads this into its service worker with importScripts('https://…/push/sw.js').
 listenToPushes();

@@ -1,11 +1,11 @@
-import { keepShared, sharePath } from '../shared/shared-files';
+import { saveSharedFiles, sharePath } from '../shared/shared-files';
 import type { RoutedInstallEvent } from './push';
 
 declare const self: ServiceWorkerGlobalScope;
 
-// The worker of the page of those who print: it takes what is shared to it, and holds nothing else.
+// The print page's service worker. It only receives shared files and precaches nothing.
 self.addEventListener('install', (event) => {
-  // the page itself need not wake the worker first, where the browser can tell that by itself
+  // Where static routing is supported, let GET requests bypass the service worker.
   void (event as RoutedInstallEvent).addRoutes?.({ condition: { requestMethod: 'GET' }, source: 'network' });
   event.waitUntil(self.skipWaiting());
 });
@@ -18,6 +18,6 @@ self.addEventListener('fetch', (event) => {
 
 async function take(request: Request): Promise<Response> {
   const form = await request.formData();
-  await keepShared(form.getAll('file').filter((part) => part instanceof File));
+  await saveSharedFiles(form.getAll('file').filter((part) => part instanceof File));
   return Response.redirect('/print', 303);
 }

@@ -1,8 +1,8 @@
 import {
-  bytesOf,
+  decodeBase64Url,
   closeNotifications,
   flush,
-  openable,
+  toHttpUrl,
   ownDevice,
   pushSyncTag,
   readPayload,
@@ -13,7 +13,7 @@ import {
 
 declare const self: ServiceWorkerGlobalScope;
 
-// events and methods that not every browser has, nor the types of the language
+// These APIs are missing from some browsers and from TypeScript's built-in types.
 
 export interface RoutedInstallEvent extends ExtendableEvent {
   addRoutes?(route: unknown): Promise<void>;
@@ -27,15 +27,15 @@ interface Syncing {
   readonly sync?: { register(tag: string): Promise<void> };
 }
 
-/** What a notification remembers of its push. */
-type Shown = Pick<PushPayload, 'id' | 'url' | 'actions'>;
+/** The part of the push payload that is stored in a notification's `data`. */
+type NotificationData = Pick<PushPayload, 'id' | 'url' | 'actions'>;
 
-/** Shows what is pushed and tells the server what became of it. */
+/** Displays push notifications and reports their status to the API. */
 export function listenToPushes(): void {
   self.addEventListener('push', (event) => event.waitUntil(onPush(event.data?.text() ?? '')));
   self.addEventListener('notificationclick', (event) => {
     event.notification.close();
-    event.waitUntil(onClick(event.action, event.notification.data as Shown | null));
+    event.waitUntil(onClick(event.action, event.notification.data as NotificationData | null));
   });
   self.addEventListener('pushsubscriptionchange', (event) => event.waitUntil(onSubscriptionChange(event)));
   self.addEventListener('sync', ((event: SyncEvent) => {
@@ -47,10 +47,13 @@ async function onPush(text: string): Promise<void> {
   const payload = readPayload(text);
   if (payload?.remove) return remove(payload.id);
   await show(payload);
-  if (payload) await sent(reportNotification(payload.id, 'shown'));
+  if (payload) await retryIfUnsent(reportNotification(payload.id, 'shown'));
 }
 
-/** Only Chromium tolerates a push that shows nothing. Others get one only if the server did not recognise them. */
+/**
+ * Closes a notification. Only Chromium allows a push that displays nothing, so other browsers show a
+ * placeholder. They receive this push only if the API failed to identify them.
+ */
 async function remove(id: string): Promise<void> {
   await closeNotifications(self.registration, id);
   if (navigator.userAgent.includes('Chrome/')) return;
@@ -58,7 +61,7 @@ async function remove(id: string): Promise<void> {
   await self.registration.showNotification(title, { tag: 'actors', silent: true });
 }
 
-/** Always something: a browser that is pushed to and shows nothing takes the subscription away. */
+/** Always displays a notification, because browsers revoke subscriptions that receive silent pushes. */
 async function show(payload: PushPayload | null): Promise<void> {
   const base = (await ownDevice())?.base ?? '';
   const options = {
@@ -67,22 +70,22 @@ async function show(payload: PushPayload | null): Promise<void> {
     icon: absolute(payload?.icon ?? null) ?? `${base}/icons/icon-192.png`,
     image: absolute(payload?.image ?? null) ?? undefined,
     lang: payload?.locale ?? '',
-    data: payload satisfies Shown | null,
+    data: payload satisfies NotificationData | null,
     actions: payload?.actions.map(({ action, title }) => ({ action, title })) ?? [],
   };
   await self.registration.showNotification(payload?.summary || self.location.hostname, options);
 }
 
-async function onClick(action: string, shown: Shown | null): Promise<void> {
+async function onClick(action: string, shown: NotificationData | null): Promise<void> {
   if (!shown) return;
-  if (action === 'ack' || action === 'forget') return sent(reportNotification(shown.id, action));
+  if (action === 'ack' || action === 'forget') return retryIfUnsent(reportNotification(shown.id, action));
   const own = shown.actions.find((item) => item.action === action)?.url ?? null;
   const url = absolute(own ?? shown.url);
-  // who opens it has read it
-  await Promise.all([url ? open(url) : undefined, sent(reportNotification(shown.id, 'ack'))]);
+  // Opening a notification marks it as read.
+  await Promise.all([url ? open(url) : undefined, retryIfUnsent(reportNotification(shown.id, 'ack'))]);
 }
 
-/** The page that shows it already, else a new one. */
+/** Focuses a window that already shows the URL, or opens a new one. */
 async function open(url: string): Promise<void> {
   const pages = await self.clients.matchAll({ type: 'window', includeUncontrolled: true });
   const page = pages.find((candidate) => candidate.url === url);
@@ -90,7 +93,7 @@ async function open(url: string): Promise<void> {
   else await self.clients.openWindow(url);
 }
 
-/** The device stays the same; where the browser made no new subscription by itself, it is made as the old one was. */
+/** Reports the device's new subscription, subscribing again with the same key if the browser has not. */
 async function onSubscriptionChange(event: PushSubscriptionChangeEvent): Promise<void> {
   const device = await ownDevice();
   if (!device) return;
@@ -98,23 +101,23 @@ async function onSubscriptionChange(event: PushSubscriptionChangeEvent): Promise
     event.newSubscription ??
     (await self.registration.pushManager.subscribe({
       userVisibleOnly: true,
-      applicationServerKey: bytesOf(device.key),
+      applicationServerKey: decodeBase64Url(device.key),
     }));
-  await sent(reportSubscription(subscription.toJSON()));
+  await retryIfUnsent(reportSubscription(subscription.toJSON()));
 }
 
-/** What could not be said now is said when the browser wakes us, at the next push, or by the next page. */
-async function sent(report: Promise<boolean>): Promise<void> {
+/** Schedules Background Sync if a report was not sent. The next push or page load also retries it. */
+async function retryIfUnsent(report: Promise<boolean>): Promise<void> {
   if (await report) return;
   try {
     await (self.registration as ServiceWorkerRegistration & Syncing).sync?.register(pushSyncTag);
   } catch {
-    // refused by the person's settings
+    // Background Sync is disabled in the browser's settings.
   }
 }
 
 async function flushOrFail(): Promise<void> {
-  if (!(await flush())) throw new Error('the server was not reached');
+  if (!(await flush())) throw new Error('The outbox could not be sent.');
 }
 
-const absolute = (url: string | null): string | null => openable(url, self.location.origin);
+const absolute = (url: string | null): string | null => toHttpUrl(url, self.location.origin);

@@ -1,11 +1,11 @@
-import { type HubMethods, Live } from '../shared/hub';
+import { type HubMethods, ReconnectingHub } from '../shared/hub';
 import type { PrintOptions } from '../printing/pages';
-import { ask, pause } from '../ui/ask';
+import { request, pause } from '../ui/ask';
 
 export interface JobFile {
-  /** What it is fetched by. */
+  /** The stored name used to download the file. */
   readonly filename: string;
-  /** What its owner calls it. */
+  /** The display name. */
   readonly name: string;
   readonly sheets: number;
   readonly options: PrintOptions;
@@ -30,25 +30,25 @@ export interface Report {
 }
 
 export interface QrToken {
-  /** The whole text of the code. */
+  /** The full text of the QR code. */
   readonly qrToken: string;
   readonly expires: string;
 }
 
 export type Connection = 'connecting' | 'connected' | 'lost' | 'elsewhere';
 
-/** Why a pin is not printed; 'offline' when nobody said. */
-export function codeOf(error: unknown): string {
+/** Returns the error code of a hub exception, or 'offline' if it has none. */
+export function getErrorCode(error: unknown): string {
   return /^([a-z_]+): /.exec(error instanceof Error ? error.message : '')?.[1] ?? 'offline';
 }
 
-/** The live connection to the server. */
+/** The terminal's SignalR connection to the API. */
 export class TerminalHub {
-  private readonly live: Live;
+  private readonly hub: ReconnectingHub;
   private readonly unsent = new Map<string, Report>();
   private timer = 0;
 
-  /** @param onRefused when the server does not know the token any more */
+  /** @param onRefused Called when the API no longer accepts the token. */
   constructor(
     token: string,
     methods: HubMethods,
@@ -61,30 +61,32 @@ export class TerminalHub {
         return this.send();
       }
       onConnection(error?.message.includes('token_used') ? 'elsewhere' : 'lost');
-      const me = await ask('/auth/me', { token });
-      // only a clear answer counts: without one it is the network
+      const me = await request('/auth/me', { token });
+      // Only 401 and 403 mean that the token is invalid. Other failures may be transient.
       if (me.kind === 'refused' && [401, 403].includes(me.status)) onRefused();
     };
-    this.live = new Live('/hubs/terminals', methods, (...change) => void changed(...change), { token });
-    void this.live.start();
+    this.hub = new ReconnectingHub('/hubs/terminals', methods, (...change) => void changed(...change), {
+      token,
+    });
+    void this.hub.start();
   }
 
   async acknowledge(id: string): Promise<boolean> {
-    return (await this.live.invoke('Acknowledge', id)) === true;
+    return (await this.hub.invoke('Acknowledge', id)) === true;
   }
 
   async print(pin: string): Promise<void> {
-    await this.live.invoke('Print', pin);
+    await this.hub.invoke('Print', pin);
   }
 
-  /** The newest report of each job reaches the server, if need be by a later connection. */
+  /** Queues a job's latest progress report. It is retried until delivered, across reconnections. */
   report(report: Report): void {
     this.unsent.set(report.id, report);
     void this.send();
   }
 
-  /** Waits until the server has every report. */
-  async reported(): Promise<void> {
+  /** Resolves when all reports have been delivered. */
+  async whenReported(): Promise<void> {
     while (this.unsent.size > 0) await pause(200);
   }
 
@@ -96,11 +98,11 @@ export class TerminalHub {
   private async send(): Promise<void> {
     for (const [id, report] of [...this.unsent]) {
       try {
-        await this.live.invoke('Progress', report);
+        await this.hub.invoke('Progress', report);
       } catch (error) {
-        // a refusal is an answer; anything else is the connection, and the next one has it
-        if (codeOf(error) === 'offline') return;
-        if (codeOf(error) === 'unavailable') return this.sendLater();
+        // Resend after reconnecting, or later if the API is unavailable. Drop a report that was rejected.
+        if (getErrorCode(error) === 'offline') return;
+        if (getErrorCode(error) === 'unavailable') return this.sendLater();
       }
       if (this.unsent.get(id) === report) this.unsent.delete(id);
     }

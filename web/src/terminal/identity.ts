@@ -1,21 +1,24 @@
-import { ask, pause, type Answer } from '../ui/ask';
+import { request, pause, type ApiResult } from '../ui/ask';
 import { localData } from '../ui/site-data';
 
 const storageKey = 'actors.terminal';
 const pollMs = 2_000;
 const retryMs = 10_000;
 
-/** What this kiosk is. */
+/** The terminal's credentials and printer settings. */
 export interface Identity {
   readonly token: string;
   readonly name: string;
-  /** Nothing comes out on paper: its sheets are shown. */
+  /** Whether sheets are displayed on the screen instead of printed. */
   readonly simulate: boolean;
   /** The printer uses both sides of every sheet. */
   readonly duplex: boolean;
 }
 
-/** Where site data is blocked the history entry has it: that survives a reload, though not a restart. */
+/**
+ * Saves the identity. If site data is blocked, uses the history entry, which survives a reload but not a
+ * restart.
+ */
 export function saveIdentity(identity: Identity): void {
   if (!localData.setItem(storageKey, JSON.stringify(identity))) history.replaceState(identity, '');
 }
@@ -35,51 +38,51 @@ function storedIdentity(): Identity | null {
 }
 
 /**
- * `#token=…&simulate&duplex&name=…`; what is not said stays as it was. `&duplex` and `&duplex=yes` turn it on,
- * `&duplex=no` off.
+ * Parses `#token=…&simulate&duplex&name=…`. Omitted settings keep their previous values. `&duplex` and
+ * `&duplex=yes` enable a flag, and `&duplex=no` disables it.
  */
-export function identityOf(hash: string, before: Identity | null): Identity | null {
-  const said = new URLSearchParams(hash.replace(/^#/, ''));
-  const token = said.get('token') ?? before?.token;
+export function parseIdentity(hash: string, before: Identity | null): Identity | null {
+  const parameters = new URLSearchParams(hash.replace(/^#/, ''));
+  const token = parameters.get('token') ?? before?.token;
   if (!token) return null;
   const known = token === before?.token ? before : null;
   const flag = (name: 'simulate' | 'duplex') =>
-    said.has(name) ? said.get(name) !== 'no' : known?.[name] === true;
+    parameters.has(name) ? parameters.get(name) !== 'no' : known?.[name] === true;
   return {
     token,
-    name: said.get('name') ?? known?.name ?? '',
+    name: parameters.get('name') ?? known?.name ?? '',
     simulate: flag('simulate'),
     duplex: flag('duplex'),
   };
 }
 
-/** Takes the identity out of the address, so that nobody photographs the token. */
+/** Loads the identity and removes it from the URL, so that the token is not visible on the screen. */
 export function takeIdentity(): Identity | null {
-  const identity = identityOf(location.hash, (history.state as Identity | null) ?? storedIdentity());
+  const identity = parseIdentity(location.hash, (history.state as Identity | null) ?? storedIdentity());
   if (location.hash !== '') history.replaceState(null, '', location.pathname);
   if (identity) saveIdentity(identity);
   return identity;
 }
 
-/** Shows code after code until the staff confirm one. */
+/** Shows a pairing code, renewing it when it expires, until staff confirm it. */
 export async function pair(
   show: (code: string | null) => void,
   wait = pause,
 ): Promise<Pick<Identity, 'token' | 'name'>> {
   for (;;) {
-    const opened = await ask<{ id: string; code: string }>('/api/print/pairings', { method: 'POST' });
+    const opened = await request<{ id: string; code: string }>('/api/print/pairings', { method: 'POST' });
     show(opened.kind === 'ok' ? opened.value.code : null);
     if (opened.kind !== 'ok') {
       await wait(retryMs);
       continue;
     }
-    let claimed: Answer<{ token: string | null; name: string | null }>;
+    let claimed: ApiResult<{ token: string | null; name: string | null }>;
     do {
       await wait(pollMs);
-      claimed = await ask(`/api/print/pairings/${encodeURIComponent(opened.value.id)}`);
+      claimed = await request(`/api/print/pairings/${encodeURIComponent(opened.value.id)}`);
       if (claimed.kind === 'ok' && claimed.value.token)
         return { token: claimed.value.token, name: claimed.value.name ?? '' };
-      // without an answer the code may still be good
+      // Keep polling after transient failures. Only 404 means that the code has expired.
     } while (claimed.kind !== 'refused' || claimed.status !== 404);
   }
 }

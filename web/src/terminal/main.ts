@@ -1,10 +1,10 @@
 import { preferredPrintLanguage, printLanguages, type PrintLanguage } from '../i18n/preference';
 import type { PrintConfiguration } from '../printing/jobs';
-import { ask, insist, pause } from '../ui/ask';
+import { request, retryUntilOk, pause } from '../ui/ask';
 import { button, byId, create, setText } from '../ui/dom';
 import { translatePage } from '../ui/page-texts';
 import {
-  codeOf,
+  getErrorCode,
   TerminalHub,
   type Connection,
   type JobFile,
@@ -12,9 +12,9 @@ import {
   type KioskJob,
   type QrToken,
 } from './hub';
-import { forgetIdentity, identityOf, pair, saveIdentity, takeIdentity, type Identity } from './identity';
-import { Idle, PinView } from './pin';
-import { Paper, PrintFailure, printJob, Tray, type Outlet } from './printer';
+import { forgetIdentity, parseIdentity, pair, saveIdentity, takeIdentity, type Identity } from './identity';
+import { IdleTimer, PinView } from './pin';
+import { BrowserPrinter, PrintFailure, printJob, SimulatedPrinter, type PrintTarget } from './printer';
 import { PrinterWatch } from './printer-watch';
 import { JobQueue, PrintedJobs } from './queue';
 import { QrView, StatusView } from './screen';
@@ -22,21 +22,22 @@ import { TerminalTexts } from './texts';
 
 const languageMs = 60_000;
 const retryMs = 5_000;
-const filePatienceMs = 300_000;
-const rebootPatienceMs = 60_000;
+const maxDownloadAttempts = 5;
+const downloadTimeoutMs = 300_000;
+const rebootTimeoutMs = 60_000;
 
 const ownLanguage = preferredPrintLanguage();
 const texts = new TerminalTexts(ownLanguage);
 const status = new StatusView(texts);
-const language = new Idle(languageMs, () => speak(ownLanguage));
+const language = new IdleTimer(languageMs, () => setLanguage(ownLanguage));
 let connection: Connection = 'connecting';
-/** Why the printer stands, as far as anybody tells. */
-let trouble: string | null = null;
+/** Why the printer has stopped, or null if no fault is reported. */
+let printerFault: string | null = null;
 let name = '';
 let pin: PinView | undefined;
 
-function speak(spoken: PrintLanguage): void {
-  texts.language = spoken;
+function setLanguage(lang: PrintLanguage): void {
+  texts.language = lang;
   render();
 }
 
@@ -47,11 +48,13 @@ function render(): void {
   }
   setText(byId('name'), name === '' ? texts.text('title') : name);
   setText(byId('scan-help'), texts.text('scan-help', { address: `${location.host}/print` }));
-  const stands = connection === 'connected' ? trouble : null;
+  const stopReason = connection === 'connected' ? printerFault : null;
   const words =
-    stands === null ? texts.text(connection) : texts.text('now.stopped', { reason: texts.reason(stands) });
+    stopReason === null
+      ? texts.text(connection)
+      : texts.text('now.stopped', { reason: texts.reason(stopReason) });
   setText(byId('connection'), words);
-  byId('connection').dataset['state'] = stands === null ? connection : 'stands';
+  byId('connection').dataset['state'] = stopReason === null ? connection : 'stands';
   pin?.render();
   status.render();
 }
@@ -60,26 +63,29 @@ function serve({ token, simulate, duplex }: Identity, configuration: PrintConfig
   byId('service').hidden = false;
   byId('tray').hidden = !simulate;
   const qr = new QrView(configuration.qrTokenLength);
-  const outlet: Outlet = simulate ? new Tray(byId('tray-sheets')) : new Paper(byId('paper'), duplex);
+  const outlet: PrintTarget = simulate
+    ? new SimulatedPrinter(byId('tray-sheets'))
+    : new BrowserPrinter(byId('paper'), duplex);
   const printer = new PrinterWatch((reason) => {
-    trouble = reason;
-    queue.printerSays(reason);
+    printerFault = reason;
+    queue.setPrinterFault(reason);
     render();
   });
-  let isToReboot = false;
-  // a page can neither restart its machine nor ask the printer, the launcher beside it can
+  let isRebootRequested = false;
+  // The launcher calls this to report printer status and check for a reboot request. A page can neither query
+  // the printer nor reboot the machine.
   window.actorsMachine = (alerts, waiting = 0, newest = 0) => {
     if (alerts !== undefined) printer.update(alerts, waiting, newest);
-    return isToReboot ? 'reboot' : '';
+    return isRebootRequested ? 'reboot' : '';
   };
   const queue = new JobQueue(
     {
       acknowledge: (id) => hub.acknowledge(id),
-      obey: ({ command }) => {
+      execute: ({ command }) => {
         if (command !== 'reboot') return location.reload();
-        isToReboot = true;
+        isRebootRequested = true;
         setText(byId('connection'), texts.text('rebooting'));
-        window.setTimeout(() => location.reload(), rebootPatienceMs);
+        window.setTimeout(() => location.reload(), rebootTimeoutMs);
       },
       print: async (job, onSheet) => {
         const before = printer.newest;
@@ -91,10 +97,10 @@ function serve({ token, simulate, duplex }: Identity, configuration: PrintConfig
         pin?.clearAccepted();
         status.show(report, job, waiting);
       },
-      startAgain: async () => {
-        await hub.reported();
+      restart: async () => {
+        await hub.whenReported();
         location.reload();
-        // what waits comes again to the page that follows
+        // Block the queue until the reload. The API redelivers waiting jobs to the new page.
         await new Promise(() => {});
       },
     },
@@ -126,13 +132,13 @@ function serve({ token, simulate, duplex }: Identity, configuration: PrintConfig
 }
 
 async function printByPin(hub: TerminalHub, typed: string): Promise<void> {
-  pin?.say('asking');
+  pin?.showMessage('asking');
   try {
     await hub.print(typed);
     pin?.accept();
   } catch (error) {
-    const code = codeOf(error).replace('files_unknown', 'pin_unknown');
-    pin?.say(texts.has(code) ? code : 'refused');
+    const code = getErrorCode(error).replace('files_unknown', 'pin_unknown');
+    pin?.showMessage(texts.has(code) ? code : 'refused');
   }
 }
 
@@ -140,31 +146,31 @@ async function fetchFile(prefix: string, token: string, { filename }: JobFile): 
   const read = async (response: Response) => new Uint8Array(await response.arrayBuffer());
   for (let attempt = 1; ; attempt++) {
     const url = `${prefix}/static/${encodeURIComponent(filename)}`;
-    const answer = await ask(url, { token, read, patienceMs: filePatienceMs });
-    if (answer.kind === 'ok') return answer.value;
-    const isRefused = answer.kind === 'refused' && answer.status < 500 && answer.status !== 429;
-    if (isRefused || attempt === 5) throw new PrintFailure('file-missing');
+    const result = await request(url, { token, read, timeoutMs: downloadTimeoutMs });
+    if (result.kind === 'ok') return result.value;
+    const isRefused = result.kind === 'refused' && result.status < 500 && result.status !== 429;
+    if (isRefused || attempt === maxDownloadAttempts) throw new PrintFailure('file-missing');
     await pause(attempt * 1_000);
   }
 }
 
-/** Has the staff confirm this kiosk; the address says what its printer is. */
-async function becomeTerminal(hash: string): Promise<Identity> {
+/** Pairs this terminal. The printer settings come from the URL fragment. */
+async function pairTerminal(hash: string): Promise<Identity> {
   byId('pairing').hidden = false;
   const confirmed = await pair((code) => {
     setText(byId('pairing-code'), code ?? '· · ·');
-    const words = printLanguages.map((spoken) => {
+    const words = printLanguages.map((lang) => {
       const key = code === null ? 'pair-offline' : 'pair';
-      const text = new TerminalTexts(spoken).text(key, { address: `${location.host}/terminals` });
+      const text = new TerminalTexts(lang).text(key, { address: `${location.host}/terminals` });
       const line = create('p', '', text);
-      line.lang = spoken;
+      line.lang = lang;
       return line;
     });
     byId('pairing-words').replaceChildren(...words);
   });
-  const said = new URLSearchParams(hash.replace(/^#/, ''));
-  for (const [key, value] of Object.entries(confirmed)) said.set(key, value);
-  const identity = identityOf(said.toString(), null)!;
+  const parameters = new URLSearchParams(hash.replace(/^#/, ''));
+  for (const [key, value] of Object.entries(confirmed)) parameters.set(key, value);
+  const identity = parseIdentity(parameters.toString(), null)!;
   saveIdentity(identity);
   byId('pairing').hidden = true;
   return identity;
@@ -173,21 +179,21 @@ async function becomeTerminal(hash: string): Promise<Identity> {
 async function run(): Promise<void> {
   render();
   const { hash } = location;
-  const identity = takeIdentity() ?? (await becomeTerminal(hash));
+  const identity = takeIdentity() ?? (await pairTerminal(hash));
   name = identity.name;
   render();
-  serve(identity, await insist<PrintConfiguration>('/api/print/configuration', retryMs));
-  // the staff may have renamed it
-  const me = await ask<{ name?: string }>('/auth/me', { token: identity.token });
+  serve(identity, await retryUntilOk<PrintConfiguration>('/api/print/configuration', retryMs));
+  // Staff may have renamed the terminal.
+  const me = await request<{ name?: string }>('/auth/me', { token: identity.token });
   name = (me.kind === 'ok' && me.value.name) || name;
   if (name !== identity.name) saveIdentity({ ...identity, name });
   render();
 }
 
-for (const spoken of printLanguages) {
-  const choice = button('', spoken.toUpperCase(), () => speak(spoken));
-  choice.lang = spoken;
-  choice.title = new Intl.DisplayNames(spoken, { type: 'language' }).of(spoken)!;
+for (const lang of printLanguages) {
+  const choice = button('', lang.toUpperCase(), () => setLanguage(lang));
+  choice.lang = lang;
+  choice.title = new Intl.DisplayNames(lang, { type: 'language' }).of(lang)!;
   byId('languages').append(choice);
 }
 for (const touch of ['pointerdown', 'keydown']) document.addEventListener(touch, () => language.touched());

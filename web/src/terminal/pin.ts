@@ -2,13 +2,13 @@ import type { PrintConfiguration } from '../printing/jobs';
 import { button, byId, create, setText } from '../ui/dom';
 import type { TerminalTexts, TextKey } from './texts';
 
-const forgetMs = 30_000;
-/** Not only PIN_SYMBOLS: a pin may have been issued before that setting changed. */
+const idleResetMs = 30_000;
+/** Accepts more than PIN_SYMBOLS, because a PIN may have been issued before that setting changed. */
 const symbol = /^[a-z0-9]$/i;
 const allSymbols = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ';
 
-/** Does something when nobody has touched the page for a while. */
-export class Idle {
+/** Runs a callback after a period without user input. */
+export class IdleTimer {
   private timer = 0;
 
   constructor(
@@ -22,7 +22,7 @@ export class Idle {
   }
 }
 
-/** A pin as it is typed, by touch or by keys. */
+/** The state of a PIN being entered by touch or keyboard. */
 export class PinEntry {
   pin = '';
 
@@ -32,13 +32,13 @@ export class PinEntry {
     private readonly onComplete: (pin: string) => void,
   ) {}
 
-  /** Whether the key meant something here. */
+  /** Processes a key and returns whether it was handled. */
   press(key: string): boolean {
     if (key === 'Enter') this.submit();
-    else if (key === 'Backspace') this.become(this.pin.slice(0, -1));
-    else if (key === 'Escape') this.become('');
+    else if (key === 'Backspace') this.setPin(this.pin.slice(0, -1));
+    else if (key === 'Escape') this.setPin('');
     else if (!symbol.test(key)) return false;
-    else if (this.pin.length < this.length) this.become(this.pin + key.toUpperCase());
+    else if (this.pin.length < this.length) this.setPin(this.pin + key.toUpperCase());
     return true;
   }
 
@@ -46,21 +46,24 @@ export class PinEntry {
     if (this.pin.length === this.length) this.onComplete(this.pin);
   }
 
-  private become(pin: string): void {
+  private setPin(pin: string): void {
     this.pin = pin;
     this.onChange();
   }
 }
 
-/** The physical key where the layout gives no Latin letter or digit: Russian letters, the top row of AZERTY. */
-const keyOf = ({ key, code }: KeyboardEvent): string =>
+/**
+ * Returns the typed Latin letter or digit, falling back to the physical key (Russian layouts, AZERTY's top
+ * row).
+ */
+const getKey = ({ key, code }: KeyboardEvent): string =>
   symbol.test(key) ? key : (/^(?:Key|Digit|Numpad)(.)$/.exec(code)?.[1] ?? key);
 
-/** The keys on the screen, those of a keyboard, and what is said of a pin, which is forgotten when nobody goes on. */
+/** Handles the on-screen keypad, keyboard input and the PIN status message. Resets after inactivity. */
 export class PinView {
   private readonly entry: PinEntry;
-  private readonly idle = new Idle(forgetMs, () => this.reset());
-  private answer: TextKey | null = null;
+  private readonly idle = new IdleTimer(idleResetMs, () => this.reset());
+  private message: TextKey | null = null;
 
   constructor(
     private readonly configuration: PrintConfiguration,
@@ -69,7 +72,7 @@ export class PinView {
   ) {
     const { pinLength, pinSymbols } = configuration;
     const submitOnce = (pin: string) => {
-      if (this.answer !== 'asking') submit(pin);
+      if (this.message !== 'asking') submit(pin);
     };
     this.entry = new PinEntry(pinLength, () => this.showPin(), submitOnce);
     this.showKeys(pinSymbols);
@@ -86,49 +89,49 @@ export class PinView {
     byId('print').addEventListener('click', () => this.entry.submit());
     document.addEventListener('keydown', (event) => {
       if (event.ctrlKey || event.altKey || event.metaKey) return;
-      // a focused button is pressed by its own Enter
+      // Let Enter activate a focused button.
       if (event.key === 'Enter' && event.target instanceof HTMLButtonElement) return;
-      if (!this.press(keyOf(event))) return;
+      if (!this.press(getKey(event))) return;
       event.preventDefault();
-      // the Enter that follows is for the pin, not for the button that was touched last
+      // Remove the focus, so that the next Enter submits the PIN instead of pressing this button.
       if (event.target instanceof HTMLButtonElement) event.target.blur();
     });
     this.showPin();
   }
 
-  say(answer: TextKey | null): void {
-    this.answer = answer;
+  showMessage(message: TextKey | null): void {
+    this.message = message;
     this.render();
     this.idle.touched();
   }
 
-  /** The pin was taken. */
+  /** Clears the PIN and shows that it was accepted. */
   accept(): void {
     this.reset();
-    this.say('accepted');
+    this.showMessage('accepted');
   }
 
-  /** A job's progress replaces that message, but not the answer to the next person's pin. */
+  /** Clears the "accepted" message, but not a message about the next user's PIN. */
   clearAccepted(): void {
-    if (this.answer === 'accepted') this.say(null);
+    if (this.message === 'accepted') this.showMessage(null);
   }
 
   render(): void {
     const words = byId('pin-answer');
-    words.dataset['bad'] = String(!['asking', 'accepted', null].includes(this.answer));
-    setText(words, this.answer ? this.texts.text(this.answer) : '');
+    words.dataset['bad'] = String(!['asking', 'accepted', null].includes(this.message));
+    setText(words, this.message ? this.texts.text(this.message) : '');
   }
 
   private reset(): void {
     this.showKeys(this.configuration.pinSymbols);
     this.entry.press('Escape');
-    this.answer = null;
+    this.message = null;
     this.render();
   }
 
   private press(key: string): boolean {
     const known = this.entry.press(key);
-    if (known && key !== 'Enter') this.say(null);
+    if (known && key !== 'Enter') this.showMessage(null);
     return known;
   }
 

@@ -2,14 +2,17 @@ import { PrintFailure } from './printer';
 
 declare global {
   interface Window {
-    /** Called by deploy/kiosk/actors-kiosk every few seconds, without arguments where it knows of no printer. */
+    /**
+     * Called by deploy/kiosk/actors-kiosk every few seconds. It passes no arguments if there is no printer.
+     */
     actorsMachine?: (alerts?: string, waiting?: number, newest?: number) => 'reboot' | '';
   }
 }
 
 /**
- * What CUPS calls the troubles that people can do something about. Its endings say little: what stops a printer for good
- * comes with `-report`, as mere notes do; warnings alone let it go on. An empty tray may be one of several.
+ * Maps the CUPS alerts that users can fix to reasons. The severity suffix is unreliable: `-report` is used
+ * for both fatal conditions and notes, and only `-warning` means that printing continues. An empty tray may
+ * be one of several.
  */
 const reasons: readonly (readonly [RegExp, string])[] = [
   [/^(offline|paused|shutdown|timed-out)/, 'offline'],
@@ -19,71 +22,72 @@ const reasons: readonly (readonly [RegExp, string])[] = [
   [/^(cover|door|interlock)-open/, 'cover-open'],
 ];
 
-/** Why a printer stands, by the alerts of `lpstat -l -p`; null when it does not. */
-export function reasonOf(alerts: string): string | null {
+/** Returns why a printer has stopped, given the alerts from `lpstat -l -p`, or null if it has not. */
+export function parseStopReason(alerts: string): string | null {
   const serious = alerts.split(/[\s,]+/).filter((alert) => !alert.endsWith('-warning'));
   return reasons.find(([pattern]) => serious.some((alert) => pattern.test(alert)))?.[1] ?? null;
 }
 
-/** After so much news without a new job the printer has refused it. */
-const newsUntilRefused = 8;
-const launcherPatienceMs = 30_000;
-/** A page that was just loaded has not heard of its launcher yet. */
+/** After this many idle updates without a new job, the printer is assumed to have rejected it. */
+const idleUpdatesUntilRejected = 8;
+const launcherTimeoutMs = 30_000;
+/** How long a newly loaded page waits for the launcher's first update. */
 const launcherStartMs = 10_000;
 
 /**
- * The printer behind the browser, of which only the launcher in deploy/kiosk knows. Where there is none, what the browser
- * has passed on counts as printed.
+ * Tracks the printer's status as reported by the launcher in deploy/kiosk. Without a launcher, a job counts
+ * as printed once the browser has spooled it.
  */
 export class PrinterWatch {
   reason: string | null = null;
-  /** The number of the newest job that the printer was given; null while nobody tells. */
+  /** The number of the newest CUPS job, or null before the first update. */
   newest: number | null = null;
-  private onNews: ((waiting: number) => void) | null = null;
-  private silentFrom = performance.now() + launcherStartMs;
+  private onUpdate: ((waiting: number) => void) | null = null;
+  private updateDeadline = performance.now() + launcherStartMs;
 
   constructor(private readonly onReason: (reason: string | null) => void) {}
 
   /**
-   * @param alerts what CUPS says of the printer.
-   * @param waiting how many jobs it has not finished.
-   * @param newest the number of the newest one.
+   * Records a status update from the launcher.
+   * @param alerts The printer's CUPS alerts.
+   * @param waiting The number of unfinished jobs.
+   * @param newest The number of the newest job.
    */
   update(alerts: string, waiting: number, newest: number): void {
     this.newest = newest;
-    this.silentFrom = performance.now() + launcherPatienceMs;
-    // CUPS hears of its printer while it prints: what it says of an idle one is old
-    const reason = waiting > 0 ? reasonOf(alerts) : null;
+    this.updateDeadline = performance.now() + launcherTimeoutMs;
+    // CUPS refreshes alerts only while printing, so those of an idle printer are stale.
+    const reason = waiting > 0 ? parseStopReason(alerts) : null;
     if (reason !== this.reason) {
       this.reason = reason;
       this.onReason(reason);
     }
-    this.onNews?.(waiting);
+    this.onUpdate?.(waiting);
   }
 
   /**
-   * Ends when all that the printer was given has come out; fails when it has taken nothing.
-   * @param before the newest job before; null when nobody had told.
+   * Resolves when the printer's queue is empty. Rejects if the printer never accepted the job.
+   * @param before The newest job number before printing, or null if it was unknown.
    */
   async finished(before: number | null): Promise<void> {
-    // the first news may be older than the job in the printer's queue
-    for (let quiet = 0; quiet < 2 || (before !== null && this.newest === before);) {
-      const waiting = await this.news();
+    // Require two idle updates, because the first may predate the job.
+    for (let idleUpdates = 0; idleUpdates < 2 || (before !== null && this.newest === before);) {
+      const waiting = await this.nextUpdate();
       if (waiting === null) return;
-      quiet = waiting === 0 ? quiet + 1 : 0;
-      if (quiet === newsUntilRefused) throw new PrintFailure('not-taken');
+      idleUpdates = waiting === 0 ? idleUpdates + 1 : 0;
+      if (idleUpdates === idleUpdatesUntilRejected) throw new PrintFailure('not-taken');
     }
   }
 
-  /** The next news; null when there is nobody who tells any. */
-  private news(): Promise<number | null> {
-    const left = this.silentFrom - performance.now();
+  /** Waits for the next update and returns the number of unfinished jobs, or null on timeout. */
+  private nextUpdate(): Promise<number | null> {
+    const left = this.updateDeadline - performance.now();
     if (left <= 0) return Promise.resolve(null);
     return new Promise((resolve) => {
       const timer = setTimeout(() => resolve(null), left);
-      this.onNews = (waiting) => {
+      this.onUpdate = (waiting) => {
         clearTimeout(timer);
-        this.onNews = null;
+        this.onUpdate = null;
         resolve(waiting);
       };
     });

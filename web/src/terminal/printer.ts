@@ -4,11 +4,12 @@ import { pause } from '../ui/ask';
 import { create } from '../ui/dom';
 import type { JobFile, KioskJob } from './hub';
 
-const printPatienceMs = 180_000;
-/** Of a printer that is none: how long a sheet takes, and how many lie there. */
-const [sheetMs, shownSheets] = [1_000, 12];
+const printTimeoutMs = 180_000;
+const simulatedSheetMs = 1_000;
+const maxSimulatedSheets = 12;
+const a4Points = { width: 595, height: 842 };
 
-/** Why a terminal stands or failed, as far as a browser can know it. */
+/** The print failures that the browser can detect. */
 export type Failure = 'file-missing' | 'file-unreadable' | 'pages-missing' | 'no-answer' | 'not-taken';
 
 export class PrintFailure extends Error {
@@ -17,14 +18,17 @@ export class PrintFailure extends Error {
   }
 }
 
-/** One sheet of paper; the page numbers of its sides. */
+/** The page numbers on the two sides of a sheet. */
 export interface Sheet {
   readonly front: number;
   readonly back: number | null;
 }
 
-/** The sheets of a file in the order of printing: each copy begins on a new one. Null for pages that the file does not have. */
-export function sheetsOf(options: PrintOptions, pageCount: number): readonly Sheet[] | null {
+/**
+ * Lays out a file's sheets in print order, starting each copy on a new sheet. Returns null if the page range
+ * is invalid.
+ */
+export function layOutSheets(options: PrintOptions, pageCount: number): readonly Sheet[] | null {
   const pages = pageNumbers(options.pages, pageCount);
   if (typeof pages === 'string') return null;
   const copy: Sheet[] = [];
@@ -35,41 +39,41 @@ export function sheetsOf(options: PrintOptions, pageCount: number): readonly She
   return Array.from({ length: options.copies }, () => copy).flat();
 }
 
-export function batchesOf<T>(all: readonly T[], size: number): readonly (readonly T[])[] {
+export function toBatches<T>(all: readonly T[], size: number): readonly (readonly T[])[] {
   return Array.from({ length: Math.ceil(all.length / size) }, (_, i) => all.slice(i * size, (i + 1) * size));
 }
 
 /**
- * The sides that are given to the printer; null is an empty one. A printer that turns every sheet needs a back for each,
- * so that the next front does not get onto it.
+ * Returns the page number of each side, with null for a blank. A duplex printer needs a back for every sheet,
+ * or it would print the next front there.
  */
-export function sidesOf(sheets: readonly Sheet[], turns: boolean): readonly (number | null)[] {
-  const sides = sheets.flatMap(({ front, back }) => (turns || back !== null ? [front, back] : [front]));
+export function toSides(sheets: readonly Sheet[], isDuplex: boolean): readonly (number | null)[] {
+  const sides = sheets.flatMap(({ front, back }) => (isDuplex || back !== null ? [front, back] : [front]));
   return sides.at(-1) === null ? sides.slice(0, -1) : sides;
 }
 
-/** A side of a sheet as a picture; null is an empty one. */
+/** A rendered side of a sheet. `picture` is null for a blank side. */
 export interface Side {
   readonly picture: Blob | null;
-  /** Of the paper, in points of 1/72 inch. */
+  /** The paper size, in points (1/72 inch). */
   readonly width: number;
   readonly height: number;
 }
 
-/** Where the sheets come out. */
-export interface Outlet {
-  readonly sheetsAtOnce: number;
+/** A real or simulated printer. */
+export interface PrintTarget {
+  readonly batchSize: number;
   readonly dotsPerInch: number;
-  /** Whether the printer uses both sides of all it is given. */
-  readonly turns: boolean;
-  put(sides: readonly Side[]): Promise<void>;
+  /** Whether the printer always prints on both sides. */
+  readonly isDuplex: boolean;
+  print(sides: readonly Side[]): Promise<void>;
 }
 
-/** Prints the files of a job in order, a few sheets at a time, so that memory does not grow with the job. */
+/** Prints a job's files in order, in batches of sheets to bound memory use. */
 export async function printJob(
   job: KioskJob,
   fetchFile: (file: JobFile) => Promise<Uint8Array>,
-  outlet: Outlet,
+  target: PrintTarget,
   onSheet: (sheet: number) => void,
 ): Promise<void> {
   let sheet = 0;
@@ -79,14 +83,14 @@ export async function printJob(
       throw new PrintFailure('file-unreadable');
     });
     try {
-      const sheets = sheetsOf(file.options, pdf.numPages);
+      const sheets = layOutSheets(file.options, pdf.numPages);
       if (!sheets) throw new PrintFailure('pages-missing');
-      for (const batch of batchesOf(sheets, outlet.sheetsAtOnce)) {
+      for (const batch of toBatches(sheets, target.batchSize)) {
         const sides: Side[] = [];
-        for (const number of sidesOf(batch, outlet.turns)) {
-          sides.push(number === null ? emptyLike(sides.at(-1)) : await draw(pdf, number, outlet.dotsPerInch));
+        for (const number of toSides(batch, target.isDuplex)) {
+          sides.push(number === null ? emptyLike(sides.at(-1)) : await draw(pdf, number, target.dotsPerInch));
         }
-        await outlet.put(sides);
+        await target.print(sides);
         sheet += batch.length;
         onSheet(sheet);
       }
@@ -98,8 +102,8 @@ export async function printJob(
 
 const emptyLike = (side: Side | undefined): Side => ({
   picture: null,
-  width: side?.width ?? 595,
-  height: side?.height ?? 842,
+  width: side?.width ?? a4Points.width,
+  height: side?.height ?? a4Points.height,
 });
 
 async function draw(
@@ -111,24 +115,24 @@ async function draw(
     throw new PrintFailure('file-unreadable');
   });
   const picture = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, 'image/png'));
-  // frees the pixels at once, without waiting for the collector
+  // Free the pixels now instead of waiting for garbage collection.
   canvas.width = canvas.height = 0;
   if (!picture) throw new PrintFailure('file-unreadable');
   return { picture, width, height };
 }
 
-/** The real printer, by the browser's own printing; started with --kiosk-printing it asks nobody. */
-export class Paper implements Outlet {
-  /** More would hold too many pictures in memory. */
-  readonly sheetsAtOnce = 10;
+/** Prints through `window.print()`. A browser started with --kiosk-printing shows no dialog. */
+export class BrowserPrinter implements PrintTarget {
+  /** Limits the number of rendered images in memory. */
+  readonly batchSize = 10;
   readonly dotsPerInch = 200;
 
   constructor(
     private readonly container: HTMLElement,
-    readonly turns: boolean,
+    readonly isDuplex: boolean,
   ) {}
 
-  async put(sides: readonly Side[]): Promise<void> {
+  async print(sides: readonly Side[]): Promise<void> {
     const rules = pageRules(sides);
     const addresses: string[] = [];
     try {
@@ -157,7 +161,7 @@ export class Paper implements Outlet {
   }
 }
 
-/** The paper is as large as the page, without margins of the browser's. */
+/** Creates `@page` rules that match the paper to each page's size, without margins. */
 function pageRules(sides: readonly Side[]): CSSStyleSheet {
   const rules = new CSSStyleSheet();
   const sizes = new Map(sides.map((side) => [pageName(side), `${side.width}pt ${side.height}pt`]));
@@ -172,7 +176,7 @@ const pageName = ({ width, height }: Side): string => `p${Math.round(width * 10)
 
 const printed = (): Promise<void> =>
   new Promise((resolve, reject) => {
-    const timer = window.setTimeout(() => reject(new PrintFailure('no-answer')), printPatienceMs);
+    const timer = window.setTimeout(() => reject(new PrintFailure('no-answer')), printTimeoutMs);
     window.onafterprint = () => {
       window.clearTimeout(timer);
       resolve();
@@ -180,16 +184,16 @@ const printed = (): Promise<void> =>
     window.print();
   });
 
-/** A printer that is none: its sheets lie on the page. */
-export class Tray implements Outlet {
-  readonly sheetsAtOnce = 1;
+/** A simulated printer that displays its sheets on the page. */
+export class SimulatedPrinter implements PrintTarget {
+  readonly batchSize = 1;
   readonly dotsPerInch = 40;
-  readonly turns = false;
+  readonly isDuplex = false;
 
   constructor(private readonly list: HTMLElement) {}
 
-  async put(sides: readonly Side[]): Promise<void> {
-    await pause(sheetMs);
+  async print(sides: readonly Side[]): Promise<void> {
+    await pause(simulatedSheetMs);
     const sheet = create('li', 'tray-sheet');
     for (const side of sides) {
       const image = create('img', '');
@@ -198,7 +202,7 @@ export class Tray implements Outlet {
       sheet.append(image);
     }
     this.list.prepend(sheet);
-    while (this.list.children.length > shownSheets) {
+    while (this.list.children.length > maxSimulatedSheets) {
       const oldest = this.list.lastElementChild!;
       for (const image of oldest.querySelectorAll('img')) URL.revokeObjectURL(image.src);
       oldest.remove();

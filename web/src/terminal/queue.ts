@@ -3,9 +3,9 @@ import { PrintFailure } from './printer';
 import { localData } from '../ui/site-data';
 
 const storageKey = 'actors.terminal.printed';
-const kept = 200;
+const maxStoredJobs = 200;
 
-/** The jobs that this kiosk has begun, also before the page was loaded again: none of them is printed twice. */
+/** Persists the IDs of started jobs across reloads, so that no job is printed twice. */
 export class PrintedJobs {
   private ids: readonly string[] = [];
 
@@ -14,7 +14,7 @@ export class PrintedJobs {
       const ids: unknown = JSON.parse(storage.getItem(storageKey) ?? '[]');
       if (Array.isArray(ids)) this.ids = ids.map(String);
     } catch {
-      // somebody else wrote there
+      // Ignore a corrupt value.
     }
   }
 
@@ -22,40 +22,47 @@ export class PrintedJobs {
     return this.ids.includes(id);
   }
 
-  /** Without storage it lasts as long as the page; the server does not send an acknowledged job to the next. */
+  /**
+   * Records a job. If storage is blocked, this is lost on reload, but the API does not redeliver acknowledged
+   * jobs.
+   */
   remember(id: string): void {
-    this.ids = [...this.ids, id].slice(-kept);
+    this.ids = [...this.ids, id].slice(-maxStoredJobs);
     this.storage.setItem(storageKey, JSON.stringify(this.ids));
   }
 }
 
-export interface QueueDoor {
-  /** True when it is to be done. */
+/** The operations that the job queue depends on. */
+export interface QueueHandlers {
+  /** Acknowledges a job or command and returns whether to execute it. */
   readonly acknowledge: (id: string) => Promise<boolean>;
-  readonly obey: (command: KioskCommand) => void;
-  /** Prints; calls back for each sheet that came out. */
+  readonly execute: (command: KioskCommand) => void;
+  /** Prints a job, calling `onSheet` with the number of sheets printed so far. */
   readonly print: (job: KioskJob, onSheet: (sheet: number) => void) => Promise<void>;
-  /** For the server, and with the rest for the people in front of it. */
+  /** Reports progress to the API and on the screen. */
   readonly report: (report: Report, job: KioskJob, waiting: number) => void;
-  /** Nobody knows what the printer still does with the last job; returns when the next one may begin. */
-  readonly startAgain: () => Promise<void>;
+  /**
+   * Recovers after a print timeout, when the printer's state is unknown. Resolves when the next job may
+   * start.
+   */
+  readonly restart: () => Promise<void>;
 }
 
 type Item = KioskJob | KioskCommand;
 
-/** Does one thing after the other, each once: what was acknowledged is never begun again, whatever breaks meanwhile. */
+/** Runs jobs and commands sequentially and at most once. An acknowledged item is never restarted. */
 export class JobQueue {
   private waiting: readonly Item[] = [];
   private current: string | null = null;
   private notify: ((state: Report['state'], reason?: string) => void) | null = null;
-  private trouble: string | null = null;
+  private printerFault: string | null = null;
 
   constructor(
-    private readonly door: QueueDoor,
+    private readonly handlers: QueueHandlers,
     private readonly printed: PrintedJobs,
   ) {}
 
-  /** What waited is sent again by a new connection. */
+  /** Drops the waiting items. The API redelivers them after a reconnection. */
   clear(): void {
     this.waiting = [];
   }
@@ -70,9 +77,9 @@ export class JobQueue {
     this.waiting = this.waiting.filter((item) => item.id !== id);
   }
 
-  /** The printer stands, or goes on when the reason is null. */
-  printerSays(reason: string | null): void {
-    this.trouble = reason;
+  /** Records why the printer has stopped, or null when it resumes. */
+  setPrinterFault(reason: string | null): void {
+    this.printerFault = reason;
     this.notify?.('printing');
   }
 
@@ -81,9 +88,9 @@ export class JobQueue {
       this.waiting = this.waiting.slice(1);
       this.current = item.id;
       try {
-        if ((await this.door.acknowledge(item.id)) && !this.printed.has(item.id)) await this.take(item);
+        if ((await this.handlers.acknowledge(item.id)) && !this.printed.has(item.id)) await this.take(item);
       } catch (error) {
-        // the connection is gone: what was not acknowledged comes again with the next one
+        // The connection was lost. Unacknowledged items are redelivered after reconnecting.
         console.warn(error);
       }
     }
@@ -93,24 +100,24 @@ export class JobQueue {
   private async take(item: Item): Promise<void> {
     if (!('command' in item)) return this.print(item);
     this.printed.remember(item.id);
-    this.door.obey(item);
+    this.handlers.execute(item);
   }
 
   private async print(job: KioskJob): Promise<void> {
     const of = job.files.reduce((sum, file) => sum + file.sheets, 0);
     let sheet = 0;
-    const notify = (said: Report['state'], why?: string) => {
-      const isStopped = said === 'printing' && this.trouble !== null;
-      const state = isStopped ? 'stopped' : said;
-      const reason = isStopped ? this.trouble : why;
+    const notify = (reportedState: Report['state'], why?: string) => {
+      const isStopped = reportedState === 'printing' && this.printerFault !== null;
+      const state = isStopped ? 'stopped' : reportedState;
+      const reason = isStopped ? this.printerFault : why;
       const report = { id: job.id, state, sheet, of, ...(reason ? { reason } : {}) };
-      this.door.report(report, job, this.waiting.length);
+      this.handlers.report(report, job, this.waiting.length);
     };
     try {
       this.printed.remember(job.id);
       this.notify = notify;
       notify('printing');
-      await this.door.print(job, (done) => {
+      await this.handlers.print(job, (done) => {
         sheet = done;
         notify('printing');
       });
@@ -121,8 +128,8 @@ export class JobQueue {
       console.error(error);
       const reason = error instanceof PrintFailure ? error.reason : 'file-unreadable';
       notify('failed', reason);
-      // the end of this one would be taken for the end of the next
-      if (reason === 'no-answer') await this.door.startAgain();
+      // A late `afterprint` event from this job would be mistaken for the end of the next one.
+      if (reason === 'no-answer') await this.handlers.restart();
     }
   }
 }

@@ -3,34 +3,34 @@ import { qrPicture } from '../ui/qr-picture';
 import type { KioskJob, QrToken, Report } from './hub';
 import type { TerminalTexts } from './texts';
 
-/** After this a code that stays on the screen would be refused. */
+/** How long an expired code stays on the screen. After that, the API would reject it. */
 const graceMs = 3_000;
-const longestMs = 600_000;
-const thanksMs = 15_000;
+const maxLifetimeMs = 600_000;
+const resultDisplayMs = 15_000;
 
-/** The code, with a ring that runs out while it is good. */
+/** Shows the QR code with a ring that counts down to its expiry. */
 export class QrView {
   private readonly place = byId('qr');
   private readonly ring = document.querySelector<SVGElement>('#ring')!;
   private timer = 0;
   private animation: Animation | null = null;
 
-  /** @param length how many of the last letters people type who cannot scan it */
+  /** @param length The number of trailing characters displayed for manual entry. */
   constructor(private readonly length: number) {}
 
   show({ qrToken, expires }: QrToken): void {
     this.hide();
     this.place.replaceChildren(qrPicture(qrToken));
     this.place.dataset['token'] = qrToken;
-    setText(byId('code'), inThrees(qrToken.slice(-this.length)));
-    // a clock that is wrong must not hide a good code
+    setText(byId('code'), groupInThrees(qrToken.slice(-this.length)));
+    // Use a default lifetime if the remaining time is implausible, because the device clock may be wrong.
     const left = Date.parse(expires) - Date.now();
-    const lasts = left > 1_000 && left < longestMs ? left : 30_000;
+    const lifetimeMs = left > 1_000 && left < maxLifetimeMs ? left : 30_000;
     this.animation = this.ring.animate([{ strokeDashoffset: 0 }, { strokeDashoffset: 1 }], {
-      duration: lasts,
+      duration: lifetimeMs,
       fill: 'forwards',
     });
-    this.timer = window.setTimeout(() => this.hide(), lasts + graceMs);
+    this.timer = window.setTimeout(() => this.hide(), lifetimeMs + graceMs);
   }
 
   hide(): void {
@@ -42,10 +42,10 @@ export class QrView {
   }
 }
 
-/** `AB1 2CD`, as people read it over to their phones. */
-export const inThrees = (text: string): string => text.match(/.{1,3}/g)?.join(' ') ?? '';
+/** Groups characters in threes for easier typing: `AB1 2CD`. */
+export const groupInThrees = (text: string): string => text.match(/.{1,3}/g)?.join(' ') ?? '';
 
-/** What is being printed, and for a while what was. */
+/** Shows the current job's progress, and its result for a short time afterwards. */
 export class StatusView {
   private shown: { readonly report: Report; readonly job: KioskJob; readonly waiting: number } | null = null;
   private timer = 0;
@@ -59,7 +59,7 @@ export class StatusView {
       this.timer = window.setTimeout(() => {
         this.shown = null;
         this.render();
-      }, thanksMs);
+      }, resultDisplayMs);
     }
     this.render();
   }

@@ -1,5 +1,5 @@
 import type { PrintLanguage } from '../i18n/preference';
-import { reasonWords } from '../printing/reasons';
+import { describeReason } from '../printing/reasons';
 import { dictionaries, PageTexts } from '../ui/page-texts';
 
 export const words = dictionaries(['ru', 'fr', 'en'], {
@@ -117,17 +117,17 @@ export const words = dictionaries(['ru', 'fr', 'en'], {
 
 export type TextKey = keyof (typeof words)['fr'];
 
-/** What the staff need not be told of. */
-const passing = ['file-missing', 'file-unreadable', 'pages-missing', 'no-answer'];
+/** The failures that do not need a member of staff. */
+const transientReasons = ['file-missing', 'file-unreadable', 'pages-missing', 'no-answer'];
 
 export class TerminalTexts extends PageTexts<TextKey, PrintLanguage> {
   constructor(language: PrintLanguage) {
     super(language, words);
   }
 
-  /** Why something failed or stands, and what to do. */
+  /** Returns the text that explains why printing failed or stopped, and what to do. */
   reason(code: string): string {
-    const words = `${reasonWords(code, this.language)}.`;
-    return passing.includes(code) ? words : `${words} ${this.text('tell-staff')}`;
+    const words = `${describeReason(code, this.language)}.`;
+    return transientReasons.includes(code) ? words : `${words} ${this.text('tell-staff')}`;
   }
 }

@@ -1,10 +1,13 @@
 import { create } from './dom';
 
-/** A button of a list's item. @param about says what it does to which, for who does not see where it stands */
-export function actionButton(text: string, about: string, act: () => void): HTMLButtonElement {
+/**
+ * Creates a button for a list item.
+ * @param ariaLabel The accessible label, which names both the action and the item.
+ */
+export function actionButton(text: string, ariaLabel: string, onClick: () => void): HTMLButtonElement {
   const button = create('button', 'button button-quiet', text);
   button.type = 'button';
-  button.setAttribute('aria-label', about);
-  button.addEventListener('click', act);
+  button.setAttribute('aria-label', ariaLabel);
+  button.addEventListener('click', onClick);
   return button;
 }

@@ -1,45 +1,47 @@
-/** What came of a question to the server: refusals and outages are values. */
-export type Answer<T> = { readonly kind: 'ok'; readonly value: T } | Refused | { readonly kind: 'offline' };
+/** The result of an API request. Error responses and outages are returned as values. */
+export type ApiResult<T> =
+  { readonly kind: 'ok'; readonly value: T } | ErrorResponse | { readonly kind: 'offline' };
 
-export interface Refused {
+export interface ErrorResponse {
   readonly kind: 'refused';
   readonly status: number;
-  /** Of the server's problem; empty where it gave none. */
+  /** The error code from the problem details, or an empty string. */
   readonly code: string;
-  /** The server's words, in English. */
+  /** The API's error message, in English. */
   readonly message: string;
-  /** In how many seconds one may try again. */
-  readonly wait: number | null;
+  /** The Retry-After delay in seconds, or null. */
+  readonly retryAfterSeconds: number | null;
 }
 
-export interface Question<T> {
-  /** GET, and POST with a body, when left out. */
+export interface RequestOptions<T> {
+  /** Defaults to POST if there is a body, otherwise GET. */
   readonly method?: string;
   readonly token?: string;
   readonly headers?: Readonly<Record<string, string>>;
   /** Sent as JSON. */
   readonly body?: unknown;
-  /** Whether it is sent though the page is left. */
+  /** Whether the request continues after the page is unloaded. */
   readonly keepalive?: boolean;
-  readonly patienceMs?: number;
-  /** JSON when left out; what cannot be read is no answer. */
+  readonly timeoutMs?: number;
+  /** Reads the response body, by default as JSON. If it throws, the result is `offline`. */
   readonly read?: (response: Response) => Promise<T>;
 }
 
-export async function ask<T>(url: string, question: Question<T> = {}): Promise<Answer<T>> {
-  const { token, body, keepalive = false, patienceMs = 15_000, read = json<T> } = question;
+/** Sends a request with a timeout. Never throws. */
+export async function request<T>(url: string, options: RequestOptions<T> = {}): Promise<ApiResult<T>> {
+  const { token, body, keepalive = false, timeoutMs = 15_000, read = readJson<T> } = options;
   try {
     const response = await fetch(url, {
-      method: question.method ?? (body === undefined ? 'GET' : 'POST'),
+      method: options.method ?? (body === undefined ? 'GET' : 'POST'),
       headers: {
         ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),
         ...(body === undefined ? {} : { 'content-type': 'application/json' }),
-        ...question.headers,
+        ...options.headers,
       },
       body: body === undefined ? null : JSON.stringify(body),
       cache: 'no-store',
       keepalive,
-      signal: AbortSignal.timeout(patienceMs),
+      signal: AbortSignal.timeout(timeoutMs),
     });
     return response.ok
       ? { kind: 'ok', value: await read(response) }
@@ -49,36 +51,36 @@ export async function ask<T>(url: string, question: Question<T> = {}): Promise<A
   }
 }
 
-/** Null where the answer has no body. */
-async function json<T>(response: Response): Promise<T> {
+/** Parses a JSON body. Returns null if it is empty. */
+async function readJson<T>(response: Response): Promise<T> {
   const text = await response.text();
   return (text === '' ? null : JSON.parse(text)) as T;
 }
 
-export function readProblem(status: number, text: string, retryAfter: string | null): Refused {
-  const wait = Number(retryAfter ?? Number.NaN);
-  const { code, message, detail, title } = problemIn(text);
-  const said = [message, detail, title].find((words) => typeof words === 'string');
+export function readProblem(status: number, text: string, retryAfter: string | null): ErrorResponse {
+  const retryAfterSeconds = Number(retryAfter ?? Number.NaN);
+  const { code, message, detail, title } = parseProblem(text);
+  const description = [message, detail, title].find((words) => typeof words === 'string');
   return {
     kind: 'refused',
     status,
     code: typeof code === 'string' ? code : '',
-    message: said ?? '',
-    wait: Number.isFinite(wait) ? wait : null,
+    message: description ?? '',
+    retryAfterSeconds: Number.isFinite(retryAfterSeconds) ? retryAfterSeconds : null,
   };
 }
 
-function problemIn(text: string): Readonly<Record<string, unknown>> {
+function parseProblem(text: string): Readonly<Record<string, unknown>> {
   try {
     return (JSON.parse(text) ?? {}) as Readonly<Record<string, unknown>>;
   } catch {
-    // not a problem document
+    // The body is not JSON.
     return {};
   }
 }
 
-/** Thrown when something does not go, with the code of the server's problem; `offline` where it does not answer. */
-export class AskError extends Error {
+/** A failed request. `code` is the API's error code, or `offline` if there was no response. */
+export class ApiError extends Error {
   constructor(
     readonly code: string,
     message: string,
@@ -87,25 +89,28 @@ export class AskError extends Error {
   }
 }
 
-/** For those who can do nothing without the answer. */
-export async function need<T>(url: string, question?: Question<T>): Promise<T> {
-  const answer = await ask(url, question);
-  if (answer.kind === 'ok') return answer.value;
-  if (answer.kind === 'offline') throw new AskError('offline', 'The server does not answer.');
-  throw new AskError(answer.code || String(answer.status), answer.message || String(answer.status));
+/** Sends a request and returns the response body. Throws an `ApiError` on failure. */
+export async function requestOrThrow<T>(url: string, options?: RequestOptions<T>): Promise<T> {
+  const result = await request(url, options);
+  if (result.kind === 'ok') return result.value;
+  if (result.kind === 'offline') throw new ApiError('offline', 'The server does not answer.');
+  throw new ApiError(result.code || String(result.status), result.message || String(result.status));
 }
 
-/** Asks until it is answered. @param onTry hears of each try whether it was */
-export async function insist<T>(
+/**
+ * Retries a GET request until it succeeds.
+ * @param onAttempt Called after each attempt with whether it succeeded.
+ */
+export async function retryUntilOk<T>(
   url: string,
-  everyMs: number,
-  onTry?: (isAnswered: boolean) => void,
+  retryDelayMs: number,
+  onAttempt?: (succeeded: boolean) => void,
 ): Promise<T> {
   for (;;) {
-    const answer = await ask<T>(url);
-    onTry?.(answer.kind === 'ok');
-    if (answer.kind === 'ok') return answer.value;
-    await pause(everyMs);
+    const result = await request<T>(url);
+    onAttempt?.(result.kind === 'ok');
+    if (result.kind === 'ok') return result.value;
+    await pause(retryDelayMs);
   }
 }
 

@@ -1,4 +1,4 @@
-/** An element that the page must have. */
+/** Returns the element with this ID. Throws if it is missing. */
 export function byId<T extends HTMLElement>(id: string): T {
   const element = document.getElementById(id);
   if (!element) throw new Error(`no element #${id}`);
@@ -16,7 +16,7 @@ export function create<K extends keyof HTMLElementTagNameMap>(
   return element;
 }
 
-/** Changes the text only when it differs, so that screen readers are not told again. */
+/** Sets the text only if it differs, so that screen readers do not announce it again. */
 export function setText(element: HTMLElement, text: string): void {
   if (element.textContent !== text) element.textContent = text;
 }

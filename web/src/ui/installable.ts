@@ -4,7 +4,7 @@ interface InstallPrompt extends Event {
   prompt(): Promise<{ readonly outcome: 'accepted' | 'dismissed' }>;
 }
 
-/** Where a page offers to be installed. */
+/** The UI with which a page offers installation. */
 export interface InstallOffer {
   show(install: () => void, later: () => void): void;
   hide(): void;
@@ -12,7 +12,7 @@ export interface InstallOffer {
 
 const laterMs = 7 * 86_400_000;
 
-/** Offers installation where the browser allows it, and takes "later" for a week. */
+/** Offers installation if the browser supports it. Choosing "later" hides the offer for a week. */
 export function whenInstallable(storageKey: string, offer: InstallOffer): void {
   self.addEventListener('beforeinstallprompt', (event) => {
     event.preventDefault();
@@ -23,7 +23,7 @@ export function whenInstallable(storageKey: string, offer: InstallOffer): void {
     };
     const install = async () => {
       offer.hide();
-      // a prompt can be shown once: whoever says no to the browser has said "later" to us
+      // The prompt can be shown only once, so treat a dismissal as "later".
       if ((await (event as InstallPrompt).prompt()).outcome === 'dismissed') later();
     };
     offer.show(() => void install(), later);

@@ -3,45 +3,48 @@ import { byId, create } from './dom';
 
 type Values = Readonly<Record<string, string | number>>;
 
-/** `files` of `files.one` and `files.other`. */
+/** The base of a plural key: `files` for `files.one` and `files.other`. */
 export type PluralKey<Key extends string> = Key extends `${infer Plural}.other` ? Plural : never;
 
-type Dictionaries<Spoken extends string, Key extends string> = Readonly<
-  Record<Spoken, Readonly<Record<Key, string>>>
+type Dictionaries<Lang extends string, Key extends string> = Readonly<
+  Record<Lang, Readonly<Record<Key, string>>>
 >;
 
-/** The dictionary of each language, from texts that stand side by side in the order of the languages. */
-export function dictionaries<const Spoken extends readonly string[], Key extends string>(
-  spoken: Spoken,
-  texts: Readonly<Record<Key, { readonly [Place in keyof Spoken]: string }>>,
-): Dictionaries<Spoken[number], Key> {
-  const rows = Object.entries<{ readonly [place: number]: string }>(texts);
+/**
+ * Builds one dictionary per language from entries that list their translations in the order of the languages.
+ */
+export function dictionaries<const Lang extends readonly string[], Key extends string>(
+  languages: Lang,
+  texts: Readonly<Record<Key, { readonly [Index in keyof Lang]: string }>>,
+): Dictionaries<Lang[number], Key> {
+  const rows = Object.entries<{ readonly [index: number]: string }>(texts);
   return Object.fromEntries(
-    spoken.map((language, place) => [
+    languages.map((language, index) => [
       language,
-      Object.fromEntries(rows.map(([key, row]) => [key, row[place]])),
+      Object.fromEntries(rows.map(([key, row]) => [key, row[index]])),
     ]),
-  ) as Dictionaries<Spoken[number], Key>;
+  ) as Dictionaries<Lang[number], Key>;
 }
 
-/** The words of a page in each language; which of them is spoken may change. */
-export class Texts<Key extends string, Spoken extends string = Language> {
+/** Provides a page's texts in the current language, which can change. */
+export class Texts<Key extends string, Lang extends string = Language> {
   constructor(
-    public language: Spoken,
-    private readonly words: Dictionaries<Spoken, Key>,
+    public language: Lang,
+    private readonly words: Dictionaries<Lang, Key>,
   ) {}
 
-  get languages(): Spoken[] {
-    return Object.keys(this.words) as Spoken[];
+  get languages(): Lang[] {
+    return Object.keys(this.words) as Lang[];
   }
 
   /**
-   * The language with the visitor's region, for dates and hours. Plain `en` is American to `Intl`, and browsers
-   * in other languages list `en-US` as a fallback: English is American only for those who put it first.
+   * The locale for dates and times: the language plus the visitor's region. `Intl` treats plain `en` as
+   * American, and browsers in other languages list `en-US` as a fallback, so American formats apply only if
+   * that is the first preference.
    */
   get locale(): string {
     const own = (globalThis.navigator?.languages ?? []).filter(
-      (tag, place) => place === 0 || tag !== 'en-US',
+      (tag, index) => index === 0 || tag !== 'en-US',
     );
     const regional = own.find((tag) => /^[a-z]{2}-[A-Za-z]{2}$/.test(tag) && tag.startsWith(this.language));
     return regional ?? (this.language === 'en' ? 'en-GB' : this.language);
@@ -57,7 +60,7 @@ export class Texts<Key extends string, Spoken extends string = Language> {
     return key in this.words[this.language];
   }
 
-  /** In the form that the number asks for, which is the text's {count}. */
+  /** Returns the plural form for a number, which also fills the {count} placeholder. */
   plural(key: PluralKey<Key>, count: number): string {
     const form = `${key}.${new Intl.PluralRules(this.language).select(count)}`;
     return this.text(this.has(form) ? form : (`${key}.other` as Key), { count: this.number(count) });
@@ -71,11 +74,13 @@ export class Texts<Key extends string, Spoken extends string = Language> {
   }
 }
 
-/** The same with days and hours, for all pages but the readers'. */
-export class PageTexts<Key extends string, Spoken extends string = Language> extends Texts<Key, Spoken> {
-  /** A day, and no word of an hour. */
+/** Adds date and time formatting. Used by all pages except the reader. */
+export class PageTexts<Key extends string, Lang extends string = Language> extends Texts<Key, Lang> {
+  /** Formats a date without a time. */
   date(iso: string): string {
-    return unbroken(new Intl.DateTimeFormat(this.locale, { dateStyle: 'medium' }).format(new Date(iso)));
+    return withNonBreakingSpaces(
+      new Intl.DateTimeFormat(this.locale, { dateStyle: 'medium' }).format(new Date(iso)),
+    );
   }
 
   moment(time: string | Date): string {
@@ -84,23 +89,25 @@ export class PageTexts<Key extends string, Spoken extends string = Language> ext
     );
   }
 
-  /** A day of the calendar, from `yyyy-mm-dd`. */
+  /** Formats a calendar date given as `yyyy-mm-dd`. */
   day(iso: string): string {
     const format = new Intl.DateTimeFormat(this.locale, { dateStyle: 'long', timeZone: 'UTC' });
-    return unbroken(format.format(new Date(iso)));
+    return withNonBreakingSpaces(format.format(new Date(iso)));
   }
 }
 
-/** Stays on one line. */
-const unbroken = (date: string): string => date.replaceAll(' ', '\u00a0');
+/** Replaces spaces with non-breaking ones, so that a date stays on one line. */
+const withNonBreakingSpaces = (date: string): string => date.replaceAll(' ', '\u00a0');
 
-interface Speaker {
+interface TextSource {
   readonly language: string;
   text(key: string): string;
 }
 
-/** Fills every element that names its text: data-text for the content, data-label for aria-label and title. */
-export function translate(texts: Speaker, root: ParentNode): void {
+/**
+ * Translates elements by attribute: `data-text` sets the content, and `data-label` sets aria-label and title.
+ */
+export function translate(texts: TextSource, root: ParentNode): void {
   for (const element of root.querySelectorAll<HTMLElement>('[data-text]')) {
     element.textContent = texts.text(element.dataset['text']!);
   }
@@ -110,35 +117,36 @@ export function translate(texts: Speaker, root: ParentNode): void {
   }
 }
 
-export function translatePage(texts: Speaker): void {
+export function translatePage(texts: TextSource): void {
   document.documentElement.lang = texts.language;
   translate(texts, document);
 }
 
 const languageNames: Readonly<Record<string, string>> = { fr: 'Français', en: 'English', ru: 'Русский' };
 
-/** Shows a page in the person's language, with a button for each other one. */
-export function showPage<Key extends string, Spoken extends string>(
-  texts: Texts<Key, Spoken>,
-  choose: (language: Spoken) => void,
+/** Translates the page and adds a button for each other language. */
+export function showPage<Key extends string, Lang extends string>(
+  texts: Texts<Key, Lang>,
+  choose: (language: Lang) => void,
   show: () => void,
 ): void {
   const others = () => texts.languages.filter((language) => language !== texts.language);
-  const buttons = others().map((_, place) => {
+  const buttons = others().map((_, index) => {
     const button = create('button', 'top-button');
     button.addEventListener('click', () => {
-      choose((texts.language = others()[place]!));
-      speak();
+      texts.language = others()[index]!;
+      choose(texts.language);
+      applyLanguage();
     });
     return button;
   });
-  const speak = () => {
-    others().forEach((lang, place) =>
-      Object.assign(buttons[place]!, { lang, textContent: languageNames[lang] }),
+  const applyLanguage = () => {
+    others().forEach((lang, index) =>
+      Object.assign(buttons[index]!, { lang, textContent: languageNames[lang] }),
     );
     translatePage(texts);
     show();
   };
   byId('language').replaceChildren(...buttons);
-  speak();
+  applyLanguage();
 }

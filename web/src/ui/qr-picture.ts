@@ -1,12 +1,12 @@
 import { create as encode } from 'qrcode';
 
 const namespace = 'http://www.w3.org/2000/svg';
-/** Modules of white around the code. */
-const quiet = 4;
+/** The width of the quiet zone around the code, in modules. */
+const quietZone = 4;
 
 export function qrPicture(text: string): SVGElement {
   const { modules } = encode(text, { errorCorrectionLevel: 'M' });
-  const side = modules.size + 2 * quiet;
+  const side = modules.size + 2 * quietZone;
   const svg = document.createElementNS(namespace, 'svg');
   svg.setAttribute('viewBox', `0 0 ${side} ${side}`);
   svg.setAttribute('class', 'qr-picture');
@@ -18,7 +18,7 @@ export function qrPicture(text: string): SVGElement {
   return svg;
 }
 
-/** One rectangle for each run of dark modules in a row. */
+/** Builds an SVG path with one rectangle for each run of dark modules in a row. */
 export function modulePath(size: number, isDark: (row: number, column: number) => boolean): string {
   let path = '';
   for (let row = 0; row < size; row++) {
@@ -26,7 +26,7 @@ export function modulePath(size: number, isDark: (row: number, column: number) =
       if (!isDark(row, column)) continue;
       const from = column;
       while (column < size && isDark(row, column)) column++;
-      path += `M${from + quiet} ${row + quiet}h${column - from}v1h${from - column}z`;
+      path += `M${from + quietZone} ${row + quietZone}h${column - from}v1h${from - column}z`;
     }
   }
   return path;

@@ -1,6 +1,6 @@
 /**
- * Web storage that never throws. Where a browser blocks site data, even reading `localStorage` is a
- * SecurityError; what cannot be stored is remembered until the page is closed.
+ * Web storage that never throws. If a browser blocks site data, even reading `localStorage` throws a
+ * SecurityError. Values that cannot be stored are kept in memory.
  */
 class SiteData {
   private readonly unsaved = new Map<string, string>();
@@ -15,7 +15,7 @@ class SiteData {
     }
   }
 
-  /** False if it will not outlive the page: storage is blocked or full. */
+  /** Stores a value. Returns false if it is kept only in memory because storage is blocked or full. */
   setItem(key: string, value: string): boolean {
     try {
       globalThis[this.name].setItem(key, value);
@@ -32,7 +32,7 @@ class SiteData {
     try {
       globalThis[this.name].removeItem(key);
     } catch {
-      // blocked: nothing was stored
+      // Storage is blocked, so there is nothing to remove.
     }
   }
 }

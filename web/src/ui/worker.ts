@@ -2,7 +2,7 @@ import { outboxTag, skipWaiting } from '../shared/bridge';
 
 export interface WorkerHandlers {
   readonly onOfflineReady: () => void;
-  /** A new version waits until the person agrees. */
+  /** Called when a new version is available. Call `apply` once the user agrees. */
   readonly onUpdate: (apply: () => void) => void;
 }
 
@@ -27,7 +27,7 @@ export async function registerWorker(
   const watch = (worker: ServiceWorker | null): void =>
     worker?.addEventListener('statechange', () => {
       if (worker.state === 'installed' && isControlled) offer(worker);
-      // one file that did not arrive fails the first installation, and browsers try again only at the next visit
+      // One failed download fails the first installation, and browsers retry only at the next visit.
       if (worker.state === 'redundant' && !isControlled) reinstall();
     });
   const register = () => container.register('/sw.js', { scope: '/', updateViaCache: 'none' });
@@ -43,7 +43,7 @@ export async function registerWorker(
   };
   container.addEventListener('controllerchange', () => {
     if (isAgreed) reload();
-    // another tab agreed; here somebody may be scanning
+    // The update was applied in another tab. Do not reload this one, which may be scanning.
     else if (isControlled) handlers.onUpdate(reload);
     else handlers.onOfflineReady();
     isControlled = true;
@@ -51,11 +51,14 @@ export async function registerWorker(
   const registration = await register();
   if (registration.waiting && isControlled) offer(registration.waiting);
   follow(registration);
-  // offline it fails, and the next check will find the new version
+  // The check fails while offline, and is retried at the next interval.
   self.setInterval(() => void current.update().catch(() => {}), updateCheckMs);
 }
 
-/** Has the worker send the outbox when the network is back, page open or not, where browsers can. */
+/**
+ * Registers a Background Sync, so that the outbox is sent when the network returns, even if the page is
+ * closed.
+ */
 export async function requestBackgroundSync(): Promise<void> {
   try {
     const registration = (await navigator.serviceWorker.ready) as ServiceWorkerRegistration & {
@@ -63,6 +66,6 @@ export async function requestBackgroundSync(): Promise<void> {
     };
     await registration.sync?.register(outboxTag);
   } catch {
-    // missing, or refused by the person's settings: the page's own triggers remain
+    // Background Sync is unsupported or disabled. The page's own sync loop still runs.
   }
 }

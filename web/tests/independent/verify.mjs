@@ -1,7 +1,8 @@
 #!/usr/bin/env node
-// Reads the picture of a certificate's QR code and checks it with libraries that know nothing of this project:
-//   node tests/independent/verify.mjs code.png keys.json
-// keys.json is a JWK set. Prints {"text","keyId","claims"} with the CWT claims by number, or ends with 1 and says why.
+// Decodes an image of a certificate's QR code and verifies it using only third-party libraries.
+// Usage: node tests/independent/verify.mjs code.png keys.json
+// keys.json is a JWK set. Prints {"text","keyId","claims"} with the CWT claims by number, or prints the error
+// and exits with code 1.
 import { readFileSync, realpathSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { decode as decodeBase45 } from 'base45';
@@ -59,7 +60,7 @@ async function verifyWithAny(message, candidates) {
 function plain(value) {
   if (value instanceof Map) return Object.fromEntries([...value].map(([key, entry]) => [key, plain(entry)]));
   if (Buffer.isBuffer(value) || value instanceof Uint8Array) return Buffer.from(value).toString('hex');
-  // a map whose keys are all texts comes as an object already
+  // A map with only string keys is already decoded as an object.
   return value;
 }
 

@@ -25,7 +25,7 @@ interface Scan {
   readonly timestamp: number;
 }
 
-/** What the server promises the page, in memory: first by certificate, events in order, cursors. */
+/** An in-memory fake of the scan API: the first entry per certificate, an ordered event log and cursors. */
 export class Door {
   readonly log: DoorEvent[] = [];
   readonly feed: DoorCertificate[] = [];

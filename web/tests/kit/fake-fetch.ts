@@ -2,17 +2,17 @@ import { vi } from 'vitest';
 import type { Door } from './door';
 
 export type Fault =
-  /** Nothing gets through. */
+  /** Fails every request with a network error. */
   | 'offline'
-  /** The server does its work, and the answer is lost. */
+  /** Processes the request but drops the response. */
   | 'answer-lost'
   | { readonly status: number; readonly body?: unknown };
 
 export interface FakeNetwork {
   fault: Fault | null;
-  /** Refuses any post that holds one of these events. */
+  /** Rejects any POST that contains one of these events. */
   readonly poison: Set<string>;
-  /** Refuses this cursor. */
+  /** Rejects this cursor. */
   badCursor: string | null;
   readonly posts: {
     events: readonly { event: string }[];
@@ -23,7 +23,7 @@ export interface FakeNetwork {
   }[];
 }
 
-/** The page's fetch, answered by a door in memory. */
+/** Replaces `fetch` with the in-memory scan API. */
 export function fakeNetwork(door: Door): FakeNetwork {
   const network: FakeNetwork = { fault: null, poison: new Set(), badCursor: null, posts: [] };
   vi.stubGlobal('fetch', (url: string, init?: RequestInit) =>

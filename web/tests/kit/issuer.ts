@@ -10,7 +10,7 @@ export interface ClaimsInput {
   readonly data?: Readonly<Record<string, string>>;
 }
 
-/** Signs certificates as the server does, with code of its own. */
+/** Signs certificates like the API, using an independent implementation. */
 export class Issuer {
   private constructor(
     readonly jwk: SigningKey,

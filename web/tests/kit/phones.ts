@@ -9,7 +9,7 @@ import { storedReader } from './readers';
 
 export const passSeconds = 12 * 3600;
 
-/** Signs as the server does; `PeerTests` hold the server to the same shapes. */
+/** Signs like the API. `PeerTests` verifies that the API produces the same shapes. */
 export class PassOffice {
   readonly key = createKey();
 
@@ -43,8 +43,8 @@ export class PassOffice {
 export class TestPhone {
   readonly id = crypto.randomUUID();
   readonly gossips: Gossip[] = [];
-  /** All that it sent. */
-  readonly said: string[] = [];
+  /** Every message that this phone has sent. */
+  readonly sentMessages: string[] = [];
   readonly ended: (Refusal | null)[] = [];
   ledger!: Ledger;
 
@@ -60,7 +60,7 @@ export class TestPhone {
     const reader = { ...storedReader(crypto.randomUUID(), name), id: crypto.randomUUID() };
     const phone = new TestPhone(reader, await openDatabase());
     await phone.restart();
-    await phone.ledger.acceptNews(await office.news(phone));
+    await phone.ledger.acceptPollResponse(await office.news(phone));
     return phone;
   }
 
@@ -88,7 +88,7 @@ export class TestPhone {
     for (const gossip of this.gossips) gossip.shareScans();
   }
 
-  /** The names of the readers whose scans it holds, one for each. */
+  /** Returns the reader name of each stored scan. */
   async heard(): Promise<string[]> {
     return (await this.db.getAll('pointage'))
       .flatMap(({ own, reader_name }) => (own ? [] : reader_name))
@@ -100,12 +100,12 @@ export class TestPhone {
     const gossip = new Gossip(this.ledger, {
       fingerprints: { own, other },
       send: (text) => {
-        this.said.push(text);
+        this.sentMessages.push(text);
         setTimeout(() => send(text));
       },
       onJoined: () => {},
       onEnded: (refusal) => this.ended.push(refusal),
-      onNews: (kind) =>
+      onUpdate: (kind) =>
         this.gossips.forEach((each) => (kind === 'scans' ? each.shareScans() : each.shareDoors())),
       onSpares: () => {},
     });
@@ -113,7 +113,7 @@ export class TestPhone {
     return gossip;
   }
 
-  /** Resolves when both have joined, or both have ended it. */
+  /** Links two phones. Resolves when both have joined or both have ended the link. */
   async link(other: TestPhone): Promise<void> {
     const [one, two] = [crypto.randomUUID(), crypto.randomUUID()];
     const ended = this.ended.length + other.ended.length;

@@ -2,7 +2,7 @@ import 'fake-indexeddb/auto';
 
 const held = new Set<string>();
 
-/** Web Locks as far as one thread needs them: who finds one taken does not wait. */
+/** A minimal single-threaded fake of Web Locks. A request for a held lock does not wait. */
 const locks = {
   async request(name: string, _options: unknown, work: (lock: object | null) => unknown): Promise<unknown> {
     if (held.has(name)) return work(null);

@@ -22,7 +22,7 @@ describe('base45', () => {
     expect(decodeBase45('')).toEqual(new Uint8Array());
   });
 
-  it('gives back any bytes', () => {
+  it('round-trips arbitrary bytes', () => {
     for (let length = 0; length < 300; length++) {
       const bytes = crypto.getRandomValues(new Uint8Array(length));
       expect(decodeBase45(encodeBase45(bytes))).toEqual(bytes);

@@ -60,8 +60,8 @@ afterEach(() => vi.unstubAllGlobals());
 
 const current = () => tracks.at(-1)!;
 
-describe('the light', () => {
-  it('is offered where the camera has one, and switched by its constraint', async () => {
+describe('the torch', () => {
+  it('is available if the camera has one, and is switched by a constraint', async () => {
     await camera.start();
     expect(camera.hasTorch).toBe(true);
     await camera.setTorch(true);
@@ -69,7 +69,7 @@ describe('the light', () => {
     expect(current().applied).toEqual([{ advanced: [{ torch: true }] }, { advanced: [{ torch: false }] }]);
   });
 
-  it('is not offered where there is none, or where the browser does not tell', async () => {
+  it('is unavailable if the camera has none or the browser reports no capabilities', async () => {
     for (const device of [{ deviceId: 'front', torch: false }, { deviceId: 'laptop' }]) {
       devices = [device];
       await camera.start();
@@ -82,15 +82,15 @@ describe('the light', () => {
   });
 });
 
-describe('the switch', () => {
-  it('is offered only to those who have two cameras; a microphone is none', async () => {
+describe('switching cameras', () => {
+  it('requires two cameras and ignores microphones', async () => {
     await camera.start();
     expect(await camera.canSwitch()).toBe(false);
     devices.push({ deviceId: 'front' });
     expect(await camera.canSwitch()).toBe(true);
   });
 
-  it('goes round, lets the camera before go, and the light with it', async () => {
+  it('cycles through the cameras, releasing the previous one and its torch', async () => {
     devices.push({ deviceId: 'front' });
     await camera.start();
     await camera.next();
@@ -102,7 +102,7 @@ describe('the switch', () => {
     expect(camera.hasTorch).toBe(true);
   });
 
-  it('stays with the chosen camera when started again, until that one is gone', async () => {
+  it('keeps the selected camera across restarts until it is unplugged', async () => {
     devices.push({ deviceId: 'front' });
     await camera.start();
     await camera.next();
@@ -115,21 +115,21 @@ describe('the switch', () => {
   });
 });
 
-describe('trouble', () => {
+describe('camera errors', () => {
   it.each([
     ['NotAllowedError', 'denied'],
     ['NotFoundError', 'missing'],
     ['NotReadableError', 'busy'],
     ['TypeError', 'failed'],
-  ])('%s is told as %s', async (name, expected) => {
+  ])('reports %s as %s', async (name, expected) => {
     trouble = name;
     const error = await camera.start().catch((caught: unknown) => caught);
     expect(error).toBeInstanceOf(CameraError);
-    expect((error as CameraError).trouble).toBe(expected);
+    expect((error as CameraError).kind).toBe(expected);
     expect(camera.isOn).toBe(false);
   });
 
-  it('is told when the camera ends by itself, not when it is stopped', async () => {
+  it('reports a stream that ends unexpectedly, but not one that is stopped', async () => {
     await camera.start();
     current().dispatchEvent(new Event('ended'));
     expect(ended).toBe(1);

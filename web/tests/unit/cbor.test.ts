@@ -56,7 +56,7 @@ describe('decodeCbor', () => {
     expect(decodeCbor(hex(bytes))).toBeNull();
   });
 
-  it('refuses more than any certificate has', () => {
+  it('rejects input that exceeds the size limits', () => {
     expect(decodeCbor(new Uint8Array(5000))).toBeNull();
     expect(decodeCbor(hex('990800' + '00'.repeat(2048)))).toBeNull();
   });

@@ -12,7 +12,7 @@ beforeAll(async () => {
 });
 
 describe('CertificateVerifier', () => {
-  it('reads what a key of the campaign signed', async () => {
+  it('reads a certificate signed with a campaign key', async () => {
     const text = await issuer.sign({ certificate, notBefore: 10, expires: 20, data: { nom: 'Éloïse' } });
     const reading = await new CertificateVerifier([issuer.jwk]).read(text);
     expect(reading).toEqual({
@@ -27,7 +27,7 @@ describe('CertificateVerifier', () => {
     expect((await verifier.read(await issuer.sign({}))).kind).toBe('signed');
   });
 
-  it('tells a forged signature from an unknown key', async () => {
+  it('distinguishes a forged signature from an unknown key', async () => {
     const other = await Issuer.create();
     const verifier = new CertificateVerifier([{ ...other.jwk, kid: issuer.jwk.kid }]);
     const text = await issuer.sign({});
@@ -36,7 +36,7 @@ describe('CertificateVerifier', () => {
     expect((await new CertificateVerifier([]).read(text)).kind).toBe('foreign');
   });
 
-  it('leaves a key that is none aside', async () => {
+  it('skips an invalid key', async () => {
     const broken = { ...issuer.jwk, x: 'AAAA' };
     expect((await new CertificateVerifier([broken, issuer.jwk]).read(await issuer.sign({}))).kind).toBe(
       'signed',
@@ -59,12 +59,12 @@ describe('CertificateVerifier', () => {
     },
   );
 
-  it('calls a text longer than any certificate too large', async () => {
+  it('reports an oversized text as too large', async () => {
     const text = `AC1:${encodeBase45(new Uint8Array(5000))}`;
     expect((await new CertificateVerifier([issuer.jwk]).read(text)).kind).toBe('too-large');
   });
 
-  it('calls signed claims of another kind malformed', async () => {
+  it('reports unexpected signed claims as malformed', async () => {
     const message = await issuer.message(cborMap([cborInt(1), cborText('issuer')]));
     const reading = await new CertificateVerifier([issuer.jwk]).read(`AC1:${encodeBase45(message)}`);
     expect(reading.kind).toBe('malformed');
@@ -72,13 +72,13 @@ describe('CertificateVerifier', () => {
 });
 
 describe('claims', () => {
-  it('keep a data key that names the prototype as data', () => {
+  it('treat a prototype key in the data as an ordinary key', () => {
     const claims = decodeClaims(encodeClaims({ data: { ['__proto__']: 'x', name: 'y' } }));
     expect(Object.keys(claims!.data)).toEqual(expect.arrayContaining(['name']));
     expect(({} as Record<string, unknown>)['x']).toBeUndefined();
   });
 
-  it('hold from nbf on, until exp', () => {
+  it('are valid from nbf until exp', () => {
     const times = { validityStart: 10, validityEnd: 20 };
     expect([9.9, 10, 19.9, 20].map((now) => validityAt(times, now))).toEqual([
       'early',
@@ -91,7 +91,7 @@ describe('claims', () => {
 });
 
 describe('short codes', () => {
-  it('forgive what people type', () => {
+  it('tolerate common typing variations', () => {
     expect(parseShortCode(' o1il-ABCD ')).toBe('0111ABCD');
     expect(parseShortCode('ABCD')).toBeNull();
     expect(parseShortCode('ABCD-EFGU')).toBeNull();

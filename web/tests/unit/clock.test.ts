@@ -11,6 +11,6 @@ it.each([
   expect(offsetAfterJump(offset, jump)).toBe(expected);
 });
 
-it('a clock that was set forward and back again is right', () => {
+it('keeps the offset when the clock is set forward and back again', () => {
   expect(offsetAfterJump(0, -86_390, [60, 86_400])).toBe(0);
 });

@@ -41,11 +41,11 @@ describe('the cursor', () => {
     expect(await db.get('pointage', 'b')).toMatchObject({ reader_name: 'Sud', sent: 1 });
   });
 
-  it('asks when a push says that there is more', async () => {
+  it('requires a sync when a push reports more events', async () => {
     expect(await applyPush(db, reader, { events: [], cursor: '', more: true })).toBe(false);
   });
 
-  it('stays at nonsense', async () => {
+  it('is unchanged by a malformed message', async () => {
     for (const nonsense of [null, 7, 'x', {}, { events: 3 }, { events: [{}] }]) {
       await applyPush(db, reader, nonsense);
     }
@@ -53,7 +53,7 @@ describe('the cursor', () => {
     expect(await db.count('pointage')).toBe(0);
   });
 
-  it('takes what it knows already once', async () => {
+  it('deduplicates known events', async () => {
     await applyPush(db, reader, { events: [event('a'), event('a')], cursor: '' });
     door.log.push(event('a'));
     await syncReader(db, reader);
@@ -84,13 +84,13 @@ describe('completeness', () => {
     expect(await loadCursor(db, north)).toMatchObject({ lastSync });
   });
 
-  it('is as old as the revocations when only the log was fetched again', async () => {
+  it('dates from the last certificate sync when only the log was refreshed', async () => {
     await updateCursor(db, north, { certificatesAt: 1_000 });
     await syncReader(db, reader);
     expect(lastFullSync(reader, await loadCursor(db, north))).toBe(1_000);
   });
 
-  it('ends with a certificates feed that is cut half way', async () => {
+  it('is lost when the certificate download is interrupted', async () => {
     answerWith({ cursor: 'p2', more: true, certificates: [] });
     await syncCertificates(db, reader);
     expect(await lacksData()).toBe(true);
@@ -98,7 +98,7 @@ describe('completeness', () => {
 });
 
 describe('the certificates feed', () => {
-  it('keeps a revocation for good and the newest data', async () => {
+  it('keeps revocations permanently and keeps the newest data', async () => {
     const status = { certificate: 'c', revoked: false, version: 5, validityStart: null, validityEnd: null };
     door.feed.push({ ...status, data: { name: 'New' } }, { ...status, version: 4, data: { name: 'Old' } });
     door.feed.push({ ...status, certificate: 'd', revoked: true }, { ...status, certificate: 'd' });

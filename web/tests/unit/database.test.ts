@@ -23,7 +23,7 @@ async function store(...records: readonly TallyRecord[]): Promise<void> {
 }
 
 describe('pruneScans', () => {
-  it('forgets what is older than a day and acknowledged, of any reader', async () => {
+  it('deletes acknowledged scans older than a day, for every reader', async () => {
     await store(
       record({ event_uuid: 'own', sent: 1, time: old }),
       record({ event_uuid: 'theirs', sent: 1, time: old, own: false }),
@@ -33,7 +33,7 @@ describe('pruneScans', () => {
     expect(await db.getAllKeys('pointage')).toEqual(['today']);
   });
 
-  it('never forgets what waits to be sent, nor what the server will not take', async () => {
+  it('keeps unsent and rejected scans', async () => {
     await store(
       record({ event_uuid: 'waiting', sent: 0, time: old }),
       record({ event_uuid: 'not-taken', sent: 1, time: old, refusal: 'bad request' }),
@@ -43,7 +43,7 @@ describe('pruneScans', () => {
     expect(await countPending(db, north)).toBe(1);
   });
 
-  it('forgets thousands', async () => {
+  it('deletes thousands of scans', async () => {
     const tx = db.transaction('pointage', 'readwrite');
     for (let i = 0; i < 1_300; i++) await tx.store.put(record({ sent: 1, time: old - i }));
     await tx.done;
@@ -51,7 +51,7 @@ describe('pruneScans', () => {
   });
 });
 
-describe('the database of the version before', () => {
+describe('a database with the previous schema version', () => {
   it('keeps its scans when it is upgraded', async () => {
     await freshDatabase();
     await new Promise<void>((resolve, reject) => {
@@ -75,7 +75,7 @@ describe('the database of the version before', () => {
   });
 });
 
-describe('the database of a version to come', () => {
+describe('a database with a newer schema version', () => {
   it('still takes scans from a page that was not reloaded yet', async () => {
     const version = db.version + 1;
     await closeDatabase();

@@ -1,6 +1,6 @@
 import { beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Translator } from '../../src/i18n';
-import { Judge, type Asked } from '../../src/reader/judge';
+import { Judge, type Submission } from '../../src/reader/judge';
 import { KioskLock } from '../../src/reader/kiosk';
 import { insideText } from '../../src/reader/status';
 import {
@@ -27,17 +27,17 @@ import { freshDatabase, north, record, storedReader } from '../kit/readers';
 
 const certificate = '33333333-3333-4333-8333-333333333333';
 
-describe('a stay', () => {
-  it('knows nothing of a scan that was taken back', () => {
+describe('a visit', () => {
+  it('ignores an undone scan', () => {
     const scan = record({ time: 1 });
     const undo = record({ type: 'undo', related: scan.event_uuid, time: 2 });
     expect(currentVisit([scan, undo])).toEqual([]);
     expect(judgeLocally([scan, undo], north)).toEqual({ kind: 'new' });
-    // the server knew of no such scan
+    // The API did not know the scan.
     expect(currentVisit([scan, { ...undo, outcome: 'unknown' }])).toEqual([scan]);
   });
 
-  it('ends when its entry is taken back, although the code had been shown twice', () => {
+  it('ends when its entry is undone, even after a duplicate scan', () => {
     const scan = record({ time: 1, received: 1, outcome: 'first' });
     const again = record({ time: 2, received: 3, outcome: 'duplicate' });
     const undo = record({ type: 'undo', related: scan.event_uuid, time: 1, received: 4, outcome: 'undone' });
@@ -46,7 +46,7 @@ describe('a stay', () => {
     expect(currentVisit([scan, again, { ...undo, outcome: 'unchanged' }])).toEqual([again]);
   });
 
-  it('goes on when the exit was taken back, or nobody was inside', () => {
+  it('continues after an undone exit or an exit without an entry', () => {
     const scan = record({ time: 1 });
     const exit = record({ type: 'exit', time: 2 });
     expect(currentVisit([scan, exit, record({ type: 'undo', related: exit.event_uuid, time: 3 })])).toEqual([
@@ -62,7 +62,7 @@ describe('a reader at an exit', () => {
   let db: ActorsDb;
   let reader: StoredReader;
   let direction: Direction;
-  let server: (scan: TallyRecord) => Asked;
+  let server: (scan: TallyRecord) => Submission;
   let judge: Judge;
 
   beforeAll(async () => {
@@ -84,7 +84,7 @@ describe('a reader at an exit', () => {
         return direction;
       },
       refreshKeys: () => Promise.resolve(false),
-      ask: async (scan) => {
+      submit: async (scan) => {
         const answer = server(scan);
         if (answer.kind === 'decided') await recordOutcome(db, scan.event_uuid, answer.outcome);
         return answer;
@@ -92,18 +92,18 @@ describe('a reader at an exit', () => {
     });
   });
 
-  it('lets out, although the certificate ran out meanwhile', async () => {
+  it('allows an exit with an expired certificate', async () => {
     expect(await judge.judgeText(code)).toMatchObject({ tone: 'left', local: false });
     direction = 'entry';
     expect(await judge.judgeText(code)).toMatchObject({ tone: 'refused', reason: 'expired' });
   });
 
-  it('says who was not inside', async () => {
+  it('reports an exit without an entry', async () => {
     server = () => ({ kind: 'decided', outcome: { outcome: 'absent', first: null } });
     expect(await judge.judgeText(code)).toMatchObject({ tone: 'refused', reason: 'absent' });
   });
 
-  it('notes exits while offline, and asks again about one that nobody answered', async () => {
+  it('records exits offline and retries an unconfirmed one', async () => {
     server = () => ({ kind: 'offline' });
     expect(await judge.judgeText(code)).toMatchObject({ tone: 'left', local: true });
     server = () => ({ kind: 'unknown' });
@@ -113,7 +113,7 @@ describe('a reader at an exit', () => {
   });
 });
 
-describe('what is sent', () => {
+describe('the sync request', () => {
   interface Sent {
     readonly event: string;
     readonly type: string;
@@ -121,7 +121,7 @@ describe('what is sent', () => {
     readonly offline?: boolean;
   }
 
-  it('holds an undo back until its scan goes, tells what was answered alone, and keeps the counters', async () => {
+  it('holds an undo until its scan is sent, flags offline scans and stores the counters', async () => {
     await freshDatabase();
     const db = await openDatabase();
     const reader = storedReader(north, 'Nord');
@@ -159,7 +159,7 @@ describe('what is sent', () => {
 });
 
 describe('the counter', () => {
-  it('says how old its numbers are', () => {
+  it('shows the age of its counts', () => {
     const counters = { inside: 812, entries: 900, exits: 88, limit: 1000, gates: [], heardAt: 100 };
     const translator = new Translator('en');
     expect(insideText(counters, null, translator)).toBe('Inside: 812 of 1,000');
@@ -169,14 +169,14 @@ describe('the counter', () => {
     expect(insideText({ ...counters, limit: null }, null, translator)).toBe('Inside: 812');
   });
 
-  it('takes nothing for numbers that is none', () => {
+  it('ignores malformed counters', () => {
     expect(parseCounters({ inside: 'many' })).toBeNull();
     expect(parseCounters(7)).toBeNull();
   });
 });
 
 describe('the other readers', () => {
-  it('are listed by how long nothing was heard of them', () => {
+  it('are sorted by time since their last contact', () => {
     const others = otherReaders(
       [
         record({ time: 10 }),
@@ -201,7 +201,7 @@ describe('the other readers', () => {
 });
 
 describe('the kiosk', () => {
-  it('opens by its code alone, and lets guesses wait', async () => {
+  it('unlocks only with its code and backs off after failed attempts', async () => {
     const stored = new Map<string, string>();
     vi.stubGlobal('localStorage', {
       getItem: (key: string) => stored.get(key) ?? null,

@@ -5,7 +5,7 @@ import { encodeClaims, Issuer } from '../kit/issuer';
 
 const inputs = 250_000;
 
-/** A small generator with a seed, so that a failure can be repeated. */
+/** A seeded random generator, so that failures are reproducible. */
 function randomFrom(seed: number): (below: number) => number {
   let state = seed;
   return (below) => {
@@ -20,8 +20,8 @@ function damage(bytes: Uint8Array, random: (below: number) => number): Uint8Arra
   return copy;
 }
 
-/** Anything but a value or null would be an exception that reaches the person at the door. */
-describe('a million damaged inputs', () => {
+/** The decoders must return a value or null. An exception would reach the operator. */
+describe('a million fuzzed inputs', () => {
   // The decoder rejects most inputs with an internal exception, and capturing its stack takes most of the time.
   const { stackTraceLimit } = Error;
   beforeAll(() => void (Error.stackTraceLimit = 0));

@@ -20,21 +20,21 @@ const pages: Readonly<Record<string, Readonly<Record<string, Readonly<Record<str
 };
 const placeholders = (text: string) => [...text.matchAll(/\{(\w+)\}/g)].map(([, name]) => name).sort();
 
-describe('the words', () => {
-  it.each(Object.entries(pages))('of %s are there in each language, with the same values', (_, words) => {
+describe('the texts', () => {
+  it.each(Object.entries(pages))('of %s exist in every language with the same placeholders', (_, words) => {
     const [first, ...others] = Object.values(words);
     expect(others).not.toEqual([]);
     for (const [key, text] of Object.entries(first!)) {
       expect(text.trim(), key).not.toBe('');
       for (const other of others) {
         expect(other[key] ?? '', key).toMatch(/\S/);
-        // a single sheet, scan or point is not always counted
+        // Singular forms may omit the count.
         if (!key.endsWith('.one')) expect(placeholders(other[key]!), key).toEqual(placeholders(text));
       }
     }
   });
 
-  it('are all there for the pages', () => {
+  it('cover every key that the pages use', () => {
     const root = new URL('../../', import.meta.url);
     const files = readdirSync(root).filter((name) => name.endsWith('.html'));
     expect(files.sort()).toEqual(Object.keys(pages).sort());
@@ -79,14 +79,14 @@ describe('Translator', () => {
     expect(new Translator(language).ago(seconds)).toBe(expected);
   });
 
-  it('says the last synchronisation as people expect it', () => {
+  it('formats the time since the last sync', () => {
     const translator = new Translator('fr');
     expect(translator.text('sync.last', { ago: translator.ago(60) })).toBe(
       'Dernière synchronisation il y a 1 minute',
     );
   });
 
-  it('counts in each language’s own way', () => {
+  it("applies each language's plural rules", () => {
     expect(new Translator('fr').plural('pending', 0)).toBe('0 scan en attente');
     expect(new Translator('en').plural('pending', 0)).toBe('0 scans waiting');
     expect(new Translator('fr').plural('pending', 2)).toBe('2 scans en attente');

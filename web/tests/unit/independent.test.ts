@@ -15,7 +15,7 @@ import { Issuer } from '../kit/issuer';
 const certificate = '8d9b2c60-7a7e-4a86-b6f9-0c8f8b1d3a55';
 const hex = certificate.replaceAll('-', '');
 
-/** A certificate that none of our own code has written. */
+/** Creates a certificate using only third-party libraries. */
 let token: string;
 let jwk: SigningKey;
 
@@ -40,7 +40,7 @@ beforeAll(async () => {
 });
 
 describe('an independent library and the page', () => {
-  it('agree on what the library signed', async () => {
+  it('both accept a certificate signed by the library', async () => {
     const independent = await verify(token, { keys: [jwk as never] });
     expect(independent.claims).toMatchObject({ 6: 1_700_000_000, 7: hex });
     const reading = await new CertificateVerifier([jwk]).read(token);
@@ -50,7 +50,7 @@ describe('an independent library and the page', () => {
     });
   });
 
-  it('agree on what we signed, and on what we did not', async () => {
+  it('both accept a certificate from the test issuer and reject other keys', async () => {
     const issuer = await Issuer.create();
     const text = await issuer.sign({ certificate });
     expect((await verify(text, { keys: [issuer.jwk as never] })).claims).toMatchObject({ 7: hex });

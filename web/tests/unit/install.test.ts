@@ -23,7 +23,7 @@ beforeEach(() => {
 
 afterEach(() => vi.unstubAllGlobals());
 
-/** The browser offers; gives whether its own banner was held back. */
+/** Fires `beforeinstallprompt` and returns whether the browser's own banner was suppressed. */
 function offer(): boolean {
   const event = Object.assign(new Event('beforeinstallprompt', { cancelable: true }), {
     prompt: () => {
@@ -42,7 +42,7 @@ const press = async (index: number) => {
 };
 
 describe('installation', () => {
-  it('is offered in a line of ours, and installs', async () => {
+  it('is offered in a notice and installs the app', async () => {
     expect(offer()).toBe(true);
     expect(shown?.id).toBe('install');
     await press(0);
@@ -51,7 +51,7 @@ describe('installation', () => {
     expect(shown).not.toBeNull();
   });
 
-  it('is not offered again for a week to whoever said later, here or to the browser', async () => {
+  it('is not offered for a week after "later" or a dismissed prompt', async () => {
     offer();
     await press(1);
     offer();

@@ -1,5 +1,5 @@
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { Judge, type Asked } from '../../src/reader/judge';
+import { Judge, type Submission } from '../../src/reader/judge';
 import { CertificateVerifier } from '../../src/shared/certificate';
 import { openDatabase, type ActorsDb, type StoredReader, type TallyRecord } from '../../src/shared/database';
 import { countPending, recordOutcome, rememberCertificate } from '../../src/shared/tally';
@@ -11,7 +11,7 @@ let issuer: Issuer;
 let code: string;
 let db: ActorsDb;
 let reader: StoredReader;
-let server: (scan: TallyRecord) => Asked;
+let server: (scan: TallyRecord) => Submission;
 let asked: TallyRecord[];
 let judge: Judge;
 
@@ -34,23 +34,26 @@ beforeEach(async () => {
   });
 });
 
-function judgeWith(ask: (scan: TallyRecord) => Promise<Asked>, database?: () => Promise<ActorsDb>): Judge {
+function judgeWith(
+  submit: (scan: TallyRecord) => Promise<Submission>,
+  database?: () => Promise<ActorsDb>,
+): Judge {
   const context = {
     get reader() {
       return reader;
     },
     direction: 'entry' as const,
     refreshKeys: () => Promise.resolve(false),
-    ask,
+    submit,
   };
   return new Judge(context, database);
 }
 
-const offline = (): Asked => ({ kind: 'offline' });
-const silent = (): Asked => ({ kind: 'unknown' });
+const offline = (): Submission => ({ kind: 'offline' });
+const silent = (): Submission => ({ kind: 'unknown' });
 
-describe('the judge', () => {
-  it('says first when the server says so, and seen from then on without asking', async () => {
+describe('Judge', () => {
+  it('accepts a first entry confirmed by the API, then detects duplicates locally', async () => {
     expect(await judge.judgeText(code)).toMatchObject({ tone: 'first', local: false });
     expect(await judge.judgeText(code)).toMatchObject({
       tone: 'seen',
@@ -59,7 +62,7 @@ describe('the judge', () => {
     expect(asked).toHaveLength(1);
   });
 
-  it('has the scan on disk before it asks', async () => {
+  it('persists the scan before submitting it', async () => {
     let pending = -1;
     judge = judgeWith(async () => {
       pending = await countPending(db, north);
@@ -69,13 +72,13 @@ describe('the judge', () => {
     expect(pending).toBe(1);
   });
 
-  it('marks a yes given offline as local, and does not give it twice', async () => {
+  it('marks an offline entry as local and rejects a second one', async () => {
     server = offline;
     expect(await judge.judgeText(code)).toMatchObject({ tone: 'first', local: true });
     expect(await judge.judgeText(code)).toMatchObject({ tone: 'seen', first: { mine: true, pending: true } });
   });
 
-  it('does not say yes when the server stays silent, and asks about the same scan again', async () => {
+  it('does not accept a scan after a timeout, and retries the same scan', async () => {
     server = silent;
     expect(await judge.judgeText(code)).toMatchObject({ tone: 'unconfirmed', ownScanAt: null });
     server = offline;
@@ -90,7 +93,7 @@ describe('the judge', () => {
     expect(await judge.judgeText(code)).toMatchObject({ tone: 'seen' });
   });
 
-  it('knows its own scan when synchronisation decided it meanwhile', async () => {
+  it('recognises its own scan after a sync has decided it', async () => {
     server = silent;
     await judge.judgeText(code);
     await recordOutcome(db, asked[0]!.event_uuid, { outcome: 'first', first: null });
@@ -101,13 +104,13 @@ describe('the judge', () => {
     expect(asked).toHaveLength(1);
   });
 
-  it('takes "unconfirmed" for what it is', async () => {
+  it('shows an "unconfirmed" outcome as unconfirmed', async () => {
     server = () => ({ kind: 'decided', outcome: { outcome: 'unconfirmed', first: null } });
     expect(await judge.judgeText(code)).toMatchObject({ tone: 'unconfirmed' });
     expect(await countPending(db, north)).toBe(1);
   });
 
-  it('says seen by another when the server does, or the store knows', async () => {
+  it("reports another reader's entry, from the API or the local database", async () => {
     const first = { event: 'e', reader: south, readerName: 'Sud', time: 500 };
     server = () => ({ kind: 'decided', outcome: { outcome: 'duplicate', first } });
     expect(await judge.judgeText(code)).toMatchObject({
@@ -135,7 +138,7 @@ describe('the judge', () => {
     },
   );
 
-  it('refuses locally, without a scan, what is over, not begun, revoked or not ours', async () => {
+  it('rejects expired, early, revoked and foreign certificates without recording a scan', async () => {
     const now = Math.floor(Date.now() / 1000);
     const texts = [await issuer.sign({ expires: now - 1 }), await issuer.sign({ notBefore: now + 60 })];
     const answers = await Promise.all(texts.map((text) => judge.judgeText(text)));
@@ -161,7 +164,7 @@ describe('the judge', () => {
     expect(await db.count('pointage')).toBe(0);
   });
 
-  it('judges by the server’s clock', async () => {
+  it('checks validity against the API clock', async () => {
     const now = Math.floor(Date.now() / 1000);
     reader = { ...reader, clockOffset: 3600 };
     expect(await judge.judgeText(await issuer.sign({ expires: now + 60 }))).toMatchObject({
@@ -175,13 +178,13 @@ describe('the judge', () => {
     expect(answer).toMatchObject({ outdated: true, certificate: { data: { name: 'Jeanne D.' } } });
   });
 
-  it('only checks for a reader that does not tally', async () => {
+  it('verifies without recording for a reader that does not tally', async () => {
     reader = { ...reader, tally: false };
     expect(await judge.judgeText(code)).toMatchObject({ tone: 'valid' });
     expect(await db.count('pointage')).toBe(0);
   });
 
-  it('does not say yes when the scan cannot be stored', async () => {
+  it('does not accept a scan that cannot be stored', async () => {
     judge = judgeWith(
       () => Promise.reject(new Error('asked')),
       () => Promise.reject(new Error('disk full')),

@@ -31,30 +31,30 @@ describe('LinkState', () => {
     link = new LinkState((state) => seen.push(state));
   });
 
-  it('lets nobody wait a third time for a silent server', () => {
-    link.note('unknown');
+  it('skips the API after two timeouts', () => {
+    link.record('unknown');
     expect(link.isKnownToBeDown).toBe(false);
-    link.note('unknown');
+    link.record('unknown');
     expect(link.isKnownToBeDown).toBe(true);
     vi.advanceTimersByTime(20_000);
     expect(link.isKnownToBeDown).toBe(false);
-    link.note('unknown');
-    link.note('ok');
+    link.record('unknown');
+    link.record('ok');
     expect(link.isKnownToBeDown).toBe(false);
     expect(seen.at(-1)).toBe('online');
   });
 
-  it('has nobody wait for a network that was just lost, until something is heard', () => {
-    link.note('offline');
+  it('skips the API after a network error until a request succeeds', () => {
+    link.record('offline');
     expect([link.link, link.isKnownToBeDown]).toEqual(['offline', true]);
     vi.advanceTimersByTime(11_000);
     expect(link.isKnownToBeDown).toBe(false);
-    link.note('offline');
-    link.note('ok');
+    link.record('offline');
+    link.record('ok');
     expect([link.link, link.isKnownToBeDown]).toEqual(['online', false]);
   });
 
-  it('is offline without a network, and asks again when it is back', () => {
+  it('is offline without a network and retries when it returns', () => {
     network(false);
     link.networkChanged();
     expect([link.link, link.isKnownToBeDown]).toEqual(['offline', true]);
@@ -76,7 +76,7 @@ describe('SyncLoop', () => {
     return { loop, startedAt };
   }
 
-  it('runs once for many requests, then once more for what came meanwhile', async () => {
+  it('coalesces requests made during a sync into one more sync', async () => {
     const { loop, startedAt } = start([{ kind: 'synced', unconfirmed: 0 }]);
     for (let i = 0; i < 5; i++) loop.request();
     await settle();
@@ -85,7 +85,7 @@ describe('SyncLoop', () => {
     expect(startedAt).toEqual([0, 0, 30_000]);
   });
 
-  it('waits longer after each failure, and for as long as the server says', async () => {
+  it('backs off after each failure and honours Retry-After', async () => {
     const { loop, startedAt } = start([
       { kind: 'offline' },
       { kind: 'offline' },

@@ -1,5 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { changed, countdown, isOpen, keyOf, linkOf, stateOf, type Lobby } from '../../src/meeting/lobby';
+import {
+  applyChange,
+  countdown,
+  isOpen,
+  parseLinkKey,
+  buildJoinUrl,
+  getLobbyState,
+  type Lobby,
+} from '../../src/meeting/lobby';
 import { MeetingTexts } from '../../src/meeting/texts';
 
 const start = new Date(2026, 10, 23, 10, 0, 0);
@@ -33,31 +41,31 @@ describe('a meeting', () => {
     [60, 'waiting'],
     [61, 'over'],
   ] as const)('%i minutes after its beginning is %s', (minutes, state) => {
-    expect(stateOf(lobby, at(minutes))).toBe(state);
+    expect(getLobbyState(lobby, at(minutes))).toBe(state);
   });
 
-  it('that runs is open before its time, and after it', () => {
-    expect(stateOf({ ...lobby, running: true }, at(-24 * 60))).toBe('running');
-    expect(stateOf({ ...lobby, running: true }, at(90))).toBe('running');
+  it('is open while running, even outside its opening times', () => {
+    expect(getLobbyState({ ...lobby, running: true }, at(-24 * 60))).toBe('running');
+    expect(getLobbyState({ ...lobby, running: true }, at(90))).toBe('running');
   });
 
-  it('without times is open always', () => {
-    expect(stateOf({ ...lobby, start: null, opens: null, closes: null }, at(0))).toBe('waiting');
+  it('is always open if it has no times', () => {
+    expect(getLobbyState({ ...lobby, start: null, opens: null, closes: null }, at(0))).toBe('waiting');
   });
 
-  it('of yesterday is over where nobody said how long it is open, unless somebody is in it', () => {
+  it('from yesterday without a closing time is over unless it is running', () => {
     const open = { ...lobby, closes: null };
-    expect(stateOf(open, at(6 * 60))).toBe('waiting');
-    expect(stateOf(open, at(24 * 60))).toBe('over');
-    expect(stateOf({ ...open, running: true }, at(24 * 60))).toBe('running');
-    expect(stateOf({ ...open, duration: 26 * 60 }, at(24 * 60))).toBe('waiting');
+    expect(getLobbyState(open, at(6 * 60))).toBe('waiting');
+    expect(getLobbyState(open, at(24 * 60))).toBe('over');
+    expect(getLobbyState({ ...open, running: true }, at(24 * 60))).toBe('running');
+    expect(getLobbyState({ ...open, duration: 26 * 60 }, at(24 * 60))).toBe('waiting');
   });
 
   it('that took place is over', () => {
-    expect(stateOf({ ...lobby, over: true }, at(40))).toBe('over');
+    expect(getLobbyState({ ...lobby, over: true }, at(40))).toBe('over');
   });
 
-  it('lets nobody in before its time or after it', () => {
+  it('cannot be joined before it opens or after it closes', () => {
     expect((['other-day', 'early', 'waiting', 'running', 'over'] as const).filter(isOpen)).toEqual([
       'waiting',
       'running',
@@ -76,35 +84,35 @@ describe('the countdown', () => {
   });
 });
 
-describe("a link of one's own", () => {
+describe('a personal link', () => {
   const own: Lobby = { ...lobby, person: 'Marie', opensStrictly: true, opens: iso(-5), closes: iso(5) };
 
-  it('waits for its time though somebody is there already', () => {
-    expect(stateOf({ ...own, running: true }, at(-6))).toBe('early');
-    expect(stateOf({ ...own, running: true }, at(-5))).toBe('running');
-    expect(stateOf({ ...own, running: true }, at(-24 * 60))).toBe('other-day');
+  it('waits for its opening time even if the meeting is running', () => {
+    expect(getLobbyState({ ...own, running: true }, at(-6))).toBe('early');
+    expect(getLobbyState({ ...own, running: true }, at(-5))).toBe('running');
+    expect(getLobbyState({ ...own, running: true }, at(-24 * 60))).toBe('other-day');
   });
 
   it('keeps its times when the meeting changes', () => {
     const change = { running: true, participants: 1, opens: null, closes: null, over: false };
-    expect(changed(own, change)).toMatchObject({ running: true, opens: own.opens, closes: own.closes });
-    expect(changed(lobby, change)).toMatchObject({ running: true, opens: null, closes: null });
+    expect(applyChange(own, change)).toMatchObject({ running: true, opens: own.opens, closes: own.closes });
+    expect(applyChange(lobby, change)).toMatchObject({ running: true, opens: null, closes: null });
   });
 
-  it('stands behind the # of the address', () => {
-    expect(keyOf('#link=1-abc')).toBe('1-abc');
-    expect(keyOf('')).toBe('');
-  });
-});
-
-describe('the link', () => {
-  it('has the name that was given', () => {
-    expect(linkOf(lobby.joinUrl, ' Zoé & <b> ')).toBe(`${lobby.joinUrl}?fullName=Zo%C3%A9+%26+%3Cb%3E`);
-    expect(linkOf(lobby.joinUrl, '  ')).toBe(lobby.joinUrl);
+  it('is read from the URL fragment', () => {
+    expect(parseLinkKey('#link=1-abc')).toBe('1-abc');
+    expect(parseLinkKey('')).toBe('');
   });
 });
 
-describe('the words', () => {
+describe('the join URL', () => {
+  it('includes the entered name', () => {
+    expect(buildJoinUrl(lobby.joinUrl, ' Zoé & <b> ')).toBe(`${lobby.joinUrl}?fullName=Zo%C3%A9+%26+%3Cb%3E`);
+    expect(buildJoinUrl(lobby.joinUrl, '  ')).toBe(lobby.joinUrl);
+  });
+});
+
+describe('the texts', () => {
   it('name the day and the time zone', () => {
     expect(new MeetingTexts('fr').when(lobby.start!, 30)).toMatch(
       /^lundi 23 novembre 2026 à 10:00 .+, 30 minutes$/,

@@ -5,7 +5,7 @@ import { matchesName, nameWords } from '../../src/shared/names';
 const namesFile = new URL('../../../tests/names.json', import.meta.url);
 const names = JSON.parse(readFileSync(namesFile, 'utf8')) as string[][];
 
-test('the spellings of a name are equal, and no others', () => {
+test('treats spelling variants of a name as equal, and other names as different', () => {
   const keys = names.map((spellings) => [...new Set(spellings.map((name) => nameWords(name).join('')))]);
   expect(keys.filter((key) => key.length > 1)).toEqual([]);
   expect(new Set(keys.flat()).size).toBe(names.length);

@@ -22,7 +22,7 @@ beforeEach(async () => {
 
 afterEach(() => vi.unstubAllGlobals());
 
-/** What is left when the page or worker dies: only the database. */
+/** Simulates a crash of the page or worker, which only the database survives. */
 async function crash(): Promise<void> {
   await closeDatabase();
   db = await openDatabase();
@@ -40,7 +40,7 @@ describe('the outbox', () => {
     expect(await db.get('pointage', event_uuid)).toMatchObject({ sent: 1, outcome: 'first' });
   });
 
-  it('sends again what was acknowledged into the void, and the server knows it', async () => {
+  it('resends a scan idempotently after a lost response', async () => {
     await scan('a');
     network.fault = 'answer-lost';
     expect((await syncReader(db, reader)).kind).toBe('offline');
@@ -53,7 +53,7 @@ describe('the outbox', () => {
     expect(door.log[0]?.outcome).toBe('first');
   });
 
-  it('holds a scan of an earlier clock back while the server does not tell its time', async () => {
+  it('holds a scan made before a clock change until the API time is known', async () => {
     await db.add('pointage', record({ clockOrigin: 1 }));
     const server = fetch;
     vi.stubGlobal('fetch', (url: string, init?: RequestInit) =>
@@ -63,7 +63,7 @@ describe('the outbox', () => {
     expect(network.posts).toEqual([]);
   });
 
-  it('keeps everything while offline, at 5xx, and at answers that are none', async () => {
+  it('keeps all scans while offline, after 5xx and after malformed responses', async () => {
     await scan('a');
     const portal = { status: 200 };
     const unavailable = { status: 503, body: { title: 'unavailable' } };
@@ -80,7 +80,7 @@ describe('the outbox', () => {
     }
   });
 
-  it('keeps a scan that the answer does not name, and one that is not confirmed', async () => {
+  it('keeps scans that are unconfirmed or missing from the response', async () => {
     await scan('a');
     door.undecided = true;
     expect(await syncReader(db, reader)).toMatchObject({ kind: 'synced', unconfirmed: 1 });
@@ -90,7 +90,7 @@ describe('the outbox', () => {
     expect(await countPending(db, north)).toBe(0);
   });
 
-  it('keeps the scans of a reader that is refused, and says why until it is taken again', async () => {
+  it("keeps a rejected reader's scans and the reason until the reader is accepted again", async () => {
     await scan('a');
     network.fault = {
       status: 403,
@@ -107,7 +107,7 @@ describe('the outbox', () => {
     expect((await db.get('cursors', north))?.refusal).toBeNull();
   });
 
-  it('finds the one scan that the server cannot take, keeps its record and sends the others', async () => {
+  it('isolates an invalid scan, keeps its record and sends the others', async () => {
     const scans = await Promise.all(Array.from({ length: 40 }, (_, index) => scan(`c${index}`)));
     network.poison.add(scans[17]!.event_uuid);
     expect((await syncReader(db, reader)).kind).toBe('synced');
@@ -116,7 +116,7 @@ describe('the outbox', () => {
     expect(await db.get('pointage', scans[17]!.event_uuid)).toMatchObject({ refusal: 'bad request' });
   });
 
-  it('does not blame a scan for a cursor that the server no longer takes', async () => {
+  it('does not reject a scan because of an invalid cursor', async () => {
     const { event_uuid } = await scan('a');
     await updateCursor(db, north, { events: 'pzzz' });
     network.badCursor = 'pzzz';
@@ -124,7 +124,7 @@ describe('the outbox', () => {
     expect(await db.get('pointage', event_uuid)).toMatchObject({ sent: 1, outcome: 'first' });
   });
 
-  it('sends and fetches ten thousand in bounded requests', async () => {
+  it('sends and fetches ten thousand scans in batches', async () => {
     for (let i = 0; i < 10_000; i++) {
       const event = { certificate: `x${i}`, event: `e${i}`, timestamp: i };
       door.log.push({ ...event, reader: south, reader_name: 'Sud', type: 'seen', outcome: 'first' });
@@ -140,7 +140,7 @@ describe('the outbox', () => {
     expect(Math.max(...network.posts.map(({ events }) => events.length))).toBeLessThanOrEqual(500);
   });
 
-  it('does not run twice at a time', async () => {
+  it('does not run concurrently', async () => {
     await scan('a');
     const results = await Promise.all([syncReader(db, reader), syncReader(db, reader)]);
     expect(results.map(({ kind }) => kind).sort()).toEqual(['busy', 'synced']);
@@ -153,7 +153,7 @@ describe('the outbox', () => {
     expect(await countPending(db, north)).toBe(1);
   });
 
-  it('asks about one scan alone and keeps the answer', async () => {
+  it('submits a single scan and stores its outcome', async () => {
     await scan('b');
     const reply = await syncOne(db, reader, await scan('a'), 2000);
     expect(reply).toMatchObject({ kind: 'ok' });

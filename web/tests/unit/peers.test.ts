@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import {
-  answerOf,
-  codeOfDescription,
+  buildSdpAnswer,
+  parseDescription,
   formatCode,
-  formatShown,
+  formatDisplayCode,
   mayShareNetwork,
   pairingStep,
   parseCode,
@@ -70,7 +70,7 @@ const scanBy = (signer: TestPhone, change: object = {}) =>
   });
 
 describe('gossip', () => {
-  it('makes up more than one message holds, and goes on after a restart with the next number', async () => {
+  it('catches up in several batches and continues the sequence after a restart', async () => {
     for (let count = 0; count < 205; count++) await a.scan();
     await a.link(b);
     await hears(b, 'A'.repeat(205));
@@ -78,10 +78,10 @@ describe('gossip', () => {
     await a.scan();
     await a.link(b);
     await hears(b, 'A'.repeat(206));
-    expect(JSON.parse(a.said.at(-1)!)).toMatchObject({ first: 206, scans: [{}] });
+    expect(JSON.parse(a.sentMessages.at(-1)!)).toMatchObject({ first: 206, scans: [{}] });
   });
 
-  it('counts each scan once in a ring, and keeps every link of it at work', async () => {
+  it('counts each scan once in a ring and keeps all links working', async () => {
     const d = await TestPhone.open('D', office);
     for (const [one, other] of [
       [a, b],
@@ -92,15 +92,17 @@ describe('gossip', () => {
       await one.link(other);
     await a.scan();
     await hears(d, 'A');
-    await until(() => [...b.said, ...c.said].filter((text) => text.includes('"got"')).length >= 3);
-    // without its own link to A, C depends on B
+    await until(
+      () => [...b.sentMessages, ...c.sentMessages].filter((text) => text.includes('"got"')).length >= 3,
+    );
+    // Without its own link to A, C depends on B.
     a.gossips.pop();
     await a.scan();
     await hears(d, 'AA');
     expect(await peerInsideChange(c.db, 'fete')).toBe(2);
   });
 
-  it('lets one door of two say yes to a code that both hold while the server is silent', async () => {
+  it('accepts a code at only one of two doors while the API is unresponsive', async () => {
     const certificate = crypto.randomUUID();
     const { record: first } = await recordScan(a.db, a.reader, certificate);
     passTime(0.1);
@@ -119,7 +121,7 @@ describe('gossip', () => {
     ).toBe(1);
   });
 
-  it('tells nothing but scans: no holder, no key of a reader, no refused code', async () => {
+  it('shares no holder data, reader keys or rejected codes', async () => {
     const certificate = crypto.randomUUID();
     await a.db.put('certificates', { certificate, data: { name: 'Ada' } } as never);
     await recordRefused(a.db, a.reader, crypto.randomUUID(), 'expired');
@@ -131,10 +133,10 @@ describe('gossip', () => {
     expect(Object.keys(JSON.parse(scan!.text) as object).join()).toBe(
       'kind,phone,number,after,event,certificate,timestamp,type,offline',
     );
-    expect(a.said.join()).not.toMatch(new RegExp(`"Ada|${a.reader.uuid}`));
+    expect(a.sentMessages.join()).not.toMatch(new RegExp(`"Ada|${a.reader.uuid}`));
   });
 
-  it('stops counting a scan beside the server once that has told of it', async () => {
+  it('stops adding a peer scan to the count once the API reports it', async () => {
     const { event_uuid: event, certificate_uuid: certificate, time: timestamp } = await a.scan();
     await a.link(b);
     await hears(b, 'A');
@@ -150,7 +152,7 @@ describe('gossip', () => {
     '{"kind":"heads","heads":7}',
     'x'.repeat(300_000),
     new ArrayBuffer(1),
-  ])('ends a link over which nonsense comes (%#)', async (data) => {
+  ])('ends a link after a malformed message (%#)', async (data) => {
     vi.spyOn(console, 'warn').mockImplementation(() => {});
     await a.link(b);
     b.gossips[0]!.receive(data);
@@ -160,36 +162,39 @@ describe('gossip', () => {
 });
 
 describe('passes', () => {
-  it('refuses a phone of another campaign before anything else is said', async () => {
+  it('rejects a phone from another campaign before exchanging data', async () => {
     await a.scan();
     await a.link(await TestPhone.open('S', new PassOffice()));
     expect(a.ended).toEqual(['stranger']);
-    expect(a.said.map((text) => (JSON.parse(text) as { kind: string }).kind)).toEqual(['hello', 'refused']);
+    expect(a.sentMessages.map((text) => (JSON.parse(text) as { kind: string }).kind)).toEqual([
+      'hello',
+      'refused',
+    ]);
   });
 
-  it('refuses a greeting that was copied from another connection', async () => {
+  it('rejects a hello message replayed from another connection', async () => {
     await a.link(b);
-    c.attach('c', 'thief', () => {}).receive(a.said[0]);
+    c.attach('c', 'thief', () => {}).receive(a.sentMessages[0]);
     await until(() => c.ended.length > 0);
     expect(c.ended).toEqual(['stranger']);
   });
 
-  it('ends a link when a pass runs out, and makes it again with a new one', async () => {
+  it('ends a link when a pass expires and reconnects with a new one', async () => {
     await a.link(b);
     passTime(passSeconds - 60);
-    await a.ledger.acceptNews(await office.news(a));
+    await a.ledger.acceptPollResponse(await office.news(a));
     passTime(61);
     await a.scan();
     await until(() => a.ended.length > 0 && b.ended.length > 0);
     await a.link(b);
     expect(a.ended).toEqual(['ended', 'ended']);
     expect(await b.heard()).toEqual([]);
-    await b.ledger.acceptNews(await office.news(b));
+    await b.ledger.acceptPollResponse(await office.news(b));
     await a.link(b);
     await hears(b, 'A');
   });
 
-  it('passes a revocation on, keeps it over a restart, and takes no older or forged list', async () => {
+  it('forwards and persists revocations, and rejects older or forged lists', async () => {
     await a.link(b);
     await b.link(c);
     await a.ledger.acceptRevocations(await office.revocations([c.reader.id!]));
@@ -204,15 +209,15 @@ describe('passes', () => {
   });
 });
 
-describe('the room for passes', () => {
-  it('accepts a reopened reader by the newer list that it brings', async () => {
+describe('the limit on passes', () => {
+  it('accepts a reopened reader that presents a newer revocation list', async () => {
     await a.ledger.acceptRevocations(await office.revocations([b.reader.id!], a.now - 60));
     await b.ledger.acceptRevocations(await office.revocations([]));
     await a.link(b);
     expect(a.ended).toEqual([]);
   });
 
-  it('is not filled by one reader, nor by a revoked one', async () => {
+  it('cannot be exhausted by one reader or by a revoked one', async () => {
     await a.ledger.acceptRevocations(await office.revocations([c.reader.id!]));
     for (let count = 0; count < 60; count++) {
       for (const { reader, ledger, now } of [b, c])
@@ -223,7 +228,7 @@ describe('the room for passes', () => {
 });
 
 describe('signed scans', () => {
-  it('counts none earlier than its reader was created', async () => {
+  it("clamps scan times to the reader's creation time", async () => {
     passTime(1);
     const notBefore = b.now - 60;
     const { pass } = await office.news(b, { notBefore });
@@ -232,7 +237,7 @@ describe('signed scans', () => {
     expect(await c.db.getAll('pointage')).toMatchObject([{ time: notBefore }]);
   });
 
-  it("takes none in another phone's name, and none that was changed", async () => {
+  it('rejects scans that impersonate another phone or were modified', async () => {
     const [log, genuine] = [await logOf(a, c), await scanBy(a)];
     const wrong = [
       await scanBy(b, { phone: a.id }),
@@ -249,7 +254,7 @@ describe('signed scans', () => {
     expect(await c.ledger.acceptScans(log, 1, [genuine])).toBe(1);
   });
 
-  it("lets a reader take back its own scan, and neither take back nor replace another's", async () => {
+  it("lets a reader undo its own scan, but not undo or replace another reader's", async () => {
     const { event_uuid: event, certificate_uuid: certificate } = await a.scan();
     await a.link(c);
     await hears(c, 'A');
@@ -265,19 +270,19 @@ describe('signed scans', () => {
     expect(await verdict(c, certificate)).toBe('new');
   });
 
-  it('ignores an exit that the pass does not allow, and still carries it to the server', async () => {
+  it('ignores an exit that the pass does not allow, but still relays it', async () => {
     const { certificate_uuid: certificate } = await a.scan();
     await a.link(c);
     await hears(c, 'A');
     passTime(1);
-    await b.ledger.acceptNews(await office.news(b, { direction: 'entry' }));
+    await b.ledger.acceptPollResponse(await office.news(b, { direction: 'entry' }));
     const log = await logOf(b, c);
     await c.ledger.acceptScans(log, 1, [await scanBy(b, { type: 'exit', certificate })]);
     expect(await verdict(c, certificate)).toBe('seen');
     expect(await c.ledger.read(log, 0, 10)).toHaveLength(1);
   });
 
-  it.each(['before', 'after'])('drops an exit whose refusal the log brings %s it', async (order) => {
+  it.each(['before', 'after'])('drops an exit whose rejection arrives in the log %s it', async (order) => {
     const { certificate_uuid: certificate } = await a.scan();
     await a.link(c);
     await hears(c, 'A');
@@ -318,7 +323,7 @@ describe('signed scans', () => {
     expect(again!.event_uuid).not.toBe(event);
   });
 
-  it('goes on after a scan that was made with a clock far ahead', async () => {
+  it('continues after a scan with a timestamp far in the future', async () => {
     const log = await logOf(a, c);
     expect(
       await c.ledger.acceptScans(log, 1, [
@@ -330,7 +335,7 @@ describe('signed scans', () => {
     expect(log.head).toBeNull();
   });
 
-  it('lets no phone in between hide a scan and call the door known', async () => {
+  it('prevents a relaying phone from hiding a scan and marking the door as current', async () => {
     await a.scan();
     await a.scan();
     await a.ledger.signHead();
@@ -343,14 +348,14 @@ describe('signed scans', () => {
     expect(log.knownAt).toBe(a.ledger.own!.head!.time);
   });
 
-  it('forgets after a day what the server has, and a newcomer begins after that', async () => {
+  it('prunes delivered scans after a day, and a new phone starts after the gap', async () => {
     await a.ledger.acceptScans(await logOf(c, a), 1, [await scanBy(c)]);
     await a.ledger.acceptScans(await logOf(b, a), 1, [await scanBy(b)]);
     await a.scan();
     for (const { id } of [a, b])
       await a.db.put('peerScans', { ...(await a.db.get('peerScans', [id, 1]))!, due: undefined });
     passTime(40 * 3600);
-    await a.ledger.acceptNews(await office.news(a));
+    await a.ledger.acceptPollResponse(await office.news(a));
     await a.ledger.prune();
     expect(await a.db.getAllKeys('peerScans')).toEqual([[c.id, 1]]);
     expect([...a.ledger.logs.keys()]).toEqual([a.id, c.id]);
@@ -388,14 +393,14 @@ describe('relaying', () => {
     expect(sent).toEqual(['seen', 'relay', 'exit']);
   });
 
-  it('also brings what a phone claims that the server has, when the log does not show it', async () => {
+  it('relays a scan that a peer claims was delivered but is missing from the log', async () => {
     await b.ledger.acceptScans(await logOf(a, b), 1, [await scanBy(a, { offline: false })]);
     expect(await hasScansToRelay(b.db, b.reader)).toBe(false);
     passTime(121);
     expect(await hasScansToRelay(b.db, b.reader)).toBe(true);
   });
 
-  it('sends what the log lacks once, and keeps what an ended reader scanned for later', async () => {
+  it('relays missing scans once and retries those of an ended reader later', async () => {
     const [logged, taken, waiting] = [await a.scan(), await a.scan(), await a.scan()];
     expect(await hasScansToRelay(a.db, a.reader)).toBe(false);
     await a.link(b);
@@ -430,7 +435,7 @@ describe('link codes', () => {
     `a=candidate:1 1 ${transport} 1 ${host} 5000 typ host`;
   const fingerprint = `a=fingerprint:sha-256 ${Array<string>(32).fill('A7').join(':')}`;
   const codeAt = (...hosts: string[]) =>
-    codeOfDescription(
+    parseDescription(
       [
         fingerprint,
         'a=ice-ufrag:abcd',
@@ -440,12 +445,12 @@ describe('link codes', () => {
       ].join('\r\n'),
     );
 
-  it("has a Wi-Fi's addresses first, three at most, and comes back as it went", () => {
+  it('lists at most three addresses, Wi-Fi first, and round-trips', () => {
     const code = codeAt('2A01:db8::1', '100.64.0.1', '10.0.0.2', '192.168.1.20');
     expect(code.addresses.map(({ host }) => host)).toEqual(['192.168.1.20', '10.0.0.2', '100.64.0.1']);
     for (const each of [code, codeAt(), codeAt('fd00::1', `${crypto.randomUUID()}.local`)])
       expect(parseCode(formatCode(each))).toEqual(each);
-    expect(answerOf(code, code)).toContain(fingerprint);
+    expect(buildSdpAnswer(code, code)).toContain(fingerprint);
   });
 
   it.each(['\r\na=x', '\n', ' evil.example 53', ' 10.0.0.1 70000', ' 10.0.0.1', ' 10.0.0.1 1'.repeat(3)])(
@@ -455,7 +460,7 @@ describe('link codes', () => {
     },
   );
 
-  it('leads to a link whatever two people have scanned and begun anew before', () => {
+  it('pairs successfully after any sequence of scans and restarts', () => {
     let made = 0;
     const fresh = () => ({
       code: { ...codeAt(), fingerprint: String(made++).padEnd(43, 'x') },
@@ -465,9 +470,9 @@ describe('link codes', () => {
       const phones = [fresh(), fresh()];
       const scan = (who: number) => {
         const shown = phones[1 - who]!;
-        const step = pairingStep(formatShown(shown.code, shown.other), phones[who]!);
+        const step = pairingStep(formatDisplayCode(shown.code, shown.other), phones[who]!);
         if (step?.renew) phones[who] = fresh();
-        if (step?.meet) phones[who]!.other = step.code;
+        if (step?.connect) phones[who]!.other = step.code;
       };
       for (const act of [...history.toString(4).padStart(5, '0')].map(Number)) {
         if (act < 2) scan(act);
@@ -478,7 +483,7 @@ describe('link codes', () => {
     }
   });
 
-  it('does not take a mobile network for the Wi-Fi', () => {
+  it('does not mistake a mobile network for the Wi-Fi', () => {
     const other = codeAt('192.168.1.20');
     const codes = [codeAt('192.168.1.7'), codeAt('10.20.0.1'), codeAt()];
     expect(codes.map((code) => mayShareNetwork(code, other))).toEqual([true, false, false]);
@@ -497,7 +502,7 @@ describe('the list of doors', () => {
   const list = (...given: Parameters<typeof listDoors>) =>
     listDoors(...given).map(({ name, way, knownAt }) => `${name} ${way} ${now - knownAt}`);
 
-  it('has the least known first, and nothing of another day', () => {
+  it('lists the worst connected first and omits doors from an earlier day', () => {
     const phones = [
       phone('B', 5, 'up'),
       phone('C', 30),
@@ -513,7 +518,7 @@ describe('the list of doors', () => {
     expect(doors).toEqual(['D silent 250', 'G silent 250', 'E broken 9', 'C relayed 30', 'B linked 5']);
   });
 
-  it('calls no door relayed without a link, and none online that the server has not heard of', () => {
+  it('requires a link for "relayed" and a recent API contact for "server"', () => {
     const doors = list([phone('C', 30)], [contact('D', 10), contact('E', 600)], {
       now,
       lastSync: now - 5,

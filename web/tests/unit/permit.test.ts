@@ -1,6 +1,12 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { answerOf, check, grouped, type Permit } from '../../src/permit/answer';
-import { birthDateIn, linkOf, numberIn, questionIn, typedDate } from '../../src/permit/input';
+import { describeOutcome, check, formatSiret, type Permit } from '../../src/permit/answer';
+import {
+  parseBirthDate,
+  buildSharedLink,
+  parsePermitNumber,
+  parseSharedLink,
+  formatInputDate,
+} from '../../src/permit/input';
 import { PermitTexts } from '../../src/permit/texts';
 
 const today = new Date('2026-12-17T15:00:00Z');
@@ -31,7 +37,7 @@ describe('the number', () => {
     ['', null],
     ['378335a', null],
     ['1'.repeat(19), null],
-  ])('%j is %s', (text, number) => expect(numberIn(text)).toBe(number));
+  ])('%j is %s', (text, number) => expect(parsePermitNumber(text)).toBe(number));
 });
 
 describe('the date of birth', () => {
@@ -50,23 +56,23 @@ describe('the date of birth', () => {
     ['18/12/2026', null],
     ['yesterday', null],
     ['', null],
-  ])('%j is %s', (text, born) => expect(birthDateIn(text, today)).toBe(born));
+  ])('%j is %s', (text, born) => expect(parseBirthDate(text, today)).toBe(born));
 
   it('is shown as it is typed', () => {
-    expect(birthDateIn(typedDate('1990-12-31'), today)).toBe('1990-12-31');
+    expect(parseBirthDate(formatInputDate('1990-12-31'), today)).toBe('1990-12-31');
   });
 });
 
 describe('a shared link', () => {
-  it('tells the server nothing', () => {
-    const link = new URL(linkOf(question, 'https://counter.example.org/permit?x=1'));
+  it('keeps the query in the URL fragment', () => {
+    const link = new URL(buildSharedLink(question, 'https://counter.example.org/permit?x=1'));
     expect(link.pathname + link.search).toBe('/permit?x=1');
-    expect(questionIn(link.hash, today)).toEqual(question);
+    expect(parseSharedLink(link.hash, today)).toEqual(question);
   });
 
   it.each(['', '#', '#378335', '#378335/1990-13-31', '#12/1990-12-31', '#378335/1990-12-31/x'])(
     'asks nothing when it ends with %j',
-    (fragment) => expect(questionIn(fragment, today)).toBeNull(),
+    (fragment) => expect(parseSharedLink(fragment, today)).toBeNull(),
   );
 });
 
@@ -79,7 +85,7 @@ describe('a check', () => {
       return Promise.resolve(new Response(body, { status, headers }));
     });
 
-  it('knows a permit that holds', async () => {
+  it('recognises a valid permit', async () => {
     answer(200, JSON.stringify({ status: 'valid', data: [permit] }));
     expect(await check(question)).toEqual({ kind: 'valid', permit });
   });
@@ -100,18 +106,18 @@ describe('a check', () => {
     expect(await check(question)).toEqual(outcome);
   });
 
-  it('without a network says nothing of the permit', async () => {
+  it('reports offline instead of a verdict without a network', async () => {
     vi.stubGlobal('fetch', () => Promise.reject(new TypeError('Failed to fetch')));
     expect(await check(question)).toEqual({ kind: 'offline' });
   });
 });
 
-describe('the answer', () => {
+describe('the displayed result', () => {
   const [fr, en] = [new PermitTexts('fr'), new PermitTexts('en')];
   const plain = (text: string) => text.replaceAll('\u00a0', ' ');
 
-  it('says until when a permit holds, and for which employer', () => {
-    const answer = answerOf({ kind: 'valid', permit }, question, today, fr);
+  it("shows the permit's end date and employer", () => {
+    const answer = describeOutcome({ kind: 'valid', permit }, question, today, fr);
     expect(plain(answer.meaning)).toBe(
       'Cette autorisation de travail est valable du 18 mars 2026 au 31 décembre 2026 inclus.',
     );
@@ -124,17 +130,17 @@ describe('the answer', () => {
       ['Nombre d’heures', '35'],
     ]);
     expect(plain(answer.steps.at(-1) ?? '')).toContain('Après le 31 décembre 2026');
-    expect(answerOf({ kind: 'valid', permit }, question, today, en).facts.at(-2)?.name).toBe('Job');
+    expect(describeOutcome({ kind: 'valid', permit }, question, today, en).facts.at(-2)?.name).toBe('Job');
   });
 
-  it('names no dates where there are none', () => {
+  it('omits missing dates', () => {
     const introduction: Permit = {
       ...permit,
       type: 'introduction',
       date_de_debut_apt: null,
       date_de_fin_apt: null,
     };
-    const answer = answerOf({ kind: 'valid', permit: introduction }, question, today, en);
+    const answer = describeOutcome({ kind: 'valid', permit: introduction }, question, today, en);
     expect(answer.meaning).toContain('it has no dates');
     expect([answer.meaning, ...answer.steps].join(' ')).not.toMatch(/\{|After /);
   });
@@ -144,11 +150,11 @@ describe('the answer', () => {
     ['busy', { kind: 'busy' }],
     ['offline', { kind: 'offline' }],
   ] as const)('to %s says that it tells nothing', (_, outcome) => {
-    const answer = answerOf(outcome, question, today, en);
+    const answer = describeOutcome(outcome, question, today, en);
     expect(answer.meaning).toContain('This says nothing about the permit.');
     expect(answer.verdict).not.toContain('alid');
     expect(answer.steps.join(' ')).not.toContain('{');
   });
 
-  it('leaves a number of another length as it is', () => expect(grouped('123')).toBe('123'));
+  it('leaves a number of another length as it is', () => expect(formatSiret('123')).toBe('123'));
 });

@@ -10,25 +10,25 @@ import {
   rememberedOwner,
 } from '../../src/print/my-files';
 import { SentFile, type PrintService } from '../../src/print/sent-file';
-import type { Answer } from '../../src/ui/ask';
+import type { ApiResult } from '../../src/ui/ask';
 
 const now = Date.parse('2026-11-23T03:00:00Z');
 const ok = { kind: 'ok', value: null } as const;
 const refused = (status: number, message = '') =>
-  ({ kind: 'refused', status, code: '', message, wait: null }) as const;
+  ({ kind: 'refused', status, code: '', message, retryAfterSeconds: null }) as const;
 
-/** The server, in as many words as a file needs. */
+/** A minimal fake of the printing API. */
 class FakeServer {
   pages = 12;
-  uploads: Answer<null>[] = [];
-  found: Answer<PrintFile> | null = null;
+  uploads: ApiResult<null>[] = [];
+  found: ApiResult<PrintFile> | null = null;
   readonly asked: string[] = [];
   options = { pages: '', copies: 1, twoSided: false };
   private stored: string | null = null;
 
   register = (owner: Owner, name: string) => {
     this.asked.push(`register ${name}`);
-    return Promise.resolve<Answer<{ readonly pin: string }>>(
+    return Promise.resolve<ApiResult<{ readonly pin: string }>>(
       owner.surname === 'Ivanov' ? { kind: 'ok', value: { pin: 'AB12CD' } } : refused(403),
     );
   };
@@ -53,7 +53,7 @@ class FakeServer {
     return Promise.resolve(ok);
   };
 
-  find = (pin: string): Promise<Answer<PrintFile>> =>
+  find = (pin: string): Promise<ApiResult<PrintFile>> =>
     Promise.resolve(
       this.found ?? {
         kind: 'ok',
@@ -93,7 +93,7 @@ beforeEach(() => {
       formats: ['pdf', 'jpeg'] as readonly string[],
     } as PrintConfiguration,
     owner: () => owner,
-    welcome: rememberOwner,
+    onOwnerAccepted: rememberOwner,
     isHidden: () => false,
   };
 });
@@ -107,8 +107,8 @@ const pdf = (size = 10, name = 'a.pdf') =>
   new File([new Uint8Array(size)], name, { type: 'application/pdf' });
 const chosen = (file = pdf()) => new SentFile(service, file.name, file);
 
-describe('a file that is sent', () => {
-  it('has its pin, is chosen for printing and remembered, as its owner is', async () => {
+describe('uploading a file', () => {
+  it('assigns a PIN, selects the file and saves it with its owner', async () => {
     const file = chosen();
     const phases: string[] = [];
     file.onChange = () => phases.push(file.phase);
@@ -121,7 +121,7 @@ describe('a file that is sent', () => {
     expect(rememberedOwner()).toEqual(owner);
   });
 
-  it('is not sent at all when it cannot be printed', async () => {
+  it('is skipped if the file cannot be printed', async () => {
     for (const [file, key] of [
       [pdf(1001), 'too-large'],
       [pdf(0), 'corrupted'],
@@ -130,24 +130,24 @@ describe('a file that is sent', () => {
       const sent = chosen(file);
       await sent.send();
       expect(sent.problem?.key).toBe(key);
-      expect(sent.canTryAgain).toBe(false);
+      expect(sent.canRetry).toBe(false);
     }
     expect(server.asked).toEqual([]);
   });
 
-  it('waits for a right name and is sent again then', async () => {
+  it("is retried after the owner's name is corrected", async () => {
     owner = { surname: 'Petrov', number: '1' };
     const file = chosen();
     await file.send();
     expect(file.problem?.key).toBe('not-a-member');
-    expect(file.canTryAgain).toBe(true);
+    expect(file.canRetry).toBe(true);
     expect(rememberedOwner()).toBeNull();
     owner = { surname: 'Ivanov', number: '1' };
     await file.send();
     expect(file.phase).toBe('ready');
   });
 
-  it('keeps its pin when the connection broke, and is content when it had arrived', async () => {
+  it('keeps the PIN after a network error and succeeds if the upload had arrived', async () => {
     server.uploads = [{ kind: 'offline' }, refused(415, 'File has been already uploaded')];
     const file = chosen();
     await file.send();
@@ -157,19 +157,19 @@ describe('a file that is sent', () => {
     expect(server.asked).toEqual(['register a.pdf', 'upload AB12CD', 'upload AB12CD']);
   });
 
-  it('that is too long is sent after fewer pages were chosen', async () => {
+  it('is retried with fewer pages if the file is too long', async () => {
     server.uploads = [refused(413, 'Content too large, count of page: 20 is allowed')];
     const file = chosen();
     await file.send();
     expect(file.problem?.key).toBe('too-many-sheets');
     file.choose({ ...file.options, pages: '1-3' });
-    expect(file.canTryAgain).toBe(true);
+    expect(file.canRetry).toBe(true);
     await file.send();
     expect(server.asked).toEqual(['register a.pdf', 'upload AB12CD', 'change AB12CD 1-3', 'upload AB12CD']);
     expect(file.sheets).toBe(3);
   });
 
-  it('gives its pin back when it is stopped', async () => {
+  it('releases the PIN when cancelled', async () => {
     const file = chosen();
     server.upload = () => new Promise(() => undefined);
     void file.send();
@@ -180,7 +180,7 @@ describe('a file that is sent', () => {
   });
 });
 
-describe('the wishes', () => {
+describe('print options', () => {
   it.each([
     [{ pages: '5-1' }, 'pages-form'],
     [{ pages: '13' }, 'beyond'],
@@ -196,7 +196,7 @@ describe('the wishes', () => {
     expect(server.asked.filter((asked) => asked.startsWith('change'))).toEqual([]);
   });
 
-  it('of a person stay when the server is asked before it knows them', async () => {
+  it('are not overwritten by a poll before they are saved', async () => {
     const file = chosen();
     await file.send();
     file.choose({ pages: '2', copies: 1, twoSided: true });
@@ -208,7 +208,7 @@ describe('the wishes', () => {
 });
 
 describe('my files', () => {
-  it('are fifty at most, the newest first, without what has expired', () => {
+  it('are limited to fifty unexpired files, newest first', () => {
     for (let i = 0; i < 60; i++) rememberFile({ pin: `P${i}`, name: 'a', expiresAt: now + i }, now - 1);
     expect(myFiles(now - 1)).toHaveLength(50);
     expect(myFiles(now - 1)[0]?.pin).toBe('P59');
@@ -217,7 +217,7 @@ describe('my files', () => {
     expect(myFiles(now + 58)).toEqual([]);
   });
 
-  it('survive what others wrote there', () => {
+  it('tolerate corrupt storage', () => {
     for (const text of ['{', '{}', '[null,{"pin":1}]', '"x"']) {
       localStorage.setItem('actors.print.files', text);
       localStorage.setItem('actors.print.owner', text);
@@ -228,7 +228,7 @@ describe('my files', () => {
     expect(localStorage.getItem('actors.print.files')).toBeNull();
   });
 
-  it('stay forgotten and in their order, whatever is answered later', async () => {
+  it('are neither restored nor reordered by later responses', async () => {
     for (const pin of ['OLD', 'NEW']) rememberFile({ pin, name: 'a', expiresAt: now + 1e9 }, now);
     const files = myFiles(now).map((file) => SentFile.remembered(service, file));
     for (const file of files) await file.refresh();
@@ -240,7 +240,7 @@ describe('my files', () => {
     expect(myFiles(now)).toEqual([]);
   });
 
-  it('lose what the server has forgotten', async () => {
+  it('drop files that the API has deleted', async () => {
     rememberFile({ pin: 'AB12CD', name: 'a', expiresAt: now + 1 }, now);
     const file = SentFile.remembered(service, myFiles(now)[0]!);
     server.found = refused(404);
@@ -249,7 +249,7 @@ describe('my files', () => {
     expect(myFiles(now)).toEqual([]);
   });
 
-  it('are asked for each second while they are printed', async () => {
+  it('are polled every second while printing', async () => {
     rememberFile({ pin: 'AB12CD', name: 'a', expiresAt: now + 1e9 }, now);
     const file = SentFile.remembered(service, myFiles(now)[0]!);
     const find = vi.spyOn(server, 'find');
@@ -273,10 +273,10 @@ describe('my files', () => {
     expect(find).toHaveBeenCalledTimes(5);
   });
 
-  it('are asked for again when the server has said how long to wait', async () => {
+  it('are polled again after the Retry-After delay', async () => {
     const file = chosen();
     await file.send();
-    server.found = { ...refused(429), wait: 300 };
+    server.found = { ...refused(429), retryAfterSeconds: 300 };
     await file.refresh();
     server.found = null;
     const find = vi.spyOn(server, 'find');

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Job } from '../../src/printing/jobs';
-import { isUploadedAlready, problemOf, type Deed } from '../../src/print/api';
-import { jobWords, untilWords } from '../../src/print/file-card';
-import { pagesText, togglePage } from '../../src/print/preview';
-import { linkedCode, typedCode } from '../../src/print/print-dialog';
-import { askAgainIn } from '../../src/print/sent-file';
+import { isUploadedAlready, toProblem, type Operation } from '../../src/print/api';
+import { describeJob, formatTimeUntil } from '../../src/print/file-card';
+import { formatPageRanges, togglePage } from '../../src/print/preview';
+import { parseLinkCode, normaliseCode } from '../../src/print/print-dialog';
+import { getPollIntervalMs } from '../../src/print/sent-file';
 import { words, type PrintTexts } from '../../src/print/texts';
 import { PageTexts } from '../../src/ui/page-texts';
 
@@ -21,51 +21,51 @@ const job = (part: Partial<Job>): Job => ({
   ...part,
 });
 
-describe('the choice of pages', () => {
+describe('page selection', () => {
   it.each([
     [[1, 2, 3, 7], '1-3,7'],
     [[5, 3, 4], '5,3-4'],
     [[2, 2], '2,2'],
     [[], ''],
-  ])('%j is written %s', (numbers, text) => expect(pagesText(numbers)).toBe(text));
+  ])('%j is written %s', (numbers, text) => expect(formatPageRanges(numbers)).toBe(text));
 
-  it('leaves a page out and takes it in again where it was', () => {
+  it('removes a page and restores it in the same position', () => {
     expect(togglePage([1, 2, 3, 4], 2, 4)).toBe('1,3-4');
     expect(togglePage([1, 3, 4], 2, 4)).toBe('');
     expect(togglePage([4, 1], 5, 5)).toBe('4,1,5');
   });
 
-  it('leaves out every repeat, and never the last page', () => {
+  it('removes all repeats of a page, but never the only page', () => {
     expect(togglePage([1, 2, 1], 1, 2)).toBe('2');
     expect(togglePage([2, 2], 2, 2)).toBeNull();
   });
 
-  it('is not all pages while they stand in another order', () => {
+  it('does not treat reordered pages as "all pages"', () => {
     expect(togglePage([2], 1, 2)).toBe('');
     expect(togglePage([3, 1], 2, 3)).toBe('2-3,1');
   });
 });
 
 describe('the code of a terminal', () => {
-  it('is typed as people type', () => {
-    expect(typedCode(' ab1-2cd ', '')).toBe('AB12CD');
-    expect(typedCode('ав2 3сх', '')).toBe('AB23CX');
-    expect(typedCode('Https://p/qr/aB12cd', 'Https://p/qr/')).toBe('Https://p/qr/aB12cd');
+  it('is normalised when typed', () => {
+    expect(normaliseCode(' ab1-2cd ', '')).toBe('AB12CD');
+    expect(normaliseCode('ав2 3сх', '')).toBe('AB23CX');
+    expect(normaliseCode('Https://p/qr/aB12cd', 'Https://p/qr/')).toBe('Https://p/qr/aB12cd');
   });
 
-  it('may stand in a link', () => {
-    expect(linkedCode('#qr=AB12CD')).toBe('AB12CD');
-    expect(linkedCode('#qr=')).toBe('');
-    expect(linkedCode('')).toBe('');
+  it('is read from a link', () => {
+    expect(parseLinkCode('#qr=AB12CD')).toBe('AB12CD');
+    expect(parseLinkCode('#qr=')).toBe('');
+    expect(parseLinkCode('')).toBe('');
   });
 });
 
-describe('a refusal', () => {
+describe('an error response', () => {
   const limits = { maxSize: 26_214_400, maxSheets: 50, formats: ['pdf'] };
-  const refused = (status: number, message = '', wait: number | null = null) =>
-    ({ kind: 'refused', status, code: '', message, wait }) as const;
+  const refused = (status: number, message = '', retryAfterSeconds: number | null = null) =>
+    ({ kind: 'refused', status, code: '', message, retryAfterSeconds }) as const;
 
-  it.each<[Deed, number, string, string]>([
+  it.each<[Operation, number, string, string]>([
     ['register', 403, '', 'not-a-member'],
     ['register', 422, '', 'bad-name'],
     ['upload', 413, 'Content too large, 26214400 bytes allowed', 'too-large'],
@@ -84,13 +84,13 @@ describe('a refusal', () => {
     ['cancel', 409, '', 'job-taken'],
     ['remove', 403, '', 'not-yours'],
     ['upload', 500, '', 'failed'],
-  ])('of %s with %i %s is told as %4$s', (deed, status, message, key) => {
-    expect(problemOf(deed, refused(status, message), limits)?.key).toBe(key);
+  ])('to %s with %i %s is shown as %4$s', (deed, status, message, key) => {
+    expect(toProblem(deed, refused(status, message), limits)?.key).toBe(key);
   });
 
-  it('says how long to wait, how large, and how many sheets', () => {
-    const told = (deed: Deed, answer: ReturnType<typeof refused>) => {
-      const { key, values } = problemOf(deed, answer, limits)!;
+  it('includes the wait time, size limit and sheet count', () => {
+    const told = (deed: Operation, answer: ReturnType<typeof refused>) => {
+      const { key, values } = toProblem(deed, answer, limits)!;
       return textsOf('en').text(key, values);
     };
     expect(told('print', refused(429, '', 90))).toContain('Wait 90 s');
@@ -101,17 +101,17 @@ describe('a refusal', () => {
     expect(told('upload', refused(413))).toContain('more than 25 MB');
     expect(told('change', refused(413))).toContain('more than 50 sheets');
     expect(told('upload', refused(416))).toContain('it has ?');
-    expect(problemOf('upload', { kind: 'offline' }, limits)?.key).toBe('offline');
-    expect(problemOf('upload', { kind: 'ok', value: null }, limits)).toBeNull();
+    expect(toProblem('upload', { kind: 'offline' }, limits)?.key).toBe('offline');
+    expect(toProblem('upload', { kind: 'ok', value: null }, limits)).toBeNull();
   });
 
-  it('because the content is there already is none', () => {
+  it('for a repeated upload counts as success', () => {
     expect(isUploadedAlready(refused(415, 'File has been already uploaded'))).toBe(true);
     expect(isUploadedAlready(refused(415, 'File is corrupted'))).toBe(false);
   });
 });
 
-describe('the words for a job', () => {
+describe('the job status texts', () => {
   const texts = textsOf('en');
 
   it.each<[Partial<Job>, string]>([
@@ -122,10 +122,10 @@ describe('the words for a job', () => {
       'Hall has stopped: no paper. It goes on when that is mended.',
     ],
     [{ state: 'done', terminal: null }, 'Printed at the terminal'],
-  ])('%j', (part, words) => expect(jobWords(job(part), texts)).toBe(words));
+  ])('%j', (part, words) => expect(describeJob(job(part), texts)).toBe(words));
 
-  it('keep a reason that nobody has translated', () => {
-    expect(jobWords(job({ state: 'failed', reason: 'E-42' }), texts)).toContain('E-42');
+  it('show an untranslated reason unchanged', () => {
+    expect(describeJob(job({ state: 'failed', reason: 'E-42' }), texts)).toContain('E-42');
   });
 
   it('exist for every state in every language', () => {
@@ -141,18 +141,18 @@ describe('the words for a job', () => {
     ] as const;
     for (const language of ['ru', 'fr', 'en'] as const)
       for (const state of states)
-        expect(jobWords(job({ state, terminal: 'Z-1' }), textsOf(language)).replace('Z-1', '')).toMatch(
+        expect(describeJob(job({ state, terminal: 'Z-1' }), textsOf(language)).replace('Z-1', '')).toMatch(
           /\p{L}{4}/u,
         );
   });
 });
 
-describe('asking again', () => {
-  it('is each second while it is printed, less often before and after, and never while nobody looks', () => {
-    expect(askAgainIn(job({ state: 'printing' }), false)).toBe(1_000);
-    expect(askAgainIn(job({ state: 'done' }), false)).toBe(15_000);
-    expect(askAgainIn(null, false)).toBe(3_000);
-    expect(askAgainIn(job({ state: 'printing' }), true)).toBeNull();
+describe('polling', () => {
+  it('runs every second while printing, less often otherwise, and never while the page is hidden', () => {
+    expect(getPollIntervalMs(job({ state: 'printing' }), false)).toBe(1_000);
+    expect(getPollIntervalMs(job({ state: 'done' }), false)).toBe(15_000);
+    expect(getPollIntervalMs(null, false)).toBe(3_000);
+    expect(getPollIntervalMs(job({ state: 'printing' }), true)).toBeNull();
   });
 });
 
@@ -164,5 +164,5 @@ describe('when a file expires', () => {
     [47 * hour, 'ru', 'через 47 часов'],
     [hour / 2, 'fr', 'dans 30 minutes'],
     [1, 'en', 'in 1 minute'],
-  ])('%d ms in %s: %s', (ms, language, words) => expect(untilWords(ms, 0, language)).toBe(words));
+  ])('%d ms in %s: %s', (ms, language, words) => expect(formatTimeUntil(ms, 0, language)).toBe(words));
 });

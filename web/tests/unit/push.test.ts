@@ -1,24 +1,24 @@
 import {
-  bytesOf,
+  decodeBase64Url,
   flush,
   forgetDevice,
-  keepDevice,
-  memory,
-  openable,
+  saveDevice,
+  openPushDatabase,
+  toHttpUrl,
   ownDevice,
   readPayload,
-  remember,
+  enqueueReport,
   reportNotification,
 } from '../../src/shared/push';
 import 'fake-indexeddb/auto';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { outcomeOf } from '../../src/notifications/devices-view';
+import { getOutcomeKey } from '../../src/notifications/devices-view';
 import { words } from '../../src/notifications/texts';
-import { servicesOf } from '../../src/notifications/wishes-view';
+import { listServices } from '../../src/notifications/wishes-view';
 import { Texts } from '../../src/ui/page-texts';
 
-describe('what a push carries', () => {
-  it('is read with everything that it may leave out', () => {
+describe('a push payload', () => {
+  it('is parsed without its optional fields', () => {
     expect(readPayload('{"id":"n1","summary":"Ready"}')).toEqual({
       id: 'n1',
       tag: 'n1',
@@ -39,25 +39,28 @@ describe('what a push carries', () => {
     expect(whole?.actions).toEqual([{ action: 'ack', title: 'OK', url: null }]);
   });
 
-  it.each(['', 'null', '7', '[]', '{}', '{"id":7}', '{"id":', '"id"'])('is nothing of ours: %s', (text) => {
-    expect(readPayload(text)).toBeNull();
-  });
+  it.each(['', 'null', '7', '[]', '{}', '{"id":7}', '{"id":', '"id"'])(
+    'is rejected if malformed: %s',
+    (text) => {
+      expect(readPayload(text)).toBeNull();
+    },
+  );
 
-  it('opens pages of the web alone', () => {
+  it('opens only HTTP and HTTPS URLs', () => {
     const base = 'https://portal.example.org/a/';
-    expect(openable('/b', base)).toBe('https://portal.example.org/b');
-    expect(openable('https://other.example.org/', base)).toBe('https://other.example.org/');
+    expect(toHttpUrl('/b', base)).toBe('https://portal.example.org/b');
+    expect(toHttpUrl('https://other.example.org/', base)).toBe('https://other.example.org/');
     for (const url of ['javascript:alert(1)', 'data:text/html,x', 'file:///etc/passwd', 'http://', null]) {
-      expect(openable(url, base)).toBeNull();
+      expect(toHttpUrl(url, base)).toBeNull();
     }
   });
 
-  it('has keys as bytes', () => {
-    expect([...bytesOf('_-8A')]).toEqual([255, 239, 0]);
+  it('decodes base64url keys', () => {
+    expect([...decodeBase64Url('_-8A')]).toEqual([255, 239, 0]);
   });
 });
 
-describe('what the server is to be told', () => {
+describe('a status report', () => {
   const answers: (number | 'none')[] = [];
   const asked: { readonly url: string; readonly token: string | null }[] = [];
 
@@ -74,7 +77,7 @@ describe('what the server is to be told', () => {
         ? Promise.reject(new TypeError('no network'))
         : Promise.resolve(new Response(null, { status: answer }));
     });
-    await keepDevice({ base: 'https://counter.example.org', id: 'd1', token: 'usr_x', key: 'AA' });
+    await saveDevice({ base: 'https://counter.example.org', id: 'd1', token: 'usr_x', key: 'AA' });
   });
 
   afterEach(async () => {
@@ -82,14 +85,14 @@ describe('what the server is to be told', () => {
     await forgetDevice();
   });
 
-  it('is told at once', async () => {
+  it('is sent immediately', async () => {
     expect(await reportNotification('n 1', 'ack')).toBe(true);
     expect(asked).toEqual([
       { url: 'https://counter.example.org/push/notifications/n%201/ack', token: 'Bearer usr_x' },
     ]);
   });
 
-  it.each(['none', 500, 503, 429, 408] as const)('waits after %s and comes in order', async (answer) => {
+  it.each(['none', 500, 503, 429, 408] as const)('is retried in order after %s', async (answer) => {
     answers.push(answer, answer);
     expect(await reportNotification('n1', 'shown')).toBe(false);
     expect(await reportNotification('n1', 'ack')).toBe(false);
@@ -98,38 +101,38 @@ describe('what the server is to be told', () => {
     expect(asked.slice(2).map(({ url }) => url.split('/').pop())).toEqual(['shown', 'ack']);
   });
 
-  it('is not said again where the server refuses it', async () => {
+  it('is not retried after a rejection', async () => {
     answers.push(404);
     expect(await reportNotification('n1', 'ack')).toBe(true);
-    expect(await (await memory()).count('outbox')).toBe(0);
+    expect(await (await openPushDatabase()).count('outbox')).toBe(0);
   });
 
-  it('ends with the device', async () => {
+  it('is dropped when the device is no longer registered', async () => {
     answers.push('none', 401);
     await reportNotification('n1', 'ack');
     expect(await flush()).toBe(true);
     expect(await ownDevice()).toBeUndefined();
-    expect(await (await memory()).count('outbox')).toBe(0);
+    expect(await (await openPushDatabase()).count('outbox')).toBe(0);
   });
 
-  it('never grows beyond a bound, and keeps the newest', async () => {
-    for (let i = 0; i < 510; i++) await remember({ path: `/${i}`, body: null });
-    const kept = await (await memory()).getAll('outbox');
+  it('is dropped, oldest first, when the outbox is full', async () => {
+    for (let i = 0; i < 510; i++) await enqueueReport({ path: `/${i}`, body: null });
+    const kept = await (await openPushDatabase()).getAll('outbox');
     expect(kept).toHaveLength(500);
     expect(kept[0]?.path).toBe('/10');
   });
 });
 
 describe('the page', () => {
-  it('says what a test came to', () => {
+  it('shows the outcome of a test notification', () => {
     const delivery = { device: 'd', state: 'sent', lastStatus: 201, shown: null } as const;
-    expect(outcomeOf(undefined)).toBe('test-pending');
-    expect(outcomeOf(delivery)).toBe('test-sent');
-    expect(outcomeOf({ ...delivery, state: 'gone' })).toBe('test-gone');
-    expect(outcomeOf({ ...delivery, shown: '2026-01-01T00:00:00Z' })).toBe('test-shown');
+    expect(getOutcomeKey(undefined)).toBe('test-pending');
+    expect(getOutcomeKey(delivery)).toBe('test-sent');
+    expect(getOutcomeKey({ ...delivery, state: 'gone' })).toBe('test-gone');
+    expect(getOutcomeKey({ ...delivery, shown: '2026-01-01T00:00:00Z' })).toBe('test-shown');
   });
 
-  it('lets people choose among the services that wrote to them, and those that may not', () => {
+  it('lists the services that have sent notifications or are muted', () => {
     const notice = {
       id: 'n',
       summary: '',
@@ -140,10 +143,10 @@ describe('the page', () => {
       acked: false,
     };
     const notices = ['permits', 'test', 'permits', 'élus'].map((origin) => ({ ...notice, origin }));
-    expect(servicesOf(notices, ['library', 'permits'])).toEqual(['élus', 'library', 'permits']);
+    expect(listServices(notices, ['library', 'permits'])).toEqual(['élus', 'library', 'permits']);
   });
 
-  it('counts in both languages', () => {
+  it('pluralises in both languages', () => {
     const [fr, en] = [new Texts('fr', words), new Texts('en', words)];
     expect([1, 2].map((count) => en.plural('list-title', count))).toEqual([
       '1 new notification',

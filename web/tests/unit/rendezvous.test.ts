@@ -9,11 +9,11 @@ afterEach(() => vi.unstubAllGlobals());
 
 const noise = Array.from({ length: 12 }, (_, index) => ({ phone: `${index}`, reader: 'x', code: 'noise' }));
 
-/** Runs one report, in which the server passes on `news` and every new link is made by `open`. */
+/** Runs one poll in which the API returns `news` and `open` creates each new link. */
 async function report(news: object, open: () => object, joined: object[] = []): Promise<void> {
   vi.stubGlobal('self', { setTimeout: () => 0, clearTimeout: () => {} });
   vi.stubGlobal('fetch', () => Promise.resolve(Response.json({ pass: {}, phones: [], calls: [], ...news })));
-  const ledger = { acceptNews: () => {}, logs: new Map() };
+  const ledger = { acceptPollResponse: () => {}, logs: new Map() };
   const mesh = { ledger, joined, shareDoors: () => {}, open } as unknown as Mesh;
 
   await new Promise<void>((resolve) => {
@@ -24,28 +24,28 @@ async function report(news: object, open: () => object, joined: object[] = []): 
 
 it("answers another door although one reader's phones called first", async () => {
   const calls = [...noise, { phone: 'door', reader: 'y', code: 'honest' }];
-  const meet = vi.fn();
+  const connectTo = vi.fn();
 
-  await report({ calls }, () => ({ connection: { meet } }));
+  await report({ calls }, () => ({ connection: { connectTo } }));
 
-  expect(meet.mock.calls.flat()).toEqual(['noise', 'noise', 'honest']);
+  expect(connectTo.mock.calls.flat()).toEqual(['noise', 'noise', 'honest']);
 });
 
-it('calls other doors while answers to invented phones are pending', async () => {
-  const open = vi.fn(() => ({ connection: { meet: () => {} } }));
+it('calls other doors while answers to fake phones are pending', async () => {
+  const open = vi.fn(() => ({ connection: { connectTo: () => {} } }));
 
   await report({ calls: noise, phones: ['invented', 'door'] }, open);
 
   expect(open).toHaveBeenCalledTimes(4);
 });
 
-it("keeps half of its links free of one reader's phones", async () => {
+it("limits one reader's phones to half of the links", async () => {
   const joined: { isUp: boolean }[] = [];
   const open = () => {
     const link = {
       isUp: true,
       peer: { pass: { reader: 'x' } },
-      connection: { meet: () => {} },
+      connection: { connectTo: () => {} },
       close: () => (link.isUp = false),
     };
     joined.push(link);

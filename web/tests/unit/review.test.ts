@@ -13,7 +13,7 @@ describe('currentVisit', () => {
     expect(currentVisit([b, a, early]).map(({ event_uuid }) => event_uuid)).toEqual(['z', 'a', 'b']);
   });
 
-  it('begins anew after an exit', () => {
+  it('restarts after an exit', () => {
     const scans = [
       record({ time: 1 }),
       record({ type: 'exit', time: 2 }),
@@ -44,19 +44,19 @@ describe('review', () => {
     }
   });
 
-  it('is silent about a scan that was answered "seen" at once', () => {
+  it('ignores a scan that was immediately rejected as a duplicate', () => {
     expect(
       review([record({ ...other, time: 8 }), record({ time: 10, answer: 'seen', outcome: 'duplicate' })]),
     ).toEqual([]);
   });
 
-  it('is silent about another reader’s scan that was answered "seen" online', () => {
+  it("ignores another reader's scan that was rejected as a duplicate online", () => {
     const first = record({ time: 8, answer: 'confirmed', outcome: 'first' });
     const online = record({ ...other, time: 10, received: 10.2, outcome: 'duplicate' });
     expect(review([first, online])).toEqual([]);
   });
 
-  it('shows another reader’s scan that was made offline, and one that lost its place to an earlier one', () => {
+  it("lists another reader's offline scan, and a scan superseded by an earlier one", () => {
     const first = record({ time: 8, answer: 'local', outcome: 'duplicate', received: 100 });
     const late = record({ ...other, time: 10, received: 90, outcome: 'duplicate' });
     const displaced = record({ ...other, time: 12, received: 12, outcome: 'first' });
@@ -64,18 +64,18 @@ describe('review', () => {
     expect(review([first, displaced]).map(({ kind }) => kind)).toEqual(['conflict']);
   });
 
-  it('shows another reader’s scan that its page answered alone, however short it was offline', () => {
+  it("lists another reader's locally accepted scan, however brief the outage", () => {
     const first = record({ time: 8, answer: 'local', outcome: 'first' });
     const alone = record({ ...other, time: 10, received: 11, outcome: 'duplicate', offline: true });
     expect(review([first, alone]).map(({ kind }) => kind)).toEqual(['conflict']);
   });
 
-  it('is silent about different certificates, and about rows that are no scans', () => {
+  it('ignores different certificates and records that are not scans', () => {
     const scans = [record({ certificate_uuid: 'a' }), record({ certificate_uuid: 'b' })];
     expect(review([...scans, record({ ...other, certificate_uuid: 'a', type: 'reorder' })])).toEqual([]);
   });
 
-  it('shows what was let in offline and refused later, and what the server will not take', () => {
+  it('lists offline entries that were later rejected, and scans that the API will not accept', () => {
     const refused = record({ answer: 'local', sent: 1, outcome: 'revoked', time: 2 });
     const lost = record({ certificate_uuid: 'x', refusal: 'bad request', sent: 1, time: 1 });
     expect(review([refused, lost]).map(({ kind }) => kind)).toEqual(['refused-later', 'not-taken']);

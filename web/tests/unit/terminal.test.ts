@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { KioskJob, Report } from '../../src/terminal/hub';
-import { identityOf, pair } from '../../src/terminal/identity';
+import { parseIdentity, pair } from '../../src/terminal/identity';
 import { PinEntry } from '../../src/terminal/pin';
-import { batchesOf, PrintFailure, sheetsOf, sidesOf } from '../../src/terminal/printer';
-import { PrinterWatch, reasonOf } from '../../src/terminal/printer-watch';
-import { JobQueue, PrintedJobs, type QueueDoor } from '../../src/terminal/queue';
-import { inThrees } from '../../src/terminal/screen';
+import { toBatches, PrintFailure, layOutSheets, toSides } from '../../src/terminal/printer';
+import { PrinterWatch, parseStopReason } from '../../src/terminal/printer-watch';
+import { JobQueue, PrintedJobs, type QueueHandlers } from '../../src/terminal/queue';
+import { groupInThrees } from '../../src/terminal/screen';
 import { modulePath } from '../../src/ui/qr-picture';
 import { TerminalTexts } from '../../src/terminal/texts';
 
@@ -31,7 +31,7 @@ interface Kiosk {
   readonly commands: string[];
 }
 
-function kiosk(storage = memoryStorage(), door: Partial<QueueDoor> = {}): Kiosk {
+function kiosk(storage = memoryStorage(), door: Partial<QueueHandlers> = {}): Kiosk {
   const printed: string[] = [];
   const reports: Report[] = [];
   const commands: string[] = [];
@@ -39,14 +39,14 @@ function kiosk(storage = memoryStorage(), door: Partial<QueueDoor> = {}): Kiosk 
     {
       acknowledge: () => Promise.resolve(true),
       report: (report) => reports.push(report),
-      obey: ({ command }) => commands.push(command),
+      execute: ({ command }) => commands.push(command),
       print: ({ id }, onSheet) => {
         printed.push(id);
         onSheet(1);
         onSheet(2);
         return Promise.resolve();
       },
-      startAgain: () => Promise.resolve(),
+      restart: () => Promise.resolve(),
       ...door,
     },
     new PrintedJobs(storage),
@@ -60,13 +60,13 @@ afterEach(() => vi.unstubAllGlobals());
 
 describe('sheets', () => {
   const fronts = (pages: string, copies: number, twoSided: boolean) =>
-    sheetsOf({ pages, copies, twoSided }, 9)?.map(({ front, back }) => [front, back]);
+    layOutSheets({ pages, copies, twoSided }, 9)?.map(({ front, back }) => [front, back]);
 
-  it('come in the order that was asked for, with repeats', () => {
+  it('follow the requested page order, including repeats', () => {
     expect(fronts('1-3,3,2', 1, false)?.map(([front]) => front)).toEqual([1, 2, 3, 3, 2]);
   });
 
-  it('begin anew with each copy', () => {
+  it('start each copy on a new sheet', () => {
     expect(fronts('1-3', 2, true)).toEqual([
       [1, 2],
       [3, null],
@@ -75,19 +75,19 @@ describe('sheets', () => {
     ]);
   });
 
-  it('are none for pages that the file does not have', () => {
+  it('are null for pages outside the file', () => {
     expect(fronts('8-10', 1, false)).toBeUndefined();
   });
 
-  it('are given to the printer a few at a time', () => {
-    const batches = batchesOf(sheetsOf({ pages: '1-9', copies: 3, twoSided: false }, 9)!, 10);
+  it('are split into batches', () => {
+    const batches = toBatches(layOutSheets({ pages: '1-9', copies: 3, twoSided: false }, 9)!, 10);
     expect(batches.map(({ length }) => length)).toEqual([10, 10, 7]);
   });
 
-  it('get empty backs where the printer turns all of them', () => {
-    const sheets = sheetsOf({ pages: '1-2', copies: 1, twoSided: false }, 9)!;
-    expect(sidesOf(sheets, true)).toEqual([1, null, 2]);
-    expect(sidesOf(sheets, false)).toEqual([1, 2]);
+  it('get blank backs on a duplex printer', () => {
+    const sheets = layOutSheets({ pages: '1-2', copies: 1, twoSided: false }, 9)!;
+    expect(toSides(sheets, true)).toEqual([1, null, 2]);
+    expect(toSides(sheets, false)).toEqual([1, 2]);
   });
 });
 
@@ -104,7 +104,7 @@ describe('the queue', () => {
     ]);
   });
 
-  it('prints a job once that comes again, also after the page was loaded anew', async () => {
+  it('prints a redelivered job only once, even after a reload', async () => {
     const storage = memoryStorage();
     const first = kiosk(storage);
     first.queue.add(job('a'));
@@ -117,10 +117,10 @@ describe('the queue', () => {
     expect([first.printed, second.printed]).toEqual([['a'], ['b']]);
   });
 
-  it('begins nothing while nobody knows what the printer still does', async () => {
+  it("starts no job while the printer's state is unknown", async () => {
     const startAgain = vi.fn(() => new Promise<void>(() => {}));
     const { queue, reports } = kiosk(memoryStorage(), {
-      startAgain,
+      restart: startAgain,
       print: () => Promise.reject(new PrintFailure('no-answer')),
     });
     queue.add(job('a'));
@@ -130,20 +130,20 @@ describe('the queue', () => {
     expect(startAgain).toHaveBeenCalledOnce();
   });
 
-  it('says why the printer stands, also when it stood before, and that it goes on', async () => {
+  it('reports why the printer has stopped, even before the job, and when it resumes', async () => {
     let finish = () => {};
     const { queue, reports } = kiosk(memoryStorage(), {
       print: () => new Promise((resolve) => (finish = resolve)),
     });
-    queue.printerSays('paper-out');
+    queue.setPrinterFault('paper-out');
     queue.add(job('a'));
     await settle();
-    queue.printerSays(null);
-    queue.printerSays('paper-jam');
-    queue.printerSays(null);
+    queue.setPrinterFault(null);
+    queue.setPrinterFault('paper-jam');
+    queue.setPrinterFault(null);
     finish();
     await settle();
-    queue.printerSays('paper-out');
+    queue.setPrinterFault('paper-out');
     expect(reports.map(({ state, reason }) => reason ?? state)).toEqual([
       'paper-out',
       'printing',
@@ -161,7 +161,7 @@ describe('the queue', () => {
     expect(new PrintedJobs(storage).has('a')).toBe(true);
   });
 
-  it('prints nothing that the server has taken back, or that it could not acknowledge', async () => {
+  it('skips jobs that were cancelled or could not be acknowledged', async () => {
     const refused = kiosk(memoryStorage(), { acknowledge: () => Promise.resolve(false) });
     refused.queue.add(job('a'));
     vi.spyOn(console, 'warn').mockImplementation(() => {});
@@ -171,7 +171,7 @@ describe('the queue', () => {
     expect([refused.printed, broken.printed]).toEqual([[], []]);
   });
 
-  it('goes on after a failure, and says why', async () => {
+  it('reports a failure and continues', async () => {
     vi.spyOn(console, 'error').mockImplementation(() => {});
     const { queue, reports, commands } = kiosk(memoryStorage(), {
       print: () => Promise.reject(new PrintFailure('no-answer')),
@@ -183,7 +183,7 @@ describe('the queue', () => {
     expect(commands).toEqual(['reboot']);
   });
 
-  it('forgets what was taken back while it waited', async () => {
+  it('drops a waiting job that is cancelled', async () => {
     let finish = () => {};
     const begun: string[] = [];
     const { queue } = kiosk(memoryStorage(), {
@@ -202,7 +202,7 @@ describe('the queue', () => {
   });
 });
 
-describe('the printer behind the browser', () => {
+describe('PrinterWatch', () => {
   it.each([
     ['none', null],
     ['media-low-report toner-low-warning', null],
@@ -213,9 +213,9 @@ describe('the printer behind the browser', () => {
     ['marker-supply-empty-error', 'toner-out'],
     ['cover-open', 'cover-open'],
     ['offline', 'offline'],
-  ])('with the alerts %s stands for %s', (alerts, reason) => expect(reasonOf(alerts)).toBe(reason));
+  ])('maps the alerts %s to %s', (alerts, reason) => expect(parseStopReason(alerts)).toBe(reason));
 
-  describe('that tells', () => {
+  describe('with a launcher', () => {
     beforeEach(() => vi.useFakeTimers());
     afterEach(() => vi.useRealTimers());
 
@@ -235,7 +235,7 @@ describe('the printer behind the browser', () => {
       return end;
     };
 
-    it('has finished when its new job is gone, and says why it stood', async () => {
+    it('finishes when the new job leaves the queue, and reports why the printer stopped', async () => {
       const reasons: (string | null)[] = [];
       const printer = new PrinterWatch((reason) => reasons.push(reason));
       await news(printer, ['media-needed-report', 0, 7]);
@@ -246,7 +246,7 @@ describe('the printer behind the browser', () => {
       expect(end.state).toBe('finished');
     });
 
-    it('has failed when it took no new job', async () => {
+    it('fails if the printer received no new job', async () => {
       const printer = new PrinterWatch(() => {});
       await news(printer, ['none', 0, 7]);
       const end = ending(printer, printer.newest);
@@ -254,7 +254,7 @@ describe('the printer behind the browser', () => {
       expect(end.state).toBe('not-taken');
     });
 
-    it('is taken at its word no longer when nobody tells', async () => {
+    it('stops waiting when the launcher stops reporting', async () => {
       const printer = new PrinterWatch(() => {});
       const never = ending(printer, printer.newest);
       await vi.advanceTimersByTimeAsync(10_000);
@@ -268,7 +268,7 @@ describe('the printer behind the browser', () => {
 });
 
 describe('the pin pad', () => {
-  it('takes the symbols of pins in any case, and no more than a pin has', () => {
+  it('accepts PIN symbols in either case, up to the PIN length', () => {
     const complete: string[] = [];
     const entry = new PinEntry(
       4,
@@ -284,7 +284,7 @@ describe('the pin pad', () => {
 });
 
 describe('pairing', () => {
-  it('asks for a new code when one has run out, and outlives a server that does not answer', async () => {
+  it('requests a new code after expiry and retries while the API is down', async () => {
     const answers: (Response | Error)[] = [
       new Error('offline'),
       Response.json({ id: 'one', code: 'AAAA-BBBB' }, { status: 201 }),
@@ -310,26 +310,30 @@ describe('pairing', () => {
   });
 });
 
-describe('what a kiosk is', () => {
-  it('is said in the address, and stays until another token is', () => {
-    const first = identityOf('#token=one&simulate', null);
+describe('the terminal identity', () => {
+  it('is read from the URL and kept until the token changes', () => {
+    const first = parseIdentity('#token=one&simulate', null);
     expect(first).toEqual({ token: 'one', name: '', simulate: true, duplex: false });
-    expect(identityOf('', first)).toEqual(first);
-    expect(identityOf('#simulate=no&duplex=yes', first)).toMatchObject({ simulate: false, duplex: true });
-    expect(identityOf('#token=two&duplex', first)).toMatchObject({ simulate: false, duplex: true });
-    expect(identityOf('', null)).toBeNull();
+    expect(parseIdentity('', first)).toEqual(first);
+    expect(parseIdentity('#simulate=no&duplex=yes', first)).toMatchObject({ simulate: false, duplex: true });
+    expect(parseIdentity('#token=two&duplex', first)).toMatchObject({ simulate: false, duplex: true });
+    expect(parseIdentity('', null)).toBeNull();
   });
 });
 
-it('draws runs of dark modules as one', () => {
+it('merges runs of dark modules into one rectangle', () => {
   expect(modulePath(2, (row) => row === 0)).toBe('M4 4h2v1h-2z');
 });
 
-it('writes a code so that it can be typed', () => {
-  expect([inThrees('AB12CD'), inThrees('AB12'), inThrees('')]).toEqual(['AB1 2CD', 'AB1 2', '']);
+it('groups a code in threes', () => {
+  expect([groupInThrees('AB12CD'), groupInThrees('AB12'), groupInThrees('')]).toEqual([
+    'AB1 2CD',
+    'AB1 2',
+    '',
+  ]);
 });
 
-it('counts in Russian as Russians do', () => {
+it('applies Russian plural rules', () => {
   const texts = new TerminalTexts('ru');
   expect([1, 3, 7].map((of) => texts.plural('now.done', of))).toEqual([
     'Готово: заберите 1 лист',

@@ -11,7 +11,7 @@ while (![...symbols].every((symbol) => certificate.includes(symbol))) certificat
 
 const key = (key: string, code = key, shiftKey = false, altKey = false) => ({ key, code, shiftKey, altKey });
 
-/** The keys of a US keyboard, as a system reads them whose layout differs in these characters. */
+/** Returns US keystrokes as seen by a system whose layout differs in the given characters. */
 const keysOf = (text: string, layout: Record<string, string> = {}) =>
   [...text].map((us) => {
     const code = symbolKeys[symbols.indexOf(us)] ?? (/\d/.test(us) ? `Digit${us}` : `Key${us}`);
@@ -57,16 +57,16 @@ describe('WedgeDetector', () => {
     expect(scan(keysOf(certificate), () => pauseMs)).toEqual([certificate]);
   });
 
-  it('drops a prefix and a scan that broke off', () => {
+  it('drops a prefix and an incomplete scan', () => {
     expect(scan(keysOf(`Q1${certificate.slice(0, 50)}${certificate}`))).toEqual([certificate]);
   });
 
-  it('takes other codes by their speed, two in a row, without what a person typed before', () => {
+  it('detects consecutive other codes by speed, excluding earlier manual input', () => {
     const keys = [...keysOf('XYABCDEFGH'), key('Tab'), ...keysOf('HGFEDCBA')];
     expect(scan(keys, (place) => (place < 3 ? 200 : 8))).toEqual(['ABCDEFGH', 'HGFEDCBA']);
   });
 
-  it('leaves a person, a short burst and a late Enter alone', () => {
+  it('ignores manual typing, a short burst and a late Enter', () => {
     expect(scan(keysOf('7K2M9QXD'), () => 140)).toEqual([]);
     expect(scan(keysOf('ABC'))).toEqual([]);
     expect(scan(keysOf('ABCDEFGH'), (place) => (place === 8 ? 1000 : 8))).toEqual([]);
@@ -88,7 +88,7 @@ describe('Presence', () => {
     expect(frames(presence, ['A'], 2000, 5)).toEqual(['A']);
   });
 
-  it('does not take a blurred frame or a slow decoder for an absence', () => {
+  it('does not treat a blurred frame or a slow decoder as an absence', () => {
     const presence = new Presence();
     frames(presence, ['A'], 0, 5);
     frames(presence, [], 500, 2);
@@ -97,7 +97,7 @@ describe('Presence', () => {
     expect(presence.observe(['A'], 9100)).toEqual([]);
   });
 
-  it('reports a second code at once', () => {
+  it('reports a second code immediately', () => {
     const presence = new Presence();
     frames(presence, ['A'], 0, 3);
     expect(presence.observe(['A', 'B'], 300)).toEqual(['B']);

@@ -21,7 +21,7 @@ class FakeRegistration extends EventTarget {
   waiting: FakeWorker | null = null;
   update = () => Promise.resolve();
 
-  /** The browser found another version of the worker. */
+  /** Simulates the browser finding a new version of the service worker. */
   find(): FakeWorker {
     this.installing = new FakeWorker();
     this.dispatchEvent(new Event('updatefound'));
@@ -59,7 +59,7 @@ const register = () =>
 const takeOver = () => container.dispatchEvent(new Event('controllerchange'));
 
 describe('a new version', () => {
-  it('waits until the person agrees, and only then reloads', async () => {
+  it('reloads only after the user agrees', async () => {
     await register();
     const worker = container.registration.find();
     worker.become('installed');
@@ -70,13 +70,13 @@ describe('a new version', () => {
     expect(reloads).toBe(1);
   });
 
-  it('that waits since the last visit is offered at once', async () => {
+  it('that has been waiting since the last visit is offered immediately', async () => {
     container.registration.waiting = new FakeWorker();
     await register();
     expect(updates).toHaveLength(1);
   });
 
-  it('that another tab agreed to reloads nobody here', async () => {
+  it('that was applied in another tab does not reload this one', async () => {
     await register();
     takeOver();
     expect([reloads, updates.length]).toEqual([0, 1]);
@@ -86,7 +86,7 @@ describe('a new version', () => {
 });
 
 describe('the first version', () => {
-  it('is no update: the page says that it works offline now', async () => {
+  it('is reported as offline-ready instead of as an update', async () => {
     container.controller = null;
     await register();
     container.registration.find().become('installed');

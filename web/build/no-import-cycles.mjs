@@ -1,0 +1,60 @@
+import { readFileSync } from 'node:fs';
+import { relative, resolve } from 'node:path';
+import ts from 'typescript';
+
+const compilerOptions = { moduleResolution: ts.ModuleResolutionKind.Bundler };
+
+/**
+ * Returns the local modules that a file imports or re-exports, including type-only and dynamic imports.
+ * @param {string} file
+ * @param {string} text
+ */
+function findImports(file, text = readFileSync(file, 'utf8')) {
+  return ts.preProcessFile(text).importedFiles.flatMap(({ fileName, pos }) => {
+    if (!fileName.startsWith('.')) return [];
+    const { resolvedModule } = ts.resolveModuleName(fileName, file, compilerOptions, ts.sys);
+    return resolvedModule ? [{ target: resolve(resolvedModule.resolvedFileName), position: pos }] : [];
+  });
+}
+
+/**
+ * Returns a chain of imports that leads from one file to another, or null if there is none.
+ * @param {string} from
+ * @param {string} to
+ * @param {Set<string>} visited
+ * @returns {string[] | null}
+ */
+function findChain(from, to, visited) {
+  if (from === to) return [to];
+  if (visited.has(from)) return null;
+  visited.add(from);
+  for (const { target } of findImports(from)) {
+    const chain = findChain(target, to, visited);
+    if (chain) return [from, ...chain];
+  }
+  return null;
+}
+
+/**
+ * An ESLint rule that forbids import cycles. Unlike `import/no-cycle`, it also counts type-only imports.
+ * @type {import('eslint').Rule.RuleModule}
+ */
+export const noImportCycles = {
+  meta: {
+    type: 'problem',
+    messages: { cycle: 'Import cycle: {{chain}}. Move the shared code to a separate module.' },
+  },
+  create: (context) => ({
+    Program() {
+      const { filename, sourceCode, cwd } = context;
+      /** @type {Set<string>} */
+      const visited = new Set();
+      for (const { target, position } of findImports(filename, sourceCode.text)) {
+        const files = findChain(target, filename, visited);
+        if (!files) continue;
+        const chain = [filename, ...files].map((file) => relative(cwd, file)).join(' -> ');
+        context.report({ loc: sourceCode.getLocFromIndex(position), messageId: 'cycle', data: { chain } });
+      }
+    },
+  }),
+};

@@ -1,0 +1,36 @@
+const scanProblems = [
+  'forged',
+  'foreign',
+  'expired',
+  'early',
+  'revoked',
+  'unknown',
+  'absent',
+  'direction',
+] as const;
+
+/** The final outcomes that the API can give a scan. */
+export const decisions = [
+  ...scanProblems,
+  'first',
+  'duplicate',
+  'left',
+  'undone',
+  'reinstated',
+  'unchanged',
+  'resolved',
+] as const;
+
+/** Why an entry or exit is rejected. */
+export type ScanProblem = (typeof scanProblems)[number];
+export type Outcome = (typeof decisions)[number] | 'unconfirmed';
+
+export const isScanProblem = (outcome: unknown): outcome is ScanProblem =>
+  scanProblems.includes(outcome as ScanProblem);
+
+export interface FirstScan {
+  readonly event: string | null;
+  readonly reader: string;
+  readonly readerName: string;
+  readonly time: number;
+}
