@@ -113,14 +113,14 @@ public static class GrainKeys
         grains.GetGrain<IWebhookGrain>("webhook:" + id);
 
     /// <summary>Returns the grain's key without its <c>kind:</c> prefix.</summary>
-    internal static string GetId(this IAddressable grain)
+    public static string GetId(this IAddressable grain)
     {
         var key = grain.GetPrimaryKeyString();
         return key[(key.IndexOf(':', StringComparison.Ordinal) + 1)..];
     }
 
     /// <summary>Returns the portal's user or group id, which the grain's key holds in Base64url.</summary>
-    internal static string GetPortalId(this IAddressable grain) =>
+    public static string GetPortalId(this IAddressable grain) =>
         Encoding.UTF8.GetString(Base64Url.DecodeFromChars(grain.GetId()));
 
     private static string Encode(string id) => Base64Url.EncodeToString(Encoding.UTF8.GetBytes(id));

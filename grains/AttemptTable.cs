@@ -4,7 +4,7 @@ namespace Actors;
 
 /// <summary>Counts failed attempts per caller over a sliding window, with bounded memory. Not thread-safe.</summary>
 /// <param name="capacity">The maximum number of callers to track.</param>
-internal sealed class AttemptTable(TimeProvider time, int capacity)
+public sealed class AttemptTable(TimeProvider time, int capacity)
 {
     public static readonly TimeSpan Window = TimeSpan.FromMinutes(10);
 

@@ -8,7 +8,7 @@ namespace Actors;
 /// An empty grain is not deactivated immediately, because the next call often creates it. Concurrent calls for one
 /// unknown key would also be forwarded from one activation to the next until Orleans rejects them.
 /// </remarks>
-internal sealed class EmptyActivationLimiter : IIncomingGrainCallFilter
+public sealed class EmptyActivationLimiter : IIncomingGrainCallFilter
 {
     private const int Capacity = 100;
 

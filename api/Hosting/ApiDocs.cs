@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Actors.Api.Notifications;
 using Microsoft.OpenApi;
 
 namespace Actors.Api.Hosting;

@@ -1,4 +1,3 @@
-using Actors.Api.Notifications;
 using Actors.Api.Printing;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;

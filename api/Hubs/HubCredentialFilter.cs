@@ -1,5 +1,3 @@
-using Actors.Api.Notifications;
-using Actors.Api.Tallying;
 using Microsoft.AspNetCore.Http.Connections;
 
 namespace Actors.Api.Hubs;

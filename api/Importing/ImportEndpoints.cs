@@ -1,6 +1,7 @@
 using System.Buffers;
 using Actors.Api.Printing;
 using Actors.Api.Tallying;
+using Actors.Spreadsheets;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.Importing;

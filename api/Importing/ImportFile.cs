@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Actors.Spreadsheets;
 using CsvHelper;
 using CsvHelper.Configuration;
 using ExcelDataReader;

@@ -1,3 +1,4 @@
+using Actors.Spreadsheets;
 using SpreadCheetah.Worksheets;
 
 namespace Actors.Api.Importing;

@@ -26,11 +26,11 @@ internal sealed class NotificationService(
     )
     {
         caller.EnsureScope(Scopes.PushUser);
-        if (PersonalPrinter.IsUser(user))
+        if (PrivateUsers.IsPrivate(user))
         {
             throw new ProblemException(
                 Problem.Invalid,
-                $"Ids that begin with '{PersonalPrinter.UserPrefix}' are reserved for personal printers."
+                $"Ids that begin with '{PrivateUsers.Prefix}' are reserved for personal printers."
             );
         }
 

@@ -1,3 +1,5 @@
+using Actors.Spreadsheets;
+
 namespace Actors.Api.Permits;
 
 /// <summary>

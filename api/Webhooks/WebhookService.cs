@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Actors.Outbox;
 using Actors.Webhooks;
 
 namespace Actors.Api.Webhooks;
@@ -163,7 +164,7 @@ internal sealed class WebhookService(
             async hook =>
             {
                 var test = WebhookEvent.Create(
-                    WebhookEvent.Test,
+                    WebhookEvent.TestType,
                     $"{Guid.NewGuid()}",
                     time.GetUtcNow(),
                     new { hook.Name }
@@ -217,11 +218,11 @@ internal sealed class WebhookService(
             };
         }
 
-        if (body.Events.Except(WebhookEvent.Types).Any())
+        if (body.Events.Except(WebhookEventTypes.All).Any())
         {
             throw new ProblemException(
                 Problem.Invalid,
-                $"'events' must contain only {string.Join(", ", WebhookEvent.Types)}."
+                $"'events' must contain only {string.Join(", ", WebhookEventTypes.All)}."
             );
         }
 
@@ -242,7 +243,7 @@ internal sealed class WebhookService(
         {
             Name = body.Name.Trim(),
             Url = body.Url.Trim(),
-            Events = string.Join(' ', WebhookEvent.Types.Intersect(body.Events)),
+            Events = string.Join(' ', WebhookEventTypes.All.Intersect(body.Events)),
             Email = body.Email,
         };
     }

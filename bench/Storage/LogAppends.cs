@@ -13,7 +13,12 @@ internal static class LogAppends
     {
         var folder = Directory.CreateTempSubdirectory("actors-bench-");
         DiskSync.Print(folder.FullName);
-        await using (var embedded = new ServiceCollection().AddSqliteStorage(folder.FullName).BuildServiceProvider())
+        await using (
+            var embedded = new ServiceCollection()
+                .AddSqliteStorage(folder.FullName)
+                .AddCapabilityStores()
+                .BuildServiceProvider()
+        )
         {
             await MeasureAsync("SQLite", embedded);
         }
@@ -22,6 +27,7 @@ internal static class LogAppends
         await using (
             var shared = new ServiceCollection()
                 .AddPostgresStorage(await server.CreateDatabaseAsync(), folder.FullName)
+                .AddCapabilityStores()
                 .BuildServiceProvider()
         )
         {

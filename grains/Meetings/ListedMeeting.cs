@@ -3,7 +3,7 @@ namespace Actors.Meetings;
 /// <summary>A row in the list of meetings.</summary>
 /// <param name="Number">The meeting's ID in console URLs. Unlike the GUID, it does not grant access.</param>
 /// <param name="Participants">The current number of participants.</param>
-internal sealed record ListedMeeting(
+public sealed record ListedMeeting(
     long Number,
     Guid Guid,
     string Slug,

@@ -1,5 +1,4 @@
 using Actors.Notifications;
-using Actors.Tallying;
 
 namespace Actors.Meetings;
 

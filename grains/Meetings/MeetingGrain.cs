@@ -1,6 +1,3 @@
-using Actors.Operations;
-using Actors.Webhooks;
-
 namespace Actors.Meetings;
 
 /// <inheritdoc cref="IMeetingGrain"/>

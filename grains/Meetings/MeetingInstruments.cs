@@ -3,7 +3,7 @@ using System.Diagnostics.Metrics;
 namespace Actors.Meetings;
 
 /// <summary>The metrics for meetings.</summary>
-internal sealed class MeetingInstruments(IMeterFactory meters)
+public sealed class MeetingInstruments(IMeterFactory meters)
 {
     public const string MeterName = "Actors.Meetings";
 

@@ -4,7 +4,7 @@ using Dapper;
 namespace Actors.Meetings;
 
 /// <summary>The searchable table of all meetings. Each meeting's grain keeps its own row up to date.</summary>
-internal sealed class MeetingList(Tables tables, OrleansDatabase states, SettingStore settings)
+public sealed class MeetingList(Tables tables, OrleansDatabase states, SettingStore settings)
 {
     private const string Columns = "number, id, slug, name, created, starts, closed";
     private const string InsertColumns =
@@ -15,7 +15,7 @@ internal sealed class MeetingList(Tables tables, OrleansDatabase states, Setting
     private static readonly JsonStateSerializer s_serializer = new();
 
     /// <summary>Inserts meetings. For an existing row, only records that the meeting was closed.</summary>
-    public async Task PutAsync(
+    internal async Task PutAsync(
         IEnumerable<(Guid Id, StoredMeeting Meeting)> meetings,
         TimeZoneInfo zone,
         CancellationToken cancellationToken
@@ -45,7 +45,7 @@ internal sealed class MeetingList(Tables tables, OrleansDatabase states, Setting
         );
     }
 
-    public async Task RemoveAsync(Guid id, CancellationToken cancellationToken) =>
+    internal async Task RemoveAsync(Guid id, CancellationToken cancellationToken) =>
         await tables.WriteAsync("DELETE FROM meeting WHERE id = @id", new { id = $"{id}" }, cancellationToken);
 
     public ValueTask<ListedMeeting?> FindAsync(long number, CancellationToken cancellationToken) =>

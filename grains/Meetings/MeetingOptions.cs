@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Actors.Meetings;
 
 /// <summary>Settings for meetings and BigBlueButton servers.</summary>
-internal sealed partial class MeetingOptions : ISettings
+public sealed partial class MeetingOptions : ISettings
 {
     public static string Section => "Bbb";
 

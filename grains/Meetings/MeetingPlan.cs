@@ -6,12 +6,7 @@ namespace Actors.Meetings;
 /// </summary>
 /// <param name="Minutes">The planned duration in minutes, or null.</param>
 /// <param name="Prepare">Up to 50 things that participants should have ready, such as documents.</param>
-internal sealed record MeetingPlan(
-    DateTimeOffset? Start,
-    double? Minutes,
-    string? Place,
-    ImmutableArray<string> Prepare
-)
+public sealed record MeetingPlan(DateTimeOffset? Start, double? Minutes, string? Place, ImmutableArray<string> Prepare)
 {
     private const int MaxStrings = 50;
 

@@ -4,7 +4,7 @@ namespace Actors.Meetings;
 /// Derives meeting GUIDs, join keys and passwords with HMAC-SHA-256 (RFC 2104). The master key is stored in the
 /// database, so every process derives the same values.
 /// </summary>
-internal sealed class MeetingSecrets(SettingStore settings)
+public sealed class MeetingSecrets(SettingStore settings)
 {
     private const int SecretBytes = 16;
 
@@ -12,7 +12,7 @@ internal sealed class MeetingSecrets(SettingStore settings)
 
     /// <summary>Derives a meeting's secret for one purpose, as 32 lowercase hexadecimal digits.</summary>
     /// <exception cref="IOException">The master key cannot be read.</exception>
-    public async ValueTask<string> DeriveAsync(string purpose, Guid meeting, CancellationToken cancellationToken)
+    internal async ValueTask<string> DeriveAsync(string purpose, Guid meeting, CancellationToken cancellationToken)
     {
         var hash = await HashAsync($"{purpose}\n{meeting:D}", cancellationToken);
         return Convert.ToHexStringLower(hash.AsSpan(0, SecretBytes));

@@ -1,14 +1,17 @@
 namespace Actors.Meetings;
 
 /// <summary>Registers the services for meetings.</summary>
-internal static class MeetingServiceCollectionExtensions
+public static class MeetingServiceCollectionExtensions
 {
     /// <summary>Adds metrics and BigBlueButton monitoring to a silo.</summary>
     /// <remarks>The host must register the options, the storage and <see cref="IBbbApi"/>.</remarks>
-    public static IServiceCollection AddMeetings(this IServiceCollection services)
+    internal static IServiceCollection AddMeetings(this IServiceCollection services)
     {
         services.TryAddSingleton<BbbServers>();
-        return services.AddSingleton<MeetingInstruments>().AddHostedService<ServerWatch>();
+        return services
+            .AddSingleton<MeetingInstruments>()
+            .AddHostedService<ServerWatch>()
+            .AddHostedService<ConferenceEndPoller>();
     }
 
     /// <summary>Adds the services that silos and API processes share: BigBlueButton access and invitations.</summary>
@@ -20,4 +23,8 @@ internal static class MeetingServiceCollectionExtensions
             .AddSingleton<BbbCheck>()
             .AddSingleton<IBbbApi, BbbClient>()
             .AddSingleton<Invitations>();
+
+    /// <summary>Adds the stores, which every process needs. Call it after registering the database.</summary>
+    internal static IServiceCollection AddMeetingStores(this IServiceCollection services) =>
+        services.AddSingleton<MeetingList>().AddSingleton<BbbServerStore>().AddSingleton<MeetingEvents>();
 }

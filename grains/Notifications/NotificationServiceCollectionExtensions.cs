@@ -1,10 +1,12 @@
+using Actors.Http;
+
 namespace Actors.Notifications;
 
 /// <summary>Registers the notification services.</summary>
-internal static class NotificationServiceCollectionExtensions
+public static class NotificationServiceCollectionExtensions
 {
     /// <summary>Adds the metrics and the sweep to a silo. The host must add options, storage and the sender.</summary>
-    public static IServiceCollection AddNotifications(this IServiceCollection services) =>
+    internal static IServiceCollection AddNotifications(this IServiceCollection services) =>
         services.AddSingleton<PushInstruments>().AddHostedService<NotificationCleanUp>();
 
     /// <summary>Adds the services that silos and API processes share: keys, endpoint rules and the sender.</summary>
@@ -14,8 +16,17 @@ internal static class NotificationServiceCollectionExtensions
         return services
             .AddSingleton<VapidKeys>()
             .AddSingleton<PushEndpointRules>()
-            .AddSingleton<IPushNetwork, PushNetwork>()
+            .AddSingleton<INetwork, SocketNetwork>()
             .AddSingleton<IPushSender, PushSender>()
             .AddHostedService<VapidSubjectCheck>();
     }
+
+    /// <summary>Adds the stores, which every process needs. Call it after registering the database.</summary>
+    internal static IServiceCollection AddNotificationStores(this IServiceCollection services) =>
+        services
+            .AddSingleton<MessageStore>()
+            .AddSingleton<NotificationStore>()
+            .AddSingleton<PushHistory>()
+            .AddSingleton<DeliveryStore>()
+            .AddSingleton<GroupStore>();
 }

@@ -1,7 +1,7 @@
 namespace Actors.Notifications;
 
 /// <summary>Settings for storing and delivering notifications.</summary>
-internal sealed class PushOptions : ISettings
+public sealed class PushOptions : ISettings
 {
     public static string Section => "Push";
 

@@ -1,4 +1,4 @@
 namespace Actors.Operations;
 
 /// <summary>When the last backup was made, and by whom.</summary>
-internal sealed record BackupInfo(DateTimeOffset At, string By);
+public sealed record BackupInfo(DateTimeOffset At, string By);

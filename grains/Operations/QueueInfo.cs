@@ -7,4 +7,4 @@ namespace Actors.Operations;
 /// <param name="Failed">
 /// The number of items that failed permanently in the last day, or null if the queue does not count them.
 /// </param>
-internal sealed record QueueInfo(long Waiting, long Retrying, long Overdue, long? Failed);
+public sealed record QueueInfo(long Waiting, long Retrying, long Overdue, long? Failed);

@@ -5,7 +5,7 @@ namespace Actors.Operations;
 /// <summary>
 /// Provides the database figures for the status page: queue depths, size and the last recorded backup.
 /// </summary>
-internal sealed class StatusStore(Tables tables, SettingStore settings, TimeProvider time)
+public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvider time)
 {
     private const string Backup = "last-backup";
     private static readonly TimeSpan s_overdueAfter = TimeSpan.FromMinutes(15);

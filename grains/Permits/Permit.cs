@@ -2,7 +2,7 @@ namespace Actors.Permits;
 
 /// <summary>A permit, with its holder's names masked.</summary>
 /// <param name="IsIntroduction">Whether it is an introduction permit, which has no validity dates.</param>
-internal sealed record Permit(
+public sealed record Permit(
     long Number,
     string Key,
     DateOnly BirthDate,

@@ -3,7 +3,7 @@ using System.Diagnostics.Metrics;
 namespace Actors.Permits;
 
 /// <summary>The metrics for permits.</summary>
-internal sealed class PermitInstruments(IMeterFactory meters)
+public sealed class PermitInstruments(IMeterFactory meters)
 {
     public const string MeterName = "Actors.Permits";
 

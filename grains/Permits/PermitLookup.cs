@@ -3,4 +3,4 @@ namespace Actors.Permits;
 /// <summary>A logged validity check.</summary>
 /// <param name="Number">The permit number that was looked up.</param>
 /// <param name="Client">The IP address or token that identifies the caller, at most 128 characters.</param>
-internal sealed record PermitLookup(DateTimeOffset At, long Number, bool IsValid, string Client);
+public sealed record PermitLookup(DateTimeOffset At, long Number, bool IsValid, string Client);

@@ -1,4 +1,4 @@
 namespace Actors.Permits;
 
 /// <summary>A lookup and its position in the log, which serves as the paging cursor.</summary>
-internal sealed record PermitLookupRow(long Position, PermitLookup Lookup);
+public sealed record PermitLookupRow(long Position, PermitLookup Lookup);

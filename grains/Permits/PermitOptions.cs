@@ -6,7 +6,7 @@ namespace Actors.Permits;
 /// <summary>
 /// The settings of the work permit back office. The upper-case names come from the legacy back office.
 /// </summary>
-internal sealed class PermitOptions : ISettings
+public sealed class PermitOptions : ISettings
 {
     public static string Section => "Permits";
 

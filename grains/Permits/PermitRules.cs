@@ -1,13 +1,13 @@
 namespace Actors.Permits;
 
 /// <summary>Derives the public permit from a dossier and checks its validity.</summary>
-internal static class PermitRules
+public static class PermitRules
 {
     /// <summary>
     /// Returns the dossier's permit, or null if the dossier is not accepted or lacks a number, a birth date or valid
     /// dates.
     /// </summary>
-    public static Permit? CreatePermit(Dossier dossier)
+    internal static Permit? CreatePermit(Dossier dossier)
     {
         if (dossier is not { State: DossierState.Closed, Number: { } number, BirthDate: { } birthDate })
         {
@@ -41,7 +41,7 @@ internal static class PermitRules
         permit.IsIntroduction || (permit.Starts <= day && day <= permit.Ends);
 
     /// <summary>Masks all but the second character and spaces: <c>Jean Paul</c> becomes <c>*e** ****</c>.</summary>
-    public static string Mask(string name) =>
+    internal static string Mask(string name) =>
         string.Concat(
             name.EnumerateRunes().Select((rune, index) => index == 1 || rune.Value == ' ' ? rune.ToString() : "*")
         );

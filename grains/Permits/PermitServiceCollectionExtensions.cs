@@ -1,10 +1,10 @@
 namespace Actors.Permits;
 
 /// <summary>Registers the permit services. The host provides options, storage and the mail queue.</summary>
-internal static class PermitServiceCollectionExtensions
+public static class PermitServiceCollectionExtensions
 {
     /// <summary>Adds the services that a silo needs, including the scheduler.</summary>
-    public static IServiceCollection AddPermits(this IServiceCollection services) =>
+    internal static IServiceCollection AddPermits(this IServiceCollection services) =>
         services
             .AddPermitRules()
             .AddSingleton<AlertRules>()
@@ -17,7 +17,17 @@ internal static class PermitServiceCollectionExtensions
     public static IServiceCollection AddPermitRules(this IServiceCollection services) =>
         services
             .AddSingleton<WorkCalendar>()
+            .AddSingleton<MailTemplates>()
             .AddSingleton<DashboardBuilder>()
             .AddSingleton<DossierReader>()
             .AddSingleton<PermitInstruments>();
+
+    /// <summary>Adds the stores, which every process needs. Call it after registering the database.</summary>
+    internal static IServiceCollection AddPermitStores(this IServiceCollection services) =>
+        services
+            .AddSingleton<DossierStore>()
+            .AddSingleton<AlertStore>()
+            .AddSingleton<PermitStore>()
+            .AddSingleton<ReportStore>()
+            .AddSingleton<RunStore>();
 }

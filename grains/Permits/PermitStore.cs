@@ -4,7 +4,7 @@ namespace Actors.Permits;
 /// Reads and purges the permits used by the public validity check, and logs each lookup. Permits are stored separately
 /// from dossiers and written by <see cref="DossierStore"/>.
 /// </summary>
-internal sealed class PermitStore(Tables tables)
+public sealed class PermitStore(Tables tables)
 {
     /// <summary>Returns the permit with this number, or null. If several match, the highest dossier key wins.</summary>
     public ValueTask<Permit?> FindAsync(long number, CancellationToken cancellationToken) =>
@@ -19,7 +19,7 @@ internal sealed class PermitStore(Tables tables)
     /// Deletes up to <paramref name="limit"/> permits that ended before a day, and returns the number deleted.
     /// Introduction permits have no end date and are kept.
     /// </summary>
-    public ValueTask<int> DeleteExpiredAsync(DateOnly before, int limit, CancellationToken cancellationToken) =>
+    internal ValueTask<int> DeleteExpiredAsync(DateOnly before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(
             "DELETE FROM permit WHERE key IN (SELECT key FROM permit WHERE ends < @before ORDER BY ends LIMIT @limit)",
             new { before = before.DayNumber, limit },
@@ -63,7 +63,7 @@ internal sealed class PermitStore(Tables tables)
     /// Deletes old lookups and returns the number deleted. Positions are almost in time order, so only the first
     /// <paramref name="limit"/> rows are examined.
     /// </summary>
-    public ValueTask<int> DeleteLookupsAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
+    internal ValueTask<int> DeleteLookupsAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(
             """
             DELETE FROM permit_lookup WHERE place IN (

@@ -3,7 +3,7 @@ namespace Actors.Permits;
 /// <summary>
 /// Calculates dates and deadlines in the organisation's time zone, optionally skipping non-working days.
 /// </summary>
-internal sealed class WorkCalendar
+public sealed class WorkCalendar
 {
     private const int EasterMondayOffset = 1;
     private const int AscensionOffset = 39;
@@ -33,7 +33,7 @@ internal sealed class WorkCalendar
     /// </summary>
     /// <param name="pauses">The periods that do not count, in chronological order.</param>
     /// <returns>The deadline, or null if an open-ended pause begins before it.</returns>
-    public DateTimeOffset? GetDeadline(DateTimeOffset start, int days, IEnumerable<Pause> pauses)
+    internal DateTimeOffset? GetDeadline(DateTimeOffset start, int days, IEnumerable<Pause> pauses)
     {
         var current = Zone.ToLocalTime(start);
         var remaining = TimeSpan.FromDays(days);

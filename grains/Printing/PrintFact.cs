@@ -3,4 +3,4 @@ namespace Actors.Printing;
 /// <summary>An entry in the print log.</summary>
 /// <param name="Id">The print's ID, which deduplicates the entry.</param>
 /// <param name="Member">The owner's member ID, or null.</param>
-internal sealed record PrintFact(Guid Id, Guid File, long? Member, string Terminal, DateTimeOffset At, int Sheets);
+public sealed record PrintFact(Guid Id, Guid File, long? Member, string Terminal, DateTimeOffset At, int Sheets);

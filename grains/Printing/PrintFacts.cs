@@ -1,19 +1,19 @@
-using Actors.Webhooks;
+using Actors.Outbox;
 
 namespace Actors.Printing;
 
 /// <summary>The append-only log of counted prints.</summary>
-internal sealed class PrintFacts(Tables tables)
+public sealed class PrintFacts(Tables tables)
 {
     private const string PeriodSql = "at >= @since AND at < @until";
 
     /// <summary>Appends a print, idempotently by ID, and queues its webhook event in the same write.</summary>
-    public async ValueTask AddAsync(PrintFact fact, CancellationToken cancellationToken)
+    internal async ValueTask AddAsync(PrintFact fact, CancellationToken cancellationToken)
     {
-        WebhookEvent[] events = [WebhookEvent.FromPrint(fact)];
+        WebhookEvent[] events = [PrintWebhookEvents.FromPrint(fact)];
         await tables.WriteAsync(
             $"""
-            {WebhookQueue.BuildInsertSql(tables, events)}
+            {WebhookOutbox.BuildInsertSql(tables, events)}
             INSERT INTO print_fact (id, file, member, terminal, at, sheets)
             VALUES (@Id, @File, @Member, @Terminal, @At, @Sheets)
             ON CONFLICT (id) DO NOTHING
@@ -86,4 +86,4 @@ internal sealed class PrintFacts(Tables tables)
 }
 
 /// <summary>The number of prints and sheets in one group of the statistics.</summary>
-internal sealed record PrintSum(string? Key, long Prints, long Sheets);
+public sealed record PrintSum(string? Key, long Prints, long Sheets);

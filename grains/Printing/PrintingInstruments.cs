@@ -3,7 +3,7 @@ using System.Diagnostics.Metrics;
 namespace Actors.Printing;
 
 /// <summary>The metrics for printing.</summary>
-internal sealed class PrintingInstruments(IMeterFactory meters)
+public sealed class PrintingInstruments(IMeterFactory meters)
 {
     public const string MeterName = "Actors.Printing";
 

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Configuration;
 namespace Actors.Printing;
 
 /// <summary>Settings for printing. The uppercase keys are compatible with print-api (protocols/print.md).</summary>
-internal sealed class PrintingOptions : ISettings
+public sealed class PrintingOptions : ISettings
 {
     private const string UnambiguousSymbols = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789";
 

@@ -6,4 +6,33 @@ internal static class PrintingServiceCollectionExtensions
     /// <summary>Adds the metrics and background jobs for printing to a silo.</summary>
     public static void AddPrinting(this IServiceCollection services) =>
         services.AddSingleton<PrintingInstruments>().AddHostedService<FileCleanUp>().AddHostedService<PrintBackfill>();
+
+    /// <summary>Adds the stores, which every process needs. Call it after registering the database.</summary>
+    public static IServiceCollection AddPrintingStores(this IServiceCollection services) =>
+        services
+            .UseUploadFolder()
+            .AddSingleton<MemberDirectory>()
+            .AddSingleton<PrintFacts>()
+            .AddSingleton<StorageUsageStore>()
+            .AddSingleton<PrintFileScanner>()
+            .AddSingleton<PrintFileList>()
+            .AddSingleton<QuotaStore>()
+            .AddSingleton<PrinterStore>()
+            .AddSingleton<MailCodeStore>();
+
+    /// <summary>Replaces the default file store with the configured upload folder, if there is one.</summary>
+    private static IServiceCollection UseUploadFolder(this IServiceCollection services)
+    {
+        var createDefault = services
+            .Single(service => service.ServiceType == typeof(IFileStore))
+            .ImplementationFactory!;
+        return services.Replace(
+            ServiceDescriptor.Singleton(provider =>
+            {
+                var options = provider.GetService<IOptions<PrintingOptions>>()?.Value;
+                var folder = options?.StaticFolder ?? options?.StaticPath;
+                return folder is null ? (IFileStore)createDefault(provider) : new FolderFileStore(folder);
+            })
+        );
+    }
 }

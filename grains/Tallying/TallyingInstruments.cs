@@ -3,7 +3,7 @@ using System.Diagnostics.Metrics;
 namespace Actors.Tallying;
 
 /// <summary>The metrics for tallying.</summary>
-internal sealed class TallyingInstruments
+public sealed class TallyingInstruments
 {
     public TallyingInstruments(IMeterFactory meters)
     {

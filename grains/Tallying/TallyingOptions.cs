@@ -1,7 +1,7 @@
 namespace Actors.Tallying;
 
 /// <summary>Options for check-in (tallying).</summary>
-internal sealed class TallyingOptions : ISettings
+public sealed class TallyingOptions : ISettings
 {
     public static string Section => "Tally";
 

@@ -1,5 +1,5 @@
 using System.Data.Common;
-using Actors.Operations;
+using Actors.Outbox;
 using Actors.Tallying;
 
 namespace Actors.Webhooks;
@@ -99,7 +99,7 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
             var first = PublicScan.From(decision.First);
             var later = PublicScan.From(decision.Displaced) ?? scan;
             return WebhookEvent.Create(
-                WebhookEvent.Conflict,
+                WebhookEventTypes.Conflict,
                 $"{scan.Id}",
                 recorded,
                 new
@@ -116,7 +116,7 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
         return VisitRules.IsReturn(decision, row.JsonOrNull<VisitState>(10))
             ? null
             : WebhookEvent.Create(
-                WebhookEvent.FirstEntry,
+                WebhookEventTypes.FirstEntry,
                 $"{scan.Id}",
                 recorded,
                 new

@@ -7,7 +7,7 @@ namespace Actors.Webhooks;
 /// <param name="TallyCursor">The position in the scan log up to which events have been queued.</param>
 /// <param name="Version">The concurrency token, incremented on every change by staff.</param>
 /// <param name="Failures">The number of consecutive failed attempts.</param>
-internal sealed record Webhook(
+public sealed record Webhook(
     string Id,
     string Name,
     string Url,

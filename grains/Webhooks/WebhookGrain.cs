@@ -1,4 +1,3 @@
-using Actors.Operations;
 using Actors.Tallying;
 
 namespace Actors.Webhooks;

@@ -3,7 +3,7 @@ using System.Diagnostics.Metrics;
 namespace Actors.Webhooks;
 
 /// <summary>The metrics for webhooks.</summary>
-internal sealed class WebhookInstruments(IMeterFactory meters)
+public sealed class WebhookInstruments(IMeterFactory meters)
 {
     public const string MeterName = "Actors.Webhooks";
 

@@ -1,9 +1,9 @@
-using Actors.Notifications;
+using Actors.Http;
 
 namespace Actors.Webhooks;
 
 /// <summary>Options for webhook destinations and event retention.</summary>
-internal sealed class WebhookOptions : ISettings
+public sealed class WebhookOptions : ISettings
 {
     public static string Section => "Webhooks";
 
@@ -18,22 +18,19 @@ internal sealed class WebhookOptions : ISettings
     [Range(typeof(TimeSpan), "2.00:00:00", "3650.00:00:00")]
     public TimeSpan Retention { get; set; } = TimeSpan.FromDays(30);
 
-    public bool IsInternalHost(string host) =>
+    internal bool IsInternalHost(string host) =>
         InternalHosts.Any(allowed =>
             allowed.Trim('[', ']').Equals(host.Trim('[', ']'), StringComparison.OrdinalIgnoreCase)
         );
 
     /// <summary>
-    /// Validates a URL with the rules for push endpoints. The resolved IP address is checked later, on each connection.
+    /// Validates a webhook URL. The resolved IP address is checked later, on each connection.
     /// </summary>
     public bool Allows(string url)
     {
         try
         {
-            var rules = new PushEndpointRules(
-                Options.Create(new PushOptions { AllowPrivateEndpoints = IsInternalHost(new Uri(url).IdnHost) })
-            );
-            return rules.IsAllowed(url, out _, out _);
+            return EndpointRules.Validate(url, allowPrivate: IsInternalHost(new Uri(url).IdnHost)) is null;
         }
         catch (UriFormatException)
         {

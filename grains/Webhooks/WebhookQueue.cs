@@ -1,35 +1,19 @@
 using System.Data.Common;
+using Actors.Outbox;
 
 namespace Actors.Webhooks;
 
-/// <summary>The transactional outbox for webhook events, which also records the result of each delivery.</summary>
-internal sealed class WebhookQueue(Tables tables)
+/// <summary>Reads the webhook outbox, and records the result of each delivery.</summary>
+public sealed class WebhookQueue(Tables tables)
 {
     private const string Columns = "id, type, at, body, state, attempts, attempted_at, answer";
     private const string Waiting = "FROM webhook_delivery WHERE hook = @hook AND state = 0";
-
-    /// <summary>
-    /// Returns the SQL that queues events for the subscribed webhooks, ignoring duplicates, or an empty string if there
-    /// are no events. Include it in the transaction that stores the underlying change, and pass the events serialized
-    /// by <see cref="ColumnTypes.Json{T}(T)"/> as <c>@events</c>.
-    /// </summary>
-    /// <param name="condition">An additional SQL condition for the insert.</param>
-    public static string BuildInsertSql(Tables tables, WebhookEvent[]? events, string condition = "1 = 1") =>
-        events is null or []
-            ? ""
-            : $"""
-                INSERT INTO webhook_delivery (hook, id, type, at, body)
-                  SELECT webhook.id, item.id, item.type, item.at, item.body
-                  FROM webhook CROSS JOIN {tables.JsonRows("@events", "id text, type text, at bigint, body text")}
-                  WHERE webhook.events || ' {WebhookEvent.Test}' LIKE '%' || item.type || '%' AND {condition}
-                  ON CONFLICT DO NOTHING;
-                """;
 
     /// <summary>Queues events for one webhook and advances its scan log cursor, which never moves backwards.</summary>
     public async Task AddAsync(string hook, WebhookEvent[] events, long cursor, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             $"""
-            {BuildInsertSql(tables, events, "webhook.id = @hook")}
+            {WebhookOutbox.BuildInsertSql(tables, events, "webhook.id = @hook")}
             UPDATE webhook SET tally_cursor = @cursor WHERE id = @hook AND tally_cursor < @cursor
             """,
             new
@@ -76,7 +60,7 @@ internal sealed class WebhookQueue(Tables tables)
             cancellationToken
         );
 
-    public async Task RecordAsync(
+    internal async Task RecordAsync(
         string hook,
         IEnumerable<WebhookAttempt> attempts,
         CancellationToken cancellationToken
@@ -115,7 +99,7 @@ internal sealed class WebhookQueue(Tables tables)
     /// time order.
     /// </summary>
     /// <returns>The number of deleted deliveries.</returns>
-    public ValueTask<int> DeleteAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
+    internal ValueTask<int> DeleteAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(
             """
             DELETE FROM webhook_delivery

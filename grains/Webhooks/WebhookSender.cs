@@ -1,5 +1,5 @@
 using System.Net.Sockets;
-using Actors.Notifications;
+using Actors.Http;
 
 namespace Actors.Webhooks;
 
@@ -7,8 +7,7 @@ namespace Actors.Webhooks;
 /// Signs and posts events as specified by Standard Webhooks (https://www.standardwebhooks.com). It connects only to
 /// public addresses and to <see cref="WebhookOptions.InternalHosts"/>.
 /// </summary>
-internal sealed class WebhookSender(IPushNetwork network, IOptions<WebhookOptions> options, TimeProvider time)
-    : IDisposable
+public sealed class WebhookSender(INetwork network, IOptions<WebhookOptions> options, TimeProvider time) : IDisposable
 {
     private const string SecretPrefix = "whsec_";
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(15);
@@ -20,7 +19,7 @@ internal sealed class WebhookSender(IPushNetwork network, IOptions<WebhookOption
     /// <summary>
     /// Makes one delivery attempt. HTTP and network errors are returned, not thrown. The response body is not read.
     /// </summary>
-    public async Task<WebhookAttempt> SendAsync(
+    internal async Task<WebhookAttempt> SendAsync(
         Webhook hook,
         WebhookDelivery delivery,
         CancellationToken cancellationToken
@@ -75,7 +74,7 @@ internal sealed class WebhookSender(IPushNetwork network, IOptions<WebhookOption
         }
     }
 
-    private static HttpClient CreateClient(IPushNetwork network, WebhookOptions options)
+    private static HttpClient CreateClient(INetwork network, WebhookOptions options)
     {
         var handler = new SocketsHttpHandler
         {
@@ -88,7 +87,7 @@ internal sealed class WebhookSender(IPushNetwork network, IOptions<WebhookOption
             MaxResponseDrainSize = 4_096,
             PooledConnectionLifetime = TimeSpan.FromMinutes(10),
             ConnectCallback = (context, cancellationToken) =>
-                new PushConnector(network, options.IsInternalHost(context.DnsEndPoint.Host)).ConnectAsync(
+                new GuardedConnector(network, options.IsInternalHost(context.DnsEndPoint.Host)).ConnectAsync(
                     context.DnsEndPoint,
                     cancellationToken
                 ),

@@ -3,7 +3,7 @@ using System.Data.Common;
 namespace Actors.Webhooks;
 
 /// <summary>Stores the registered webhooks. Update methods return false if the webhook does not exist.</summary>
-internal sealed class WebhookStore(Tables tables)
+public sealed class WebhookStore(Tables tables)
 {
     public const int MaxHooks = 20;
 
@@ -75,7 +75,7 @@ internal sealed class WebhookStore(Tables tables)
         > 0;
 
     /// <summary>Stores a webhook's retry state and enabled flag, unless staff changed it since it was read.</summary>
-    public async Task SetFailuresAsync(Webhook hook, CancellationToken cancellationToken) =>
+    internal async Task SetFailuresAsync(Webhook hook, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             """
             UPDATE webhook SET failures = @Failures, retry_at = CAST(@retryAt AS bigint), enabled = @Enabled

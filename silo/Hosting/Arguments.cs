@@ -6,7 +6,7 @@ namespace Actors.Silo.Hosting;
 
 /// <summary>A command line, split into the parsed command and configuration overrides.</summary>
 /// <param name="Settings">The configuration overrides, each normalized to <c>--Section:Name=value</c>.</param>
-internal sealed record Arguments(ParseResult Parsed, string[] Settings)
+public sealed record Arguments(ParseResult Parsed, string[] Settings)
 {
     public Command Command => Parsed.CommandResult.Command;
 

@@ -5,8 +5,8 @@ using Orleans.Storage;
 namespace Actors.Silo.Hosting;
 
 /// <summary>
-/// Retries grain calls from an API process that failed because a silo joined or left, unless the method is marked
-/// <see cref="AtMostOnceAttribute"/>. Even during a graceful shutdown, Orleans rejects some calls to migrating grains
+/// Retries grain calls from an API process that failed because a silo joined or left, if the method is marked
+/// <see cref="IdempotentAttribute"/>. Even during a graceful shutdown, Orleans rejects some calls to migrating grains
 /// and drops responses that were routed through the stopping silo's gateway.
 /// </summary>
 internal sealed class CallRetry(SiloLossMonitor losses, IServiceProvider services) : IOutgoingGrainCallFilter
@@ -59,5 +59,5 @@ internal sealed class CallRetry(SiloLossMonitor losses, IServiceProvider service
         && losses.HasSilos
         && !call.TargetId.IsSystemTarget()
         && !((IRequest)call.Request).Options.HasFlag(InvokeMethodOptions.OneWay)
-        && !call.InterfaceMethod.IsDefined(typeof(AtMostOnceAttribute), inherit: false);
+        && call.InterfaceMethod.IsDefined(typeof(IdempotentAttribute), inherit: false);
 }

@@ -1,3 +1,4 @@
+using Actors.Jobs;
 using Actors.Mail;
 using Actors.Operations;
 using Actors.Silo.Telemetry;
@@ -8,7 +9,7 @@ namespace Actors.Silo.Hosting;
 /// Reports the status of this process. In a cluster, it periodically updates the process's row in the database and
 /// deletes the row on a clean shutdown.
 /// </summary>
-internal sealed partial class ProcessHeartbeat(
+public sealed partial class ProcessHeartbeat(
     ProcessRole role,
     ProcessStore store,
     EffectiveSettings settings,

@@ -1,11 +1,5 @@
 using Actors.Mail;
-using Actors.Meetings;
-using Actors.Notifications;
-using Actors.Permits;
-using Actors.Printing;
 using Actors.Silo.Telemetry;
-using Actors.Tallying;
-using Actors.Webhooks;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Orleans.Dashboard;
 using Orleans.Providers;
@@ -16,7 +10,7 @@ using Orleans.Storage;
 namespace Actors.Silo.Hosting;
 
 /// <summary>Configures a host as an Orleans silo or as a client of a cluster.</summary>
-internal static class SiloHosting
+public static class SiloHosting
 {
     private const string AdoNet = "AdoNet";
     private const int MinThreads = 16;
@@ -36,8 +30,8 @@ internal static class SiloHosting
         ThreadPool.GetMinThreads(out var workers, out var completions);
         ThreadPool.SetMinThreads(Math.Max(workers, Math.Max(MinThreads, 2 * Environment.ProcessorCount)), completions);
         return string.IsNullOrWhiteSpace(connectionString)
-            ? services.AddSqliteStorage(dataPath, exclusive)
-            : services.AddPostgresStorage(connectionString, dataPath);
+            ? services.AddSqliteStorage(dataPath, exclusive).AddCapabilityStores()
+            : services.AddPostgresStorage(connectionString, dataPath).AddCapabilityStores();
     }
 
     /// <summary>
@@ -64,7 +58,7 @@ internal static class SiloHosting
     }
 
     /// <summary>Adds a silo that joins the cluster. Membership is in Redis if configured, else in PostgreSQL.</summary>
-    public static IHostApplicationBuilder AddClusterSilo(
+    internal static IHostApplicationBuilder AddClusterSilo(
         this IHostApplicationBuilder builder,
         Settings.ClusterOptions cluster,
         string? redis
@@ -74,7 +68,7 @@ internal static class SiloHosting
         );
 
     /// <summary>Adds an Orleans client, which calls the cluster's grains but hosts none.</summary>
-    public static IHostApplicationBuilder AddClusterClient(
+    internal static IHostApplicationBuilder AddClusterClient(
         this IHostApplicationBuilder builder,
         Settings.ClusterOptions cluster,
         string? redis
@@ -84,18 +78,13 @@ internal static class SiloHosting
         );
 
     /// <summary>Registers the services that grains depend on, and the storage for grain state and reminders.</summary>
-    public static ISiloBuilder AddActorsGrains(this ISiloBuilder silo)
+    internal static ISiloBuilder AddActorsGrains(this ISiloBuilder silo)
     {
         silo.Services.TryAddSingleton(TimeProvider.System);
         silo.Services.TryAddSingleton<SiloLossMonitor>();
         silo.Services.AddExceptionTypes();
         silo.AddIncomingGrainCallFilter<EmptyActivationLimiter>();
-        silo.Services.AddTallying();
-        silo.Services.AddPrinting();
-        silo.Services.AddMeetings();
-        silo.Services.AddNotifications();
-        silo.Services.AddPermits();
-        silo.Services.AddWebhooks();
+        silo.Services.AddCapabilities();
         silo.Services.AddGrainStorage(ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME, (services, _) =>
             new OutageAwareGrainStorage(
                 services.GetRequiredKeyedService<IGrainStorage>(AdoNet),
@@ -127,7 +116,7 @@ internal static class SiloHosting
     }
 
     /// <summary>Wraps the most recent registration of <typeparamref name="T"/> in a decorator.</summary>
-    public static void Decorate<T>(this IServiceCollection services, Func<T, IServiceProvider, T> decorator)
+    internal static void Decorate<T>(this IServiceCollection services, Func<T, IServiceProvider, T> decorator)
         where T : class
     {
         var registered = services.Last(service => service.ServiceType == typeof(T));
@@ -144,7 +133,7 @@ internal static class SiloHosting
     private static void HideLogStream(DashboardOptions dashboard) => dashboard.HideTrace = true;
 
     /// <summary>Lets Actors and Npgsql exceptions keep their type when they cross process boundaries.</summary>
-    public static void AddExceptionTypes(this IServiceCollection services) =>
+    internal static void AddExceptionTypes(this IServiceCollection services) =>
         services.Configure<ExceptionSerializationOptions>(exceptions =>
             exceptions.SupportedNamespacePrefixes.UnionWith(["Actors", "Npgsql"])
         );

@@ -8,7 +8,7 @@ namespace Actors.Silo.Hosting;
 /// A client does not know which silo is handling a call. All in-flight calls therefore get a short grace period, after
 /// which they fail and <see cref="CallRetry"/> retries them.
 /// </remarks>
-internal sealed class SiloLossMonitor : IOutgoingGrainCallFilter, IClusterConnectionStatusObserver, IDisposable
+public sealed class SiloLossMonitor : IOutgoingGrainCallFilter, IClusterConnectionStatusObserver, IDisposable
 {
     /// <summary>How long other silos may keep forwarding calls to the lost silo before they notice the loss.</summary>
     private static readonly TimeSpan s_propagationDelay = TimeSpan.FromMilliseconds(50);
@@ -77,7 +77,7 @@ internal sealed class SiloLossMonitor : IOutgoingGrainCallFilter, IClusterConnec
     public void NotifyClusterConnectionLost() { }
 
     /// <summary>Records the current gateways, and notifies the handlers if the set has changed.</summary>
-    public void UpdateGateways(IEnumerable<Uri> silos)
+    internal void UpdateGateways(IEnumerable<Uri> silos)
     {
         var now = silos.ToHashSet();
         var before = Interlocked.Exchange(ref _silos, now);

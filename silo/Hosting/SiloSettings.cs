@@ -9,14 +9,14 @@ using Actors.Webhooks;
 namespace Actors.Silo.Hosting;
 
 /// <summary>The settings that a dedicated silo process accepts.</summary>
-internal static class SiloSettings
+public static class SiloSettings
 {
     public static SettingsCatalog Create() =>
         new SettingsCatalog()
             .Add<DataOptions>()
             .Add<ConnectionStringsOptions>()
             .Add<ClusterOptions>()
-            .Add<MailOptions>()
+            .Add<MailOptions>(MailTemplates.Validate)
             .Add<OtlpOptions>()
             .Add<PrometheusOptions>()
             .Add<TallyingOptions>()

@@ -5,7 +5,7 @@ using Microsoft.Extensions.Logging.Console;
 namespace Actors.Silo.Telemetry;
 
 /// <summary>Configures console logging.</summary>
-internal static class Logs
+public static class Logs
 {
     // These have the lowest priority, so any configuration file, environment variable or argument overrides them.
     private static readonly Dictionary<string, string?> s_defaults = new(StringComparer.Ordinal)

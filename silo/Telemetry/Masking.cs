@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Actors.Silo.Telemetry;
 
 /// <summary>Masks the secrets that appear in URLs and grain ids: UUIDs that grant access, pins and codes.</summary>
-internal static partial class Masking
+public static partial class Masking
 {
     /// <summary>
     /// Truncates each UUID to its first 8 digits, which is enough to identify it but not to use it. Pins and codes are

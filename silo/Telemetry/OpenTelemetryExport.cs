@@ -12,7 +12,7 @@ using OpenTelemetry.Trace;
 namespace Actors.Silo.Telemetry;
 
 /// <summary>Configures the Prometheus endpoint and the OTLP export of traces and metrics.</summary>
-internal static class OpenTelemetryExport
+public static class OpenTelemetryExport
 {
     private static readonly string[] s_standardVariables =
     [

@@ -15,7 +15,10 @@ public static class SqliteWriter
     /// <summary>Returns when standard input closes, so that the process does not outlive its test.</summary>
     public static async Task RunAsync(string folder)
     {
-        await using var storage = new ServiceCollection().AddSqliteStorage(folder).BuildServiceProvider();
+        await using var storage = new ServiceCollection()
+            .AddSqliteStorage(folder)
+            .AddCapabilityStores()
+            .BuildServiceProvider();
         var log = storage.GetRequiredService<ITallyLog>();
         var settings = storage.GetRequiredService<SettingStore>();
         await using var input = Console.OpenStandardInput();

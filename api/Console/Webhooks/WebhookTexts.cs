@@ -9,12 +9,12 @@ internal static class WebhookTexts
     public static string EventName(this ConsoleState state, string type) =>
         type switch
         {
-            WebhookEvent.FirstEntry => state.L("First entry", "Première entrée"),
-            WebhookEvent.Conflict => state.L("Conflict between scans", "Conflit entre scans"),
-            WebhookEvent.Printed => state.L("File printed", "Fichier imprimé"),
-            WebhookEvent.MeetingEnded => state.L("Meeting ended", "Réunion terminée"),
-            WebhookEvent.MessageFailed => state.L("Message failed", "Message non remis"),
-            WebhookEvent.AlertOpened => state.L("Alert opened", "Alerte ouverte"),
+            WebhookEventTypes.FirstEntry => state.L("First entry", "Première entrée"),
+            WebhookEventTypes.Conflict => state.L("Conflict between scans", "Conflit entre scans"),
+            WebhookEventTypes.Printed => state.L("File printed", "Fichier imprimé"),
+            WebhookEventTypes.MeetingEnded => state.L("Meeting ended", "Réunion terminée"),
+            WebhookEventTypes.MessageFailed => state.L("Message failed", "Message non remis"),
+            WebhookEventTypes.AlertOpened => state.L("Alert opened", "Alerte ouverte"),
             _ => "Test",
         };
 

@@ -1,3 +1,4 @@
+using Actors.Spreadsheets;
 using SpreadCheetah;
 using SpreadCheetah.Styling;
 using SpreadCheetah.Worksheets;
@@ -5,7 +6,7 @@ using SpreadCheetah.Worksheets;
 namespace Actors.Permits;
 
 /// <summary>Exports alerts as an Excel workbook.</summary>
-internal static class AlertSheet
+public static class AlertSheet
 {
     public const string FileName = "WIF_dossiers-en-souffrance.xlsx";
 

@@ -1,10 +1,11 @@
+using Actors.Spreadsheets;
 using SpreadCheetah;
 using SpreadCheetah.Worksheets;
 
 namespace Actors.Permits;
 
 /// <summary>Exports a monthly report as an Excel workbook with a summary and a list of the refused dossiers.</summary>
-internal static class ReportSheet
+public static class ReportSheet
 {
     private const int FirstLinkRow = 4;
 

@@ -65,6 +65,7 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site)
         // Seed the rows that a crashed process and a rejected mail leave in the database.
         await using var storage = new ServiceCollection()
             .AddSqliteStorage(site.Api.DataPath, exclusive: false)
+            .AddCapabilityStores()
             .BuildServiceProvider();
         var mails = storage.GetRequiredService<MailStore>();
         var now = TimeProvider.System.GetUtcNow();

@@ -82,6 +82,7 @@ public sealed class WebhookConsoleTests
         // A test delivery bypasses the retry backoff.
         await using var storage = new ServiceCollection()
             .AddSqliteStorage(api.DataPath, exclusive: false)
+            .AddCapabilityStores()
             .BuildServiceProvider();
         var hooks = storage.GetRequiredService<WebhookStore>();
         await hooks.SetFailuresAsync(

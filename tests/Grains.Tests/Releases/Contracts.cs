@@ -15,7 +15,7 @@ internal static class Contracts
 
     private static readonly Type[] s_types =
     [
-        .. new[] { "GrainInterfaces", "Grains", "Silo" }
+        .. new[] { "Infrastructure", "GrainInterfaces", "Grains", "Silo" }
             .SelectMany(name => Assembly.Load($"Actors.{name}").GetTypes())
             .Where(type => type.Namespace?.StartsWith("Actors", StringComparison.Ordinal) is true),
     ];
@@ -56,7 +56,7 @@ internal static class Contracts
     {
         ["stored row visit"] = (typeof(VisitState), GetSerializerOptions(typeof(ColumnTypes))),
         ["stored row text"] = (typeof(TextPair), GetSerializerOptions(typeof(ColumnTypes))),
-        ["stored row conference"] = (typeof(Actors.Webhooks.ConferenceData), GetSerializerOptions(typeof(ColumnTypes))),
+        ["stored row conference"] = (typeof(ConferenceData), GetSerializerOptions(typeof(ColumnTypes))),
         ["stored row bbb-server"] = (typeof(BbbServerOptions), GetSerializerOptions(typeof(ColumnTypes))),
         ["stored row process"] = (typeof(Actors.Operations.ProcessInfo), GetSerializerOptions(typeof(ColumnTypes))),
         ["stored row dossier"] = (

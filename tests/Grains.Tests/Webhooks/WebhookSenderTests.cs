@@ -1,3 +1,4 @@
+using Actors.Http;
 using Actors.Webhooks;
 
 namespace Actors.Grains.Tests.Webhooks;
@@ -61,12 +62,12 @@ public sealed class WebhookSenderTests
         ).Answer;
     }
 
-    private sealed class LoopbackNetwork : IPushNetwork
+    private sealed class LoopbackNetwork : INetwork
     {
         public Task<IPAddress[]> ResolveAsync(string host, CancellationToken cancellationToken) =>
             Task.FromResult<IPAddress[]>([IPAddress.Loopback]);
 
         public ValueTask<Stream> ConnectAsync(IPEndPoint endPoint, CancellationToken cancellationToken) =>
-            new PushNetwork().ConnectAsync(endPoint, cancellationToken);
+            new SocketNetwork().ConnectAsync(endPoint, cancellationToken);
     }
 }

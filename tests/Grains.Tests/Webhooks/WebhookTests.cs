@@ -44,7 +44,7 @@ public sealed class WebhookTests : IAsyncLifetime
                 Hook,
                 "CRM",
                 _receiver.Url,
-                string.Join(' ', WebhookEvent.Types),
+                string.Join(' ', WebhookEventTypes.All),
                 "it@example.org",
                 _secret,
                 "https://example.org"

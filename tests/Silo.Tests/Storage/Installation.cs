@@ -13,7 +13,9 @@ public sealed record Installation(string Folder, string? Database)
     {
         var services = new ServiceCollection().AddSingleton<TimeProvider>(new FakeTimeProvider(BackupSample.Now));
         return (
-            Database is null ? services.AddSqliteStorage(Folder) : services.AddPostgresStorage(Database, Folder)
+            Database is null
+                ? services.AddSqliteStorage(Folder).AddCapabilityStores()
+                : services.AddPostgresStorage(Database, Folder).AddCapabilityStores()
         ).BuildServiceProvider();
     }
 

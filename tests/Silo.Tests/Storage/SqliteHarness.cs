@@ -32,5 +32,9 @@ public sealed class SqliteHarness : IStorageHarness
     }
 
     private ServiceProvider Open() =>
-        new ServiceCollection().AddSingleton<TimeProvider>(Clock).AddSqliteStorage(_folder.Path).BuildServiceProvider();
+        new ServiceCollection()
+            .AddSingleton<TimeProvider>(Clock)
+            .AddSqliteStorage(_folder.Path)
+            .AddCapabilityStores()
+            .BuildServiceProvider();
 }

@@ -1,4 +1,5 @@
 using Actors.Operations;
+using Actors.Outbox;
 using Actors.Silo.Tests.Storage.Permits;
 using Actors.Silo.Tests.Tallying;
 using Actors.Webhooks;
@@ -19,8 +20,8 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
     {
         var print = new PrintFact(Guid.NewGuid(), Guid.NewGuid(), Member: null, "hall", Now, 1);
         await Storage.Service<PrintFacts>().AddAsync(print with { Id = Guid.NewGuid() }, Cancel);
-        await AddAsync("prints", WebhookEvent.Printed);
-        await AddAsync("alerts", WebhookEvent.AlertOpened);
+        await AddAsync("prints", WebhookEventTypes.Printed);
+        await AddAsync("alerts", WebhookEventTypes.AlertOpened);
 
         foreach (var code in (AlertCode[])[AlertCode.TooLong, AlertCode.EndMissing])
         {
@@ -28,12 +29,12 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
             var dossier = Sample.Minimal("1-1", alerts: [Sample.Alert("1-1", code)]);
             await Storage
                 .Service<DossierStore>()
-                .WriteAsync(dossier, Cancel, WebhookEvent.FromAlerts(before: null, dossier));
+                .WriteAsync(dossier, Cancel, AlertWebhookEvents.FromAlerts(before: null, dossier));
             await Storage.Service<PrintFacts>().AddAsync(print, Cancel);
         }
 
         Assert.Equal(
-            WebhookEvent.FromPrint(print).Body,
+            PrintWebhookEvents.FromPrint(print).Body,
             Assert.Single(await Queue.ReadWaitingAsync("prints", 9, Cancel)).Body
         );
         Assert.Contains(
@@ -46,7 +47,7 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
     [Fact]
     public async Task Scans_OfSeveralCampaigns_AreReadInTheOrderOfTheLog_FromTheSubscriptionOn()
     {
-        var hook = await AddAsync("crm", WebhookEvent.Printed) with { Events = WebhookEvent.FirstEntry };
+        var hook = await AddAsync("crm", WebhookEventTypes.Printed) with { Events = WebhookEventTypes.FirstEntry };
         var (end, read) = (0L, "");
         foreach (var campaign in "xbbbacab")
         {
@@ -74,11 +75,14 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
     [Fact]
     public async Task Deliveries_AreRecordedSkippedResentAndDeleted()
     {
-        var failing = await AddAsync("crm", WebhookEvent.Printed) with { Failures = 1, RetryAt = Now };
+        var failing = await AddAsync("crm", WebhookEventTypes.Printed) with { Failures = 1, RetryAt = Now };
         Assert.False(await Hooks.AddAsync(failing with { Id = "namesake" }, Cancel));
         await Queue.AddAsync(
             "crm",
-            [new("a", WebhookEvent.Test, 1, "{}"), new("b", WebhookEvent.Test, ColumnTypes.ToTicks(Now), "[42]")],
+            [
+                new("a", WebhookEvent.TestType, 1, "{}"),
+                new("b", WebhookEvent.TestType, ColumnTypes.ToTicks(Now), "[42]"),
+            ],
             0,
             Cancel
         );
@@ -107,8 +111,8 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
     [Fact]
     public async Task Hook_DisabledByFailures_KeepsTheCountUntilReenabled()
     {
-        var hook = await AddAsync("crm", WebhookEvent.Printed);
-        await Queue.AddAsync("crm", [new("a", WebhookEvent.Test, 1, "{}")], 0, Cancel);
+        var hook = await AddAsync("crm", WebhookEventTypes.Printed);
+        await Queue.AddAsync("crm", [new("a", WebhookEvent.TestType, 1, "{}")], 0, Cancel);
         await Hooks.SetFailuresAsync(hook with { Enabled = false, Failures = 12 }, Cancel);
 
         await Hooks.UpdateAsync(hook with { Url = "https://example.org/repaired" }, Cancel);
@@ -139,7 +143,7 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
             NotBefore: null,
             NotAfter: null
         );
-        await AddAsync("crm", WebhookEvent.MeetingEnded);
+        await AddAsync("crm", WebhookEventTypes.MeetingEnded);
 
         foreach (var (second, people) in new[] { 0, 1, 2, 0, 0 }.Index())
         {

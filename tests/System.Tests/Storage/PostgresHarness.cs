@@ -63,6 +63,7 @@ public sealed class PostgresHarness : IStorageHarness
         new ServiceCollection()
             .AddSingleton<TimeProvider>(Clock)
             .AddPostgresStorage(_connectionString, _folder.Path)
+            .AddCapabilityStores()
             .BuildServiceProvider();
 
 #pragma warning disable VSTHRD002 // Called during construction, on a thread without a synchronization context.

@@ -170,5 +170,5 @@ public sealed class PostgresLossTests : IDisposable
     private static async Task<string> NewAsync() => await (await PostgresServer.SharedAsync()).CreateDatabaseAsync();
 
     private ServiceProvider Open(string database) =>
-        new ServiceCollection().AddPostgresStorage(database, _folder.Path).BuildServiceProvider();
+        new ServiceCollection().AddPostgresStorage(database, _folder.Path).AddCapabilityStores().BuildServiceProvider();
 }

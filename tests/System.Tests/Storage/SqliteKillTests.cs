@@ -77,5 +77,5 @@ public sealed class SqliteKillTests
     }
 
     private static ServiceProvider Open(string folder) =>
-        new ServiceCollection().AddSqliteStorage(folder).BuildServiceProvider();
+        new ServiceCollection().AddSqliteStorage(folder).AddCapabilityStores().BuildServiceProvider();
 }

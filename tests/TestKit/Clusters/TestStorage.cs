@@ -21,6 +21,7 @@ public static class TestStorage
         var services = new ServiceCollection()
             .AddLogging()
             .AddSqliteStorage(folder, exclusive: false)
+            .AddCapabilityStores()
             .BuildServiceProvider();
         s_opened.Add(services);
         return services.GetRequiredService<T>();

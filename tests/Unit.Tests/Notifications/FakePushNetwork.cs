@@ -1,12 +1,13 @@
 using System.Collections.Concurrent;
 using System.Net.Sockets;
+using Actors.Http;
 
 namespace Actors.Unit.Tests.Notifications;
 
 /// <summary>A fake network with scripted DNS that routes every connection to the loopback address.</summary>
-internal sealed class FakePushNetwork : IPushNetwork
+internal sealed class FakePushNetwork : INetwork
 {
-    private readonly PushNetwork _real = new();
+    private readonly SocketNetwork _real = new();
 
     /// <summary>Returns a host's addresses. Called for every lookup.</summary>
     public Func<string, IPAddress[]> Resolve { get; set; } = static _ => [IPAddress.Loopback];

@@ -1,3 +1,5 @@
+using Actors.Http;
+
 namespace Actors.Unit.Tests.Notifications;
 
 public sealed class PushEndpointRulesTests

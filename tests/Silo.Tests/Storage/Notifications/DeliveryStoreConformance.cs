@@ -161,7 +161,7 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
         await AddAsync(Sample.Delivery("n1", "d1"), Sample.Delivery("n1", "d2"));
         await Storage
             .Service<WebhookStore>()
-            .AddAsync(new("crm", "CRM", "", WebhookEvent.MessageFailed, "", "", ""), Cancel);
+            .AddAsync(new("crm", "CRM", "", WebhookEventTypes.MessageFailed, "", "", ""), Cancel);
 
         await Deliveries.CancelAsync("ada", "d1", Cancel);
 

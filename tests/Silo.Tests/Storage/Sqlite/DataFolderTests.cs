@@ -121,5 +121,5 @@ public sealed class DataFolderTests : IDisposable
         new(id, "from the command line", ["admin"], [(byte)id[0]], DateTimeOffset.UnixEpoch, RevokedAt: null);
 
     private ServiceProvider Open(bool exclusive) =>
-        new ServiceCollection().AddSqliteStorage(DataPath, exclusive).BuildServiceProvider();
+        new ServiceCollection().AddSqliteStorage(DataPath, exclusive).AddCapabilityStores().BuildServiceProvider();
 }

@@ -85,7 +85,7 @@ public sealed class MailTemplatesTests : IDisposable
     private RenderedMail Render(string name) =>
         new MailTemplates(new MailOptions { Templates = _folder }).Render(name, MailTemplates.Find(name)!.Example());
 
-    private IEnumerable<string> Problems() => new MailOptions { Templates = _folder }.Validate();
+    private IEnumerable<string> Problems() => MailTemplates.Validate(new MailOptions { Templates = _folder });
 
     private void Write(string file, string text) => File.WriteAllText(Path.Combine(_folder, file), text);
 }

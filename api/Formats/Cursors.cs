@@ -1,0 +1,81 @@
+namespace Actors.Api.Formats;
+
+/// <summary>
+/// Formats and parses cursors. A cursor encodes a log position, in microseconds since the Unix epoch. Current
+/// clients get an opaque base-36 string. Legacy (Passerelle) clients get a number of seconds.
+/// </summary>
+internal static class Cursors
+{
+    private const string Digits = "0123456789abcdefghijklmnopqrstuvwxyz";
+    private const decimal MicrosecondsPerSecond = 1_000_000m;
+    private const int MaxDigits = 12;
+    private const int MaxLength = 64;
+
+    public static string Format(long position, char kind = 'p')
+    {
+        Span<char> text = stackalloc char[14];
+        var at = text.Length;
+        do
+        {
+            text[--at] = Digits[(int)(position % 36)];
+            position /= 36;
+        } while (position > 0);
+        text[--at] = kind;
+        return new string(text[at..]);
+    }
+
+    /// <summary>Formats a position as seconds with six decimals, which is lossless.</summary>
+    public static string FormatSeconds(long position) =>
+        (position / MicrosecondsPerSecond).ToString("0.000000", CultureInfo.InvariantCulture);
+
+    /// <summary>Parses an opaque cursor or a number of seconds. Empty text is position 0.</summary>
+    public static bool TryParse(ReadOnlySpan<char> text, out long position, char kind = 'p')
+    {
+        position = 0;
+        if (text.IsEmpty || text[0] != kind)
+        {
+            return text.IsEmpty || TryParseSeconds(text, out position);
+        }
+
+        foreach (var c in text[1..])
+        {
+            var digit = Digits.IndexOf(char.ToLowerInvariant(c), StringComparison.Ordinal);
+            if (digit < 0 || text.Length > 1 + MaxDigits)
+            {
+                return false;
+            }
+
+            position = position * 36 + digit;
+        }
+
+        return text.Length > 1;
+    }
+
+    /// <summary>Parses a number of seconds, clamping the position to between 0 and <c>long.MaxValue</c>.</summary>
+    public static bool TryParseSeconds(ReadOnlySpan<char> text, out long position)
+    {
+        position = 0;
+        const NumberStyles Style =
+            NumberStyles.AllowLeadingSign | NumberStyles.AllowDecimalPoint | NumberStyles.AllowExponent;
+        if (
+            text.Length > MaxLength
+            || !double.TryParse(text, Style, CultureInfo.InvariantCulture, out var rough)
+            || !double.IsFinite(rough)
+        )
+        {
+            return false;
+        }
+
+        // Check the range as a double, which lacks microsecond precision, then parse the exact value as a decimal.
+        if (rough >= long.MaxValue / 1_000_000d)
+        {
+            position = long.MaxValue;
+        }
+        else if (rough > 0 && decimal.TryParse(text, Style, CultureInfo.InvariantCulture, out var seconds))
+        {
+            position = (long)(seconds * MicrosecondsPerSecond);
+        }
+
+        return true;
+    }
+}

@@ -1,0 +1,271 @@
+using System.Xml.Linq;
+using Actors.Api.Notifications;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Actors.Api.Printing;
+
+/// <summary>
+/// The routes of personal printers. The member's page authenticates with the printer's secret, and IPP clients with
+/// its key.
+/// </summary>
+internal static class PrinterEndpoints
+{
+    public static void MapPrinters(this IEndpointRouteBuilder api)
+    {
+        api.MapPost("/printers", CreateAsync)
+            .WithName("createPrinter")
+            .WithSummary("Creates a personal printer for a member. The secret is returned only once.")
+            .Produces<PrinterSecret>(StatusCodes.Status201Created)
+            .ProducesValidationProblem()
+            .ProducesProblem(StatusCodes.Status403Forbidden)
+            .ProducesProblem(StatusCodes.Status409Conflict)
+            .ProducesProblem(StatusCodes.Status429TooManyRequests);
+        var printer = api.MapGroup("/printers/{secret}").ProducesProblem(StatusCodes.Status404NotFound);
+        printer
+            .MapGet("", GetAsync)
+            .WithName("getPrinter")
+            .WithSummary("Returns the printer's IPP address and its jobs with their PINs.");
+        printer
+            .MapGet("qr.svg", GetQrCodeAsync)
+            .WithName("getPrinterCode")
+            .WithSummary("Returns a QR code that opens the member's page on another device.")
+            .Produces(StatusCodes.Status200OK, contentType: "image/svg+xml");
+        printer
+            .MapGet("printer.mobileconfig", GetProfileAsync)
+            .WithName("getPrinterProfile")
+            .WithSummary("Returns a configuration profile that adds the printer to an iPhone or iPad.")
+            .Produces(StatusCodes.Status200OK, contentType: "application/x-apple-aspen-config");
+        printer
+            .MapPost("tokens", CreateUserTokenAsync)
+            .WithName("createPrinterUserToken")
+            .WithSummary("Creates a user token for subscribing to the printer's PIN notifications.");
+        printer
+            .MapPost("mail/codes", SendMailCodeAsync)
+            .WithName("sendPrinterMailCode")
+            .WithSummary("Mails a confirmation code to an address. The code is valid for 15 minutes and five attempts.")
+            .Produces(StatusCodes.Status202Accepted)
+            .ProducesValidationProblem()
+            .ProducesProblem(StatusCodes.Status429TooManyRequests);
+        printer
+            .MapPut("mail", ConfirmMailAsync)
+            .WithName("confirmPrinterMail")
+            .WithSummary("Binds the address that received the code to this printer, for printing by email.")
+            .Produces(StatusCodes.Status204NoContent)
+            .ProducesValidationProblem();
+        printer
+            .MapDelete("", DeleteAsync)
+            .WithName("deletePrinter")
+            .WithSummary("Revokes the printer. Files that were already sent to it are kept.")
+            .Produces(StatusCodes.Status204NoContent);
+    }
+
+    public static void MapIpp(this IEndpointRouteBuilder app)
+    {
+        var ipp = app.MapGroup(PrinterService.Path + "/{key}").ExcludeFromDescription();
+        ipp.MapGet("", () => Results.Redirect("/print"));
+        foreach (var path in (string[])["", "{job:int}"])
+        {
+            // IppPrinter enforces the size limit itself, after decompressing the document.
+            ipp.MapPost(path, (HttpContext http, IppPrinter printer, string key) => printer.HandleAsync(http, key))
+                .WithStreamedBody()
+                .WithMetadata(new DisableRequestSizeLimitAttribute());
+        }
+    }
+
+    private static async Task<IResult> CreateAsync(
+        NewPrinter body,
+        HttpContext http,
+        MemberLookup members,
+        PrinterService printers
+    ) =>
+        await members.FindAsync(http, body.Surname, body.Number) switch
+        {
+            { Wait: { } wait } => http.TooManyAttempts(wait),
+            { Value: { } owner } => Results.Created(
+                (string?)null,
+                new PrinterSecret(await printers.CreateAsync(owner, body.Language, http.RequestAborted))
+            ),
+            _ => PrintProblems.NotAMember.ToResult(),
+        };
+
+    private static async Task<PrinterBody> GetAsync(
+        string secret,
+        HttpContext http,
+        PrinterService printers,
+        PrinterStore store,
+        PublicAddress address,
+        PrinterMailService mail,
+        IOptions<PrintingOptions> options
+    )
+    {
+        var (printer, owner) = await OpenAsync(secret, http, printers);
+        var jobs = (await store.ListJobsAsync(printer.Id, http.RequestAborted)).Where(job =>
+            job.Pin is not null || job.Problem is not null
+        );
+        return new(
+            options.Value.PrinterName,
+            owner.Surname,
+            PrinterService.GetIppAddress(address.GetBaseUrl(http.Request), PrinterService.DeriveKey(secret)),
+            await mail.DescribeAsync(printer, http.RequestAborted),
+            [.. jobs.Select(job => new PrinterJobBody(job.Id, job.Name, job.CreatedAt, job.Pin, job.Problem))]
+        );
+    }
+
+    private static async Task<IResult> SendMailCodeAsync(
+        string secret,
+        PrinterMailAddress body,
+        HttpContext http,
+        PrinterService printers,
+        PrinterMailService mail
+    )
+    {
+        var (printer, _) = await OpenAsync(secret, http, printers);
+        var caller = GuessLimiter.GetNetworkKey(http.Connection.RemoteIpAddress);
+        var problem = await mail.SendCodeAsync(printer, body.Address, caller, http.RequestAborted);
+        return problem?.ToResult() ?? Results.Accepted();
+    }
+
+    private static async Task<IResult> ConfirmMailAsync(
+        string secret,
+        PrinterMailCode body,
+        HttpContext http,
+        PrinterService printers,
+        PrinterMailService mail
+    )
+    {
+        var (printer, _) = await OpenAsync(secret, http, printers);
+        var isConfirmed = await mail.ConfirmAsync(printer, body.Code, http.RequestAborted);
+        return isConfirmed ? Results.NoContent() : PrintProblems.MailCodeInvalid.ToResult();
+    }
+
+    private static async Task<IResult> GetQrCodeAsync(
+        string secret,
+        HttpContext http,
+        PrinterService printers,
+        PublicAddress address
+    )
+    {
+        await OpenAsync(secret, http, printers);
+        return Results.Text(
+            QrImage.ToSvg($"{address.GetBaseUrl(http.Request)}/print#printer={secret}", label: null),
+            "image/svg+xml"
+        );
+    }
+
+    /// <summary>Returns an AirPrint configuration profile, because iOS has no field for a printer's address.</summary>
+    /// <remarks>See https://developer.apple.com/documentation/devicemanagement/airprint.</remarks>
+    private static async Task<IResult> GetProfileAsync(
+        string secret,
+        HttpContext http,
+        PrinterService printers,
+        PublicAddress address,
+        IOptions<PrintingOptions> options
+    )
+    {
+        var printer = await OpenAsync(secret, http, printers);
+        var site = new Uri(address.GetBaseUrl(http.Request));
+        var destination = Dictionary(
+            ("IPAddress", site.IdnHost),
+            ("Port", site.Port),
+            ("ResourcePath", $"{PrinterService.Path}/{PrinterService.DeriveKey(secret)}"),
+            ("ForceTLS", site.Scheme is "https")
+        );
+        var profile = Payload(
+            "Configuration",
+            "PayloadContent",
+            Payload("com.apple.airprint", "AirPrint", destination)
+        );
+        var list = new XElement("plist", new XAttribute("version", "1.0"), profile);
+        return Results.File(
+            Encoding.UTF8.GetBytes($"<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n{list}"),
+            "application/x-apple-aspen-config",
+            "printer.mobileconfig"
+        );
+
+        XElement Payload(string type, string key, XElement content)
+        {
+            var id = HashedUuid.Create(Encoding.ASCII.GetBytes(type + printer.Id));
+            return Dictionary(
+                ("PayloadType", type),
+                ("PayloadVersion", 1),
+                ("PayloadIdentifier", $"actors.printer.{id}"),
+                ("PayloadUUID", $"{id}"),
+                ("PayloadDisplayName", options.Value.PrinterName),
+                (key, new XElement("array", content))
+            );
+        }
+
+        static XElement Dictionary(params (string Key, object Value)[] entries) =>
+            new(
+                "dict",
+                entries.SelectMany(entry =>
+                    (XElement[])
+                        [
+                            new("key", entry.Key),
+                            entry.Value switch
+                            {
+                                XElement element => element,
+                                bool flag => new(flag ? "true" : "false"),
+                                int number => new("integer", number),
+                                var text => new("string", text),
+                            },
+                        ]
+                )
+            );
+    }
+
+    private static async Task<UserTokenBody> CreateUserTokenAsync(
+        string secret,
+        HttpContext http,
+        PrinterService printers
+    ) => await printers.CreateUserTokenAsync(await OpenAsync(secret, http, printers), http.RequestAborted);
+
+    private static async Task<IResult> DeleteAsync(
+        string secret,
+        HttpContext http,
+        PrinterService printers,
+        PrinterStore store
+    )
+    {
+        var printer = await OpenAsync(secret, http, printers);
+        await store.DeleteAsync(printer.Id, http.RequestAborted);
+        return Results.NoContent();
+    }
+
+    private static Task<OwnedPrinter> OpenAsync(string secret, HttpContext http, PrinterService printers) =>
+        printers.OpenAsync(secret, http.RequestAborted);
+}
+
+/// <summary>A request to create a personal printer, with the member's surname and number.</summary>
+/// <param name="Language">The language of the printer's notifications and emails: en, fr or ru.</param>
+public sealed record NewPrinter(
+    [property: Required, StringLength(MemberEndpoints.MaxTextLength)] string Surname,
+    [property: Required, StringLength(MemberEndpoints.MaxTextLength)] string Number,
+    [property: AllowedValues("en", "fr", "ru")] string Language = "en"
+);
+
+/// <summary>The secret that gives access to a personal printer's page and PINs.</summary>
+public sealed record PrinterSecret(string Secret);
+
+/// <summary>A personal printer.</summary>
+/// <param name="Name">The name shown in print dialogs.</param>
+/// <param name="Address">The IPP address. Anyone who has it can print as the member and see the job names.</param>
+/// <param name="Mail">The settings for printing by email, or null if no mailbox is configured.</param>
+/// <param name="Jobs">The jobs that are ready to print or were rejected, newest first.</param>
+public sealed record PrinterBody(
+    string Name,
+    string Surname,
+    string Address,
+    PrinterMail? Mail,
+    ImmutableArray<PrinterJobBody> Jobs
+);
+
+/// <summary>The email address from which a member wants to send documents.</summary>
+public sealed record PrinterMailAddress([property: Required, StringLength(254)] string Address);
+
+/// <summary>The eight-digit code from the confirmation email.</summary>
+public sealed record PrinterMailCode([property: Required, StringLength(32)] string Code);
+
+/// <summary>A document that was sent to a personal printer.</summary>
+/// <param name="Problem">The error code if the document was rejected, otherwise null.</param>
+public sealed record PrinterJobBody(int Id, string Name, DateTimeOffset At, string? Pin, string? Problem);

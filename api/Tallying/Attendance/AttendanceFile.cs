@@ -1,0 +1,134 @@
+using System.Runtime.CompilerServices;
+using Actors.Spreadsheets;
+using CsvHelper;
+using CsvHelper.Configuration;
+using SpreadCheetah;
+using SpreadCheetah.Styling;
+using SpreadCheetah.Worksheets;
+
+namespace Actors.Api.Tallying;
+
+/// <summary>The attendance export: one row per attendee who checked in, one column per certificate field.</summary>
+internal sealed class AttendanceFile(
+    AttendanceStore store,
+    string slug,
+    TimeZoneInfo zone,
+    bool isFrench,
+    List<(bool IsData, string Key)> fields
+)
+{
+    private const int MaxFields = 256;
+
+    private string[] Header =>
+        [
+            AttendanceLabels.Field(Attendee.NameField, isFrench),
+            $"{(isFrench ? "Première entrée" : "First entry")} ({zone.Id})",
+            isFrench ? "Porte" : "Gate",
+            isFrench ? "État" : "Status",
+            .. fields.Select(column => AttendanceLabels.Field(column.Key, isFrench)),
+            "uuid",
+        ];
+
+    /// <summary>Creates the export, reading the attendance list once to determine its columns.</summary>
+    public static async Task<AttendanceFile> OpenAsync(
+        AttendanceStore store,
+        string slug,
+        TimeZoneInfo zone,
+        bool isFrench,
+        CancellationToken cancellationToken
+    )
+    {
+        var fields = await store
+            .ReadCheckedInAsync(slug, cancellationToken)
+            .SelectMany(person =>
+                person.Data.Select(pair => (true, pair.Key)).Concat(person.Metadata.Select(pair => (false, pair.Key)))
+            )
+            .Where(column => column is not (true, Attendee.NameField))
+            .Distinct()
+            .Take(MaxFields)
+            .ToListAsync(cancellationToken);
+        return new AttendanceFile(store, slug, zone, isFrench, fields);
+    }
+
+    /// <summary>
+    /// Writes CSV for Excel: UTF-8 with a byte order mark, and semicolon-separated in French. Values that Excel
+    /// would evaluate as formulas are prefixed with an apostrophe.
+    /// </summary>
+    public async Task WriteCsvAsync(Stream output, CancellationToken cancellationToken)
+    {
+        var format = new CsvConfiguration(CultureInfo.InvariantCulture)
+        {
+            Delimiter = isFrench ? ";" : ",",
+            ShouldQuote = static _ => true,
+        };
+        await using var csv = new CsvWriter(new StreamWriter(output, Encoding.UTF8, leaveOpen: true), format);
+        await foreach (var row in ReadRowsAsync(cancellationToken).Prepend([.. Header]))
+        {
+            foreach (var value in row)
+            {
+                var text = value is DateTime time ? $"{time:yyyy-MM-dd HH:mm:ss}" : $"{value}".Trim();
+                csv.WriteField(CsvFormulas.Escape(text));
+            }
+
+            await csv.NextRecordAsync();
+        }
+    }
+
+    public Task WriteWorkbookAsync(Stream output, CancellationToken cancellationToken) =>
+        Workbook.WriteAsync(
+            output,
+            async book =>
+            {
+                var text = book.AddStyle(Workbook.Text);
+                var title = book.AddStyle(new Style { Font = { Bold = true }, Format = Workbook.Text.Format });
+                var date = book.AddStyle(
+                    new Style
+                    {
+                        Format = NumberFormat.Custom("yyyy-mm-dd hh:mm"),
+                        Alignment = { Horizontal = HorizontalAlignment.Left },
+                    }
+                );
+                var sheet = new WorksheetOptions { FrozenRows = 1 };
+                foreach (var column in Enumerable.Range(1, Header.Length))
+                {
+                    sheet.Column(column).Width = 28;
+                }
+
+                await book.StartWorksheetAsync(isFrench ? "Présences" : "Attendance", sheet, cancellationToken);
+                await book.AddRowAsync(
+                    Array.ConvertAll(Header, name => Workbook.CreateTextCell(name, title)),
+                    cancellationToken
+                );
+                await foreach (var row in ReadRowsAsync(cancellationToken))
+                {
+                    var cells = Array.ConvertAll(row, value =>
+                        value is DateTime time ? new Cell(time, date) : Workbook.CreateTextCell($"{value}", text)
+                    );
+                    await book.AddRowAsync(cells, cancellationToken);
+                }
+            },
+            complete: null,
+            cancellationToken
+        );
+
+    private async IAsyncEnumerable<object?[]> ReadRowsAsync(
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        await foreach (var (line, data, metadata) in store.ReadCheckedInAsync(slug, cancellationToken))
+        {
+            var values = fields.Select(column =>
+                (column.IsData ? data : metadata).FirstOrDefault(pair => pair.Key == column.Key)?.Value
+            );
+            yield return
+            [
+                line.Name,
+                zone.ToLocalTime(line.FirstEntry!.Value),
+                line.Gate,
+                AttendanceLabels.Status(line.Status, isFrench),
+                .. values,
+                line.Uuid,
+            ];
+        }
+    }
+}

@@ -1,0 +1,108 @@
+using System.Runtime.CompilerServices;
+using Actors.Api.Importing;
+
+namespace Actors.Api.Tallying;
+
+/// <summary>
+/// Saves the rows of a batch with bounded concurrency. Only each row's line number, UUID and QR code URL are kept
+/// in memory.
+/// </summary>
+internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, Caller caller)
+{
+    private const int MaxRows = 100_000;
+    private const int MaxConcurrency = 64;
+    private const int MaxRefused = 1_000;
+
+    private readonly Lock _lock = new();
+    private readonly List<SavedLine> _saved = [];
+    private readonly List<RefusedLine> _refused = [];
+    private int _refusedCount;
+    private bool _complete = true;
+
+    /// <summary>Saves all rows. A storage failure aborts the import. Rows with a UUID are safe to retry.</summary>
+    public async Task<BatchReport> RunAsync(IAsyncEnumerable<BatchRow> rows, CancellationToken cancellationToken)
+    {
+        await FanOut.ForEachByKeyAsync(
+            FilterValidRowsAsync(rows, cancellationToken),
+            row => row.Id,
+            MaxConcurrency,
+            SaveAsync,
+            cancellationToken
+        );
+        var lastLines = _saved
+            .GroupBy(line => line.Uuid)
+            .ToDictionary(group => group.Key, group => group.Max(line => line.Line));
+        var ordered = _saved.OrderBy(line => line.Line).ToList();
+        var current = ordered.Where(line => line.Line == lastLines[line.Uuid]);
+        var replaced = ordered.Where(line => line.Line != lastLines[line.Uuid]);
+        return new BatchReport(
+            lastLines.Count,
+            _refusedCount,
+            _complete,
+            [.. current],
+            [.. _refused.OrderBy(line => line.Line)],
+            [.. replaced.Select(line => new ReplacedLine(line.Line, line.Uuid, lastLines[line.Uuid]))]
+        );
+    }
+
+    private async IAsyncEnumerable<BatchRow> FilterValidRowsAsync(
+        IAsyncEnumerable<BatchRow> rows,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        var count = 0;
+        await foreach (var row in rows.WithCancellation(cancellationToken))
+        {
+            count++;
+            if (count > MaxRows)
+            {
+                Reject(
+                    new RefusedLine(
+                        row.Line,
+                        "too_many",
+                        $"The batch has more than {MaxRows} rows. This row and the following rows were not read."
+                    ),
+                    isComplete: false
+                );
+                yield break;
+            }
+
+            if (row.Error is { } error)
+            {
+                Reject(new RefusedLine(row.Line, row.Code, error), isComplete: row.Code != BatchRow.Malformed);
+                continue;
+            }
+
+            yield return row;
+        }
+    }
+
+    private async Task SaveAsync(BatchRow row)
+    {
+        var outcome = await grains.GetCertificateGrain(row.Id).SaveAsync(row.Command!);
+        if (TallyProblems.FromStatus(outcome.Status) is { } problem)
+        {
+            Reject(new RefusedLine(row.Line, problem.Code, problem.Title), isComplete: true);
+            return;
+        }
+
+        var link = await links.CreateAsync(caller, row.Command!.Campaign, row.Id);
+        lock (_lock)
+        {
+            _saved.Add(new SavedLine(row.Line, row.Id, link.QrCodeUrl));
+        }
+    }
+
+    private void Reject(RefusedLine line, bool isComplete)
+    {
+        lock (_lock)
+        {
+            _refusedCount++;
+            _complete &= isComplete;
+            if (_refused.Count < MaxRefused)
+            {
+                _refused.Add(line);
+            }
+        }
+    }
+}

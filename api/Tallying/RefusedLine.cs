@@ -1,7 +1,0 @@
-namespace Actors.Api.Tallying;
-
-/// <summary>A row that was rejected.</summary>
-/// <param name="Line">The one-based line number, or the one-based index in a JSON array.</param>
-/// <param name="Code">The machine-readable error code.</param>
-/// <param name="Reason">The error message.</param>
-public sealed record RefusedLine(int Line, string Code, string Reason);

@@ -1,0 +1,27 @@
+namespace Actors.Webhooks;
+
+/// <summary>The event types that a webhook can subscribe to. docs/how-to/webhooks.md describes their bodies.</summary>
+public static class WebhookEventTypes
+{
+    /// <summary>A certificate was admitted for the first time.</summary>
+    public const string FirstEntry = "tally.first_entry";
+
+    /// <summary>Two scans of a certificate conflict.</summary>
+    public const string Conflict = "tally.conflict";
+
+    /// <summary>A file was printed.</summary>
+    public const string Printed = "print.printed";
+
+    /// <summary>A meeting's conference ended.</summary>
+    public const string MeetingEnded = "meeting.ended";
+
+    /// <summary>The delivery of a notification to a device failed permanently.</summary>
+    public const string MessageFailed = "message.failed";
+
+    /// <summary>An alert was opened for a dossier.</summary>
+    public const string AlertOpened = "alert.opened";
+
+    /// <summary>All event types, in the order in which the console lists them.</summary>
+    public static ImmutableArray<string> All { get; } =
+    [FirstEntry, Conflict, Printed, MeetingEnded, MessageFailed, AlertOpened];
+}

@@ -1,5 +1,0 @@
-namespace Actors.Mail;
-
-/// <summary>An email address with an optional display name.</summary>
-/// <param name="Address">The bare address, such as <c>a@example.org</c>. The local part must be ASCII.</param>
-internal sealed record MailParty(string Address, string? Name = null);

@@ -1,4 +1,0 @@
-namespace Actors.Mail;
-
-/// <summary>Thrown when a template is invalid. The message includes the file and line.</summary>
-internal sealed class TemplateException(string message) : Exception(message);

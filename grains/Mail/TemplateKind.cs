@@ -1,6 +1,0 @@
-namespace Actors.Mail;
-
-/// <summary>A kind of templated email.</summary>
-/// <param name="Name">The base name of its template files, <c>name.txt</c> and <c>name.html</c>.</param>
-/// <param name="Example">Creates sample values, for previews and for detecting undefined variables.</param>
-internal sealed record TemplateKind(string Name, Func<IReadOnlyDictionary<string, object>> Example);

@@ -1,5 +1,0 @@
-namespace Actors.Meetings;
-
-/// <summary>A BigBlueButton server that was added at run time.</summary>
-/// <param name="Pool">The slug of the pool that it belongs to, or null.</param>
-internal sealed record AddedBbbServer(string Name, string? Pool, BbbServerOptions Settings);

@@ -1,0 +1,154 @@
+namespace Actors.Meetings;
+
+/// <summary>Tests the connectivity, secret and clock of BigBlueButton servers, and suggests a fix on failure.</summary>
+public sealed class BbbCheck(BbbHttp http, BbbServers servers, IOptions<MeetingOptions> options, TimeProvider time)
+{
+    /// <summary>The largest accepted clock difference. TLS certificates and meeting times rely on the clock.</summary>
+    private static readonly TimeSpan s_maxClockSkew = TimeSpan.FromMinutes(2);
+
+    /// <summary>Tests all servers concurrently and returns the results ordered by name.</summary>
+    /// <remarks><c>Bbb:Timeout</c> applies to each request.</remarks>
+    public async Task<ImmutableArray<ServerCheck>> RunAsync(CancellationToken cancellationToken)
+    {
+        var serverSet = await servers.ReadAsync(cancellationToken);
+
+        // The simulated demo server has no URL.
+        var checks = serverSet
+            .All.Where(server => server.Value.Url is not null)
+            .OrderBy(server => server.Key, StringComparer.Ordinal)
+            .Select(server => RunAsync(server.Key, server.Value, cancellationToken));
+        return [.. await Task.WhenAll(checks)];
+    }
+
+    public async Task<ServerCheck> RunAsync(string name, BbbServerOptions server, CancellationToken cancellationToken)
+    {
+        var address = server.Url!.GetLeftPart(UriPartial.Path);
+        var check = new ServerCheck(name, address, server.Weight == 0);
+        var started = time.GetTimestamp();
+        try
+        {
+            var (root, date) = await http.GetAsync(new Uri(address.TrimEnd('/') + "/api"), cancellationToken);
+            var skew = date - time.GetUtcNow();
+            check = check with
+            {
+                Milliseconds = Math.Round(time.GetElapsedTime(started).TotalMilliseconds, 1),
+                Version = GetValue(root, "bbbVersion") is { Length: > 0 } own ? own : GetValue(root, "version"),
+                ClockSkewSeconds = skew is { } known ? Math.Round(known.TotalSeconds) : null,
+            };
+            check = await CheckSecretAsync(check, server, cancellationToken);
+            if (check.Good && skew?.Duration() > s_maxClockSkew)
+            {
+                return check.Failed(
+                    $"The BigBlueButton server's clock differs from this host's by {check.ClockSkewSeconds} s.",
+                    "Synchronize both clocks with NTP.",
+                    $"Son horloge diffère de la nôtre de {check.ClockSkewSeconds} s. Réglez les deux machines par NTP."
+                );
+            }
+
+            return check;
+        }
+        catch (IOException exception)
+        {
+            return check.Failed(
+                exception.Message,
+                $"Check {DescribeSetting(check, "Url", "the URL")} (the part before /api, usually ending with "
+                    + "/bigbluebutton/) and the network, and run bbb-conf --status on the BigBlueButton server.",
+                $"BigBlueButton ne répond pas. Vérifiez {DescribeSetting(check, "Url", "son adresse")} "
+                    + "(elle finit en général par /bigbluebutton/), le réseau, et le serveur avec bbb-conf --status."
+            );
+        }
+    }
+
+    private async Task<ServerCheck> CheckSecretAsync(
+        ServerCheck check,
+        BbbServerOptions server,
+        CancellationToken cancellationToken
+    )
+    {
+        var response = await GetMeetingsAsync(server, server.Algorithm, server.Secret!, cancellationToken);
+        if (response.IsSuccess)
+        {
+            return WithCounts(check, response) with { Secret = "current" };
+        }
+
+        if (response.MessageKey == BbbResponse.Redirected)
+        {
+            return check.Failed(
+                response.Message,
+                $"Set {DescribeSetting(check, "Url", "the URL")} to the part of that address before /api.",
+                $"Il redirige ailleurs. Corrigez {DescribeSetting(check, "Url", "son adresse")}. ({response.Message})"
+            );
+        }
+
+        if (response.MessageKey != BbbResponse.ChecksumError)
+        {
+            return check.Failed(
+                $"The BigBlueButton server rejected the request: {response.MessageKey}.",
+                "Check the BigBlueButton server's log.",
+                $"Il refuse la demande : {response.MessageKey}. Consultez son journal."
+            );
+        }
+
+        if (server.PreviousSecret is { } previous)
+        {
+            var previousResponse = await GetMeetingsAsync(server, server.Algorithm, previous, cancellationToken);
+            if (previousResponse.IsSuccess)
+            {
+                return WithCounts(check, previousResponse) with { Secret = "previous" };
+            }
+        }
+
+        foreach (var algorithm in Enum.GetValues<BbbAlgorithm>().Where(algorithm => algorithm != server.Algorithm))
+        {
+            if ((await GetMeetingsAsync(server, algorithm, server.Secret!, cancellationToken)).IsSuccess)
+            {
+                var configured = GetName(server.Algorithm);
+                var supported = GetName(algorithm);
+                return check.Failed(
+                    $"The BigBlueButton server does not support {configured}.",
+                    $"Set {DescribeSetting(check, "Algorithm", "the algorithm")} to {supported}.",
+                    $"Il n’accepte pas {configured}. "
+                        + $"Réglez {DescribeSetting(check, "Algorithm", "son algorithme")} sur {supported}."
+                );
+            }
+        }
+
+        return check.Failed(
+            "The secret is wrong.",
+            $"Set {DescribeSetting(check, "Secret", "it")} to the value that bbb-conf --secret prints "
+                + "on the BigBlueButton server.",
+            $"Le secret est incorrect. Remplacez {DescribeSetting(check, "Secret", "sa valeur")} "
+                + "par ce qu’affiche bbb-conf --secret sur le serveur."
+        );
+    }
+
+    /// <summary>Returns the setting's full name, or the fallback text for a server added at run time.</summary>
+    private string DescribeSetting(ServerCheck check, string key, string fallback) =>
+        options.Value.Servers.ContainsKey(check.Name) ? $"Bbb:Servers:{check.Name}:{key}" : fallback;
+
+    private async Task<BbbResponse> GetMeetingsAsync(
+        BbbServerOptions server,
+        BbbAlgorithm algorithm,
+        string secret,
+        CancellationToken cancellationToken
+    )
+    {
+        const string call = "getMeetings";
+        var checksum = BbbQuery.ComputeChecksum(algorithm, call, "", secret);
+        var url = new Uri(BbbQuery.BuildUrl(server.Url!, call, "", checksum));
+        var (response, _) = await http.GetAsync(url, cancellationToken);
+        return response;
+    }
+
+    private static ServerCheck WithCounts(ServerCheck check, BbbResponse response) =>
+        check with
+        {
+            Meetings = response.Meetings.Length,
+            Participants = response.Meetings.Sum(meeting => meeting.Participants),
+        };
+
+    private static string? GetValue(BbbResponse response, string name) =>
+        response.Values.FirstOrDefault(value => value.Name == name)?.Value;
+
+    private static string GetName(BbbAlgorithm algorithm) => algorithm.ToString().ToLowerInvariant();
+}

@@ -1,0 +1,104 @@
+using System.Collections.Concurrent;
+
+namespace Actors.Meetings;
+
+/// <summary>Implements the BigBlueButton API with signed HTTP requests.</summary>
+public sealed class BbbClient(BbbHttp http, BbbServers servers) : IBbbApi
+{
+    /// <summary>The secret that each server last accepted. During a secret rotation, it is tried first.</summary>
+    private readonly ConcurrentDictionary<string, string> _acceptedSecrets = new(StringComparer.Ordinal);
+
+    public async Task<BbbCreateResult> CreateAsync(
+        string server,
+        ImmutableArray<MeetingParameter> parameters,
+        CancellationToken cancellationToken
+    )
+    {
+        var response = await CallAsync(server, "create", parameters, cancellationToken);
+        return response.IsSuccess
+            ? new(Problem: null, response.Values)
+            : new(new BbbProblem(response.MessageKey, response.Message), []);
+    }
+
+    public async Task<ImmutableArray<BbbMeeting>> GetMeetingsAsync(string server, CancellationToken cancellationToken)
+    {
+        var response = await CallAsync(server, "getMeetings", [], cancellationToken);
+        if (!response.IsSuccess)
+        {
+            throw new IOException(
+                $"The BigBlueButton server rejected getMeetings: {response.MessageKey}. {response.Message}"
+            );
+        }
+
+        return response.Meetings;
+    }
+
+    public async Task EndAsync(
+        string server,
+        string meeting,
+        string moderatorPassword,
+        CancellationToken cancellationToken
+    )
+    {
+        var response = await CallAsync(
+            server,
+            "end",
+            [new("meetingID", meeting), new("password", moderatorPassword)],
+            cancellationToken
+        );
+        if (response is { IsSuccess: false, MessageKey: not ("notFound" or "invalidMeetingIdentifier") })
+        {
+            throw new IOException($"The BigBlueButton server refused to end the conference: {response.MessageKey}.");
+        }
+    }
+
+    public Uri GetJoinUrl(string server, ImmutableArray<MeetingParameter> parameters) =>
+        BuildUrl(GetServer(server), "join", BbbQuery.Encode(parameters), GetSecrets(server)[0]);
+
+    private static Uri BuildUrl(BbbServerOptions server, string call, string query, string secret) =>
+        new(
+            BbbQuery.BuildUrl(server.Url!, call, query, BbbQuery.ComputeChecksum(server.Algorithm, call, query, secret))
+        );
+
+    private BbbServerOptions GetServer(string name) =>
+        servers.Cached.All.TryGetValue(name, out var server)
+            ? server
+            : throw new IOException($"The BigBlueButton server {name} is not configured.");
+
+    /// <summary>Returns a server's current and previous secrets, with the last accepted one first.</summary>
+    private string[] GetSecrets(string name)
+    {
+        var server = GetServer(name);
+        string[] secrets = server.PreviousSecret is { } previous ? [server.Secret!, previous] : [server.Secret!];
+        if (!_acceptedSecrets.TryGetValue(name, out var accepted))
+        {
+            return secrets;
+        }
+
+        return [.. secrets.OrderBy(secret => secret != accepted)];
+    }
+
+    /// <summary>Calls the API, and retries with the other secret after a checksum error.</summary>
+    private async Task<BbbResponse> CallAsync(
+        string name,
+        string call,
+        ImmutableArray<MeetingParameter> parameters,
+        CancellationToken cancellationToken
+    )
+    {
+        var server = GetServer(name);
+        var query = BbbQuery.Encode(parameters);
+        BbbResponse? response = null;
+        foreach (var secret in GetSecrets(name))
+        {
+            (response, _) = await http.GetAsync(BuildUrl(server, call, query, secret), cancellationToken);
+            if (response.IsSuccess || response.MessageKey != BbbResponse.ChecksumError)
+            {
+                _acceptedSecrets[name] = secret;
+                break;
+            }
+        }
+
+        return response!;
+    }
+}

@@ -1,0 +1,83 @@
+using System.Net;
+
+namespace Actors.Meetings;
+
+/// <summary>Sends HTTP requests to BigBlueButton servers and treats their responses as untrusted.</summary>
+/// <remarks>A signed URL is as sensitive as a password, so error messages never include the query string.</remarks>
+public sealed class BbbHttp(IOptions<MeetingOptions> options, TimeProvider time) : IDisposable
+{
+    private readonly HttpClient _http = new(
+        new SocketsHttpHandler
+        {
+            AllowAutoRedirect = false,
+            UseCookies = false,
+            AutomaticDecompression = DecompressionMethods.All,
+            MaxConnectionsPerServer = 16,
+            PooledConnectionLifetime = TimeSpan.FromMinutes(5),
+        }
+    )
+    {
+        Timeout = Timeout.InfiniteTimeSpan,
+        MaxResponseContentBufferSize = 16 << 20,
+    };
+
+    public void Dispose() => _http.Dispose();
+
+    /// <summary>Sends a GET request and returns the parsed response and its <c>Date</c> header.</summary>
+    /// <exception cref="IOException">The request failed or timed out, or the response is invalid.</exception>
+    internal async Task<(BbbResponse Answer, DateTimeOffset? Date)> GetAsync(
+        Uri address,
+        CancellationToken cancellationToken
+    )
+    {
+        using var timeout = new CancellationTokenSource(options.Value.Timeout, time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        try
+        {
+            using var response = await _http.GetAsync(address, linked.Token);
+            var result = (int)response.StatusCode switch
+            {
+                >= 300 and < 400 when Uri.TryCreate(address, response.Headers.Location, out var target) =>
+                    HandleRedirect(response.StatusCode, address, target),
+                413 or 414 or 431 => BbbResponse.Failed(
+                    "requestTooLong",
+                    "The request is too long for the BigBlueButton server. Shorten long parameters such as welcome."
+                ),
+                >= 500 and var status => throw new IOException($"The BigBlueButton server returned HTTP {status}."),
+                _ => BbbResponse.Read(await response.Content.ReadAsStreamAsync(linked.Token)),
+            };
+            return (result, response.Headers.Date);
+        }
+        catch (OperationCanceledException exception) when (!cancellationToken.IsCancellationRequested)
+        {
+            throw new IOException("The request to the BigBlueButton server timed out.", exception);
+        }
+        catch (HttpRequestException exception)
+        {
+            var isTooLarge = exception.HttpRequestError is HttpRequestError.ConfigurationLimitExceeded;
+            throw new IOException(
+                isTooLarge
+                    ? "The BigBlueButton server's response is too large."
+                    : $"The BigBlueButton server cannot be reached ({exception.HttpRequestError}).",
+                exception
+            );
+        }
+    }
+
+    /// <summary>
+    /// Reports a permanent redirect or a change of scheme as a configuration error. Throws for any other redirect, such
+    /// as one to a maintenance page, because it may be transient.
+    /// </summary>
+    private static BbbResponse HandleRedirect(HttpStatusCode status, Uri address, Uri target)
+    {
+        var location = $"{target.Scheme}://{target.Authority}{target.AbsolutePath}";
+        var message = $"The BigBlueButton server redirects to {location}, and redirects are not followed.";
+        var isPermanent = status is HttpStatusCode.MovedPermanently or HttpStatusCode.PermanentRedirect;
+        if (isPermanent || target.Scheme != address.Scheme)
+        {
+            return BbbResponse.Failed(BbbResponse.Redirected, message);
+        }
+
+        throw new IOException(message);
+    }
+}

@@ -1,0 +1,39 @@
+namespace Actors.Meetings;
+
+/// <summary>A snapshot of the BigBlueButton servers. A configured server hides an added one of the same name.</summary>
+public sealed class BbbServerSet
+{
+    private readonly MeetingOptions _settings;
+
+    public BbbServerSet(MeetingOptions settings, ImmutableArray<AddedBbbServer> added)
+    {
+        _settings = settings;
+        Added = added.Where(server => !settings.Servers.ContainsKey(server.Name)).ToDictionary(server => server.Name);
+        All = settings
+            .Servers.Concat(Added.Select(server => KeyValuePair.Create(server.Key, server.Value.Settings)))
+            .ToDictionary();
+    }
+
+    public IReadOnlyDictionary<string, BbbServerOptions> All { get; }
+
+    public IReadOnlyDictionary<string, AddedBbbServer> Added { get; }
+
+    /// <summary>Returns the names of the servers behind a slug, or an empty list if the slug is unknown.</summary>
+    public IReadOnlyList<string> GetServerNames(string slug) =>
+        [
+            .. _settings.GetServerNames(slug),
+            .. Added.Values.Where(server => server.Name == slug || server.Pool == slug).Select(server => server.Name),
+        ];
+
+    /// <summary>Returns the pools that contain a server, or the server's own name if it is in no pool.</summary>
+    public IReadOnlyList<string> GetSlugs(string name)
+    {
+        if (Added.TryGetValue(name, out var server))
+        {
+            return [server.Pool ?? name];
+        }
+
+        var pools = _settings.Pools.Where(pool => pool.Value.Contains(name)).Select(pool => pool.Key);
+        return [.. pools.DefaultIfEmpty(name)];
+    }
+}

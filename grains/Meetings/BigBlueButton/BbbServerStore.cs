@@ -1,0 +1,47 @@
+namespace Actors.Meetings;
+
+/// <summary>Stores the BigBlueButton servers that were added at run time.</summary>
+public sealed class BbbServerStore(Tables tables)
+{
+    public ValueTask<ImmutableArray<AddedBbbServer>> ListAsync(CancellationToken cancellationToken) =>
+        tables.ListAsync(
+            "SELECT name, pool, settings FROM bbb_server ORDER BY name",
+            parameters: null,
+            row => new AddedBbbServer(row.GetString(0), row.TextOrNull(1), row.Json<BbbServerOptions>(2)),
+            cancellationToken
+        );
+
+    /// <summary>Adds a server idempotently. Returns false if the name is taken by one with different values.</summary>
+    public Task<bool> AddAsync(AddedBbbServer server, CancellationToken cancellationToken) =>
+        WriteAsync(
+            """
+            INSERT INTO bbb_server (name, pool, settings) VALUES (@Name, @Pool, @settings)
+            ON CONFLICT (name) DO UPDATE SET pool = excluded.pool
+            WHERE bbb_server.settings = excluded.settings AND bbb_server.pool IS NOT DISTINCT FROM excluded.pool
+            """,
+            server,
+            cancellationToken
+        );
+
+    public Task<bool> UpdateAsync(AddedBbbServer server, CancellationToken cancellationToken) =>
+        WriteAsync(
+            "UPDATE bbb_server SET pool = @Pool, settings = @settings WHERE name = @Name",
+            server,
+            cancellationToken
+        );
+
+    public async Task<bool> RemoveAsync(string name, CancellationToken cancellationToken) =>
+        await tables.WriteAsync("DELETE FROM bbb_server WHERE name = @name", new { name }, cancellationToken) == 1;
+
+    private async Task<bool> WriteAsync(string sql, AddedBbbServer server, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            sql,
+            new
+            {
+                server.Name,
+                server.Pool,
+                settings = ColumnTypes.Json(server.Settings),
+            },
+            cancellationToken
+        ) == 1;
+}

@@ -1,0 +1,34 @@
+namespace Actors.Meetings;
+
+/// <summary>Provides the BigBlueButton servers from the settings and those added at run time.</summary>
+public sealed class BbbServers(BbbServerStore store, IOptions<MeetingOptions> options, TimeProvider time)
+{
+    private static readonly TimeSpan s_readTimeout = TimeSpan.FromSeconds(1);
+
+    private volatile BbbServerSet? _cached;
+
+    /// <summary>Gets the set that this process last read, or only the configured servers before any read.</summary>
+    public BbbServerSet Cached => _cached ?? new(options.Value, []);
+
+    /// <summary>Reads the added servers from the database and updates the cache.</summary>
+    public async Task<BbbServerSet> ReadAsync(CancellationToken cancellationToken)
+    {
+        var servers = new BbbServerSet(options.Value, await store.ListAsync(cancellationToken));
+        _cached = servers;
+        return servers;
+    }
+
+    /// <summary>Reads the servers, falling back to the cache so that joins work during a database outage.</summary>
+    internal async Task<BbbServerSet> ReadOrCachedAsync()
+    {
+        try
+        {
+            return await ReadAsync(CancellationToken.None)
+                .WaitAsync(_cached is null ? Timeout.InfiniteTimeSpan : s_readTimeout, time);
+        }
+        catch (Exception exception) when (exception is IOException or TimeoutException && _cached is not null)
+        {
+            return Cached;
+        }
+    }
+}

@@ -1,0 +1,24 @@
+namespace Actors.Meetings;
+
+/// <summary>The BigBlueButton API. Each method takes the name of a BigBlueButton server.</summary>
+public interface IBbbApi
+{
+    /// <summary>Creates a conference, or returns the existing one. A rejection is returned, not thrown.</summary>
+    /// <exception cref="IOException">The server is unreachable, or its response is invalid.</exception>
+    Task<BbbCreateResult> CreateAsync(
+        string server,
+        ImmutableArray<MeetingParameter> parameters,
+        CancellationToken cancellationToken
+    );
+
+    /// <summary>Returns all conferences on the BigBlueButton server.</summary>
+    /// <exception cref="IOException">The server is unreachable, responds invalidly or rejects the call.</exception>
+    Task<ImmutableArray<BbbMeeting>> GetMeetingsAsync(string server, CancellationToken cancellationToken);
+
+    /// <summary>Ends a conference. Succeeds if the conference does not exist.</summary>
+    /// <exception cref="IOException">The server is unreachable, responds invalidly or rejects the call.</exception>
+    Task EndAsync(string server, string meeting, string moderatorPassword, CancellationToken cancellationToken);
+
+    /// <summary>Returns the signed URL to which a participant's browser is redirected.</summary>
+    Uri GetJoinUrl(string server, ImmutableArray<MeetingParameter> parameters);
+}

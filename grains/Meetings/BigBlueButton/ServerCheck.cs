@@ -1,0 +1,43 @@
+using System.Text.Json.Serialization;
+
+namespace Actors.Meetings;
+
+/// <summary>The result of testing a BigBlueButton server.</summary>
+/// <param name="Problem">A description of the failure, or null if the test passed.</param>
+/// <param name="Remedy">The suggested fix, or null if the test passed.</param>
+/// <param name="Version">The BigBlueButton version, or else the API version. Null if neither is reported.</param>
+/// <param name="Milliseconds">The latency of the first request, or null if it failed.</param>
+/// <param name="ClockSkewSeconds">The BigBlueButton server's time minus this host's time, or null if unknown.</param>
+/// <param name="Secret">
+/// The secret that was accepted: <c>current</c>, <c>previous</c> (the rotation is not finished) or <c>none</c>.
+/// </param>
+/// <param name="Drained">Whether the server has weight 0 and therefore gets no new conferences.</param>
+/// <param name="Meetings">The number of conferences, including those created by other applications.</param>
+public sealed record ServerCheck(
+    string Name,
+    string Url,
+    bool Drained,
+    string? Problem = null,
+    string? Remedy = null,
+    string? Version = null,
+    double? Milliseconds = null,
+    double? ClockSkewSeconds = null,
+    string Secret = "none",
+    int Meetings = 0,
+    int Participants = 0
+)
+{
+    public bool Good => Problem is null;
+
+    /// <summary>Gets the problem and the remedy in French, for the console.</summary>
+    [JsonIgnore]
+    public string? French { get; private init; }
+
+    internal ServerCheck Failed(string problem, string remedy, string french) =>
+        this with
+        {
+            Problem = problem,
+            Remedy = remedy,
+            French = french,
+        };
+}

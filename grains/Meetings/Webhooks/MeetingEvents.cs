@@ -1,0 +1,89 @@
+using System.Data.Common;
+using Actors.Outbox;
+using Actors.Webhooks;
+
+namespace Actors.Meetings;
+
+/// <summary>
+/// Queues a webhook event when a conference ends. Running conferences are tracked in a table, because grains keep that
+/// information only in memory.
+/// </summary>
+internal sealed class MeetingEvents(Tables tables)
+{
+    private const string Select = "SELECT meeting, server, data FROM webhook_conference";
+
+    public ValueTask<ImmutableArray<StartedConference>> ListAsync(CancellationToken cancellationToken) =>
+        tables.ListAsync(Select, parameters: null, Read, cancellationToken);
+
+    /// <summary>
+    /// Records the status that a BigBlueButton server reports for a meeting. Writes only when the conference starts,
+    /// moves to another BigBlueButton server, or ends.
+    /// </summary>
+    public async Task RecordStatusAsync(Guid meeting, string server, MeetingContent content, MeetingPresence presence)
+    {
+        var known = await tables.FindAsync(
+            $"{Select} WHERE meeting = @meeting",
+            new { meeting },
+            Read,
+            CancellationToken.None
+        );
+        if (presence.Running && known?.Server != server)
+        {
+            var data = ColumnTypes.Json(
+                new ConferenceData(content.Slug, content.IdempotentId, content.Name, presence.At)
+            );
+            await tables.WriteAsync(
+                """
+                INSERT INTO webhook_conference VALUES (@meeting, @server, @data)
+                ON CONFLICT (meeting) DO UPDATE SET server = excluded.server
+                """,
+                new
+                {
+                    meeting,
+                    server,
+                    data,
+                },
+                CancellationToken.None
+            );
+        }
+        else if (known is not null)
+        {
+            await EndIfOverAsync(known, presence);
+        }
+    }
+
+    /// <summary>Queues the event and stops tracking the conference if it has ended.</summary>
+    /// <param name="presence">The conference's status, or null if the BigBlueButton server has not responded.</param>
+    public async Task EndIfOverAsync(StartedConference conference, MeetingPresence? presence)
+    {
+        var (meeting, _, data) = conference;
+        if (presence is { Running: false } && presence.At >= data.StartedAt)
+        {
+            WebhookEvent[] events =
+            [
+                WebhookEvent.Create(
+                    WebhookEventTypes.MeetingEnded,
+                    $"{meeting} {data.StartedAt.UtcTicks}",
+                    presence.At,
+                    data
+                ),
+            ];
+            await tables.WriteAsync(
+                $"{WebhookOutbox.BuildInsertSql(tables, events)} DELETE FROM webhook_conference WHERE meeting = @meeting",
+                new { meeting, events = ColumnTypes.Json(events) },
+                CancellationToken.None
+            );
+        }
+    }
+
+    private static StartedConference Read(DbDataReader row) =>
+        new(row.Uuid(0), row.GetString(1), row.Json<ConferenceData>(2));
+}
+
+/// <summary>A conference that has started and has no <c>meeting.ended</c> event yet.</summary>
+internal sealed record StartedConference(Guid Meeting, string Server, ConferenceData Data);
+
+/// <summary>
+/// The payload of a <c>meeting.ended</c> event. It omits the meeting's GUID, which would give access to a join link.
+/// </summary>
+internal sealed record ConferenceData(string Slug, string IdempotentId, string Name, DateTimeOffset StartedAt);

@@ -1,0 +1,399 @@
+using System.Data.Common;
+using Actors.Outbox;
+
+namespace Actors.Notifications;
+
+/// <summary>
+/// The outbox of push deliveries and their results. A delivery is identified by notification, device and kind.
+/// </summary>
+public sealed class DeliveryStore(Tables tables, TimeProvider time)
+{
+    public const string InfoColumns =
+        "notification, user_id, device, state, attempts, last_status, last_attempt, shown_at";
+
+    private const string Waiting = "state < 2";
+
+    private const string InQueue = "d.state < 2 AND d.origin = @origin AND d.part = @part AND d.priority = ";
+
+    private const string DeleteSubscriber = "DELETE FROM push_subscriber WHERE user_id = @user AND device = @device";
+
+    /// <summary>Returns a queue's due deliveries, ordered by priority and then by due time.</summary>
+    /// <param name="limit">The batch size, 1 to 1,000.</param>
+    internal async ValueTask<ImmutableArray<DueDelivery>> ReadDueAsync(
+        PushQueueKey queue,
+        DeliveryPriority maxPriority,
+        DateTimeOffset now,
+        int limit,
+        CancellationToken cancellationToken
+    )
+    {
+        var due = ImmutableArray<DueDelivery>.Empty;
+        for (var priority = DeliveryPriority.Direct; priority <= maxPriority && due.Length < limit; priority++)
+        {
+            due = due.AddRange(
+                await tables.ListAsync(
+                    $"""
+                    SELECT d.notification, d.user_id, d.device, d.kind, d.message, d.priority, d.origin, d.part,
+                      d.endpoint, d.p256dh, d.auth, d.queued, d.due, d.expires, m.content, d.attempts
+                    FROM push_delivery d JOIN push_message m ON m.id = d.message
+                    WHERE {InQueue} @priority AND d.due <= @now ORDER BY d.due LIMIT @limit
+                    """,
+                    new
+                    {
+                        origin = queue.Origin,
+                        part = queue.Part,
+                        priority,
+                        now,
+                        limit = limit - due.Length,
+                    },
+                    ReadDueDelivery,
+                    cancellationToken
+                )
+            );
+        }
+
+        return due;
+    }
+
+    internal ValueTask<DateTimeOffset?> GetNextDueAsync(PushQueueKey queue, CancellationToken cancellationToken) =>
+        tables.FindAsync(
+            $"""
+            SELECT min(due) FROM (
+              SELECT min(d.due) AS due FROM push_delivery d WHERE {InQueue} 0
+              UNION ALL SELECT min(d.due) FROM push_delivery d WHERE {InQueue} 1) AS priority
+            """,
+            new { origin = queue.Origin, part = queue.Part },
+            row => row.TimeOrNull(0),
+            cancellationToken
+        );
+
+    /// <summary>Returns the queues that have due deliveries.</summary>
+    /// <remarks>The query is an index skip scan, so its cost does not depend on the length of the queues.</remarks>
+    internal ValueTask<ImmutableArray<PushQueueKey>> ListDueQueuesAsync(
+        DateTimeOffset now,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            $"""
+            WITH RECURSIVE queue (origin, part) AS (
+              SELECT origin, part FROM (
+                SELECT origin, part FROM push_delivery WHERE {Waiting} ORDER BY origin, part LIMIT 1) AS first
+              UNION ALL
+              SELECT d.origin, d.part FROM queue JOIN push_delivery d ON d.place = (
+                SELECT n.place FROM push_delivery n
+                WHERE n.state < 2 AND (n.origin, n.part) > (queue.origin, queue.part)
+                ORDER BY n.origin, n.part LIMIT 1))
+            SELECT origin, part FROM queue q
+            WHERE EXISTS (
+                SELECT 1 FROM push_delivery d
+                WHERE d.state < 2 AND d.origin = q.origin AND d.part = q.part AND d.priority = 0 AND d.due <= @now)
+              OR EXISTS (
+                SELECT 1 FROM push_delivery d
+                WHERE d.state < 2 AND d.origin = q.origin AND d.part = q.part AND d.priority = 1 AND d.due <= @now)
+            LIMIT @limit
+            """,
+            new { now, limit },
+            row => new PushQueueKey(row.GetString(0), row.GetInt32(1)),
+            cancellationToken
+        );
+
+    /// <summary>
+    /// Stores a batch of results and their webhook events in one transaction. Only pending and retrying deliveries are
+    /// updated. The attempt count is incremented if <see cref="DeliveryResult.IsAttempt"/> is true.
+    /// </summary>
+    internal async ValueTask RecordAsync(
+        ImmutableArray<DeliveryResult> results,
+        CancellationToken cancellationToken,
+        WebhookEvent[]? events = null
+    )
+    {
+        const string ResultColumns =
+            "id text, to_device text, what smallint, new_state smallint, "
+            + "attempt integer, status integer, at bigint, next bigint";
+        await tables.WriteAsync(
+            $"""
+            {WebhookOutbox.BuildInsertSql(tables, events)}
+            UPDATE push_delivery SET state = item.new_state, attempts = attempts + item.attempt, due = item.next,
+              last_status = CASE WHEN item.attempt = 1 THEN item.status ELSE last_status END,
+              last_attempt = CASE WHEN item.attempt = 1 THEN item.at ELSE last_attempt END
+            FROM {tables.JsonRows("@results", ResultColumns)}
+            WHERE notification = item.id AND device = item.to_device AND kind = item.what AND {Waiting}
+            """,
+            new
+            {
+                events = ColumnTypes.Json(events),
+                results = JsonSerializer.Serialize(
+                    results.Select(result => new
+                    {
+                        id = result.Notification,
+                        to_device = result.Device,
+                        what = result.Kind,
+                        new_state = result.State,
+                        attempt = result.IsAttempt ? 1 : 0,
+                        status = result.Status,
+                        at = ColumnTypes.ToTicks(result.At),
+                        next = ColumnTypes.ToTicks(result.Due),
+                    })
+                ),
+            },
+            cancellationToken
+        );
+    }
+
+    /// <summary>Returns the deliveries of a notification, excluding removals, ordered by device id.</summary>
+    public ValueTask<ImmutableArray<DeliveryInfo>> ListAsync(
+        string notification,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            $"""
+            SELECT {InfoColumns} FROM push_delivery
+            WHERE notification = @notification AND kind = 0 ORDER BY device LIMIT @limit
+            """,
+            new { notification, limit },
+            ReadInfo,
+            cancellationToken
+        );
+
+    internal static DeliveryInfo ReadInfo(DbDataReader row) =>
+        new(
+            row.GetString(0),
+            row.GetString(1),
+            row.GetString(2),
+            (DeliveryState)row.GetInt32(3),
+            row.GetInt32(4),
+            (int?)row.NumberOrNull(5),
+            row.TimeOrNull(6),
+            row.TimeOrNull(7)
+        );
+
+    /// <summary>Counts a message's deliveries by state, excluding removals. Omits states without deliveries.</summary>
+    internal ValueTask<ImmutableArray<DeliveryCount>> CountAsync(string message, CancellationToken cancellationToken) =>
+        tables.ListAsync(
+            """
+            SELECT state, count(*) FROM push_delivery
+            WHERE message = @message AND kind = 0 GROUP BY state ORDER BY state
+            """,
+            new { message },
+            row => new DeliveryCount((DeliveryState)row.GetInt32(0), row.GetInt64(1)),
+            cancellationToken
+        );
+
+    internal ValueTask<ImmutableArray<DeviceSuccess>> ListLastSuccessesAsync(
+        string user,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            """
+            SELECT device, max(last_attempt) FROM push_delivery
+            WHERE user_id = @user AND state = 2 GROUP BY device ORDER BY device
+            """,
+            new { user },
+            row => new DeviceSuccess(row.GetString(0), row.Time(1)),
+            cancellationToken
+        );
+
+    /// <summary>Redirects a device's pending deliveries to its new subscription.</summary>
+    internal async ValueTask RedirectAsync(
+        string user,
+        string device,
+        PushTarget target,
+        CancellationToken cancellationToken
+    ) =>
+        await tables.WriteAsync(
+            $"""
+            UPDATE push_delivery SET origin = @Origin, part = @Part, endpoint = @Endpoint, p256dh = @p256dh,
+              auth = @auth
+            WHERE user_id = @user AND device = @device AND {Waiting}
+            """,
+            new
+            {
+                user,
+                device,
+                target.Queue.Origin,
+                target.Queue.Part,
+                target.Endpoint,
+                p256dh = target.P256dh.ToArray(),
+                auth = target.Auth.ToArray(),
+            },
+            cancellationToken
+        );
+
+    /// <summary>Makes a device the owner of an endpoint.</summary>
+    internal async ValueTask ClaimEndpointAsync(
+        string user,
+        string device,
+        string endpoint,
+        CancellationToken cancellationToken
+    ) =>
+        await tables.WriteAsync(
+            $"""
+            {DeleteSubscriber};
+            INSERT INTO push_subscriber (endpoint, user_id, device) VALUES (@endpoint, @user, @device)
+            """,
+            new
+            {
+                user,
+                device,
+                endpoint,
+            },
+            cancellationToken
+        );
+
+    internal async ValueTask ReleaseEndpointAsync(string user, string device, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(DeleteSubscriber, new { user, device }, cancellationToken);
+
+    /// <summary>Returns the user who most recently claimed an endpoint, or null.</summary>
+    public ValueTask<string?> FindOwnerAsync(string endpoint, CancellationToken cancellationToken) =>
+        tables.FindAsync(
+            "SELECT user_id FROM push_subscriber WHERE endpoint = @endpoint ORDER BY place DESC LIMIT 1",
+            new { endpoint },
+            row => row.TextOrNull(0),
+            cancellationToken
+        );
+
+    /// <summary>Returns the devices that claimed an endpoint before its current owner and still hold it.</summary>
+    public ValueTask<ImmutableArray<(string User, string Device)>> ListFormerOwnersAsync(
+        string endpoint,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            """
+            SELECT user_id, device FROM push_subscriber
+            WHERE endpoint = @endpoint ORDER BY place DESC LIMIT 100 OFFSET 1
+            """,
+            new { endpoint },
+            row => (row.GetString(0), row.GetString(1)),
+            cancellationToken
+        );
+
+    /// <summary>Returns up to 1,000 devices whose endpoint several users share, as earlier versions allowed.</summary>
+    internal ValueTask<ImmutableArray<(string User, string Device, string Endpoint)>> ListSharedDevicesAsync(
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            """
+            SELECT user_id, device, endpoint FROM push_subscriber
+            WHERE endpoint IN (
+              SELECT endpoint FROM push_subscriber GROUP BY endpoint HAVING count(DISTINCT user_id) > 1)
+            ORDER BY place DESC LIMIT 1000
+            """,
+            parameters: null,
+            row => (row.GetString(0), row.GetString(1), row.GetString(2)),
+            cancellationToken
+        );
+
+    /// <summary>Cancels a device's pending deliveries by marking them <see cref="DeliveryState.Gone"/>.</summary>
+    internal async ValueTask CancelAsync(string user, string device, CancellationToken cancellationToken)
+    {
+        const string Unsent = $"user_id = @user AND device = @device AND {Waiting}";
+        WebhookEvent[] events =
+        [
+            .. await tables.ListAsync(
+                $"SELECT notification FROM push_delivery WHERE {Unsent} AND kind = 0",
+                new { user, device },
+                row =>
+                    DeliveryWebhookEvents.FromDelivery(
+                        row.GetString(0),
+                        user,
+                        device,
+                        DeliveryState.Gone,
+                        time.GetUtcNow()
+                    ),
+                cancellationToken
+            ),
+        ];
+        await tables.WriteAsync(
+            $"{WebhookOutbox.BuildInsertSql(tables, events)} UPDATE push_delivery SET state = 5 WHERE {Unsent}",
+            new
+            {
+                user,
+                device,
+                events = ColumnTypes.Json(events),
+            },
+            cancellationToken
+        );
+    }
+
+    /// <summary>Records when a device first displayed a notification.</summary>
+    /// <returns>False if the delivery does not exist.</returns>
+    internal async ValueTask<bool> MarkShownAsync(
+        string notification,
+        string device,
+        DateTimeOffset at,
+        CancellationToken cancellationToken
+    ) =>
+        await tables.WriteAsync(
+            """
+            UPDATE push_delivery SET shown_at = coalesce(shown_at, @at)
+            WHERE notification = @notification AND device = @device AND kind = 0
+            """,
+            new
+            {
+                notification,
+                device,
+                at,
+            },
+            cancellationToken
+        ) == 1;
+
+    /// <summary>
+    /// Returns the backlog of each push service. A delivery deferred by quiet hours counts only from their end.
+    /// </summary>
+    public ValueTask<ImmutableArray<QueueLength>> ListQueueLengthsAsync(
+        DateTimeOffset now,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            $"""
+            SELECT origin, count(*), min(CASE WHEN state = 0 AND due > queued THEN due ELSE queued END)
+            FROM push_delivery
+            WHERE {Waiting} AND (state = 1 OR due <= @now) GROUP BY origin ORDER BY origin LIMIT @limit
+            """,
+            new { now, limit },
+            row => new QueueLength(row.GetString(0), row.GetInt64(1), row.Time(2)),
+            cancellationToken
+        );
+
+    /// <summary>Deletes a batch of deliveries queued before a time, and returns how many were deleted.</summary>
+    /// <remarks>Only the first rows are examined, because insertion order is nearly chronological.</remarks>
+    internal ValueTask<int> DeleteAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
+        tables.WriteAsync(
+            """
+            DELETE FROM push_delivery WHERE place IN (
+              SELECT place FROM (SELECT place, queued FROM push_delivery ORDER BY place LIMIT @limit) AS oldest
+              WHERE queued < @before)
+            """,
+            new { before, limit },
+            cancellationToken
+        );
+
+    private static DueDelivery ReadDueDelivery(DbDataReader row) =>
+        new(
+            new NewDelivery(
+                row.GetString(0),
+                row.GetString(1),
+                row.GetString(2),
+                (DeliveryKind)row.GetInt32(3),
+                row.GetString(4),
+                (DeliveryPriority)row.GetInt32(5),
+                new PushTarget(
+                    new PushQueueKey(row.GetString(6), row.GetInt32(7)),
+                    row.GetString(8),
+                    row.Bytes(9),
+                    row.Bytes(10)
+                ),
+                row.Time(11),
+                row.Time(12),
+                row.Time(13)
+            ),
+            row.Bytes(14),
+            row.GetInt32(15)
+        );
+}
+
+/// <summary>The time of the last successful delivery to a device.</summary>
+internal sealed record DeviceSuccess(string Device, DateTimeOffset At);

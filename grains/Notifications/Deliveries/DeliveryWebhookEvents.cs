@@ -1,0 +1,39 @@
+using Actors.Outbox;
+using Actors.Webhooks;
+
+namespace Actors.Notifications;
+
+/// <summary>Creates the webhook events of notifications.</summary>
+internal static class DeliveryWebhookEvents
+{
+    /// <summary>Creates an event for each notification delivery that failed permanently.</summary>
+    public static WebhookEvent[] FromDeliveries(IEnumerable<(string User, DeliveryResult Result)> deliveries) =>
+        [
+            .. from delivery in deliveries
+            let result = delivery.Result
+            where result.Kind is DeliveryKind.Show
+            where result.State is DeliveryState.Failed or DeliveryState.Expired or DeliveryState.Gone
+            select FromDelivery(result.Notification, delivery.User, result.Device, result.State, result.At),
+        ];
+
+    public static WebhookEvent FromDelivery(
+        string notification,
+        string user,
+        string device,
+        DeliveryState state,
+        DateTimeOffset now
+    )
+    {
+        // Omit the ID of a meeting reminder, because it gives access to the personal join link in the reminder.
+        var isReminder = notification.Length == 40 && notification.StartsWith("meeting-", StringComparison.Ordinal);
+        var message = isReminder ? null : NotificationIds.GetMessageId(notification);
+        var data = new
+        {
+            message,
+            user,
+            device,
+            state = state.ToString().ToLowerInvariant(),
+        };
+        return WebhookEvent.Create(WebhookEventTypes.MessageFailed, $"{notification} {device}", now, data);
+    }
+}

@@ -1,0 +1,190 @@
+namespace Actors.Notifications;
+
+// Sends individual deliveries and handles the push service's responses.
+internal sealed partial class PushQueueGrain
+{
+    private List<(DueDelivery Due, DeliveryResult Result, PushResponse Response)> _results = [];
+
+    private async Task SendAsync(DueDelivery due)
+    {
+        try
+        {
+            var delivery = due.Delivery;
+            var now = time.GetUtcNow();
+            if (now >= delivery.Expires)
+            {
+                var expired = new DeliveryResult(
+                    delivery.Notification,
+                    delivery.Device,
+                    delivery.Kind,
+                    DeliveryState.Expired,
+                    IsAttempt: false,
+                    Status: 0,
+                    now,
+                    now
+                );
+                _results.Add((due, expired, default));
+                return;
+            }
+
+            var started = time.GetTimestamp();
+            var response = await sender.SendAsync(CreateMessage(due, now), CancellationToken.None);
+            instruments.RecordResponse(delivery.Target.Queue.Origin, response.Status, time.GetElapsedTime(started));
+            HandleResponse(due, response);
+        }
+        catch (Exception exception) when (exception is not OutOfMemoryException)
+        {
+            // An internal error counts as a failed attempt, so the delivery backs off, expires and blocks no others.
+            LogFault(exception, due.Delivery.Notification);
+            HandleResponse(due, new PushResponse(PushAnswerKind.Retry, Status: 0, Detail: exception.GetType().Name));
+        }
+        finally
+        {
+            _inFlight--;
+            _signal.TrySetResult();
+        }
+    }
+
+    private static PushMessage CreateMessage(DueDelivery due, DateTimeOffset now)
+    {
+        var delivery = due.Delivery;
+        var content = ContentCodec.Decode(due.Content);
+        var isRemoval = delivery.Kind is DeliveryKind.Remove;
+        return new PushMessage(
+            new Uri(delivery.Target.Endpoint),
+            delivery.Target.P256dh.ToArray(),
+            delivery.Target.Auth.ToArray(),
+            isRemoval
+                ? PushPayload.CreateRemove(delivery.Notification)
+                : PushPayload.CreateShow(delivery.Notification, content),
+            DeliveryRules.GetTtlSeconds(content, delivery, now),
+            isRemoval ? null : content.Urgency.ToText(),
+            Topics.Create(delivery, content)
+        );
+    }
+
+    private void HandleResponse(DueDelivery due, PushResponse response)
+    {
+        var now = time.GetUtcNow();
+        _results.Add(
+            (due, DeliveryRules.GetResult(due, response, _options, now, Random.Shared.NextDouble()), response)
+        );
+        var pausedBefore = _health.PausedUntil;
+        var wasDown = _health.IsDown;
+        if (_health.Record(response, now))
+        {
+            LogDown(Key.Origin, response.Detail);
+        }
+
+        if (response.RetryAfter is not null && _health.PausedUntil > pausedBefore)
+        {
+            NotifyOtherPartitions(queue => queue.PauseAsync(_health.PausedUntil));
+        }
+        else if (wasDown && !_health.IsDown)
+        {
+            LogUp(Key.Origin);
+            NotifyOtherPartitions(static queue => queue.RecoverAsync());
+        }
+
+        switch (response.Kind)
+        {
+            case PushAnswerKind.Accepted:
+                instruments.RecordDelivery(Key.Origin, now - due.Delivery.Queued);
+                break;
+            case PushAnswerKind.Refused:
+                LogCredentialsRejected(Key.Origin, response.Status);
+                break;
+            case PushAnswerKind.Wrong or PushAnswerKind.Forbidden:
+                LogPermanentFailure(Key.Origin, response.Status, response.Detail);
+                break;
+            case PushAnswerKind.Retry when response.Status >= 400:
+                LogBusy(Key.Origin, response.Status);
+                break;
+        }
+    }
+
+    /// <summary>Stores all results received since the last call, in one transaction.</summary>
+    private async Task RecordAsync()
+    {
+        if (_results.Count == 0)
+        {
+            return;
+        }
+
+        var results = _results;
+        _results = [];
+        try
+        {
+            var events = DeliveryWebhookEvents.FromDeliveries(
+                results.Select(result => (result.Due.Delivery.User, result.Result))
+            );
+            await deliveries.RecordAsync([.. results.Select(result => result.Result)], CancellationToken.None, events);
+        }
+        catch
+        {
+            _results = [.. results, .. _results];
+            throw;
+        }
+
+        foreach (var (due, _, response) in results)
+        {
+            _tracked.Remove(GetDeliveryKey(due));
+            NotifyUserGrain(due.Delivery, response);
+        }
+    }
+
+    /// <summary>
+    /// Reports an ended subscription or a rejection to the user grain. The call is not awaited: if it is lost, the next
+    /// delivery to the device fails in the same way and reports it again.
+    /// </summary>
+    private void NotifyUserGrain(NewDelivery delivery, PushResponse response)
+    {
+        var user = GrainFactory.GetUserGrain(delivery.User);
+        switch (response.Kind)
+        {
+            case PushAnswerKind.Gone:
+                // Pass the endpoint, so that a subscription that was renewed in the meantime is kept.
+                user.ExpireDeviceAsync(delivery.Device, delivery.Target.Endpoint).Ignore();
+                break;
+            case PushAnswerKind.Refused or PushAnswerKind.Wrong or PushAnswerKind.Forbidden:
+                user.RecordRejectionAsync(delivery.Device, response.Status).Ignore();
+                break;
+        }
+    }
+
+    private void NotifyOtherPartitions(Func<IPushQueueGrain, Task> notify)
+    {
+        foreach (var part in Enumerable.Range(0, DeliveryRules.PartitionCount).Where(part => part != Key.Part))
+        {
+            notify(GrainFactory.GetPushQueueGrain(Key with { Part = part })).Ignore();
+        }
+    }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Push service {Origin} is unavailable ({Detail}). Retrying with backoff."
+    )]
+    private partial void LogDown(string origin, string? detail);
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "Push service {Origin} is available again.")]
+    private partial void LogUp(string origin);
+
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "Push service {Origin} rejected the VAPID credentials ({Status}). "
+            + "Check Push:Subject, Push:PublicKey, Push:PrivateKey and the system clock."
+    )]
+    private partial void LogCredentialsRejected(string origin, int status);
+
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "A delivery to push service {Origin} failed permanently ({Status} {Detail}) and will not be retried."
+    )]
+    private partial void LogPermanentFailure(string origin, int status, string? detail);
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "Push service {Origin} returned retryable status {Status}.")]
+    private partial void LogBusy(string origin, int status);
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "Notification {Notification} could not be sent.")]
+    private partial void LogFault(Exception exception, string notification);
+}

@@ -1,4 +1,0 @@
-namespace Actors.Notifications;
-
-/// <summary>A user's membership in a group. The user receives only messages created after being added.</summary>
-internal sealed record GroupMembership(string Group, string User, DateTimeOffset Added);

@@ -1,4 +1,0 @@
-namespace Actors.Notifications;
-
-/// <summary>A user and the number of their devices.</summary>
-internal sealed record ListedUser(string Id, long Devices);

@@ -1,0 +1,213 @@
+namespace Actors.Notifications;
+
+/// <inheritdoc cref="IMessageGrain"/>
+/// <remarks>
+/// The grain has no grain state: the message and its progress are one database row. A new activation resumes from the
+/// stored progress and may notify some users again, which is safe because user grains deduplicate notifications.
+/// </remarks>
+internal sealed partial class MessageGrain(
+    MessageStore messages,
+    GroupStore groups,
+    DeliveryStore deliveries,
+    SkippedItems skipped,
+    IOptions<PushOptions> options,
+    TimeProvider time,
+    ILogger<MessageGrain> logger
+) : Grain, IMessageGrain, IMayBeEmpty
+{
+    private const int BatchSize = 512;
+    private const int MaxListedDeliveries = 200;
+
+    private readonly PushOptions _options = options.Value;
+    private IGrainTimer? _timer;
+    private bool _isFanningOut;
+
+    private string Id => this.GetId();
+
+    bool IMayBeEmpty.IsEmpty => !_isFanningOut;
+
+    public async Task<SendStatus> SendAsync(SendMessage command)
+    {
+        var now = time.GetUtcNow();
+        var total = command.User is null ? command.Users.Length : 1;
+        var due = command.Content.ValidFrom is { } from && from > now ? from : now;
+        var message = new StoredMessage(
+            Id,
+            command.Fingerprint,
+            ContentCodec.Encode(command.Content),
+            now,
+            due,
+            command.Group,
+            command.User,
+            total,
+            new(Notified: 0, Last: null, IsDone: false),
+            PushHistory.GetSearchKey(command.Content)
+        );
+        var stored = await messages.AddAsync(message, command.Users, CancellationToken.None);
+        if (!stored.Fingerprint.AsSpan().SequenceEqual(command.Fingerprint.AsSpan()))
+        {
+            return SendStatus.NotUnique;
+        }
+
+        StartFanOut(stored);
+        return SendStatus.Accepted;
+    }
+
+    public async Task<MessageInfo?> GetAsync()
+    {
+        var message = await messages.ReadAsync(Id, CancellationToken.None);
+        if (message is null)
+        {
+            return null;
+        }
+
+        return new(
+            message.Id,
+            ContentCodec.Decode(message.Content),
+            message.Created,
+            message.User,
+            message.Group,
+            message.Total,
+            message.Progress.Notified,
+            message.Progress.IsDone,
+            await deliveries.CountAsync(Id, CancellationToken.None)
+        );
+    }
+
+    public async Task<ImmutableArray<DeliveryInfo>> GetDeliveriesAsync(string notification) =>
+        await deliveries.ListAsync(notification, MaxListedDeliveries, CancellationToken.None);
+
+    public async Task WakeAsync()
+    {
+        if (!_isFanningOut && await messages.ReadAsync(Id, CancellationToken.None) is { } message)
+        {
+            StartFanOut(message);
+        }
+    }
+
+    /// <summary>Starts the fan-out on a timer, so that the call returns immediately.</summary>
+    private void StartFanOut(StoredMessage message)
+    {
+        if (_isFanningOut || message.Progress.IsDone || message.Due > time.GetUtcNow())
+        {
+            return;
+        }
+
+        _isFanningOut = true;
+        _timer?.Dispose();
+        _timer = this.RegisterGrainTimer(
+            token => NotifyAsync(message, token),
+            new GrainTimerCreationOptions(TimeSpan.Zero, Timeout.InfiniteTimeSpan)
+            {
+                Interleave = true,
+                KeepAlive = true,
+            }
+        );
+    }
+
+    private async Task NotifyAsync(StoredMessage message, CancellationToken cancellationToken)
+    {
+        try
+        {
+            if (DecodeOrSkip(message) is not { } content)
+            {
+                await messages.AdvanceAsync(Id, message.Progress with { IsDone = true }, CancellationToken.None);
+                return;
+            }
+
+            var progress = message.Progress;
+            while (!progress.IsDone && !cancellationToken.IsCancellationRequested)
+            {
+                progress = await NotifyBatchAsync(message, content, progress);
+            }
+        }
+        catch (Exception exception) when (exception is not OutOfMemoryException)
+        {
+            // The sweep wakes the grain again, and the fan-out retries this batch.
+            LogInterrupted(exception, Id);
+        }
+        finally
+        {
+            _isFanningOut = false;
+        }
+    }
+
+    private NotificationContent? DecodeOrSkip(StoredMessage message)
+    {
+        try
+        {
+            return ContentCodec.Decode(message.Content);
+        }
+        catch (Exception exception) when (Failures.IsBadItem(exception))
+        {
+            skipped.Add(nameof(MessageGrain), $"message {Id}", exception);
+            return null;
+        }
+    }
+
+    private async Task<MessageProgress> NotifyBatchAsync(
+        StoredMessage message,
+        NotificationContent content,
+        MessageProgress progress
+    )
+    {
+        var users = await ReadRecipientsAsync(message, progress);
+        var isExpired = content.ValidTo <= time.GetUtcNow();
+        if (!isExpired)
+        {
+            var isBulk = message.User is null;
+            var created = message.Due > message.Created ? message.Due : message.Created;
+            var queues = new HashSet<string>(StringComparer.Ordinal);
+            await FanOut.CountAsync(
+                users,
+                _options.FanOut,
+                async user =>
+                {
+                    var id = isBulk ? NotificationIds.ForRecipient(Id, user) : Id;
+                    await skipped.RunOrSkipAsync(nameof(MessageGrain), $"notification {id}", async () =>
+                    {
+                        var command = new NotifyUser(id, Id, content, created, isBulk);
+                        var woken = await GrainFactory.GetUserGrain(user).NotifyAsync(command);
+
+                        // No lock is needed, because a grain's turns never run in parallel.
+                        queues.UnionWith(woken);
+                    });
+                    return true;
+                },
+                CancellationToken.None
+            );
+            GrainFactory.WakeQueues(queues);
+        }
+
+        var isLast = isExpired || message.User is not null || users.Length < BatchSize;
+        var next = new MessageProgress(
+            progress.Notified + (isExpired ? 0 : users.Length),
+            users.IsEmpty ? progress.Last : users[^1],
+            isLast
+        );
+        await messages.AdvanceAsync(Id, next, CancellationToken.None);
+        return next;
+    }
+
+    /// <summary>Returns the next batch of recipients.</summary>
+    private async Task<ImmutableArray<string>> ReadRecipientsAsync(StoredMessage message, MessageProgress progress)
+    {
+        if (message.User is { } user)
+        {
+            return [user];
+        }
+
+        if (message.Group is { } group)
+        {
+            return await groups.ListAsync(group, progress.Last, message.Created, BatchSize, CancellationToken.None);
+        }
+
+        return await messages.ListRecipientsAsync(Id, progress.Notified, BatchSize, CancellationToken.None);
+    }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The fan-out of message {Message} was interrupted. The next sweep will resume it."
+    )]
+    private partial void LogInterrupted(Exception exception, string message);
+}

@@ -1,0 +1,11 @@
+namespace Actors.Notifications;
+
+/// <summary>Derives notification ids from message ids, so that a repeated fan-out produces the same ids.</summary>
+public static class NotificationIds
+{
+    /// <summary>Returns the notification id for one recipient of a message to a list or a group.</summary>
+    public static string ForRecipient(string message, string user) =>
+        $"{message}.{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(user)).AsSpan(0, 8))}";
+
+    public static string GetMessageId(string notification) => notification.Split('.')[0];
+}

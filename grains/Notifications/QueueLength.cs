@@ -1,4 +1,0 @@
-namespace Actors.Notifications;
-
-/// <summary>The backlog of a push service: the number of pending deliveries and when the oldest was queued.</summary>
-internal sealed record QueueLength(string Origin, long Waiting, DateTimeOffset Oldest);

@@ -1,0 +1,37 @@
+using System.Diagnostics.CodeAnalysis;
+using Actors.Http;
+
+namespace Actors.Notifications;
+
+/// <summary>Validates subscription endpoints by <see cref="EndpointRules"/> and Push:AllowedHosts.</summary>
+public sealed class PushEndpointRules(IOptions<PushOptions> settings)
+{
+    private readonly PushOptions _settings = settings.Value;
+
+    public bool IsAllowed(string endpoint, [NotNullWhen(true)] out Uri? uri, [NotNullWhen(false)] out string? reason)
+    {
+        uri = null;
+        reason = EndpointRules.Validate(endpoint, _settings.AllowPrivateEndpoints);
+        if (reason is not null)
+        {
+            return false;
+        }
+
+        var parsed = new Uri(endpoint);
+        if (!IsAllowedHost(parsed.IdnHost))
+        {
+            reason = "The endpoint's host is not listed in Push:AllowedHosts.";
+            return false;
+        }
+
+        uri = parsed;
+        return true;
+    }
+
+    private bool IsAllowedHost(string host) =>
+        _settings.AllowedHosts.Count == 0
+        || _settings.AllowedHosts.Any(allowed =>
+            host.Equals(allowed, StringComparison.OrdinalIgnoreCase)
+            || host.EndsWith("." + allowed, StringComparison.OrdinalIgnoreCase)
+        );
+}

@@ -1,0 +1,12 @@
+namespace Actors.Notifications;
+
+/// <summary>The result of a request to a push service.</summary>
+/// <param name="Status">The HTTP status. Every success is reported as 201, and 0 means no response.</param>
+/// <param name="RetryAfter">The delay that the service requested with a Retry-After header, or null.</param>
+/// <param name="Detail">An error description that contains no endpoints or keys, or null.</param>
+public readonly record struct PushResponse(
+    PushAnswerKind Kind,
+    int Status,
+    TimeSpan? RetryAfter = null,
+    string? Detail = null
+);

@@ -1,0 +1,220 @@
+using System.Buffers.Text;
+using System.Net;
+using System.Net.Http.Headers;
+using System.Security.Authentication;
+using System.Security.Cryptography.X509Certificates;
+using Actors.Http;
+using Lib.Net.Http.WebPush;
+using Lib.Net.Http.WebPush.Authentication;
+
+namespace Actors.Notifications;
+
+/// <inheritdoc cref="IPushSender"/>
+public sealed class PushSender : IPushSender, IDisposable
+{
+    /// <summary>A body is limited to 4,096 bytes (RFC 8291, section 4), of which encryption uses 103.</summary>
+    private const int MaxPayload = 3_993;
+
+    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_maxRetryAfter = TimeSpan.FromHours(24);
+
+    private static readonly PushResponse s_accepted = new(PushAnswerKind.Accepted, (int)HttpStatusCode.Created);
+
+    private readonly VapidKeys _keys;
+    private readonly PushEndpointRules _rules;
+    private readonly PushOptions _settings;
+    private readonly TimeProvider _time;
+    private readonly HttpClient _http;
+    private readonly PushServiceClient _client;
+    private readonly VapidTokenCache _tokens;
+    private VapidAuthentication? _authentication;
+
+    /// <param name="rules">Checked on every send, because they may have changed since the device subscribed.</param>
+    /// <param name="trust">The certificate chain policy, or null to use the system trust store.</param>
+    public PushSender(
+        VapidKeys keys,
+        PushEndpointRules rules,
+        INetwork network,
+        IOptions<PushOptions> settings,
+        TimeProvider time,
+        X509ChainPolicy? trust = null
+    )
+    {
+        _keys = keys;
+        _rules = rules;
+        _settings = settings.Value;
+        _time = time;
+        _tokens = new VapidTokenCache(time);
+        var connector = new GuardedConnector(network, settings.Value.AllowPrivateEndpoints);
+        var sockets = new SocketsHttpHandler
+        {
+            AllowAutoRedirect = false,
+            UseProxy = false,
+            UseCookies = false,
+            AutomaticDecompression = DecompressionMethods.None,
+            ConnectTimeout = s_timeout,
+            EnableMultipleHttp2Connections = true,
+            MaxConnectionsPerServer = 64,
+            MaxResponseHeadersLength = 16,
+            MaxResponseDrainSize = 4_096,
+            PooledConnectionLifetime = TimeSpan.FromMinutes(10),
+            ConnectCallback = (context, cancellationToken) =>
+                connector.ConnectAsync(context.DnsEndPoint, cancellationToken),
+            SslOptions = { CertificateChainPolicy = trust },
+        };
+        _http = new HttpClient(new RequestHandler(this, sockets)) { Timeout = Timeout.InfiniteTimeSpan };
+        _client = new PushServiceClient(_http) { AutoRetryAfter = false };
+    }
+
+    /// <summary>
+    /// Returns the ASCII origin of an endpoint, without user information or a default port (RFC 6454, section 6.2).
+    /// </summary>
+    internal static string GetOrigin(Uri endpoint)
+    {
+        var host = endpoint.HostNameType is UriHostNameType.IPv6 ? endpoint.Host : endpoint.IdnHost;
+        return endpoint.IsDefaultPort ? $"{endpoint.Scheme}://{host}" : $"{endpoint.Scheme}://{host}:{endpoint.Port}";
+    }
+
+    public async Task<PushResponse> SendAsync(PushMessage message, CancellationToken cancellationToken)
+    {
+        cancellationToken.ThrowIfCancellationRequested();
+        if (!_rules.IsAllowed(message.Endpoint.OriginalString, out var endpoint, out _))
+        {
+            return CreateFailure(PushAnswerKind.Forbidden, "the settings do not allow the endpoint");
+        }
+
+        if (message.Payload.Length > MaxPayload)
+        {
+            return CreateFailure(PushAnswerKind.Wrong, "the message is too long");
+        }
+
+        if (message.Auth.Length != 16 || !EcPoints.IsPoint(message.P256dh))
+        {
+            return CreateFailure(PushAnswerKind.Wrong, "the device's keys are invalid");
+        }
+
+        _authentication ??= await CreateAuthenticationAsync(cancellationToken);
+        var subscription = new Lib.Net.Http.WebPush.PushSubscription { Endpoint = endpoint.AbsoluteUri };
+        subscription.SetKey(PushEncryptionKeyName.P256DH, Base64Url.EncodeToString(message.P256dh));
+        subscription.SetKey(PushEncryptionKeyName.Auth, Base64Url.EncodeToString(message.Auth));
+        using var timeout = new CancellationTokenSource(s_timeout, _time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        try
+        {
+            await _client.RequestPushMessageDeliveryAsync(
+                subscription,
+                ToLibraryMessage(message),
+                _authentication,
+                VapidAuthenticationScheme.Vapid,
+                linked.Token
+            );
+            return s_accepted;
+        }
+        catch (PushServiceClientException exception)
+        {
+            return ClassifyResponse((int)exception.StatusCode, exception.Headers?.RetryAfter, GetOrigin(endpoint));
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            return CreateFailure(
+                PushAnswerKind.Retry,
+                timeout.IsCancellationRequested ? "no response within 10 seconds" : "the connection timed out"
+            );
+        }
+        catch (Exception exception) when (exception is HttpRequestException or IOException or AuthenticationException)
+        {
+            return CreateFailure(
+                PushAnswerKind.Retry,
+                (exception as HttpRequestException)?.HttpRequestError.ToString() ?? exception.GetType().Name
+            );
+        }
+    }
+
+    public void Dispose()
+    {
+        _http.Dispose();
+        _authentication?.Dispose();
+    }
+
+    private static PushResponse CreateFailure(PushAnswerKind kind, string detail) =>
+        new(kind, Status: 0, Detail: detail);
+
+    private static Lib.Net.Http.WebPush.PushMessage ToLibraryMessage(PushMessage message) =>
+        new(new ReadOnlyMemoryContent(message.Payload))
+        {
+            TimeToLive = message.TtlSeconds,
+            Topic = message.Topic,
+            Urgency = Enum.Parse<PushMessageUrgency>(Urgencies.Parse(message.Urgency ?? "normal").ToString()),
+        };
+
+    private async ValueTask<VapidAuthentication> CreateAuthenticationAsync(CancellationToken cancellationToken)
+    {
+        var pair = await _keys.GetAsync(cancellationToken);
+        return new VapidAuthentication(pair.PublicKey, pair.PrivateKey)
+        {
+            Subject = new Uri(_settings.Subject ?? VapidSubject.Placeholder).AbsoluteUri,
+            TokenCache = _tokens,
+        };
+    }
+
+    private PushResponse ClassifyResponse(int status, RetryConditionHeaderValue? retryAfter, string origin)
+    {
+        if (status is 401 or 403)
+        {
+            _tokens.Evict(origin);
+        }
+
+        return status switch
+        {
+            >= 200 and < 300 => s_accepted,
+            404 or 410 => new(PushAnswerKind.Gone, status),
+            401 or 403 => new(PushAnswerKind.Refused, status),
+            408 or 425 or 429 or >= 500 => new(PushAnswerKind.Retry, status, GetRetryAfter(retryAfter)),
+            _ => new(
+                PushAnswerKind.Wrong,
+                status,
+                Detail: status is >= 300 and < 400 ? "a redirect is not followed" : null
+            ),
+        };
+    }
+
+    private TimeSpan? GetRetryAfter(RetryConditionHeaderValue? header)
+    {
+        var delay = header?.Delta ?? (header?.Date - _time.GetUtcNow());
+        if (delay is null)
+        {
+            return null;
+        }
+
+        return TimeSpan.FromTicks(Math.Clamp(delay.Value.Ticks, 0, s_maxRetryAfter.Ticks));
+    }
+
+    /// <summary>
+    /// Adds what the Web Push library lacks: includes the port in the token's audience, requests HTTP/2, and discards
+    /// the response body without reading it.
+    /// </summary>
+    private sealed class RequestHandler(PushSender sender, HttpMessageHandler next) : DelegatingHandler(next)
+    {
+        protected override async Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request,
+            CancellationToken cancellationToken
+        )
+        {
+            var endpoint = request.RequestUri!;
+            request.Headers.Authorization = new AuthenticationHeaderValue(
+                "vapid",
+                sender._authentication!.GetVapidSchemeAuthenticationHeaderValueParameter(GetOrigin(endpoint))
+            );
+            // HTTP/2 is negotiated only over TLS, so cleartext HTTP/2 must be requested exactly.
+            request.Version = HttpVersion.Version20;
+            request.VersionPolicy =
+                sender._settings.Http2Cleartext && endpoint.Scheme == Uri.UriSchemeHttp
+                    ? HttpVersionPolicy.RequestVersionExact
+                    : HttpVersionPolicy.RequestVersionOrLower;
+            var response = await base.SendAsync(request, cancellationToken);
+            response.Content.Dispose();
+            response.Content = new ByteArrayContent([]);
+            return response;
+        }
+    }
+}

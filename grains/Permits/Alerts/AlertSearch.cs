@@ -1,0 +1,11 @@
+namespace Actors.Permits;
+
+/// <summary>The filter for searching alerts. A null member matches all alerts.</summary>
+/// <param name="Snoozed">True for open alerts that are currently snoozed, false for all others.</param>
+public sealed record AlertSearch(
+    string? Group = null,
+    AlertCode? Code = null,
+    bool? Open = null,
+    bool? Handled = null,
+    bool? Snoozed = null
+);

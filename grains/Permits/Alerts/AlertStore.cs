@@ -1,0 +1,142 @@
+using System.Data.Common;
+
+namespace Actors.Permits;
+
+/// <summary>Queries alerts. <see cref="DossierStore"/> writes them.</summary>
+public sealed class AlertStore(Tables tables)
+{
+    private const int PageSize = 1_000;
+
+    /// <summary>Returns a page of alerts ordered by opening time (oldest first), dossier key and code.</summary>
+    public ValueTask<ImmutableArray<PermitAlert>> ListAsync(
+        AlertFilter filter,
+        PermitAlert? after,
+        int limit,
+        CancellationToken cancellationToken
+    )
+    {
+        var rows =
+            "SELECT opened_at, key, code, record FROM permit_alert"
+            + " WHERE (opened_at, key, code) > (@openedAt, @key, @lastCode)"
+            + (filter.Group is null ? "" : " AND group_id = @Group")
+            + (filter.Code is null ? "" : " AND code = @Code")
+            + (filter.Mail is null ? "" : " AND mail = @Mail");
+        // Open and closed alerts have separate indexes in this order, so listing both needs a UNION ALL.
+        var listed = filter.IsOpen switch
+        {
+            true => $"{rows} AND NOT closed",
+            false => $"{rows} AND closed",
+            _ => $"{rows} AND NOT closed UNION ALL {rows} AND closed",
+        };
+        return tables.ListAsync(
+            $"{listed} ORDER BY opened_at, key, code LIMIT @limit",
+            new
+            {
+                openedAt = after?.OpenedAt ?? DateTimeOffset.MinValue,
+                key = after?.Key ?? "",
+                lastCode = (int?)after?.Code ?? 0,
+                limit,
+                filter.Group,
+                filter.Code,
+                filter.Mail,
+            },
+            row => DossierCodec.Decode<PermitAlert>(row.Bytes(3)),
+            cancellationToken
+        );
+    }
+
+    /// <summary>Returns all matching alerts page by page, oldest first.</summary>
+    public IAsyncEnumerable<ImmutableArray<PermitAlert>> ReadPagesAsync(
+        AlertFilter filter,
+        CancellationToken cancellationToken
+    ) => KeysetPaging.ReadAsync<PermitAlert>(last => ListAsync(filter, last, PageSize, cancellationToken));
+
+    /// <summary>Searches alerts by dossier key. The default order is oldest first.</summary>
+    public Task<ListPage<PermitAlert>> SearchAsync(
+        AlertSearch search,
+        ListQuery query,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    ) =>
+        tables.PageAsync(
+            new("record", "permit_alert", "opened_at, key, code")
+            {
+                Where =
+                    (search.Group is null ? "1 = 1" : "group_id = @group")
+                    + (search.Code is null ? "" : " AND code = @Code")
+                    + And(!search.Open, "closed")
+                    + And(search.Handled, "coalesce(handled, false)")
+                    + And(search.Snoozed, "(NOT closed AND coalesce(snoozed_until, 0) > @now)"),
+                SearchText = "key",
+                Sorts =
+                {
+                    ["dossier"] = "key",
+                    ["code"] = "code",
+                    ["openedAt"] = "opened_at",
+                },
+            },
+            query,
+            new
+            {
+                group = ColumnText.Truncate(search.Group ?? ""),
+                search.Code,
+                now,
+            },
+            Read,
+            cancellationToken
+        );
+
+    /// <summary>Backfills the columns <c>handled</c> and <c>snoozed_until</c> in rows that predate them.</summary>
+    internal async Task BackfillAsync(CancellationToken cancellationToken)
+    {
+        const string Unfilled = "SELECT record FROM permit_alert WHERE handled IS NULL LIMIT @PageSize";
+        while (true)
+        {
+            var page = await tables.ListAsync(Unfilled, new { PageSize }, Read, cancellationToken);
+            if (page.IsEmpty)
+            {
+                return;
+            }
+
+            var rows = page.Select(alert => new
+            {
+                alert.Key,
+                alert.Code,
+                Done = alert.HandledAt is not null,
+                Wakes = ColumnTypes.ToTicks(alert.SnoozedUntil),
+            });
+            await tables.WriteAsync(
+                $"""
+                UPDATE permit_alert SET handled = item.done, snoozed_until = item.wakes
+                FROM {tables.JsonRows("@rows", "key text, code smallint, done boolean, wakes bigint")}
+                WHERE permit_alert.key = item.key AND permit_alert.code = item.code AND handled IS NULL
+                """,
+                new { rows = ColumnTypes.Json(rows) },
+                cancellationToken
+            );
+        }
+    }
+
+    /// <summary>Returns the number of open alerts per department id.</summary>
+    internal async ValueTask<IReadOnlyDictionary<string, long>> CountOpenAsync(CancellationToken cancellationToken)
+    {
+        const string Sql = "SELECT group_id, count(*) FROM permit_alert WHERE NOT closed GROUP BY group_id";
+        var counts = await tables.ListAsync(
+            Sql,
+            parameters: null,
+            row => (row.GetString(0), row.GetInt64(1)),
+            cancellationToken
+        );
+        return counts.ToDictionary();
+    }
+
+    private static PermitAlert Read(DbDataReader row) => DossierCodec.Decode<PermitAlert>(row.Bytes(0));
+
+    private static string And(bool? expected, string condition) =>
+        expected switch
+        {
+            true => $" AND {condition}",
+            false => $" AND NOT {condition}",
+            _ => "",
+        };
+}

@@ -1,0 +1,29 @@
+using Actors.Outbox;
+using Actors.Webhooks;
+
+namespace Actors.Permits;
+
+/// <summary>Creates the webhook events of permits.</summary>
+internal static class AlertWebhookEvents
+{
+    /// <summary>Creates an event for each alert that a change to a dossier opened.</summary>
+    public static WebhookEvent[] FromAlerts(StoredDossier? before, StoredDossier after)
+    {
+        return [.. after.Alerts.Where(alert => alert.ClosedAt is null && !WasOpen(alert.Code)).Select(FromAlert)];
+
+        bool WasOpen(AlertCode code) => before?.Alerts.Any(old => old.Code == code && old.ClosedAt is null) is true;
+    }
+
+    private static WebhookEvent FromAlert(PermitAlert alert)
+    {
+        var data = new
+        {
+            dossier = alert.Key,
+            code = (int)alert.Code,
+            text = AlertTexts.French(alert.Code),
+            alert.Group,
+        };
+        var uniqueKey = $"{data.dossier} {data.code} {alert.OpenedAt.UtcTicks}";
+        return WebhookEvent.Create(WebhookEventTypes.AlertOpened, uniqueKey, alert.OpenedAt, data);
+    }
+}

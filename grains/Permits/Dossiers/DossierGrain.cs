@@ -1,0 +1,360 @@
+using Actors.Tallying;
+using Orleans.Storage;
+
+namespace Actors.Permits;
+
+/// <summary>
+/// The only writer of a dossier, its alerts and its permit, which are stored together in database tables.
+/// </summary>
+internal sealed partial class DossierGrain(
+    DossierStore dossiers,
+    AlertRules rules,
+    WorkCalendar calendar,
+    IPermitMails mails,
+    PermitInstruments instruments,
+    TimeProvider time,
+    ILogger<DossierGrain> logger
+) : Grain, IDossierGrain, IMayBeEmpty
+{
+    private const int MaxRetries = 3;
+    private static readonly TimeSpan s_certificateRetryDelay = TimeSpan.FromMinutes(1);
+
+    private StoredDossier? _dossier;
+
+    private string Key => this.GetId();
+
+    bool IMayBeEmpty.IsEmpty => _dossier is null;
+
+    public override async Task OnActivateAsync(CancellationToken cancellationToken) =>
+        _dossier = await dossiers.ReadAsync(Key, cancellationToken);
+
+    public async Task<SaveDossierStatus> SaveAsync(Dossier record, bool isBulk)
+    {
+        var status = SaveDossierStatus.Unchanged;
+        await StoreAsync(old =>
+        {
+            status = GetSaveStatus(old, record);
+            if (status is not SaveDossierStatus.Saved)
+            {
+                return old;
+            }
+
+            var staleCertificate = old?.Certificate is { } certificate ? certificate with { IsStale = true } : null;
+            return ApplyRules(
+                new StoredDossier(
+                    record,
+                    Version: 0,
+                    time.GetUtcNow(),
+                    NextLook: null,
+                    staleCertificate,
+                    old?.Alerts ?? [],
+                    PermitRules.CreatePermit(record)
+                )
+            );
+        });
+        instruments.Dossiers.Count(status.ToString());
+        if (status is SaveDossierStatus.Saved)
+        {
+            await SyncCertificateAsync();
+        }
+
+        if (isBulk)
+        {
+            // A bulk import can activate a million grains that are not needed again soon.
+            DeactivateOnIdle();
+        }
+
+        return status;
+    }
+
+    public async Task<bool> DeleteAsync()
+    {
+        var existed = _dossier is not null;
+        while (_dossier is { } old)
+        {
+            if (old.Certificate is { } certificate)
+            {
+                await RevokeAsync(certificate);
+            }
+
+            // If another activation has issued a certificate in the meantime, keep the dossier and revoke that one
+            // first.
+            await ChangeAsync(current => current.Certificate == old.Certificate ? null : current);
+        }
+
+        DeactivateOnIdle();
+        return existed;
+    }
+
+    public Task<DossierInfo?> GetAsync() =>
+        Task.FromResult(
+            _dossier is { } stored
+                ? new DossierInfo(stored.Record, stored.Alerts, stored.SavedAt, stored.NextLook, stored.Certificate)
+                : null
+        );
+
+    public async Task<bool> EvaluateAsync()
+    {
+        var before = _dossier;
+        await ChangeAsync(ApplyRules);
+        var isChanged = !ReferenceEquals(before, _dossier);
+        await SyncCertificateAsync();
+
+        // A sweep activates many grains, and few of them are needed afterwards.
+        DeactivateOnIdle();
+        return isChanged;
+    }
+
+    public async Task<PermitAlert?> ChangeAlertAsync(ChangeAlert change)
+    {
+        var now = time.GetUtcNow();
+        await ChangeAsync(change.Code, alert => ApplyChange(alert, change, now));
+        return FindAlert(change.Code);
+    }
+
+    public async Task<bool> DeleteAlertsAsync()
+    {
+        var hadAny = _dossier is { Alerts.IsEmpty: false };
+        await ChangeAsync(old => old.Alerts.IsEmpty ? old : old with { Alerts = [] });
+        return hadAny;
+    }
+
+    public async Task<AlertMail> MailAlertAsync(AlertCode code)
+    {
+        if (_dossier is { } stored && FindAlert(code) is { Mail: AlertMail.ToSend, ClosedAt: null } alert)
+        {
+            // The mail id is deterministic, so the queue deduplicates a retry after a crash.
+            var isSent =
+                AlertLifecycle.IsWithinMailWindow(alert.ProcessedAt, time.GetUtcNow())
+                && await mails.SendAlertAsync(stored.Record, alert, CancellationToken.None);
+            var mail = isSent ? AlertMail.Sent : AlertMail.Blocked;
+            await ChangeAsync(code, current =>
+                current.OpenedAt == alert.OpenedAt ? current with { Mail = mail, MailAt = time.GetUtcNow() } : current
+            );
+        }
+
+        return FindAlert(code)?.Mail ?? AlertMail.None;
+    }
+
+    public async Task<IssueOutcome> IssueAsync(string campaign)
+    {
+        if (_dossier is not { } stored)
+        {
+            return new(IssueStatus.UnknownDossier, Certificate: null);
+        }
+
+        if (GetValidPermit(stored) is not { } permit)
+        {
+            return new(IssueStatus.NotValid, Certificate: null);
+        }
+
+        var certificate = stored.Certificate;
+        if (certificate?.Campaign != campaign)
+        {
+            if (certificate is not null)
+            {
+                await RevokeAsync(certificate);
+            }
+
+            // Store the id before creating the certificate, so that it can still be revoked after a crash in between.
+            certificate = new DossierCertificate(Guid.NewGuid(), campaign, IsStale: false);
+            await ChangeAsync(old => old with { Certificate = certificate });
+        }
+
+        var status = await SaveCertificateAsync(certificate, permit);
+        if (status is SaveCertificateStatus.Saved)
+        {
+            return new(IssueStatus.Issued, certificate);
+        }
+
+        await ChangeAsync(old => old with { Certificate = null });
+
+        // If staff revoked the certificate directly, issue a new one.
+        return status is SaveCertificateStatus.Revoked
+            ? await IssueAsync(campaign)
+            : new(IssueStatus.UnknownCampaign, Certificate: null);
+    }
+
+    private static SaveDossierStatus GetSaveStatus(StoredDossier? stored, Dossier incoming)
+    {
+        if (stored is null)
+        {
+            return SaveDossierStatus.Saved;
+        }
+
+        if (stored.Record.UpdatedAt > incoming.UpdatedAt)
+        {
+            return SaveDossierStatus.Outdated;
+        }
+
+        return DossierCodec.AreSame(stored.Record, incoming) ? SaveDossierStatus.Unchanged : SaveDossierStatus.Saved;
+    }
+
+    private static PermitAlert ApplyChange(PermitAlert alert, ChangeAlert change, DateTimeOffset now)
+    {
+        if (change.IsHandled is true)
+        {
+            alert = alert with { HandledAt = alert.HandledAt ?? now, HandledBy = alert.HandledBy ?? change.By };
+        }
+        else if (change.IsHandled is false)
+        {
+            alert = alert with { HandledAt = null, HandledBy = null };
+        }
+
+        if (change.Comment is { } comment)
+        {
+            alert = alert with { Comment = comment.Length == 0 ? null : comment };
+        }
+
+        if (change.SnoozedUntil is { } until)
+        {
+            alert = alert with { SnoozedUntil = until <= now ? null : until };
+        }
+
+        return alert;
+    }
+
+    /// <summary>
+    /// Updates a stale certificate, or revokes it if the permit is no longer valid. A failure schedules a retry.
+    /// </summary>
+    private async Task SyncCertificateAsync()
+    {
+        if (_dossier is not { Certificate: { IsStale: true } certificate } stored)
+        {
+            return;
+        }
+
+        try
+        {
+            DossierCertificate? updated = null;
+            if (GetValidPermit(stored) is not { } permit)
+            {
+                await RevokeAsync(certificate);
+            }
+            else if (await SaveCertificateAsync(certificate, permit) is SaveCertificateStatus.Saved)
+            {
+                updated = certificate with { IsStale = false };
+            }
+
+            await ChangeAsync(old => ApplyRules(old with { Certificate = updated, NextLook = null }));
+        }
+        catch (Exception exception) when (exception is not OutOfMemoryException)
+        {
+            LogCertificateStale(exception, Key);
+            await ChangeAsync(old => old with { NextLook = time.GetUtcNow() + s_certificateRetryDelay });
+        }
+    }
+
+    private Permit? GetValidPermit(StoredDossier stored) =>
+        stored.Permit is { } permit && (permit.IsIntroduction || permit.Ends >= calendar.GetDate(time.GetUtcNow()))
+            ? permit
+            : null;
+
+    private async Task<SaveCertificateStatus> SaveCertificateAsync(DossierCertificate certificate, Permit permit)
+    {
+        ImmutableArray<TextPair> data =
+        [
+            new("Autorisation", $"{permit.Number}"),
+            new("Prénom", permit.FirstName),
+            new("Nom", permit.LastName),
+            new("Naissance", $"{permit.BirthDate:dd/MM/yyyy}"),
+        ];
+        var command = new SaveCertificate(
+            certificate.Campaign,
+            data,
+            [new("dossier", permit.Key)],
+            permit.Starts is { } starts ? calendar.GetStartOfDay(starts) : null,
+            permit.Ends is { } ends ? calendar.GetStartOfDay(ends.AddDays(1)) : null
+        );
+        return (await GrainFactory.GetCertificateGrain(certificate.Id).SaveAsync(command)).Status;
+    }
+
+    private Task<CertificateInfo?> RevokeAsync(DossierCertificate certificate) =>
+        GrainFactory.GetCertificateGrain(certificate.Id).RevokeAsync(certificate.Campaign);
+
+    /// <summary>Applies the alert rules at the current time. Returns the same instance if nothing changed.</summary>
+    private StoredDossier ApplyRules(StoredDossier stored)
+    {
+        var now = time.GetUtcNow();
+        var findings = rules.Evaluate(stored.Record, now);
+        var alerts = AlertLifecycle.Update(stored.Alerts, stored.Record, findings.Codes, now);
+
+        // Keep the dossier due while its certificate is stale, so that the scheduler retries the update.
+        var nextLook = stored.Certificate is { IsStale: true } ? stored.NextLook ?? now : findings.NextDeadline;
+        return nextLook == stored.NextLook && alerts.SequenceEqual(stored.Alerts)
+            ? stored
+            : stored with
+            {
+                Alerts = alerts,
+                NextLook = nextLook,
+            };
+    }
+
+    private PermitAlert? FindAlert(AlertCode code) => _dossier?.Alerts.FirstOrDefault(alert => alert.Code == code);
+
+    private Task ChangeAsync(AlertCode code, Func<PermitAlert, PermitAlert> change) =>
+        ChangeAsync(old =>
+        {
+            var alert = old.Alerts.FirstOrDefault(candidate => candidate.Code == code);
+            if (alert is null)
+            {
+                return old;
+            }
+
+            var changed = change(alert);
+            return changed == alert ? old : old with { Alerts = old.Alerts.Replace(alert, changed) };
+        });
+
+    private Task ChangeAsync(Func<StoredDossier, StoredDossier?> change) =>
+        StoreAsync(old => old is null ? null : change(old));
+
+    /// <summary>
+    /// Applies a change with optimistic concurrency. After a write conflict, reloads the dossier and retries.
+    /// </summary>
+    /// <param name="change">
+    /// Returns the new state, the same instance to skip the write, or null to delete the dossier.
+    /// </param>
+    private async Task StoreAsync(Func<StoredDossier?, StoredDossier?> change)
+    {
+        for (var attempt = 0; ; attempt++)
+        {
+            var next = change(_dossier);
+            if (ReferenceEquals(next, _dossier))
+            {
+                return;
+            }
+
+            if (attempt > MaxRetries)
+            {
+                DeactivateOnIdle();
+                throw new InconsistentStateException($"Write conflict on dossier {Key} after {attempt} attempts.");
+            }
+
+            var version = _dossier?.Version ?? 0;
+            next = next is null ? null : next with { Version = version + 1 };
+            var isWritten = false;
+            await this.WriteOrDeactivateAsync(async () =>
+                isWritten = next is null
+                    ? await dossiers.DeleteAsync(Key, version, CancellationToken.None)
+                    : await dossiers.WriteAsync(
+                        next,
+                        CancellationToken.None,
+                        AlertWebhookEvents.FromAlerts(_dossier, next)
+                    )
+            );
+            if (isWritten)
+            {
+                _dossier = next;
+                return;
+            }
+
+            _dossier = await dossiers.ReadAsync(Key, CancellationToken.None);
+        }
+    }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Failed to update the certificate of dossier {Dossier}. The update will be retried."
+    )]
+    private partial void LogCertificateStale(Exception exception, string dossier);
+}

@@ -1,0 +1,204 @@
+namespace Actors.Permits;
+
+/// <summary>
+/// Parses a dossier in the format of ds-aggregator's Kinto bucket. Missing, mistyped and invalid values are recorded
+/// in <see cref="Dossier.Faults"/>. A JSON object is rejected only if it has no valid key.
+/// </summary>
+public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<PublicOptions> organisation)
+{
+    private const int MaxKeyLength = 64;
+    private const int MaxAddresses = 50;
+    private const int MaxMessages = 64;
+    private const int MaxShortTextLength = 32;
+
+    /// <summary>
+    /// The form fields that a validity check returns besides names and dates, as in the legacy back office.
+    /// </summary>
+    private static readonly string[] s_publicFields =
+    [
+        "Lieu de naissance",
+        "Nationalité",
+        "Type de contrat",
+        "Emploi occupé",
+        "Nombre d'heures",
+    ];
+
+    private static readonly Dictionary<string, DossierState> s_states = new()
+    {
+        [NameKey.From("initiated")] = DossierState.Initiated,
+        [NameKey.From("received")] = DossierState.Received,
+        [NameKey.From("closed")] = DossierState.Closed,
+        [NameKey.From("refused")] = DossierState.Refused,
+        [NameKey.From("without_continuation")] = DossierState.WithoutContinuation,
+    };
+
+    private readonly TimeZoneInfo _zone = organisation.Value.Zone;
+
+    public static bool IsKey(string text) =>
+        text.Length is > 2 and <= MaxKeyLength
+        && text.IndexOf('-', StringComparison.Ordinal) is > 0 and var dash
+        && dash < text.Length - 1
+        && text.All(IsIdCharacter);
+
+    /// <summary>Returns the parsed dossier, or the reason why the record was rejected.</summary>
+    public (Dossier? Record, string? Problem) Read(JsonElement record)
+    {
+        if (record.ValueKind is not JsonValueKind.Object)
+        {
+            return (null, "The record is not a JSON object.");
+        }
+
+        var faults = new DossierFaults();
+        var source = new SourceValue(record, "", faults);
+        if (source["ds_key"].Text(MaxKeyLength) is not { } key || !IsKey(key))
+        {
+            return (null, "ds_key is missing or invalid. Use a key such as 123-456789.");
+        }
+
+        var metadata = source["metadata"];
+        var data = source["ds_data"];
+        var group = metadata["group"];
+        var isIntroduction = NameKey.AreSame(group["type"].Text(MaxShortTextLength) ?? "", "introduction");
+        var form = new DossierForm(data["champs"], faults);
+        var decision = new DossierForm(data["champs_private"], faults);
+        var dossier = new Dossier
+        {
+            Key = key,
+            SourceId = source["id"].Text(MaxKeyLength),
+            Number = data["id"].Number() ?? ParseNumberFromKey(key),
+            State = ParseState(metadata["state"].Text(MaxShortTextLength), faults),
+            Group = new DossierGroup(
+                group["id"].Text(MaxShortTextLength) is { } id && id.All(IsIdCharacter) ? id : "",
+                group["label"].Text() ?? ""
+            ),
+            IsIntroduction = isIntroduction,
+            CreatedAt = metadata["created_at"].Time(_zone),
+            InitiatedAt = metadata["initiated_at"].Time(_zone),
+            ReceivedAt = metadata["received_at"].Time(_zone),
+            ProcessedAt = metadata["processed_at"].Time(_zone),
+            UpdatedAt = metadata["updated_at"].Time(_zone),
+            Siret = data["etablissement"]["siret"].Text(MaxShortTextLength),
+            FirstName = form.GetText("Prénom"),
+            LastName = form.GetText("Nom"),
+            BirthDate = form.GetDate("Date de naissance", _zone),
+            Nationality = form.GetText("Nationalité"),
+            Starts = isIntroduction ? null : decision.GetDate("Date de début APT", _zone),
+            Ends = isIntroduction ? null : decision.GetDate("Date de fin APT", _zone),
+            Fields =
+            [
+                .. s_publicFields
+                    .Where(label => form.GetText(label) is not null)
+                    .Select(label => new DossierField(label, form.GetText(label)!)),
+            ],
+            Messages = ReadMessages(data["commentaires"]),
+            Email = data["email"].Text(),
+            Instructors = ReadAddresses(data["instructeurs"]),
+            InstructorsHistory = ReadAddresses(metadata["instructors_history"]),
+        };
+        foreach (var fault in FindMissingValues(dossier))
+        {
+            faults.Add(fault);
+        }
+
+        return (dossier with { Faults = faults.ToImmutable() }, null);
+    }
+
+    private static bool IsIdCharacter(char character) =>
+        char.IsAsciiLetterOrDigit(character) || character is '-' or '_';
+
+    private static long? ParseNumberFromKey(string key) =>
+        long.TryParse(
+            key.AsSpan(key.LastIndexOf('-') + 1),
+            NumberStyles.None,
+            CultureInfo.InvariantCulture,
+            out var number
+        )
+            ? number
+            : null;
+
+    private static ImmutableArray<string> ReadAddresses(SourceValue list) =>
+        [
+            .. list.Items()
+                .Select(item => item.Text())
+                .OfType<string>()
+                .Where(text => text.Length > 0)
+                .Distinct()
+                .Take(MaxAddresses),
+        ];
+
+    private static DossierState ParseState(string? text, DossierFaults faults)
+    {
+        if (!s_states.TryGetValue(NameKey.From(text ?? ""), out var state))
+        {
+            faults.Add(text is null ? "metadata.state manque" : $"metadata.state est « {text} », un état inconnu");
+        }
+
+        return state;
+    }
+
+    /// <summary>
+    /// Returns a fault for each missing value that an alert rule, a report or a validity check needs.
+    /// </summary>
+    private static IEnumerable<string> FindMissingValues(Dossier dossier) =>
+        new (bool IsMissing, string Fault)[]
+        {
+            (
+                dossier is { State: DossierState.Initiated, InitiatedAt: null },
+                "metadata.initiated_at manque : le délai de construction n'est pas surveillé"
+            ),
+            (
+                dossier is { State: DossierState.Received, ReceivedAt: null },
+                "metadata.received_at manque : le délai d'instruction n'est pas surveillé"
+            ),
+            (
+                dossier
+                    is {
+                        State: DossierState.Closed or DossierState.Refused or DossierState.WithoutContinuation,
+                        ProcessedAt: null
+                    },
+                "metadata.processed_at manque : le dossier n'est dans aucun rapport mensuel"
+            ),
+            (
+                dossier is { State: DossierState.Closed, BirthDate: null },
+                "« Date de naissance » manque : l'autorisation ne peut pas être vérifiée"
+            ),
+            (dossier.Group.Id.Length == 0, "metadata.group.id manque : le dossier n'est à aucun groupe"),
+        }
+            .Where(check => check.IsMissing)
+            .Select(check => check.Fault);
+
+    /// <summary>Parses the comments and merges consecutive messages from the same side.</summary>
+    private ImmutableArray<DossierMessages> ReadMessages(SourceValue comments)
+    {
+        var messages = new List<(DateTimeOffset At, bool IsFromStaff)>();
+        foreach (var comment in comments.Items())
+        {
+            var sender = comment["email"].Text()?.Trim() ?? "";
+            if (
+                !options.Value.SystemSenders.Contains(sender, StringComparer.OrdinalIgnoreCase)
+                && comment["created_at"].Time(_zone) is { } at
+            )
+            {
+                var isStaffAddress = options.Value.StaffDomains.Any(domain =>
+                    sender.EndsWith(domain, StringComparison.OrdinalIgnoreCase)
+                );
+                messages.Add((at, isStaffAddress));
+            }
+        }
+
+        var sequences = new List<DossierMessages>();
+        foreach (var (at, isFromStaff) in messages.OrderBy(message => message.At))
+        {
+            if (sequences is [.., var last] && last.IsOurs == isFromStaff)
+            {
+                sequences[^1] = last with { Last = at };
+            }
+            else
+            {
+                sequences.Add(new DossierMessages(isFromStaff, at, at));
+            }
+        }
+
+        return [.. sequences.TakeLast(MaxMessages)];
+    }
+}

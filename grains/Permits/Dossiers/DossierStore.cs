@@ -1,0 +1,311 @@
+using System.Data.Common;
+using Actors.Outbox;
+
+namespace Actors.Permits;
+
+/// <summary>
+/// Stores dossiers with their alerts and permits. Only the dossier's grain writes them. Lists and reports read them
+/// directly.
+/// </summary>
+public sealed class DossierStore(Tables tables)
+{
+    private const int KeyPageSize = 5_000;
+    private const string Columns =
+        "version, etag, saved_at, next_look, source_id, group_id, group_label, state, initiated_at, received_at, "
+        + "processed_at, starts, ends, nationality, faults, record";
+    private const string Values =
+        "@Version, @etag, @SavedAt, @NextLook, @sourceId, @group, @label, @State, @InitiatedAt, @ReceivedAt, "
+        + "@ProcessedAt, @starts, @ends, @nationality, @faults, @record";
+    private const string InsertSql =
+        $"INSERT INTO permit_case (key, {Columns}) VALUES (@key, {Values}) ON CONFLICT DO NOTHING";
+    private const string UpdateSql =
+        $"UPDATE permit_case SET ({Columns}) = ({Values}) WHERE key = @key AND version = @Version - 1";
+
+    /// <summary>
+    /// True only if this write stored the dossier row. It guards the dependent statements, so that they do nothing
+    /// after a version conflict.
+    /// </summary>
+    private const string WasWritten = "EXISTS (SELECT 1 FROM permit_case WHERE key = @key AND etag = @etag)";
+    private const string InsertPermitSql = $"""
+        INSERT INTO permit (key, number, ends, record) SELECT @key, @number, @permitEnds, @permit WHERE {WasWritten};
+        """;
+    private const string FaultyColumns = "key, group_id, group_label, saved_at, faults";
+    private const string AlertTypes =
+        "code smallint, group_id text, opened_at bigint, closed boolean, mail smallint, handled boolean, "
+        + "snoozed_until bigint, record bytea";
+    private static readonly string s_alertColumns = Tables.GetColumnNames(AlertTypes);
+
+    internal async ValueTask<StoredDossier?> ReadAsync(string key, CancellationToken cancellationToken)
+    {
+        // One query reads a consistent snapshot. Part 0 is the dossier, part 1 its alerts and part 2 its permit.
+        var parts = await tables.ListAsync(
+            """
+            SELECT 0 AS part, 0 AS code, record, version, saved_at, next_look FROM permit_case WHERE key = @key
+            UNION ALL SELECT 1, code, record, 0, 0, NULL FROM permit_alert WHERE key = @key
+            UNION ALL SELECT 2, 0, record, 0, 0, NULL FROM permit WHERE key = @key ORDER BY part, code
+            """,
+            new { key },
+            row =>
+                (
+                    Part: row.GetInt32(0),
+                    Record: row.Bytes(2),
+                    Version: row.GetInt64(3),
+                    SavedAt: row.Time(4),
+                    NextLook: row.TimeOrNull(5)
+                ),
+            cancellationToken
+        );
+        if (parts is not [{ Part: 0 } first, ..])
+        {
+            return null;
+        }
+
+        var (record, certificate) = DossierCodec.Decode<Document>(first.Record);
+        return new StoredDossier(
+            record,
+            first.Version,
+            first.SavedAt,
+            first.NextLook,
+            certificate,
+            [.. parts.Where(part => part.Part == 1).Select(part => DossierCodec.Decode<PermitAlert>(part.Record))],
+            parts[^1] is { Part: 2 } permit ? DossierCodec.Decode<Permit>(permit.Record) : null
+        );
+    }
+
+    /// <summary>Writes a dossier and replaces its alerts and its permit, in one transaction.</summary>
+    /// <param name="changed">The dossier. Its version must be the stored version plus one, or 1 if it is new.</param>
+    /// <param name="events">The webhook events to add to the outbox in the same transaction.</param>
+    /// <returns>False on a version conflict. In that case nothing is written.</returns>
+    internal async ValueTask<bool> WriteAsync(
+        StoredDossier changed,
+        CancellationToken cancellationToken,
+        WebhookEvent[]? events = null
+    )
+    {
+        var record = changed.Record;
+        var permit = changed.Permit;
+        var alerts = changed.Alerts.Select(alert => new
+        {
+            code = alert.Code,
+            group_id = alert.Group.Id,
+            opened_at = ColumnTypes.ToTicks(alert.OpenedAt),
+            closed = alert.ClosedAt is not null,
+            mail = alert.Mail,
+            handled = alert.HandledAt is not null,
+            snoozed_until = ColumnTypes.ToTicks(alert.SnoozedUntil),
+            record = ColumnTypes.ToByteaHex(DossierCodec.Encode(alert)),
+        });
+        var rows = await tables.WriteAsync(
+            $"""
+            {(changed.Version == 1 ? InsertSql : UpdateSql)};
+            DELETE FROM permit_alert WHERE key = @key AND {WasWritten};
+            INSERT INTO permit_alert (key, {s_alertColumns})
+              SELECT @key, {s_alertColumns} FROM {tables.JsonRows("@alerts", AlertTypes)} WHERE {WasWritten};
+            DELETE FROM permit WHERE key = @key AND {WasWritten};
+            {(permit is null ? "" : InsertPermitSql)}
+            {WebhookOutbox.BuildInsertSql(tables, events, WasWritten)}
+            SELECT 1 WHERE {WasWritten}
+            """,
+            new
+            {
+                key = record.Key,
+                etag = Random.Shared.NextInt64(),
+                changed.Version,
+                changed.SavedAt,
+                changed.NextLook,
+                sourceId = Truncate(record.SourceId),
+                group = record.Group.Id,
+                label = Truncate(record.Group.Label),
+                record.State,
+                record.InitiatedAt,
+                record.ReceivedAt,
+                record.ProcessedAt,
+                starts = record.Starts?.DayNumber,
+                ends = record.Ends?.DayNumber,
+                nationality = Truncate(record.Nationality),
+                faults = record.Faults.IsEmpty ? null : DossierCodec.Encode(record.Faults),
+                record = DossierCodec.Encode(new Document(record, changed.Certificate)),
+                alerts = JsonSerializer.Serialize(alerts),
+                events = ColumnTypes.Json(events),
+                number = permit?.Number ?? 0,
+                permitEnds = permit?.Ends?.DayNumber,
+                permit = permit is null ? null : DossierCodec.Encode(permit),
+            },
+            static _ => true,
+            cancellationToken
+        );
+        return rows.Any();
+    }
+
+    /// <summary>
+    /// Deletes a dossier, its alerts and its permit. Returns false if the given version is not stored.
+    /// </summary>
+    internal async ValueTask<bool> DeleteAsync(string key, long version, CancellationToken cancellationToken)
+    {
+        // Delete the dependent rows first, while the dossier row still exists for the version check.
+        const string VersionMatches = "EXISTS (SELECT 1 FROM permit_case WHERE key = @key AND version = @version)";
+        var rows = await tables.WriteAsync(
+            $"""
+            DELETE FROM permit_alert WHERE key = @key AND {VersionMatches};
+            DELETE FROM permit WHERE key = @key AND {VersionMatches};
+            DELETE FROM permit_case WHERE key = @key AND version = @version RETURNING 1
+            """,
+            new { key, version },
+            static _ => true,
+            cancellationToken
+        );
+        return rows.Any();
+    }
+
+    /// <summary>Returns the keys of the dossiers that are due for evaluation, earliest first.</summary>
+    internal ValueTask<ImmutableArray<string>> ListDueKeysAsync(
+        DateTimeOffset now,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            "SELECT key FROM permit_case WHERE next_look <= @now ORDER BY next_look, key LIMIT @limit",
+            new { now, limit },
+            ReadKey,
+            cancellationToken
+        );
+
+    /// <summary>
+    /// Returns the key of the dossier with this Kinto record id, or null. If several match, the lowest key wins.
+    /// </summary>
+    internal ValueTask<string?> FindKeyBySourceIdAsync(string sourceId, CancellationToken cancellationToken) =>
+        tables.FindAsync(
+            "SELECT key FROM permit_case WHERE source_id = @sourceId ORDER BY key LIMIT 1",
+            new { sourceId = Truncate(sourceId) },
+            ReadKey,
+            cancellationToken
+        );
+
+    internal ValueTask<ImmutableArray<string>> ListKeysAsync(
+        string? after,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            "SELECT key FROM permit_case WHERE key > @after ORDER BY key LIMIT @limit",
+            new { after = after ?? "", limit },
+            ReadKey,
+            cancellationToken
+        );
+
+    /// <summary>Returns all dossier keys in ascending order, page by page.</summary>
+    internal IAsyncEnumerable<ImmutableArray<string>> ReadKeyPagesAsync(CancellationToken cancellationToken) =>
+        KeysetPaging.ReadAsync<string>(last => ListKeysAsync(last, KeyPageSize, cancellationToken));
+
+    /// <summary>
+    /// Returns the dossiers decided in a period that excludes its end, ordered by decision time and key.
+    /// </summary>
+    /// <param name="group">A department id, or null for all departments.</param>
+    internal ValueTask<ImmutableArray<ProcessedDossier>> ListProcessedAsync(
+        string? group,
+        DateTimeOffset from,
+        DateTimeOffset until,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            $"""
+            SELECT key, group_id, group_label, state, initiated_at, received_at, processed_at, starts, ends, nationality
+            FROM permit_case WHERE processed_at >= @from AND processed_at < @until
+            {(group is null ? "" : "AND group_id = @group")} ORDER BY processed_at, key
+            """,
+            new
+            {
+                group,
+                from,
+                until,
+            },
+            row => new ProcessedDossier(
+                row.GetString(0),
+                new DossierGroup(row.GetString(1), row.GetString(2)),
+                (DossierState)row.GetInt32(3),
+                row.TimeOrNull(4),
+                row.TimeOrNull(5),
+                row.Time(6),
+                row.DayOrNull(7),
+                row.DayOrNull(8),
+                row.TextOrNull(9)
+            ),
+            cancellationToken
+        );
+
+    internal ValueTask<DateTimeOffset?> GetFirstProcessedAtAsync(CancellationToken cancellationToken) =>
+        tables.FindAsync(
+            "SELECT min(processed_at) FROM permit_case WHERE processed_at IS NOT NULL",
+            parameters: null,
+            row => row.TimeOrNull(0),
+            cancellationToken
+        );
+
+    /// <summary>Returns a page of the dossiers that have missing or invalid data, ordered by key.</summary>
+    public ValueTask<ImmutableArray<FaultyDossier>> ListFaultyAsync(
+        string? after,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            $"""
+            SELECT {FaultyColumns} FROM permit_case WHERE faults IS NOT NULL AND key > @after ORDER BY key LIMIT @limit
+            """,
+            new { after = after ?? "", limit },
+            ReadFaulty,
+            cancellationToken
+        );
+
+    /// <summary>Searches the dossiers that have missing or invalid data by key and department.</summary>
+    public Task<ListPage<FaultyDossier>> SearchFaultyAsync(ListQuery query, CancellationToken cancellationToken) =>
+        tables.PageAsync(
+            new(FaultyColumns, "permit_case", "key")
+            {
+                Where = "faults IS NOT NULL",
+                SearchText = "key || ' ' || group_id || ' ' || group_label",
+                Sorts =
+                {
+                    ["dossier"] = "key",
+                    ["group"] = "group_id",
+                    ["savedAt"] = "saved_at",
+                },
+            },
+            query,
+            parameters: null,
+            ReadFaulty,
+            cancellationToken
+        );
+
+    /// <summary>Returns the number of dossiers per department and state, ordered by both.</summary>
+    public ValueTask<ImmutableArray<DossierCount>> CountAsync(CancellationToken cancellationToken) =>
+        tables.ListAsync(
+            """
+            SELECT c.group_id, (SELECT l.group_label FROM permit_case l WHERE l.group_id = c.group_id LIMIT 1),
+              c.state, c.cases
+            FROM (SELECT group_id, state, count(*) AS cases FROM permit_case GROUP BY group_id, state) AS c
+            ORDER BY c.group_id, c.state
+            """,
+            parameters: null,
+            row => new DossierCount(
+                new DossierGroup(row.GetString(0), row.GetString(1)),
+                (DossierState)row.GetInt32(2),
+                row.GetInt64(3)
+            ),
+            cancellationToken
+        );
+
+    private static string ReadKey(DbDataReader row) => row.GetString(0);
+
+    private static FaultyDossier ReadFaulty(DbDataReader row) =>
+        new(
+            row.GetString(0),
+            new DossierGroup(row.GetString(1), row.GetString(2)),
+            row.Time(3),
+            DossierCodec.Decode<ImmutableArray<string>>(row.Bytes(4))
+        );
+
+    private static string? Truncate(string? text) => text is null ? null : ColumnText.Truncate(text);
+
+    /// <summary>The JSON stored in <c>permit_case.record</c>.</summary>
+    private sealed record Document(Dossier Case, DossierCertificate? Certificate);
+}

@@ -1,0 +1,374 @@
+using System.Collections.Concurrent;
+using System.Net;
+using System.Net.Http.Headers;
+
+namespace Actors.Permits;
+
+/// <summary>
+/// Synchronizes dossiers from a Kinto bucket, if one is configured. It pages through the records and tombstones
+/// modified since the last run, and honours Kinto's <c>Backoff</c> and <c>Retry-After</c> headers.
+/// </summary>
+internal sealed partial class KintoSource(
+    DossierReader reader,
+    DossierStore dossiers,
+    IGrainFactory grains,
+    IOptions<PermitOptions> options,
+    SkippedItems skipped,
+    TimeProvider time,
+    ILogger<KintoSource> logger
+) : IDossierSource, IDisposable
+{
+    private const int PageSize = 500;
+    private const int MaxRecordBytes = 64 << 20;
+    private const int KeysPerRequest = 50;
+    private const int MaxAttempts = 5;
+
+    /// <summary>
+    /// How far each run overlaps the previous one, because a change can become visible after a later one.
+    /// </summary>
+    private static readonly TimeSpan s_overlap = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan s_baseRetryDelay = TimeSpan.FromSeconds(1);
+
+    /// <summary>
+    /// The longest delay within a run. A longer <c>Retry-After</c> fails the run, and the schedule retries it.
+    /// </summary>
+    private static readonly TimeSpan s_maxDelay = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_requestTimeout = TimeSpan.FromMinutes(1);
+
+    private readonly HttpClient _http = new(
+        new SocketsHttpHandler
+        {
+            AllowAutoRedirect = false,
+            UseCookies = false,
+            AutomaticDecompression = DecompressionMethods.All,
+            PooledConnectionLifetime = TimeSpan.FromMinutes(5),
+        }
+    )
+    {
+        Timeout = Timeout.InfiniteTimeSpan,
+    };
+
+    /// <summary>The collection's ETag at the last complete synchronization, used for a conditional request.</summary>
+    private string? _etag;
+
+    public void Dispose() => _http.Dispose();
+
+    public async Task<long> SyncAsync(DateTimeOffset? since, CancellationToken cancellationToken)
+    {
+        if (options.Value.Source is not { } source)
+        {
+            return 0;
+        }
+
+        var from = since is { } last ? $"&_since={(last - s_overlap).ToUnixTimeMilliseconds()}" : "";
+        var list = $"{source.AbsoluteUri.TrimEnd('/')}/dossiers/records?_sort=last_modified&_limit={PageSize}";
+        var run = new SyncRun([], []);
+        var (changed, etag) = await ImportPagesAsync(
+            new Uri(list + from),
+            since is null ? null : _etag,
+            run,
+            cancellationToken
+        );
+
+        // A deleted record may have a duplicate under another id that an earlier run skipped as outdated. Fetch it
+        // again.
+        foreach (var ids in run.Deleted.Chunk(KeysPerRequest).ToList())
+        {
+            var keys = await Task.WhenAll(
+                ids.Select(async id => await dossiers.FindKeyBySourceIdAsync(id, cancellationToken))
+            );
+            var filter = string.Join(',', keys.OfType<string>());
+            if (filter.Length > 0)
+            {
+                var duplicates = await ImportPagesAsync(
+                    new Uri($"{list}&in_ds_key={filter}"),
+                    previousEtag: null,
+                    run,
+                    cancellationToken
+                );
+                changed += duplicates.Changed;
+            }
+        }
+
+        changed += await DeleteAsync(run, cancellationToken);
+        _etag = etag;
+        return changed;
+    }
+
+    private async Task<(long Changed, string? Version)> ImportPagesAsync(
+        Uri address,
+        string? previousEtag,
+        SyncRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var changed = 0L;
+        string? etag = null;
+        while (true)
+        {
+            using var page = await GetAsync(address, etag is null ? previousEtag : null, cancellationToken);
+            if (page.StatusCode is HttpStatusCode.NotModified)
+            {
+                return (0, previousEtag);
+            }
+
+            etag ??= page.Headers.ETag?.ToString();
+            changed += await ImportPageAsync(page, run, cancellationToken);
+            if (ParseDelayHeader(page, "Backoff") is { } delay)
+            {
+                await Task.Delay(delay < s_maxDelay ? delay : s_maxDelay, time, cancellationToken);
+            }
+
+            if (GetNextPageUrl(address, page) is not { } next)
+            {
+                return (changed, etag);
+            }
+
+            address = next;
+        }
+    }
+
+    private async Task<long> ImportPageAsync(HttpResponseMessage page, SyncRun run, CancellationToken cancellationToken)
+    {
+        var records = new List<Dossier>(PageSize);
+        try
+        {
+            var charset = Charset.FromName(page.Content.Headers.ContentType?.CharSet) ?? new(declared: null);
+            await using var body = await charset.OpenAsync(
+                await page.Content.ReadAsStreamAsync(cancellationToken),
+                cancellationToken
+            );
+            await foreach (var element in JsonArrayStreamReader.ReadAsync(body, MaxRecordBytes, cancellationToken))
+            {
+                // Parse a record even if it cannot be decoded. Staff then see the invalid text as a fault of the
+                // dossier.
+                if (Read(charset.TryToUtf8(element, out var text) ? text : element, run) is { } record)
+                {
+                    records.Add(record);
+                }
+            }
+        }
+        catch (HttpRequestException exception)
+        {
+            throw new IOException("La réponse de Kinto s'interrompt ; la tâche réessaiera.", exception);
+        }
+
+        // If a page has several records for one dossier, the newest wins.
+        Dossier[] latest =
+        [
+            .. records
+                .GroupBy(record => record.Key)
+                .Select(versions => versions.OrderBy(record => record.UpdatedAt).Last()),
+        ];
+        return await FanOut.CountAsync(
+            latest,
+            options.Value.FanOut,
+            record => SaveAsync(record, run),
+            cancellationToken
+        );
+    }
+
+    private async Task<bool> SaveAsync(Dossier record, SyncRun run)
+    {
+        var status = SaveDossierStatus.Unchanged;
+        await skipped.RunOrSkipAsync(nameof(KintoSource), $"dossier {record.Key}", async () =>
+            status = await grains.GetDossierGrain(record.Key).SaveAsync(record, isBulk: true)
+        );
+        if (status is SaveDossierStatus.Outdated)
+        {
+            run.Outdated[record.Key] = record;
+        }
+
+        return status is SaveDossierStatus.Saved;
+    }
+
+    /// <summary>
+    /// Applies the tombstones. This runs after all pages are saved, so that a dossier that was recreated under a new id
+    /// no longer matches its old id and keeps its alerts.
+    /// </summary>
+    private Task<long> DeleteAsync(SyncRun run, CancellationToken cancellationToken) =>
+        FanOut.CountAsync(
+            run.Deleted,
+            options.Value.FanOut,
+            async id =>
+            {
+                var isChanged = false;
+                await skipped.RunOrSkipAsync(nameof(KintoSource), "a deleted record", async () =>
+                    isChanged = await DeleteAsync(id, run, cancellationToken)
+                );
+                return isChanged;
+            },
+            cancellationToken
+        );
+
+    private async Task<bool> DeleteAsync(string id, SyncRun run, CancellationToken cancellationToken)
+    {
+        if (await dossiers.FindKeyBySourceIdAsync(id, cancellationToken) is not { } key)
+        {
+            return false;
+        }
+
+        var dossier = grains.GetDossierGrain(key);
+        if (run.Outdated.TryGetValue(key, out var older) && !run.Deleted.Contains(older.SourceId ?? ""))
+        {
+            // Fall back to the older duplicate. It needs the deleted record's timestamp, or it would be ignored as
+            // outdated.
+            var current = await dossier.GetAsync();
+            return await SaveAsync(older with { UpdatedAt = current?.Record.UpdatedAt }, run);
+        }
+
+        return await dossier.DeleteAsync();
+    }
+
+    /// <summary>
+    /// Parses a record. Returns null for a tombstone, which is collected for the end of the run, and for an invalid
+    /// record, which is logged and skipped.
+    /// </summary>
+    private Dossier? Read(ReadOnlyMemory<byte> element, SyncRun run)
+    {
+        try
+        {
+            using var json = JsonDocument.Parse(element);
+            var root = json.RootElement;
+            if (root.TryGetProperty("deleted", out var deleted) && deleted.ValueKind is JsonValueKind.True)
+            {
+                if (root.TryGetProperty("id", out var id) && id.ValueKind is JsonValueKind.String)
+                {
+                    run.Deleted.Add(id.GetString()!);
+                }
+
+                return null;
+            }
+
+            var (record, problem) = reader.Read(root);
+            if (record is not null)
+            {
+                run.Deleted.Remove(record.SourceId ?? "");
+                return record;
+            }
+
+            LogRecordSkipped(problem!);
+        }
+        catch (JsonException exception)
+        {
+            LogRecordSkipped(element.IsEmpty ? "The record is larger than 64 MiB." : exception.Message);
+            skipped.Add(nameof(KintoSource), "an unreadable record", exception);
+        }
+        catch (Exception exception) when (Failures.IsBadItem(exception))
+        {
+            skipped.Add(nameof(KintoSource), "an unreadable record", exception);
+        }
+
+        return null;
+    }
+
+    /// <summary>
+    /// Requests a page and returns a 200 or 304 response. Retries transient failures with exponential backoff.
+    /// </summary>
+    private async Task<HttpResponseMessage> GetAsync(Uri address, string? etag, CancellationToken cancellationToken)
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            var reason = "ne répond pas";
+            var delay = s_baseRetryDelay * (1 << attempt);
+            try
+            {
+                var response = await SendAsync(address, etag, cancellationToken);
+                if (
+                    response
+                    is { StatusCode: HttpStatusCode.NotModified }
+                        or { StatusCode: HttpStatusCode.OK, Content.Headers.ContentType.MediaType: "application/json" }
+                )
+                {
+                    return response;
+                }
+
+                using (response)
+                {
+                    var problem = response.StatusCode switch
+                    {
+                        HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden =>
+                            "refuse l'identifiant ou le mot de passe (DS_API_LOGIN, DS_API_PASSWORD)",
+                        HttpStatusCode.NotFound => $"ne connaît pas {address.GetLeftPart(UriPartial.Path)} (DS_API)",
+                        HttpStatusCode.OK => "a répondu autre chose que du JSON (DS_API)",
+                        HttpStatusCode.TooManyRequests or >= HttpStatusCode.InternalServerError => null,
+                        var status => $"refuse la demande ({(int)status})",
+                    };
+                    if (problem is not null)
+                    {
+                        throw new IOException($"Kinto {problem}.");
+                    }
+
+                    reason = $"répond {(int)response.StatusCode}";
+                    delay = ParseDelayHeader(response, "Retry-After") ?? delay;
+                }
+            }
+            catch (HttpRequestException exception)
+            {
+                reason = $"est injoignable ({exception.HttpRequestError})";
+            }
+            catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+            {
+                // The request timed out. Retry it below.
+            }
+
+            if (attempt == MaxAttempts || delay > s_maxDelay)
+            {
+                throw new IOException($"Kinto {reason} ; la tâche réessaiera.");
+            }
+
+            await Task.Delay(delay, time, cancellationToken);
+        }
+    }
+
+    private async Task<HttpResponseMessage> SendAsync(Uri address, string? etag, CancellationToken cancellationToken)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Get, address);
+        if (options.Value.SourceLogin is { } login)
+        {
+            var secret = Convert.ToBase64String(Encoding.UTF8.GetBytes($"{login}:{options.Value.SourcePassword}"));
+            request.Headers.Authorization = new AuthenticationHeaderValue("Basic", secret);
+        }
+
+        if (etag is not null)
+        {
+            request.Headers.TryAddWithoutValidation("If-None-Match", etag);
+        }
+
+        using var timeout = new CancellationTokenSource(s_requestTimeout, time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        return await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, linked.Token);
+    }
+
+    /// <summary>
+    /// Returns the URL of the next page, or null on the last page. The host in the <c>Next-Page</c> header is ignored,
+    /// so that the credentials are never sent to another host.
+    /// </summary>
+    private static Uri? GetNextPageUrl(Uri address, HttpResponseMessage response)
+    {
+        if (
+            !response.Headers.TryGetValues("Next-Page", out var pages)
+            || !Uri.TryCreate(address, pages.First(), out var next)
+        )
+        {
+            return null;
+        }
+
+        // Use UriBuilder, because a relative path that starts with two slashes would resolve to another host.
+        return new UriBuilder(address) { Path = next.AbsolutePath, Query = next.Query }.Uri;
+    }
+
+    private static TimeSpan? ParseDelayHeader(HttpResponseMessage response, string header) =>
+        response.Headers.TryGetValues(header, out var values)
+        && int.TryParse(values.First(), NumberStyles.None, CultureInfo.InvariantCulture, out var seconds)
+            ? TimeSpan.FromSeconds(seconds)
+            : null;
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Skipped a Kinto record that is not a valid dossier: {Reason}")]
+    private partial void LogRecordSkipped(string reason);
+
+    /// <summary>The state that a synchronization collects in order to apply deletions at the end.</summary>
+    /// <param name="Deleted">The ids of the deleted Kinto records.</param>
+    /// <param name="Outdated">Older duplicates, by dossier key, that can replace a deleted record.</param>
+    private sealed record SyncRun(HashSet<string> Deleted, ConcurrentDictionary<string, Dossier> Outdated);
+}

@@ -1,0 +1,96 @@
+namespace Actors.Permits;
+
+/// <summary>Renders emails from Liquid templates. Files in Mail:Templates override the built-in ones.</summary>
+public sealed class MailTemplates(MailOptions options)
+{
+    private const string Frame = "frame";
+    private static readonly string s_builtInFolder = Path.Combine(AppContext.BaseDirectory, "templates", "mail");
+    private readonly Lazy<Dictionary<string, Template>> _templates = new(() => Read(options.Templates));
+
+    public static IReadOnlyList<TemplateKind> Kinds { get; } = PermitMails.Kinds;
+
+    public static TemplateKind? Find(string name) => Kinds.FirstOrDefault(kind => kind.Name == name);
+
+    /// <summary>Validates the template overrides in Mail:Templates and returns the error messages.</summary>
+    public static IEnumerable<string> Validate(MailOptions options)
+    {
+        if (options.Templates is not { } folder)
+        {
+            yield break;
+        }
+
+        var names = Kinds
+            .Select(kind => kind.Name)
+            .Append(Frame)
+            .SelectMany(name => new[] { $"{name}.txt", $"{name}.html" })
+            .ToArray();
+        var files = Directory.EnumerateFiles(folder).Where(file => Path.GetExtension(file) is ".txt" or ".html");
+        foreach (var file in files.Where(file => !names.Contains(Path.GetFileName(file))))
+        {
+            yield return $"{file} is not a known mail template. The valid names are {string.Join(", ", names)}.";
+        }
+
+        string? error = null;
+        try
+        {
+            var templates = new MailTemplates(new MailOptions { Templates = folder });
+            foreach (var kind in Kinds)
+            {
+                templates.Render(kind.Name, kind.Example());
+            }
+        }
+        catch (TemplateException exception)
+        {
+            error = exception.Message;
+        }
+
+        if (error is not null)
+        {
+            yield return error;
+        }
+    }
+
+    /// <summary>Renders the subject, text and HTML of an email inside the shared layout.</summary>
+    /// <exception cref="TemplateException">The template uses a variable that this email does not provide.</exception>
+    public RenderedMail Render(string name, IReadOnlyDictionary<string, object> values)
+    {
+        var template = _templates.Value[name];
+        var frame = _templates.Value[Frame];
+        var subject = MailMessages.ToSingleLine(template.Subject!.Render(values, isHtml: false));
+        var all = new Dictionary<string, object>(values) { ["subject"] = subject };
+        return new RenderedMail(
+            subject,
+            frame.Text.Render(all, isHtml: false, template.Text.Render(all, isHtml: false)),
+            frame.Html.Render(all, isHtml: true, template.Html.Render(all, isHtml: true))
+        );
+    }
+
+    private static Dictionary<string, Template> Read(string? folder)
+    {
+        var templates = Kinds.ToDictionary(
+            kind => kind.Name,
+            kind =>
+            {
+                var (subject, text) = TemplateFile.ReadMail(ResolvePath(folder, $"{kind.Name}.txt"));
+                return new Template(subject, text, TemplateFile.Read(ResolvePath(folder, $"{kind.Name}.html")));
+            }
+        );
+        templates[Frame] = new Template(
+            Subject: null,
+            TemplateFile.Read(ResolvePath(folder, $"{Frame}.txt")),
+            TemplateFile.Read(ResolvePath(folder, $"{Frame}.html"))
+        );
+        return templates;
+    }
+
+    private static string ResolvePath(string? folder, string file)
+    {
+        var overridePath = folder is null ? null : Path.Combine(folder, file);
+        return File.Exists(overridePath) ? overridePath : Path.Combine(s_builtInFolder, file);
+    }
+
+    private sealed record Template(TemplateFile? Subject, TemplateFile Text, TemplateFile Html);
+}
+
+/// <summary>The output of a mail template.</summary>
+public sealed record RenderedMail(string Subject, string Text, string Html);

@@ -1,0 +1,82 @@
+using System.Data.Common;
+
+namespace Actors.Permits;
+
+/// <summary>Stores the latest revision of each monthly report.</summary>
+public sealed class ReportStore(Tables tables)
+{
+    private const string Columns = "SELECT report, revision, computed_at, mailed_at FROM permit_report";
+    private const string KeyFilter = "month = @month AND group_id = @group";
+
+    public ValueTask<StoredReport?> ReadAsync(string group, DateOnly month, CancellationToken cancellationToken) =>
+        tables.FindAsync(
+            $"{Columns} WHERE {KeyFilter}",
+            new { group, month = month.DayNumber },
+            Read,
+            cancellationToken
+        );
+
+    /// <summary>Stores a revision in place of the previous one, with optimistic concurrency.</summary>
+    /// <returns>False if the stored revision is not the previous one. In that case nothing is written.</returns>
+    internal async ValueTask<bool> WriteAsync(StoredReport report, CancellationToken cancellationToken)
+    {
+        const string InsertSql = """
+            INSERT INTO permit_report (month, group_id, revision, computed_at, mailed_at, report)
+            VALUES (@month, @group, @Revision, @ComputedAt, @MailedAt, @json) ON CONFLICT DO NOTHING
+            """;
+        const string UpdateSql = $"""
+            UPDATE permit_report
+            SET revision = @Revision, computed_at = @ComputedAt, mailed_at = @MailedAt, report = @json
+            WHERE {KeyFilter} AND revision = @Revision - 1
+            """;
+        var rowCount = await tables.WriteAsync(
+            report.Revision == 1 ? InsertSql : UpdateSql,
+            new
+            {
+                month = report.Report.Month.DayNumber,
+                group = report.Report.Group.Id,
+                report.Revision,
+                report.ComputedAt,
+                report.MailedAt,
+                json = DossierCodec.Encode(report.Report),
+            },
+            cancellationToken
+        );
+        return rowCount == 1;
+    }
+
+    /// <summary>Records that a revision was emailed. Does nothing if a newer revision is stored.</summary>
+    internal async ValueTask MarkMailedAsync(
+        string group,
+        DateOnly month,
+        int revision,
+        DateTimeOffset at,
+        CancellationToken cancellationToken
+    ) =>
+        await tables.WriteAsync(
+            $"UPDATE permit_report SET mailed_at = coalesce(mailed_at, @at) WHERE {KeyFilter} AND revision = @revision",
+            new
+            {
+                group,
+                month = month.DayNumber,
+                revision,
+                at,
+            },
+            cancellationToken
+        );
+
+    public ValueTask<ImmutableArray<StoredReport>> ListAsync(
+        DateOnly from,
+        DateOnly until,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            $"{Columns} WHERE month >= @from AND month <= @until ORDER BY month, group_id",
+            new { from = from.DayNumber, until = until.DayNumber },
+            Read,
+            cancellationToken
+        );
+
+    private static StoredReport Read(DbDataReader row) =>
+        new(DossierCodec.Decode<MonthlyReport>(row.Bytes(0)), row.GetInt32(1), row.Time(2), row.TimeOrNull(3));
+}

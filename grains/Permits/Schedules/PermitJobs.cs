@@ -1,0 +1,202 @@
+namespace Actors.Permits;
+
+/// <summary>
+/// The scheduled jobs. Each must be idempotent, because a process can stop after doing the work but before recording
+/// that it is done.
+/// </summary>
+public sealed class PermitJobs(
+    IDossierSource source,
+    DossierStore dossiers,
+    AlertStore alerts,
+    PermitStore permits,
+    RunStore runs,
+    DashboardBuilder dashboards,
+    IPermitMails mails,
+    IGrainFactory grains,
+    WorkCalendar calendar,
+    IOptions<PermitOptions> options
+)
+{
+    /// <summary>The job that fetches changed dossiers, which keeps the public validity check up to date.</summary>
+    public const string Checks = "validity-checks";
+
+    /// <summary>The job that deletes expired permits, old lookups and old run history.</summary>
+    public const string Cleaning = "validity-cleaning";
+
+    /// <summary>The job that fetches changed dossiers and then re-evaluates the alerts of all dossiers.</summary>
+    public const string Alerts = "alerts";
+
+    /// <summary>The job that sends pending alert emails.</summary>
+    public const string AlertMails = "alert-mails";
+
+    /// <summary>
+    /// The job that computes and emails the reports of every month that ended since its last run, and always of the
+    /// previous month.
+    /// </summary>
+    public const string Reports = "monthly-reports";
+
+    /// <summary>
+    /// The job that recomputes the reports of all past months without emailing them. It only runs on demand.
+    /// </summary>
+    public const string AllReports = "all-reports";
+
+    /// <summary>The job that emails the department statistics of the previous seven days.</summary>
+    public const string Dashboard = "dashboard";
+
+    /// <summary>The cron value that disables scheduled runs.</summary>
+    public const string Never = "-";
+
+    private const int MaxCatchUpMonths = 12;
+    private static readonly TimeSpan s_runRetention = TimeSpan.FromDays(365);
+
+    private readonly PermitOptions _options = options.Value;
+
+    public static ImmutableArray<string> All { get; } =
+    [Checks, Cleaning, Alerts, AlertMails, Reports, AllReports, Dashboard];
+
+    /// <summary>Returns a job's six-field cron expression, or <see cref="Never"/> if it is not scheduled.</summary>
+    internal string GetCron(string job) =>
+        job switch
+        {
+            Checks when _options is { ChecksEnabled: true, Source: not null } => _options.ChecksCron,
+            Cleaning => _options.CleaningCron,
+            Alerts => _options.AlertsCron,
+            AlertMails => _options.AlertMailsCron,
+            Reports => _options.ReportsCron,
+            Dashboard => _options.DashboardCron,
+            _ => Never,
+        };
+
+    /// <summary>Runs a job once.</summary>
+    /// <param name="since">When the last successful run started, or null if there was none.</param>
+    /// <param name="now">When this run started.</param>
+    /// <returns>The number of items that were changed or sent.</returns>
+    internal Task<long> RunAsync(
+        string job,
+        DateTimeOffset? since,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    ) =>
+        job switch
+        {
+            Checks => source.SyncAsync(since, cancellationToken),
+            Cleaning => CleanAsync(now, cancellationToken),
+            Alerts => EvaluateAlertsAsync(since, cancellationToken),
+            AlertMails => MailAlertsAsync(cancellationToken),
+            Reports => ReportAsync(since, calendar.GetMonth(now), cancellationToken),
+            AllReports => ReportAllAsync(calendar.GetMonth(now), cancellationToken),
+            Dashboard => MailDashboardAsync(calendar.GetDate(now), cancellationToken),
+            _ => throw new ArgumentOutOfRangeException(nameof(job), job, "There is no such job."),
+        };
+
+    private async Task<long> CleanAsync(DateTimeOffset now, CancellationToken cancellationToken)
+    {
+        var today = calendar.GetDate(now);
+        var count = await Tables.DeleteInBatchesAsync(limit =>
+            permits.DeleteExpiredAsync(today, limit, cancellationToken)
+        );
+        await Tables.DeleteInBatchesAsync(limit =>
+            permits.DeleteLookupsAsync(now - _options.KeepLookups, limit, cancellationToken)
+        );
+        await Tables.DeleteInBatchesAsync(limit => runs.DeleteAsync(now - s_runRetention, limit, cancellationToken));
+        return count;
+    }
+
+    private async Task<long> EvaluateAlertsAsync(DateTimeOffset? since, CancellationToken cancellationToken)
+    {
+        await source.SyncAsync(since, cancellationToken);
+        return await ForEachAsync(
+            dossiers.ReadKeyPagesAsync(cancellationToken),
+            key => grains.GetDossierGrain(key).EvaluateAsync(),
+            cancellationToken
+        );
+    }
+
+    private Task<long> MailAlertsAsync(CancellationToken cancellationToken) =>
+        ForEachAsync(
+            alerts.ReadPagesAsync(new AlertFilter(IsOpen: true, Mail: AlertMail.ToSend), cancellationToken),
+            async alert => await grains.GetDossierGrain(alert.Key).MailAlertAsync(alert.Code) is AlertMail.Sent,
+            cancellationToken
+        );
+
+    private async Task<long> ReportAsync(DateTimeOffset? since, DateOnly current, CancellationToken cancellationToken)
+    {
+        await source.SyncAsync(since, cancellationToken);
+
+        // Catch up from the month of the last run, which had not ended at that time. Always include the previous month,
+        // because its dossiers may have been corrected.
+        var previous = current.AddMonths(-1);
+        var oldest = current.AddMonths(-MaxCatchUpMonths);
+        var from = since is { } lastRun ? calendar.GetMonth(lastRun) : previous;
+        if (from < oldest)
+        {
+            from = oldest;
+        }
+        else if (from > previous)
+        {
+            from = previous;
+        }
+
+        return await ComputeReportsAsync(from, current, isMailed: true, cancellationToken);
+    }
+
+    private async Task<long> ReportAllAsync(DateOnly current, CancellationToken cancellationToken) =>
+        await dossiers.GetFirstProcessedAtAsync(cancellationToken) is { } first
+            ? await ComputeReportsAsync(calendar.GetMonth(first), current, isMailed: false, cancellationToken)
+            : 0;
+
+    /// <summary>Computes the reports of all departments for each month in a range that excludes its end.</summary>
+    /// <returns>The number of reports emailed or, if emailing is off, computed.</returns>
+    private async Task<long> ComputeReportsAsync(
+        DateOnly from,
+        DateOnly until,
+        bool isMailed,
+        CancellationToken cancellationToken
+    )
+    {
+        var counts = await dossiers.CountAsync(cancellationToken);
+        var groups = counts
+            .Select(count => count.Group)
+            .Where(group => group.Id.Length > 0)
+            .DistinctBy(group => group.Id)
+            .ToList();
+        var reports = new FanOut(_options.FanOut);
+        for (var month = from; month < until; month = month.AddMonths(1))
+        {
+            var reportMonth = month;
+            await reports.RunAsync(
+                groups,
+                async group =>
+                {
+                    var report = grains.GetReportGrain(new ReportKey(group.Id, reportMonth));
+                    await report.ComputeAsync(group.Label);
+                    return !isMailed || await report.MailAsync() is { MailedAt: not null };
+                },
+                cancellationToken
+            );
+        }
+
+        return reports.Complete();
+    }
+
+    private async Task<long> MailDashboardAsync(DateOnly today, CancellationToken cancellationToken)
+    {
+        var dashboard = await dashboards.BuildForWeekBeforeAsync(today, cancellationToken);
+        return await mails.SendDashboardAsync(dashboard, cancellationToken) ? dashboard.Groups.Length : 0;
+    }
+
+    private async Task<long> ForEachAsync<T>(
+        IAsyncEnumerable<ImmutableArray<T>> pages,
+        Func<T, Task<bool>> call,
+        CancellationToken cancellationToken
+    )
+    {
+        var calls = new FanOut(_options.FanOut);
+        await foreach (var page in pages.WithCancellation(cancellationToken))
+        {
+            await calls.RunAsync(page, call, cancellationToken);
+        }
+
+        return calls.Complete();
+    }
+}

@@ -1,0 +1,19 @@
+namespace Actors.Printing;
+
+/// <summary>A row of the <c>print_file</c> table.</summary>
+/// <param name="At">When the latest print was requested, or when the file was uploaded if there was none.</param>
+/// <param name="Stage"><c>waiting</c>, <c>printed</c> or <c>failed</c>.</param>
+public sealed record ListedFile(
+    Guid Id,
+    string Pin,
+    string Name,
+    string? Owner,
+    int Sheets,
+    DateTimeOffset ExpiresAt,
+    DateTimeOffset At,
+    string Stage,
+    PrintState? State,
+    string? Reason,
+    string? Terminal,
+    Guid? Job
+);

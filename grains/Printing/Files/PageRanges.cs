@@ -1,0 +1,107 @@
+namespace Actors.Printing;
+
+/// <summary>
+/// A page selection: comma-separated, one-based numbers and ranges such as <c>1-5,3,2</c>, in any order and with
+/// repeats. Ranges are never expanded, so a large one uses no extra memory.
+/// </summary>
+/// <param name="Text">The selection without white space. Empty for all pages.</param>
+/// <param name="Count">The number of selected pages including repeats, or 0 for all pages.</param>
+/// <param name="Last">The highest selected page, capped at <see cref="int.MaxValue"/>, or 0 for all pages.</param>
+public sealed record PageRanges(string Text, long Count, int Last)
+{
+    public const int MaxLength = 1_000;
+
+    /// <summary>Parses user input. Returns null if it is not a valid page selection.</summary>
+    public static PageRanges? Parse(string text)
+    {
+        if (text.Length > MaxLength)
+        {
+            return null;
+        }
+
+        text = text.Any(char.IsWhiteSpace)
+            ? string.Concat(text.Where(character => !char.IsWhiteSpace(character)))
+            : text;
+        var count = 0L;
+        var last = 0;
+        foreach (var range in text.Length == 0 ? [] : text.Split(','))
+        {
+            var dash = range.IndexOf('-', StringComparison.Ordinal);
+            var from = ParseNumber(dash < 0 ? range : range[..dash]);
+            var to = dash < 0 ? from : ParseNumber(range[(dash + 1)..]);
+            if (from is not { } first || to is not { } end || first > end)
+            {
+                return null;
+            }
+
+            count += (long)end - first + 1;
+            last = Math.Max(last, end);
+        }
+
+        return new PageRanges(text, count, last);
+    }
+
+    /// <summary>Clips a selection to a document's page count. Returns null if no page remains.</summary>
+    /// <param name="text">A valid selection in the format of <see cref="Text"/>.</param>
+    public static string? Clip(string text, int pages)
+    {
+        if (text.Length == 0)
+        {
+            return text;
+        }
+
+        var clipped = new List<string>();
+        foreach (var range in text.Split(','))
+        {
+            var bounds = range.Split('-').Select(number => ParseNumber(number)!.Value).ToList();
+            var first = bounds[0];
+            var last = Math.Min(bounds[^1], pages);
+            if (first <= pages)
+            {
+                clipped.Add(last > first ? $"{first}-{last}" : $"{first}");
+            }
+        }
+
+        return clipped.Count > 0 ? string.Join(',', clipped) : null;
+    }
+
+    /// <summary>Returns the number of sheets needed to print a document, including all copies.</summary>
+    internal static long CountSheets(int pages, PrintOptions options)
+    {
+        var selected = Parse(options.Pages) is { Count: > 0 } ranges ? ranges.Count : pages;
+        return (options.TwoSided ? (selected + 1) / 2 : selected) * options.Copies;
+    }
+
+    /// <summary>Validates print options against a file's page count and the sheet limit.</summary>
+    /// <param name="pages">The file's page count, or 0 before the upload, when any options are accepted.</param>
+    public static PrintFileStatus Validate(int pages, PrintOptions options, int maxSheets)
+    {
+        if (pages == 0)
+        {
+            return PrintFileStatus.Done;
+        }
+
+        if (Parse(options.Pages)?.Last > pages)
+        {
+            return PrintFileStatus.NoSuchPage;
+        }
+
+        return CountSheets(pages, options) > maxSheets ? PrintFileStatus.TooManySheets : PrintFileStatus.Done;
+    }
+
+    /// <summary>Parses a positive page number, capped at <see cref="int.MaxValue"/>. Returns null if invalid.</summary>
+    private static int? ParseNumber(string text)
+    {
+        if (text.Length == 0 || !text.All(char.IsAsciiDigit))
+        {
+            return null;
+        }
+
+        if (!int.TryParse(text, out var number))
+        {
+            return int.MaxValue;
+        }
+
+        return number > 0 ? number : null;
+    }
+}

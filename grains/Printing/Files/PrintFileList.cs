@@ -1,0 +1,175 @@
+using System.Data.Common;
+
+namespace Actors.Printing;
+
+/// <summary>The searchable table of uploaded files that the help desk reads.</summary>
+/// <remarks>File and terminal grains update it after writing their own state.</remarks>
+public sealed class PrintFileList(Tables tables, TimeProvider time)
+{
+    public const string Waiting = "waiting";
+    public const string Printed = "printed";
+    public const string Failed = "failed";
+
+    private const string Columns = "id, pin, name, owner, sheets, expires_at, at, stage, state, reason, terminal, job";
+
+    /// <summary>Adds a file, or updates its sheets.</summary>
+    internal async Task PutAsync(PrintFileInfo file, DateTimeOffset at, CancellationToken cancellationToken)
+    {
+        var name = ColumnText.Truncate(file.Name);
+        var owner = file.Owner is null ? null : MemberDirectory.GetLabel(file.Owner);
+        var key = $"{NameKey.From(file.Owner?.Surname ?? "")} {NameKey.From(name)}";
+        await tables.WriteAsync(
+            $"""
+            INSERT INTO print_file (id, pin, name, owner, search_key, sheets, expires_at, at, stage)
+            VALUES (@Id, @Pin, @name, @owner, @key, @Sheets, @ExpiresAt, @at, '{Waiting}')
+            ON CONFLICT (id) DO UPDATE SET sheets = excluded.sheets
+            """,
+            new
+            {
+                file.Id,
+                file.Pin,
+                name,
+                owner,
+                key,
+                file.Sheets,
+                file.ExpiresAt,
+                at,
+            },
+            cancellationToken
+        );
+    }
+
+    /// <summary>Records the progress of prints. For each file, the most recently requested print wins.</summary>
+    internal async Task SetProgressAsync(IEnumerable<FileProgress> prints, CancellationToken cancellationToken)
+    {
+        var rows = prints
+            .OrderByDescending(print => print.At)
+            .DistinctBy(print => print.File)
+            .Select(print => new
+            {
+                print.File,
+                print.Terminal,
+                print.Job,
+                At = ColumnTypes.ToTicks(print.At),
+                Stage = GetStage(print.State),
+                State = (int)print.State,
+                Reason = print.Reason is null ? null : ColumnText.Truncate(print.Reason),
+            })
+            .ToList();
+        if (rows.Count > 0)
+        {
+            var items = tables.JsonRows(
+                "@rows",
+                "file uuid, terminal text, job uuid, at bigint, stage text, state integer, reason text"
+            );
+            await tables.WriteAsync(
+                $"""
+                UPDATE print_file SET terminal = item.terminal, job = item.job, at = item.at, stage = item.stage,
+                  state = item.state, reason = item.reason
+                FROM {items}
+                WHERE print_file.id = item.file AND (print_file.state IS NULL OR print_file.at <= item.at)
+                """,
+                new { rows = ColumnTypes.Json(rows) },
+                cancellationToken
+            );
+        }
+    }
+
+    internal async Task DeleteAsync(Guid id, CancellationToken cancellationToken) =>
+        await tables.WriteAsync("DELETE FROM print_file WHERE id = @id", new { id }, cancellationToken);
+
+    public ValueTask<ListedFile?> FindAsync(Guid id, CancellationToken cancellationToken) =>
+        tables.FindAsync($"SELECT {Columns} FROM print_file WHERE id = @id", new { id }, Read, cancellationToken);
+
+    internal ValueTask<ImmutableArray<Guid>> ListIdsAsync(CancellationToken cancellationToken) =>
+        tables.ListAsync("SELECT id FROM print_file", parameters: null, row => row.Uuid(0), cancellationToken);
+
+    /// <summary>Returns a page of unexpired files, newest first by default.</summary>
+    /// <param name="stage">The stage to filter by, or null for all stages.</param>
+    public Task<ListPage<ListedFile>> SearchAsync(
+        ListQuery query,
+        string? stage,
+        CancellationToken cancellationToken
+    ) =>
+        tables.PageAsync(
+            new(Columns, "print_file", "at DESC, id DESC")
+            {
+                Where = "expires_at > @now" + (stage is null ? "" : " AND stage = @stage"),
+                SearchKey = "search_key",
+                Sorts =
+                {
+                    ["at"] = "at",
+                    ["owner"] = "search_key",
+                    ["sheets"] = "sheets",
+                },
+            },
+            query,
+            new { now = time.GetUtcNow(), stage },
+            Read,
+            cancellationToken
+        );
+
+    /// <summary>Returns the number of unexpired files at each stage.</summary>
+    public async Task<Dictionary<string, long>> CountAsync(CancellationToken cancellationToken)
+    {
+        var counts = await tables.ListAsync(
+            "SELECT stage, count(*) FROM print_file WHERE expires_at > @now GROUP BY stage",
+            new { now = time.GetUtcNow() },
+            row => (row.GetString(0), row.GetInt64(1)),
+            cancellationToken
+        );
+        return counts.ToDictionary();
+    }
+
+    /// <summary>Returns the prints that were counted for these files, oldest first.</summary>
+    public ValueTask<ImmutableArray<(PrintFact Print, bool IsRefunded)>> ListPrintsAsync(
+        IEnumerable<Guid> files,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            $"""
+            SELECT fact.id, fact.file, fact.member, fact.terminal, fact.at, fact.sheets, refund.id
+            FROM print_fact fact LEFT JOIN print_grant refund ON refund.member = fact.member AND refund.id = fact.id
+            WHERE fact.file IN (SELECT id FROM {tables.JsonRows("@rows", "id uuid")}) ORDER BY fact.place
+            """,
+            new { rows = ColumnTypes.Json(files.Select(id => new { id })) },
+            row =>
+                (
+                    new PrintFact(
+                        row.Uuid(0),
+                        row.Uuid(1),
+                        row.NumberOrNull(2),
+                        row.GetString(3),
+                        row.Time(4),
+                        row.GetInt32(5)
+                    ),
+                    !row.IsDBNull(6)
+                ),
+            cancellationToken
+        );
+
+    /// <summary>Maps a job state to a stage. Taken means printed, as print-api terminals report no more.</summary>
+    private static string GetStage(PrintState state) =>
+        state switch
+        {
+            PrintState.Taken or PrintState.Done => Printed,
+            PrintState.Stopped or PrintState.Failed or PrintState.Unknown => Failed,
+            _ => Waiting,
+        };
+
+    private static ListedFile Read(DbDataReader row) =>
+        new(
+            row.Uuid(0),
+            row.GetString(1),
+            row.GetString(2),
+            row.TextOrNull(3),
+            row.GetInt32(4),
+            row.Time(5),
+            row.Time(6),
+            row.GetString(7),
+            row.IsDBNull(8) ? null : (PrintState)row.GetInt32(8),
+            row.TextOrNull(9),
+            row.TextOrNull(10),
+            row.UuidOrNull(11)
+        );
+}

@@ -1,0 +1,88 @@
+namespace Actors.Printing;
+
+/// <summary>Tracks the number and size of stored files per member and per IP address, for storage quotas.</summary>
+public sealed class StorageUsageStore(Tables tables, TimeProvider time)
+{
+    /// <summary>Records an entry and returns the resulting totals for its member and its IP address.</summary>
+    /// <remarks>An existing entry is updated, but an unfinished upload never extends its expiry.</remarks>
+    /// <exception cref="IOException">The database is unavailable.</exception>
+    public async ValueTask<StorageUsage> RecordAsync(StorageUsageEntry file, CancellationToken cancellationToken)
+    {
+        await tables.WriteAsync(
+            """
+            INSERT INTO print_kept (id, file, member, address, bytes, until, upload_key)
+            VALUES (@Id, @File, @Member, @Address, @Bytes, @Until, @UploadKey)
+            ON CONFLICT (id) DO UPDATE SET bytes = excluded.bytes, upload_key = excluded.upload_key,
+              until = CASE WHEN excluded.upload_key IS NULL THEN excluded.until ELSE print_kept.until END
+            """,
+            file,
+            cancellationToken
+        );
+
+        // Sum after the insert, so that the last of several concurrent uploads sees all of them.
+        var totals = await tables.FindAsync(
+            $"SELECT {UsageSql("member")}, {UsageSql("address")} FROM print_kept own WHERE id = @Id",
+            new { file.Id, now = time.GetUtcNow() },
+            row => new StorageUsage(row.GetInt64(0), row.GetInt64(1), row.GetInt64(2), row.GetInt64(3)),
+            cancellationToken
+        );
+        return totals!;
+    }
+
+    /// <summary>Deletes one entry or the entries of one file, and purges all expired entries.</summary>
+    /// <remarks>Unfinished uploads of a deleted file still occupy the disk, so their entries stay.</remarks>
+    public async ValueTask RemoveAsync(Guid id, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "DELETE FROM print_kept WHERE id = @id OR (file = @id AND upload_key IS NULL) OR until < @now",
+            new { id, now = time.GetUtcNow() },
+            cancellationToken
+        );
+
+    /// <summary>Makes the earlier uploads with the same key expire within <paramref name="grace"/>.</summary>
+    /// <returns>Whether any of them still counts against the quota.</returns>
+    public async ValueTask<bool> SupersedeAsync(
+        StorageUsageEntry upload,
+        TimeSpan grace,
+        CancellationToken cancellationToken
+    )
+    {
+        var now = time.GetUtcNow();
+        var count = await tables.WriteAsync(
+            """
+            UPDATE print_kept SET until = CASE WHEN until < @soon THEN until ELSE @soon END
+            WHERE upload_key = @UploadKey AND id <> @Id AND until < @Until AND until > @now
+            """,
+            new
+            {
+                upload.Id,
+                upload.UploadKey,
+                upload.Until,
+                now,
+                soon = now + grace,
+            },
+            cancellationToken
+        );
+        return count > 0;
+    }
+
+    /// <summary>Returns whether an unfinished upload has neither been superseded nor expired.</summary>
+    public ValueTask<bool> IsCurrentAsync(StorageUsageEntry upload, CancellationToken cancellationToken) =>
+        tables.FindAsync(
+            "SELECT 1 FROM print_kept WHERE id = @Id AND until = @Until AND until > @now",
+            new
+            {
+                upload.Id,
+                upload.Until,
+                now = time.GetUtcNow(),
+            },
+            static _ => true,
+            cancellationToken
+        );
+
+    private static string UsageSql(string owner) =>
+        $"""
+            (SELECT count(DISTINCT file) FROM print_kept WHERE {owner} = own.{owner} AND until > @now),
+            (SELECT CAST(coalesce(sum(bytes), 0) AS bigint) FROM print_kept
+              WHERE {owner} = own.{owner} AND until > @now)
+            """;
+}

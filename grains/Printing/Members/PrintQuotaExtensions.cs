@@ -1,0 +1,14 @@
+namespace Actors.Printing;
+
+/// <summary>Extension methods for calling quota grains.</summary>
+public static class PrintQuotaExtensions
+{
+    /// <summary>Releases the quota reservations of prints that were counted or cancelled.</summary>
+    public static async Task ReleaseSheetsAsync(this IGrainFactory grains, IEnumerable<QueuedFile> files)
+    {
+        foreach (var member in files.Where(file => file.Owner is not null).GroupBy(file => file.Owner!.Value))
+        {
+            await grains.GetPrintQuotaGrain(member.Key).ReleaseAsync([.. member.Select(file => file.Print)]);
+        }
+    }
+}

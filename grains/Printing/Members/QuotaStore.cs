@@ -1,0 +1,77 @@
+namespace Actors.Printing;
+
+/// <summary>Stores per-member limits and grants. Only a member's <see cref="PrintQuotaGrain"/> writes them.</summary>
+public sealed class QuotaStore(Tables tables, TimeProvider time)
+{
+    /// <summary>Returns each member's limit, grants and usage for the current month.</summary>
+    public ValueTask<ImmutableArray<MemberMonth>> ListAsync(
+        IEnumerable<long> members,
+        TimeZoneInfo zone,
+        CancellationToken cancellationToken
+    )
+    {
+        var today = zone.ToLocalTime(time.GetUtcNow()).Date;
+        var first = today.AddDays(1 - today.Day);
+        return tables.ListAsync(
+            $"""
+            SELECT item.id, (SELECT sheets FROM print_limit WHERE member = item.id),
+              {SumSql("print_grant")}, {SumSql("print_fact")}
+            FROM {tables.JsonRows("@rows", "id bigint")}
+            """,
+            new
+            {
+                rows = ColumnTypes.Json(members.Select(id => new { id })),
+                since = zone.ToInstant(first),
+                until = zone.ToInstant(first.AddMonths(1)),
+            },
+            row => new MemberMonth(
+                row.GetInt64(0),
+                row.IsDBNull(1) ? null : row.GetInt32(1),
+                row.GetInt64(2),
+                row.GetInt64(3)
+            ),
+            cancellationToken
+        );
+
+        static string SumSql(string table) =>
+            $"""
+                (SELECT CAST(coalesce(sum(sheets), 0) AS bigint) FROM {table}
+                  WHERE member = item.id AND at >= @since AND at < @until)
+                """;
+    }
+
+    internal async Task SetLimitAsync(long member, int? sheets, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            """
+            INSERT INTO print_limit (member, sheets) VALUES (@member, @sheets)
+            ON CONFLICT (member) DO UPDATE SET sheets = excluded.sheets
+            """,
+            new { member, sheets },
+            cancellationToken
+        );
+
+    /// <summary>Adds sheets to the current month's quota. Idempotent by member and ID.</summary>
+    internal async Task GrantAsync(Guid id, long member, int sheets, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            """
+            INSERT INTO print_grant (id, member, at, sheets) VALUES (@id, @member, @now, @sheets)
+            ON CONFLICT (member, id) DO NOTHING
+            """,
+            new
+            {
+                id,
+                member,
+                now = time.GetUtcNow(),
+                sheets,
+            },
+            cancellationToken
+        );
+
+    internal ValueTask<bool> HasGrantAsync(Guid id, long member, CancellationToken cancellationToken) =>
+        tables.FindAsync(
+            "SELECT 1 FROM print_grant WHERE member = @member AND id = @id",
+            new { id, member },
+            _ => true,
+            cancellationToken
+        );
+}

@@ -1,4 +1,0 @@
-namespace Actors.Printing;
-
-/// <summary>A member to add. The surname and the numbers are in uppercase.</summary>
-internal sealed record NewMember(string Surname, string? UnionNumber, string? StudentNumber);

@@ -1,0 +1,19 @@
+using Actors.Outbox;
+using Actors.Webhooks;
+
+namespace Actors.Printing;
+
+/// <summary>Creates the webhook events of printing.</summary>
+internal static class PrintWebhookEvents
+{
+    public static WebhookEvent FromPrint(PrintFact print)
+    {
+        var data = new
+        {
+            print.Terminal,
+            print.Member,
+            print.Sheets,
+        };
+        return WebhookEvent.Create(WebhookEventTypes.Printed, $"{print.Id}", print.At, data);
+    }
+}

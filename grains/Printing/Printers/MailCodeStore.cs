@@ -1,0 +1,106 @@
+namespace Actors.Printing;
+
+/// <summary>Stores and rate limits the codes that confirm a printer's email address.</summary>
+public sealed class MailCodeStore(Tables tables, TimeProvider time)
+{
+    public const int MaxAttempts = 5;
+    public const int MaxPerRecipient = 5;
+    public const int MaxPerMember = 10;
+    public const int MaxPerCaller = 100;
+
+    public static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(15);
+
+    /// <summary>The sliding window of the rate limits per recipient, member and caller.</summary>
+    public static readonly TimeSpan Window = TimeSpan.FromDays(1);
+
+    private const int LockId = 36;
+
+    private const string ValidCodeSql = """
+        id = (SELECT max(id) FROM print_mail_code WHERE printer = @printer)
+        AND attempts < @MaxAttempts AND created_at > @since
+        """;
+
+    /// <summary>Stores a code that replaces the printer's earlier ones. Returns false if rate limited.</summary>
+    /// <param name="caller">The network address of the request.</param>
+    public async Task<bool> AddAsync(
+        PersonalPrinter printer,
+        string address,
+        string code,
+        string caller,
+        CancellationToken cancellationToken
+    )
+    {
+        var now = time.GetUtcNow();
+        var recipient = RemovePlusTag(address);
+        var added = await tables.WriteAsync(
+            $"""
+            {tables.AdvisoryLockSql(LockId)}
+            INSERT INTO print_mail_code (printer, member, address, recipient, caller, code, attempts, created_at)
+            SELECT @Id, @Member, @address, @recipient, @caller, @code, 0, @now
+            WHERE {CountSql("recipient = @recipient")} < {MaxPerRecipient}
+              AND {CountSql("member = @Member")} < {MaxPerMember}
+              AND {CountSql("caller = @caller")} < {MaxPerCaller}
+            RETURNING 1
+            """,
+            new
+            {
+                printer.Id,
+                printer.Member,
+                address,
+                recipient,
+                caller,
+                code,
+                now,
+                since = now - Window,
+            },
+            static _ => true,
+            cancellationToken
+        );
+        return !added.IsEmpty;
+
+        static string CountSql(string condition) =>
+            $"(SELECT count(*) FROM print_mail_code WHERE {condition} AND created_at > @since)";
+    }
+
+    /// <summary>Returns the email address that is awaiting confirmation for a printer, or null.</summary>
+    public ValueTask<string?> FindPendingAsync(string printer, CancellationToken cancellationToken) =>
+        tables.FindAsync(
+            $"SELECT address FROM print_mail_code WHERE {ValidCodeSql}",
+            new
+            {
+                printer,
+                MaxAttempts,
+                since = time.GetUtcNow() - Lifetime,
+            },
+            row => row.GetString(0),
+            cancellationToken
+        );
+
+    /// <summary>Counts an attempt. If the code is correct, consumes it and returns its address, else null.</summary>
+    public async Task<string?> RedeemAsync(string printer, string code, CancellationToken cancellationToken)
+    {
+        var addresses = await tables.WriteAsync(
+            $"""
+            UPDATE print_mail_code SET attempts = CASE WHEN code = @code THEN @MaxAttempts ELSE attempts + 1 END
+            WHERE {ValidCodeSql} RETURNING CASE WHEN code = @code THEN address END
+            """,
+            new
+            {
+                printer,
+                code,
+                MaxAttempts,
+                since = time.GetUtcNow() - Lifetime,
+            },
+            row => row.TextOrNull(0),
+            cancellationToken
+        );
+        return addresses.FirstOrDefault();
+    }
+
+    /// <summary>Removes a +tag, because most providers deliver ann+tag@example.org to ann@example.org.</summary>
+    private static string RemovePlusTag(string address)
+    {
+        var at = address.LastIndexOf('@');
+        return address[..at].Split('+')[0] + address[at..];
+    }
+}

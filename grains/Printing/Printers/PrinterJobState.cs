@@ -1,0 +1,13 @@
+namespace Actors.Printing;
+
+/// <summary>The state of a printer job. The values are IPP's job-state (RFC 8011, 5.3.7) and are stored.</summary>
+public enum PrinterJobState
+{
+    Pending = 3,
+    Processing = 5,
+    Canceled = 7,
+    Aborted = 8,
+
+    /// <summary>The document has become a file with a PIN and is ready to be printed at a terminal.</summary>
+    Completed = 9,
+}

@@ -1,0 +1,233 @@
+using System.Data.Common;
+
+namespace Actors.Printing;
+
+/// <summary>Stores personal printers and their jobs. Every job query is scoped to one printer.</summary>
+public sealed class PrinterStore(Tables tables, TimeProvider time)
+{
+    public const int MaxPrinters = 10;
+    public const int MaxJobs = 200;
+
+    /// <summary>A job still open after this time counts as aborted: its client or API process is gone.</summary>
+    public static readonly TimeSpan JobTimeout = TimeSpan.FromMinutes(20);
+
+    private const int AddLockId = 20;
+    private const string SelectPrintersSql = "SELECT id, member, surname, language, mail FROM print_printer";
+
+    // Join on the file's ID, because its PIN may have been reused for another member's file.
+    private const string SelectJobsSql = """
+        SELECT j.id, j.file, j.name, j.user_name, j.ticket, j.state, j.problem, j.created_at, j.ended_at, f.pin
+        FROM print_printer_job j LEFT JOIN print_file f ON f.id = j.file AND f.expires_at > @now
+        WHERE j.printer = @printer
+        """;
+
+    /// <summary>Adds a printer. Returns false if the member already has <see cref="MaxPrinters"/>.</summary>
+    /// <remarks>
+    /// Printers of a previous holder of the member's number do not count. Existing printers are never evicted, because
+    /// the caller is authenticated only by a surname and a number.
+    /// </remarks>
+    public async Task<bool> AddAsync(PersonalPrinter printer, CancellationToken cancellationToken)
+    {
+        var added = await tables.WriteAsync(
+            $"""
+            {tables.AdvisoryLockSql(AddLockId)}
+            INSERT INTO print_printer (id, member, surname, language, mail_code, created_at)
+            SELECT @Id, @Member, @Surname, @Language, 'unused ' || @Id, @now
+            WHERE (SELECT count(*) FROM print_printer WHERE member = @Member AND surname = @Surname) < {MaxPrinters}
+            RETURNING 1
+            """,
+            new
+            {
+                printer.Id,
+                printer.Member,
+                printer.Surname,
+                printer.Language,
+                now = time.GetUtcNow(),
+            },
+            static _ => true,
+            cancellationToken
+        );
+        return !added.IsEmpty;
+    }
+
+    public ValueTask<PersonalPrinter?> FindAsync(string id, CancellationToken cancellationToken) =>
+        tables.FindAsync($"{SelectPrintersSql} WHERE id = @id", new { id }, Read, cancellationToken);
+
+    public ValueTask<PersonalPrinter?> FindByMailAsync(string mail, CancellationToken cancellationToken) =>
+        tables.FindAsync($"{SelectPrintersSql} WHERE mail = @mail", new { mail }, Read, cancellationToken);
+
+    /// <summary>Assigns an email address to a printer and removes it from any other printer.</summary>
+    public async Task SetMailAsync(string id, string mail, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            """
+            UPDATE print_printer SET mail = NULL WHERE mail = @mail;
+            UPDATE print_printer SET mail = @mail, used_at = @now WHERE id = @id
+            """,
+            new
+            {
+                id,
+                mail,
+                now = time.GetUtcNow(),
+            },
+            cancellationToken
+        );
+
+    public async Task DeleteAsync(string id, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "DELETE FROM print_printer WHERE id = @id; DELETE FROM print_printer_job WHERE printer = @id",
+            new { id },
+            cancellationToken
+        );
+
+    public async Task DeleteAllAsync(long member, CancellationToken cancellationToken) =>
+        await tables.WriteAsync("DELETE FROM print_printer WHERE member = @member", new { member }, cancellationToken);
+
+    /// <summary>Adds a pending job, idempotently by file ID. Keeps the newest <see cref="MaxJobs"/> jobs.</summary>
+    public async Task<PrinterJob> AddJobAsync(
+        string printer,
+        Guid file,
+        string name,
+        string user,
+        PrintTicket ticket,
+        CancellationToken cancellationToken
+    )
+    {
+        const int pending = (int)PrinterJobState.Pending;
+        await tables.WriteAsync(
+            $"""
+            INSERT INTO print_printer_job (printer, file, name, user_name, ticket, state, created_at)
+            VALUES (@printer, @file, @name, @user, @ticket, {pending}, @now) ON CONFLICT (file) DO NOTHING;
+            DELETE FROM print_printer_job WHERE printer = @printer AND id <= (
+              SELECT id FROM print_printer_job WHERE printer = @printer ORDER BY id DESC LIMIT 1 OFFSET {MaxJobs});
+            UPDATE print_printer SET used_at = @now WHERE id = @printer
+            """,
+            new
+            {
+                printer,
+                file,
+                name = ColumnText.Truncate(name),
+                user = ColumnText.Truncate(user),
+                ticket = ColumnTypes.Json(ticket),
+                now = time.GetUtcNow(),
+            },
+            cancellationToken
+        );
+        var job = await tables.FindAsync(
+            $"{SelectJobsSql} AND j.file = @file",
+            new
+            {
+                printer,
+                file,
+                now = time.GetUtcNow(),
+            },
+            ReadJob,
+            cancellationToken
+        );
+        return job ?? throw new IOException("The job was evicted by newer jobs of the same printer.");
+    }
+
+    public ValueTask<PrinterJob?> FindJobAsync(string printer, int id, CancellationToken cancellationToken) =>
+        tables.FindAsync(
+            $"{SelectJobsSql} AND j.id = @id",
+            new
+            {
+                printer,
+                id,
+                now = time.GetUtcNow(),
+            },
+            ReadJob,
+            cancellationToken
+        );
+
+    /// <summary>Returns a printer's jobs, newest first.</summary>
+    public ValueTask<ImmutableArray<PrinterJob>> ListJobsAsync(string printer, CancellationToken cancellationToken) =>
+        tables.ListAsync(
+            $"{SelectJobsSql} ORDER BY j.id DESC LIMIT {MaxJobs}",
+            new { printer, now = time.GetUtcNow() },
+            ReadJob,
+            cancellationToken
+        );
+
+    /// <summary>Moves a job to a later state. Returns false if it has ended or already reached that state.</summary>
+    public async Task<bool> AdvanceAsync(PrinterJob job, PrinterJobState state, string? problem = null)
+    {
+        var setEndedAt = state >= PrinterJobState.Canceled ? ", ended_at = @now" : "";
+        var updated = await tables.WriteAsync(
+            $"""
+            UPDATE print_printer_job SET state = @state, problem = @problem{setEndedAt}
+            WHERE id = @Id AND state < @state AND state < {(int)PrinterJobState.Canceled}
+            """,
+            new
+            {
+                job.Id,
+                state = (int)state,
+                problem,
+                now = time.GetUtcNow(),
+            },
+            CancellationToken.None
+        );
+        return updated == 1;
+    }
+
+    /// <summary>Deletes old jobs and the printers of deleted members, in batches.</summary>
+    /// <remarks>Also deletes the confirmation codes that no longer count for a rate limit.</remarks>
+    internal async Task PurgeAsync(DateTimeOffset before, CancellationToken cancellationToken)
+    {
+        await tables.WriteAsync(
+            "DELETE FROM print_mail_code WHERE created_at < @since",
+            new { since = time.GetUtcNow() - MailCodeStore.Window },
+            cancellationToken
+        );
+        await Tables.DeleteInBatchesAsync(limit =>
+            tables.WriteAsync(
+                """
+                DELETE FROM print_printer_job
+                WHERE id IN (SELECT id FROM print_printer_job WHERE created_at < @before LIMIT @limit)
+                """,
+                new { before, limit },
+                cancellationToken
+            )
+        );
+        await Tables.DeleteInBatchesAsync(limit =>
+            tables.WriteAsync(
+                """
+                DELETE FROM print_printer WHERE id IN (
+                  SELECT id FROM print_printer p
+                  WHERE NOT EXISTS (SELECT 1 FROM print_member m WHERE m.id = p.member) LIMIT @limit)
+                """,
+                new { limit },
+                cancellationToken
+            )
+        );
+    }
+
+    private static PersonalPrinter Read(DbDataReader row) =>
+        new(row.GetString(0), row.GetInt64(1), row.GetString(2), row.GetString(3), row.TextOrNull(4));
+
+    private PrinterJob ReadJob(DbDataReader row)
+    {
+        var job = new PrinterJob(
+            (int)row.GetInt64(0),
+            row.Uuid(1),
+            row.GetString(2),
+            row.GetString(3),
+            row.Json<PrintTicket>(4),
+            (PrinterJobState)row.GetInt32(5),
+            row.TextOrNull(6),
+            row.Time(7),
+            row.TimeOrNull(8),
+            row.TextOrNull(9)
+        );
+        var deadline = job.CreatedAt + JobTimeout;
+        if (job.HasEnded || deadline > time.GetUtcNow())
+        {
+            return job;
+        }
+
+        return job with
+        {
+            State = PrinterJobState.Aborted,
+            EndedAt = deadline,
+        };
+    }
+}

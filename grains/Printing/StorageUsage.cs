@@ -1,4 +1,0 @@
-namespace Actors.Printing;
-
-/// <summary>The storage used by one member and by one IP address.</summary>
-internal sealed record StorageUsage(long MemberFiles, long MemberBytes, long AddressFiles, long AddressBytes);

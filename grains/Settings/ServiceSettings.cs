@@ -1,8 +1,0 @@
-namespace Actors.Settings;
-
-/// <summary>Provides access to options instances before the service provider is built.</summary>
-internal static class ServiceSettings
-{
-    public static T Find<T>(this IServiceCollection services)
-        where T : class => (T)services.First(service => service.ServiceType == typeof(T)).ImplementationInstance!;
-}

@@ -1,5 +1,0 @@
-namespace Actors.Settings;
-
-/// <summary>The configuration source of a setting.</summary>
-/// <param name="Name">The file path, environment variable or command-line argument.</param>
-internal sealed record SettingSource(SettingSourceKind Kind, string Name);

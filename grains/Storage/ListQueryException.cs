@@ -1,4 +1,0 @@
-namespace Actors.Storage;
-
-/// <summary>Thrown when a <see cref="ListQuery"/> is invalid. The message names the parameter.</summary>
-internal sealed class ListQueryException(string message) : Exception(message);

@@ -1,0 +1,228 @@
+using System.Collections.Concurrent;
+using System.Runtime.InteropServices;
+
+namespace Actors.Tallying;
+
+/// <summary>
+/// Maintains the read models <c>tally_person</c> and <c>tally_conflict</c> from the certificates and the log. They are
+/// updated before each query, so that a scan writes only one row. Older campaigns are backfilled on their first query.
+/// </summary>
+public sealed class AttendanceIndex(Tables tables, AttendanceStore store, SkippedItems skipped)
+{
+    /// <summary>Log rows per batch. The batch is small because on SQLite scans wait while it is written.</summary>
+    private const int SmallBatchSize = 25;
+    private const int MaxSmallBatches = 40;
+    private const int LargeBatchSize = 200;
+    private const int AdvisoryLockId = 10;
+
+    private const string PersonColumnDefinitions =
+        "certificate uuid, name text, email text, reference text, name_key text, search_key text, status text, "
+        + "first_entry bigint, gate text";
+
+    private readonly ConcurrentDictionary<string, SemaphoreSlim> _campaignLocks = new(StringComparer.Ordinal);
+
+    /// <summary>Updates the read models with everything that was stored before the call.</summary>
+    /// <param name="campaign">The slug of an existing campaign.</param>
+    /// <param name="lateAfter">The upload delay above which a duplicate counts as made offline.</param>
+    public async Task UpdateAsync(string campaign, TimeSpan lateAfter, CancellationToken cancellationToken)
+    {
+        var end = await tables.FindAsync(
+            """
+            SELECT (SELECT max(change) FROM tally_certificate WHERE campaign = @campaign),
+              (SELECT max(id) FROM tally_event WHERE campaign = @campaign)
+            """,
+            new { campaign },
+            row => new Cursor(row.NumberOrNull(0) ?? 0, row.NumberOrNull(1) ?? 0),
+            cancellationToken
+        );
+        var campaignLock = _campaignLocks.GetOrAdd(campaign, static _ => new SemaphoreSlim(1));
+        await campaignLock.WaitAsync(cancellationToken);
+        try
+        {
+            for (var batchNumber = 0; ; batchNumber++)
+            {
+                var from = await FindCursorAsync(campaign, end, cancellationToken);
+                if (from.Change >= end.Change && from.Position >= end.Position)
+                {
+                    break;
+                }
+
+                // Switch to large batches when there is a long backlog.
+                var scanBatchSize = batchNumber < MaxSmallBatches ? SmallBatchSize : LargeBatchSize;
+                var changed = await ReadBatchAsync(
+                    "tally_certificate",
+                    "change",
+                    LargeBatchSize,
+                    campaign,
+                    from.Change,
+                    end.Change,
+                    cancellationToken
+                );
+                var scanned = await ReadBatchAsync(
+                    "tally_event",
+                    "id",
+                    scanBatchSize,
+                    campaign,
+                    from.Position,
+                    end.Position,
+                    cancellationToken
+                );
+                var people = await FindReadableAsync(
+                    campaign,
+                    [.. changed.Certificates.Union(scanned.Certificates)],
+                    cancellationToken
+                );
+                await WriteAsync(
+                    campaign,
+                    people,
+                    from,
+                    new Cursor(changed.Last, scanned.Last),
+                    lateAfter,
+                    cancellationToken
+                );
+            }
+        }
+        finally
+        {
+            campaignLock.Release();
+        }
+    }
+
+    /// <summary>Loads a batch of attendees. If one is unreadable, loads them one by one and skips that one.</summary>
+    private async Task<List<Attendee>> FindReadableAsync(
+        string campaign,
+        Guid[] certificates,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return await store.FindAsync(campaign, certificates, cancellationToken);
+        }
+        catch (JsonException)
+        {
+            var people = new List<Attendee>();
+            foreach (var id in certificates)
+            {
+                await skipped.RunOrSkipAsync(nameof(AttendanceIndex), $"ticket {new MaskedUuid(id)}", async () =>
+                    people.AddRange(await store.FindAsync(campaign, [id], cancellationToken))
+                );
+            }
+
+            return [.. people.DistinctBy(person => person.Certificate.Id)];
+        }
+    }
+
+    /// <summary>
+    /// Returns the stored cursor, or a new one. A new cursor starts at the end of the log, because indexing each
+    /// certificate reads all of its rows anyway.
+    /// </summary>
+    private async Task<Cursor> FindCursorAsync(string campaign, Cursor end, CancellationToken cancellationToken) =>
+        await tables.FindAsync<Cursor?>(
+            "SELECT change, place FROM tally_person_cursor WHERE campaign = @campaign",
+            new { campaign },
+            row => new Cursor(row.GetInt64(0), row.GetInt64(1)),
+            cancellationToken
+        ) ?? end with { Change = 0 };
+
+    private async Task<(IEnumerable<Guid> Certificates, long Last)> ReadBatchAsync(
+        string table,
+        string positionColumn,
+        int size,
+        string campaign,
+        long after,
+        long end,
+        CancellationToken cancellationToken
+    )
+    {
+        var rows = await tables.ListAsync(
+            $"""
+            SELECT certificate, {positionColumn} FROM {table}
+            WHERE campaign = @campaign AND {positionColumn} > @after ORDER BY {positionColumn} LIMIT {size}
+            """,
+            new { campaign, after },
+            row => (Certificate: row.Uuid(0), Place: row.GetInt64(1)),
+            cancellationToken
+        );
+        return (rows.Select(row => row.Certificate), rows is [.., var last] ? last.Place : Math.Max(after, end));
+    }
+
+    /// <summary>
+    /// Writes a batch and advances the cursor. Does nothing if another process has moved the cursor, because that
+    /// process may have written newer rows.
+    /// </summary>
+    private async Task WriteAsync(
+        string campaign,
+        List<Attendee> people,
+        Cursor from,
+        Cursor to,
+        TimeSpan lateAfter,
+        CancellationToken cancellationToken
+    )
+    {
+        const string CursorUnchanged = "campaign = @campaign AND change = @change AND place = @place";
+        const string IsCurrent = $"EXISTS (SELECT 1 FROM tally_person_cursor WHERE {CursorUnchanged})";
+        var columns = Tables.GetColumnNames(PersonColumnDefinitions);
+        var ids = $"SELECT certificate FROM {tables.JsonRows("@ids", "certificate uuid")}";
+        var replaced = $"SELECT certificate FROM tally_replacement WHERE replacement IN ({ids})";
+        var personRows = tables.JsonRows("@people", PersonColumnDefinitions);
+        var conflictRows = tables.JsonRows("@conflicts", "certificate uuid, event_id uuid, first_event uuid");
+        var assignments = string.Join(", ", columns.Split(", ").Skip(1).Select(name => $"{name} = excluded.{name}"));
+        await tables.WriteAsync(
+            $"""
+            {tables.AdvisoryLockSql(AdvisoryLockId)}
+            INSERT INTO tally_person_cursor (campaign, change, place) VALUES (@campaign, @change, @place)
+            ON CONFLICT DO NOTHING;
+            DELETE FROM tally_person WHERE certificate IN ({replaced}) AND {IsCurrent};
+            INSERT INTO tally_person (campaign, {columns})
+            SELECT @campaign, {columns} FROM {personRows} WHERE {IsCurrent}
+            ON CONFLICT (certificate) DO UPDATE SET {assignments};
+            DELETE FROM tally_conflict
+            WHERE campaign = @campaign AND certificate IN ({ids} UNION {replaced}) AND {IsCurrent};
+            INSERT INTO tally_conflict (campaign, certificate, event_id, first_event)
+            SELECT @campaign, item.* FROM {conflictRows} WHERE {IsCurrent};
+            UPDATE tally_person_cursor SET change = @nextChange, place = @nextPlace WHERE {CursorUnchanged}
+            """,
+            new
+            {
+                campaign,
+                change = from.Change,
+                place = from.Position,
+                nextChange = to.Change,
+                nextPlace = to.Position,
+                ids = ColumnTypes.Json(people.Select(person => new { Certificate = person.Certificate.Id })),
+                people = ColumnTypes.Json(people.Select(ToPersonRow)),
+                conflicts = ColumnTypes.Json(
+                    people.SelectMany(
+                        person => person.GetOpenConflicts(lateAfter),
+                        (person, conflict) =>
+                            new
+                            {
+                                Certificate = person.Certificate.Id,
+                                conflict.Later.EventId,
+                                FirstEvent = conflict.First.EventId,
+                            }
+                    )
+                ),
+            },
+            cancellationToken
+        );
+    }
+
+    private static object ToPersonRow(Attendee person) =>
+        new
+        {
+            Certificate = person.Certificate.Id,
+            Name = ColumnText.Truncate(person.Name),
+            Email = person.Email is { } email ? ColumnText.Truncate(email) : null,
+            Reference = person.Reference is { } reference ? ColumnText.Truncate(reference) : null,
+            NameKey = ColumnText.Truncate(NameKey.From(person.Name)),
+            person.SearchKey,
+            person.Status,
+            FirstEntry = ColumnTypes.ToTicks(person.FirstEntry?.Time),
+            Gate = person.FirstGate,
+        };
+
+    [StructLayout(LayoutKind.Auto)]
+    private readonly record struct Cursor(long Change, long Position);
+}

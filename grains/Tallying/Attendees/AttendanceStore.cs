@@ -1,0 +1,254 @@
+using System.Data.Common;
+using System.Runtime.CompilerServices;
+
+namespace Actors.Tallying;
+
+/// <summary>
+/// Queries a campaign's attendees. Lists and counts reflect the last <see cref="AttendanceIndex.UpdateAsync"/>.
+/// </summary>
+public sealed class AttendanceStore(Tables tables)
+{
+    /// <summary>An additional status filter that matches all attendees who have checked in at least once.</summary>
+    public const string Came = "came";
+
+    private const string LineColumns = "p.certificate, p.name, p.email, p.reference, p.status, p.first_entry, p.gate";
+    private const long QuarterTicks = 15 * TimeSpan.TicksPerMinute;
+    private const int PageSize = 1_000;
+
+    /// <summary>
+    /// Returns the current state of the holders of these certificates, without using the index. A replaced certificate
+    /// resolves to its replacement.
+    /// </summary>
+    public async Task<List<Attendee>> FindAsync(
+        string campaign,
+        IEnumerable<Guid> certificates,
+        CancellationToken cancellationToken
+    )
+    {
+        var items = tables.JsonRows("@ids", "wanted uuid");
+        var found = await tables.ListAsync(
+            $"""
+            SELECT certificate, campaign, version, revoked, validity_start, validity_end, data, metadata, qr_text
+            FROM tally_certificate
+            WHERE certificate IN (
+              SELECT coalesce(c.certificate, wanted) FROM {items}
+              LEFT JOIN tally_replacement r ON r.certificate = wanted
+              LEFT JOIN tally_certificate c ON c.certificate = r.replacement)
+            """,
+            Ids(certificates),
+            CertificateStore.Read,
+            cancellationToken
+        );
+        found = found.RemoveAll(certificate => certificate.Campaign != campaign);
+        var rows = await tables.ListAsync(
+            $"""
+            SELECT {TallyLog.Columns}, id, holder FROM (
+              SELECT wanted AS holder, wanted AS held FROM {items}
+              UNION ALL SELECT replacement, certificate FROM tally_replacement
+              WHERE replacement IN (SELECT wanted FROM {items})) AS codes
+            CROSS JOIN tally_event WHERE certificate = held
+            """,
+            Ids(found.Select(certificate => certificate.Id)),
+            row => (Holder: row.Uuid(row.FieldCount - 1), Row: TallyLog.Read(row)),
+            cancellationToken
+        );
+        var byHolder = rows.OrderBy(row => row.Row.Position).ToLookup(row => row.Holder, row => row.Row);
+        return [.. found.Select(certificate => new Attendee(certificate, [.. byHolder[certificate.Id]]))];
+
+        static object Ids(IEnumerable<Guid> ids) =>
+            new { ids = ColumnTypes.Json(ids.Select(wanted => new { wanted })) };
+    }
+
+    /// <summary>
+    /// Links a certificate to its replacement. Call this before saving the replacement, because that save triggers the
+    /// reindexing of both.
+    /// </summary>
+    public async Task SaveReplacementAsync(Guid certificate, Guid replacement, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            """
+            UPDATE tally_replacement SET replacement = @replacement WHERE replacement = @certificate;
+            INSERT INTO tally_replacement (certificate, replacement) VALUES (@certificate, @replacement)
+            ON CONFLICT DO NOTHING
+            """,
+            new { certificate, replacement },
+            cancellationToken
+        );
+
+    /// <summary>Returns a page of a campaign's attendees.</summary>
+    /// <param name="status">The status to filter by, <see cref="Came"/>, or null for all.</param>
+    /// <param name="certificate">The certificate to filter by, or null for all.</param>
+    public Task<ListPage<AttendeeLine>> ListAsync(
+        string campaign,
+        ListQuery query,
+        string? status,
+        Guid? certificate,
+        CancellationToken cancellationToken
+    )
+    {
+        // The coalesce keeps the query planner on the index tally_person_name, which covers all filtered columns.
+        var statusFilter = status switch
+        {
+            null => "",
+            Came => "AND coalesce(first_entry, 0) <> 0",
+            _ => "AND status = @status",
+        };
+        var certificateFilter = certificate is null
+            ? ""
+            : "AND certificate = "
+                + "coalesce((SELECT replacement FROM tally_replacement r WHERE r.certificate = @id), @id)";
+        var list = new ListSql(LineColumns, "tally_person p", "name_key, certificate")
+        {
+            Where = $"campaign = @campaign {statusFilter} {certificateFilter}",
+            SearchKey = "search_key",
+            Sorts =
+            {
+                ["name"] = "name_key",
+                ["status"] = "status",
+                ["firstEntry"] = "first_entry",
+            },
+        };
+        return tables.PageAsync(
+            list,
+            query,
+            new
+            {
+                campaign,
+                status,
+                id = certificate ?? Guid.Empty,
+            },
+            ReadLine,
+            cancellationToken
+        );
+    }
+
+    /// <summary>Streams the attendees who have checked in, ordered by name, with their data and metadata.</summary>
+    public async IAsyncEnumerable<(
+        AttendeeLine Line,
+        ImmutableArray<TextPair> Data,
+        ImmutableArray<TextPair> Metadata
+    )> ReadCheckedInAsync(string campaign, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        var key = "";
+        var id = Guid.Empty;
+        var more = true;
+        while (more)
+        {
+            var rows = await tables.ListAsync(
+                $"""
+                SELECT {LineColumns}, c.data, c.metadata, name_key
+                FROM tally_person p JOIN tally_certificate c ON c.certificate = p.certificate
+                WHERE p.campaign = @campaign AND coalesce(first_entry, 0) <> 0
+                  AND (name_key, p.certificate) > (@key, @id)
+                ORDER BY name_key, p.certificate LIMIT {PageSize}
+                """,
+                new
+                {
+                    campaign,
+                    key,
+                    id,
+                },
+                row =>
+                    (
+                        ReadLine(row),
+                        row.Json<ImmutableArray<TextPair>>(7),
+                        row.Json<ImmutableArray<TextPair>>(8),
+                        row.GetString(9)
+                    ),
+                cancellationToken
+            );
+            more = rows.Length == PageSize;
+            foreach (var (line, data, metadata, nameKey) in rows)
+            {
+                key = nameKey;
+                id = line.Uuid;
+                yield return (line, data, metadata);
+            }
+        }
+    }
+
+    public async Task<Attendance> CountAsync(string campaign, CancellationToken cancellationToken)
+    {
+        var (people, came, last) = await tables.FindAsync(
+            """
+            SELECT count(*), count(first_entry), max(first_entry) FROM tally_person
+            WHERE campaign = @campaign AND (status <> 'revoked' OR first_entry IS NOT NULL)
+            """,
+            new { campaign },
+            row => (row.GetInt64(0), row.GetInt64(1), row.NumberOrNull(2) ?? 0),
+            cancellationToken
+        );
+        return new Attendance(
+            people,
+            came,
+            await tables.ListAsync(
+                $"""
+                SELECT first_entry / {QuarterTicks} * {QuarterTicks}, count(*) FROM tally_person
+                WHERE campaign = @campaign AND first_entry >= @since GROUP BY 1 ORDER BY 1
+                """,
+                new { campaign, since = (last / QuarterTicks + 1) * QuarterTicks - TimeSpan.TicksPerDay },
+                row => new FirstEntryCount(row.Time(0), row.GetInt64(1)),
+                cancellationToken
+            )
+        );
+    }
+
+    /// <summary>Returns a page of a campaign's unresolved conflicts, newest first.</summary>
+    public Task<ListPage<OpenConflict>> ListConflictsAsync(
+        string campaign,
+        ListQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        var list = new ListSql(
+            "c.event_id, c.certificate, p.name, later.reader_name, later.time, earlier.reader_name, earlier.time",
+            """
+            tally_conflict c JOIN tally_person p ON p.certificate = c.certificate
+            JOIN tally_event later ON later.event_id = c.event_id
+            JOIN tally_event earlier ON earlier.event_id = c.first_event
+            """,
+            "later.time DESC, c.event_id"
+        )
+        {
+            Where = "c.campaign = @campaign",
+            SearchKey = "p.search_key",
+        };
+        return tables.PageAsync(
+            list,
+            query,
+            new { campaign },
+            row => new OpenConflict(
+                row.Uuid(0),
+                row.Uuid(1),
+                row.GetString(2),
+                row.GetString(3),
+                row.Time(4),
+                row.GetString(5),
+                row.Time(6)
+            ),
+            cancellationToken
+        );
+    }
+
+    /// <summary>Returns the distinct metadata keys of the 1,000 most recently changed certificates.</summary>
+    public async Task<IEnumerable<string>> ListMetadataNamesAsync(string campaign, CancellationToken cancellationToken)
+    {
+        var keysPerCertificate = await tables.ListAsync(
+            $"SELECT metadata FROM tally_certificate WHERE campaign = @campaign ORDER BY change DESC LIMIT {PageSize}",
+            new { campaign },
+            row => row.Json<List<TextPair>>(0).ConvertAll(pair => pair.Key),
+            cancellationToken
+        );
+        return keysPerCertificate.SelectMany(keys => keys).Distinct();
+    }
+
+    private static AttendeeLine ReadLine(DbDataReader row) =>
+        new(
+            row.Uuid(0),
+            row.GetString(1),
+            row.TextOrNull(2),
+            row.TextOrNull(3),
+            row.GetString(4),
+            row.TimeOrNull(5),
+            row.TextOrNull(6)
+        );
+}

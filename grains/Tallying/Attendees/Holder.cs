@@ -1,0 +1,45 @@
+namespace Actors.Tallying;
+
+/// <summary>
+/// A certificate with its holder's details, as imports, badges and emails use them. Missing details are empty strings.
+/// </summary>
+/// <param name="Code">The short code, formatted for printing.</param>
+/// <param name="Change">The position of the certificate's last change.</param>
+public sealed record Holder(
+    Guid Id,
+    ImmutableArray<TextPair> Data,
+    ImmutableArray<TextPair> Metadata,
+    DateTimeOffset? ValidityStart,
+    DateTimeOffset? ValidityEnd,
+    bool Revoked,
+    string Code,
+    string QrText,
+    long Change
+)
+{
+    public const string CategoryField = "category";
+
+    public string Name => Attendee.GetDisplayName(Id, Data);
+
+    public string Category => Get(Data, CategoryField);
+
+    public string Email => Get(Metadata, Attendee.EmailField);
+
+    public string Reference => Get(Metadata, Attendee.ReferenceField);
+
+    /// <summary>Adds an entry, or replaces it in place. An empty value removes the entry.</summary>
+    public static ImmutableArray<TextPair> Set(ImmutableArray<TextPair> entries, string key, string value)
+    {
+        if (value.Length == 0)
+        {
+            return entries.RemoveAll(entry => entry.Key == key);
+        }
+
+        var existing = entries.FirstOrDefault(entry => entry.Key == key);
+        var updated = new TextPair(key, value);
+        return existing is null ? entries.Add(updated) : entries.Replace(existing, updated);
+    }
+
+    private static string Get(ImmutableArray<TextPair> entries, string key) =>
+        entries.FirstOrDefault(entry => entry.Key == key)?.Value ?? "";
+}

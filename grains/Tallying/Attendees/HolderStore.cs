@@ -1,0 +1,82 @@
+using System.Data.Common;
+
+namespace Actors.Tallying;
+
+/// <summary>Reads whole certificates of a campaign without activating their grains.</summary>
+public sealed class HolderStore(Tables tables)
+{
+    /// <summary>The columns that <see cref="Read"/> expects, with <c>tally_certificate</c> as <c>c</c>.</summary>
+    public const string Columns =
+        "c.certificate, c.data, c.metadata, c.validity_start, c.validity_end, c.revoked, c.code, c.qr_text, c.change";
+
+    private const int RowsPerRead = 2_000;
+
+    internal static Holder Read(DbDataReader row) =>
+        new(
+            row.Uuid(0),
+            row.Json<ImmutableArray<TextPair>>(1),
+            row.Json<ImmutableArray<TextPair>>(2),
+            row.TimeOrNull(3),
+            row.TimeOrNull(4),
+            row.GetBoolean(5),
+            ShortCode.Format(row.GetString(6)),
+            row.GetString(7),
+            row.GetInt64(8)
+        );
+
+    public ValueTask<Holder?> FindAsync(string campaign, Guid certificate, CancellationToken cancellationToken) =>
+        tables.FindAsync(
+            $"SELECT {Columns} FROM tally_certificate c WHERE campaign = @campaign AND certificate = @certificate",
+            new { campaign, certificate },
+            Read,
+            cancellationToken
+        );
+
+    /// <summary>Returns a campaign's certificates, including revoked ones.</summary>
+    /// <param name="since">
+    /// Restricts the result to certificates created or changed since this time, if not null.
+    /// </param>
+    public async Task<IReadOnlyList<Holder>> ListAsync(
+        string campaign,
+        DateTimeOffset? since,
+        CancellationToken cancellationToken
+    )
+    {
+        // A certificate that changes between two pages is read twice, so deduplicate by ID.
+        var all = new Dictionary<Guid, Holder>();
+        var after = ToPosition(since);
+        while (true)
+        {
+            var page = await tables.ListAsync(
+                $"""
+                SELECT {Columns} FROM tally_certificate c
+                WHERE campaign = @campaign AND change > @after ORDER BY change LIMIT {RowsPerRead}
+                """,
+                new { campaign, after },
+                Read,
+                cancellationToken
+            );
+            foreach (var holder in page)
+            {
+                all[holder.Id] = holder;
+                after = holder.Change;
+            }
+
+            if (page.Length < RowsPerRead)
+            {
+                return [.. all.Values];
+            }
+        }
+    }
+
+    /// <summary>Counts the unrevoked certificates, optionally only those created or changed since a time.</summary>
+    public ValueTask<int> CountAsync(string campaign, DateTimeOffset? since, CancellationToken cancellationToken) =>
+        tables.FindAsync(
+            "SELECT count(*) FROM tally_certificate WHERE campaign = @campaign AND change > @after AND NOT revoked",
+            new { campaign, after = ToPosition(since) },
+            row => (int)row.GetInt64(0),
+            cancellationToken
+        );
+
+    private static long ToPosition(DateTimeOffset? time) => LogHead.PositionAt(time ?? DateTimeOffset.UnixEpoch);
+}

@@ -1,0 +1,25 @@
+namespace Actors.Tallying;
+
+/// <summary>The size limits for a certificate's data and metadata.</summary>
+public static class CertificateLimits
+{
+    /// <summary>With this much data, a certificate still fits the largest QR code at error correction Q.</summary>
+    public const int MaxDataBytes = 1_400;
+
+    private const int MaxEntries = 64;
+    private const int MaxKeyLength = 100;
+    private const int MaxMetadataBytes = 32_768;
+
+    /// <summary>Returns whether the entries are within the count and size limits and have unique keys.</summary>
+    public static bool Allow(ImmutableArray<TextPair> data, ImmutableArray<TextPair> metadata) =>
+        HaveValidKeys(data)
+        && HaveValidKeys(metadata)
+        && ClaimsCodec.GetDataLength(data) <= MaxDataBytes
+        && metadata.Sum(pair => Encoding.UTF8.GetByteCount(pair.Key) + Encoding.UTF8.GetByteCount(pair.Value))
+            <= MaxMetadataBytes;
+
+    private static bool HaveValidKeys(ImmutableArray<TextPair> pairs) =>
+        pairs.Length <= MaxEntries
+        && pairs.All(pair => pair.Key.Length is >= 1 and <= MaxKeyLength)
+        && pairs.DistinctBy(pair => pair.Key).Count() == pairs.Length;
+}

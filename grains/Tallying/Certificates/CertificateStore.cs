@@ -1,0 +1,180 @@
+using System.Data.Common;
+
+namespace Actors.Tallying;
+
+/// <summary>Stores certificates, batching concurrent reads and writes. Only certificate grains write to it.</summary>
+public class CertificateStore : IDisposable
+{
+    private const string ColumnDefinitions =
+        "certificate uuid, campaign text, code text, version bigint, revoked boolean, validity_start bigint, "
+        + "validity_end bigint, data text, metadata text, qr_text text";
+
+    private static readonly string s_columns = Tables.GetColumnNames(ColumnDefinitions);
+
+    /// <summary>Prevents a silently dropped connection from blocking the reads that are queued behind it.</summary>
+    private static readonly TimeSpan s_readTimeout = TimeSpan.FromSeconds(2);
+
+    private readonly Tables _tables;
+    private readonly TimeProvider _time;
+    private readonly Batcher<Guid, StoredCertificate> _finds;
+    private readonly Batcher<(CertificateInfo Certificate, string Code), bool> _saves;
+
+    public CertificateStore(Tables tables, TimeProvider time)
+    {
+        _tables = tables;
+        _time = time;
+        _finds = new Batcher<Guid, StoredCertificate>(ReadAsync);
+        _saves = new Batcher<(CertificateInfo Certificate, string Code), bool>(WriteAsync);
+    }
+
+    public virtual Task<StoredCertificate> FindAsync(Guid certificate) => _finds.AddAsync(certificate);
+
+    /// <summary>Inserts or updates a certificate.</summary>
+    /// <returns>False if another activation has revoked the certificate or stored a newer version.</returns>
+    /// <exception cref="IOException">The certificate may or may not be stored.</exception>
+    internal Task<bool> SaveAsync(CertificateInfo certificate, string code) => _saves.AddAsync((certificate, code));
+
+    /// <summary>Returns the certificates that changed after a cursor, in order of change. Pass 0 to get all.</summary>
+    internal async Task<CertificateChanges> ReadChangesAsync(
+        string campaign,
+        long after,
+        int limit,
+        CancellationToken cancellationToken
+    )
+    {
+        var rows = await _tables.ListAsync(
+            """
+            SELECT change, certificate, version, revoked, validity_start, validity_end, data FROM tally_certificate
+            WHERE campaign = @campaign AND change > @after ORDER BY change LIMIT @limit
+            """,
+            new
+            {
+                campaign,
+                after,
+                limit = limit + 1,
+            },
+            row =>
+                (
+                    Change: row.GetInt64(0),
+                    Certificate: new CertificateChange(
+                        row.Uuid(1),
+                        row.GetInt64(2),
+                        row.GetBoolean(3),
+                        row.TimeOrNull(4),
+                        row.TimeOrNull(5),
+                        row.Json<ImmutableArray<TextPair>>(6)
+                    )
+                ),
+            cancellationToken
+        );
+        var more = rows.Length > limit;
+        rows = more ? rows[..limit] : rows;
+        return new CertificateChanges(
+            rows is [.., var last] ? last.Change : after,
+            more,
+            [.. rows.Select(row => row.Certificate)]
+        );
+    }
+
+    /// <summary>Returns the certificates with a short code: more than one only if 40-bit hashes collide.</summary>
+    public async Task<ImmutableArray<Guid>> FindByCodeAsync(
+        string campaign,
+        string code,
+        CancellationToken cancellationToken
+    ) =>
+        await _tables.ListAsync(
+            """
+            SELECT certificate FROM tally_certificate
+            WHERE campaign = @campaign AND code = @code ORDER BY certificate LIMIT 10
+            """,
+            new { campaign, code },
+            row => row.Uuid(0),
+            cancellationToken
+        );
+
+    /// <summary>Flushes the pending batches.</summary>
+    public void Dispose()
+    {
+        GC.SuppressFinalize(this);
+        _saves.Dispose();
+        _finds.Dispose();
+    }
+
+    private async Task<StoredCertificate[]> ReadAsync(List<Guid> certificates)
+    {
+        var found = await _tables
+            .ListAsync(
+                $"""
+                SELECT item.certificate, c.campaign, c.version, c.revoked, c.validity_start, c.validity_end, c.data,
+                  c.metadata, c.qr_text, newest.number, newest.visit
+                FROM {_tables.JsonRows("@certificates", "certificate uuid")}
+                LEFT JOIN tally_certificate c ON c.certificate = item.certificate
+                LEFT JOIN tally_event newest ON newest.certificate = item.certificate
+                  AND newest.number = (SELECT max(number) FROM tally_event e WHERE e.certificate = item.certificate)
+                """,
+                new { certificates = ColumnTypes.Json(certificates.Select(certificate => new { certificate })) },
+                row =>
+                    KeyValuePair.Create(
+                        row.Uuid(0),
+                        new StoredCertificate(
+                            row.IsDBNull(1) ? null : Read(row),
+                            (int?)row.NumberOrNull(9) ?? 0,
+                            row.JsonOrNull<VisitState>(10) ?? new VisitState()
+                        )
+                    ),
+                CancellationToken.None
+            )
+            .AsTask()
+            .WaitAsync(s_readTimeout, TimeProvider.System);
+        var byId = found.DistinctBy(pair => pair.Key).ToDictionary();
+        return [.. certificates.Select(certificate => byId[certificate])];
+    }
+
+    private async Task<bool[]> WriteAsync(List<(CertificateInfo Certificate, string Code)> rows)
+    {
+        var newValues = string.Join(", ", s_columns.Split(", ").Select(name => "excluded." + name));
+        var written = await _tables.ForBatches.InsertAsync(
+            new AppendBatch(
+                LogHead.Certificates,
+                LogHead.PositionAt(_time.GetUtcNow()),
+                "tally_certificate",
+                "change",
+                ColumnDefinitions,
+                $"""
+                ON CONFLICT (certificate) DO UPDATE SET ({s_columns}, change) = ({newValues}, excluded.change)
+                  WHERE NOT tally_certificate.revoked
+                    AND (tally_certificate.version < excluded.version OR excluded.revoked)
+                """,
+                [.. rows.Select(row => ToColumnValues(row.Certificate, row.Code))]
+            )
+        );
+        return written.Stored;
+    }
+
+    private static object?[] ToColumnValues(CertificateInfo certificate, string code) =>
+        [
+            certificate.Id,
+            certificate.Campaign,
+            code,
+            certificate.Version,
+            certificate.Revoked,
+            ColumnTypes.ToTicks(certificate.ValidityStart),
+            ColumnTypes.ToTicks(certificate.ValidityEnd),
+            certificate.Data,
+            certificate.Metadata,
+            certificate.QrText,
+        ];
+
+    internal static CertificateInfo Read(DbDataReader row) =>
+        new(
+            row.Uuid(0),
+            row.GetString(1),
+            row.Json<ImmutableArray<TextPair>>(6),
+            row.Json<ImmutableArray<TextPair>>(7),
+            row.TimeOrNull(4),
+            row.TimeOrNull(5),
+            row.GetInt64(2),
+            row.GetBoolean(3),
+            row.GetString(8)
+        );
+}

@@ -1,5 +1,0 @@
-namespace Actors.Tallying;
-
-/// <summary>The subject and text of a campaign's QR code emails.</summary>
-/// <param name="Site">The base URL of the link in the email.</param>
-internal sealed record CodeMailTemplate(string Campaign, string Subject, string Text, string Site);

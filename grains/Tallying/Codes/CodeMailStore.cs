@@ -1,0 +1,317 @@
+using System.Collections.Concurrent;
+
+namespace Actors.Tallying;
+
+/// <summary>
+/// The outbox for QR code emails. It has one row per certificate, which prevents emailing an attendee twice.
+/// </summary>
+/// <remarks>
+/// The <c>state</c> column is -1 (stopped), 0 (requested) or a <see cref="MailState"/>. The <c>entry</c> column holds
+/// the email metadata entry as JSON, to detect that the certificate's address has changed.
+/// </remarks>
+public sealed class CodeMailStore(Tables tables, TimeProvider time)
+{
+    private const int AdvisoryLockId = 11;
+    private const int Stopped = -1;
+    private const int Requested = 0;
+    private const int RowsPerWrite = 1_000;
+    public const string MailWithCertificateSql =
+        "tally_code_mail m JOIN tally_certificate c ON c.certificate = m.certificate";
+    private const string IncrementRevisionSql =
+        "UPDATE tally_letter SET revision = revision + 1, revised_at = @now WHERE campaign";
+
+    /// <summary>The SQL condition for requested emails that still have to enter the mail queue.</summary>
+    public const string RequestedCondition =
+        "m.state = 0 AND NOT c.revoked AND replace(c.metadata, m.entry, '') <> c.metadata";
+
+    private readonly ConcurrentDictionary<string, (string? Version, CodeMailCounts Counts)> _countsCache = new();
+
+    public async Task SaveTemplateAsync(CodeMailTemplate letter, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            """
+            INSERT INTO tally_letter (campaign, subject, body, site) VALUES (@Campaign, @Subject, @Text, @Site)
+            ON CONFLICT (campaign) DO UPDATE SET subject = excluded.subject, body = excluded.body, site = excluded.site
+            """,
+            letter,
+            cancellationToken
+        );
+
+    public ValueTask<CodeMailTemplate?> FindTemplateAsync(string campaign, CancellationToken cancellationToken) =>
+        tables.FindAsync(
+            "SELECT subject, body, site FROM tally_letter WHERE campaign = @campaign",
+            new { campaign },
+            row => new CodeMailTemplate(campaign, row.GetString(0), row.GetString(1), row.GetString(2)),
+            cancellationToken
+        );
+
+    /// <summary>
+    /// Requests an email for each attendee whose current address has not been emailed yet. A queued email to a previous
+    /// address is cancelled.
+    /// </summary>
+    /// <param name="statesToResend">The states in which an existing email is requested again.</param>
+    /// <returns>The number of emails requested.</returns>
+    public async Task<int> RequestAsync(
+        string campaign,
+        IEnumerable<Holder> people,
+        MailState[] statesToResend,
+        CancellationToken cancellationToken
+    )
+    {
+        const string Types =
+            "certificate uuid, mail text, name_key text, address text, entry text, state smallint, error text";
+        var rowSource = tables.JsonRows("@rows", Types);
+        var resendStates = string.Join(", ", statesToResend.Select(state => (int)state).Append(Stopped));
+        var count = 0;
+        foreach (var batch in people.Where(holder => !holder.Revoked && holder.Email.Length > 0).Chunk(RowsPerWrite))
+        {
+            var requested = await tables.WriteAsync(
+                $"""
+                {tables.AdvisoryLockSql(AdvisoryLockId)} {IncrementRevisionSql} = @campaign;
+                DELETE FROM mail WHERE id IN (SELECT m.mail FROM (SELECT certificate, entry FROM {rowSource}) r
+                  CROSS JOIN tally_code_mail m WHERE m.certificate = r.certificate AND m.entry <> r.entry);
+                INSERT INTO tally_code_mail (campaign, {Tables.GetColumnNames(Types)})
+                SELECT @campaign, {Tables.GetColumnNames(Types)} FROM {rowSource} WHERE true
+                ON CONFLICT (certificate) DO UPDATE SET (mail, name_key, address, entry, state, error)
+                  = (excluded.mail, excluded.name_key, excluded.address, excluded.entry, excluded.state, excluded.error)
+                WHERE tally_code_mail.entry <> excluded.entry OR tally_code_mail.state IN ({resendStates})
+                RETURNING 1
+                """,
+                new
+                {
+                    campaign,
+                    now = time.GetUtcNow(),
+                    rows = ColumnTypes.Json(batch.Select(ToRow)),
+                },
+                _ => true,
+                cancellationToken
+            );
+            count += requested.Length;
+        }
+
+        return count;
+    }
+
+    /// <summary>Cancels the pending emails. Emails that are being enqueued or sent right now are still sent.</summary>
+    /// <returns>The number of emails cancelled.</returns>
+    public async Task<int> StopAsync(string campaign, CancellationToken cancellationToken)
+    {
+        var waiting = await tables.ListAsync(
+            """
+            SELECT certificate FROM tally_code_mail
+            WHERE campaign = @campaign AND state IN (0, 1) ORDER BY state DESC
+            """,
+            new { campaign },
+            row => new { Certificate = row.Uuid(0) },
+            cancellationToken
+        );
+        var batchFilter = $"certificate IN (SELECT certificate FROM {tables.JsonRows("@rows", "certificate uuid")})";
+        var count = 0;
+        foreach (var batch in waiting.Chunk(RowsPerWrite))
+        {
+            var stopped = await tables.WriteAsync(
+                $"""
+                {tables.AdvisoryLockSql(AdvisoryLockId)} {IncrementRevisionSql} = @campaign;
+                DELETE FROM mail WHERE id IN (SELECT m.mail FROM tally_code_mail m WHERE {batchFilter})
+                  AND (tries = 0 OR (state = 1 AND last_error IS NOT NULL));
+                UPDATE tally_code_mail AS m SET state = {Stopped}, error = NULL
+                WHERE {batchFilter} AND NOT EXISTS (SELECT 1 FROM mail q WHERE q.id = m.mail) RETURNING 1
+                """,
+                new
+                {
+                    campaign,
+                    now = time.GetUtcNow(),
+                    rows = ColumnTypes.Json(batch),
+                },
+                _ => true,
+                cancellationToken
+            );
+            count += stopped.Length;
+        }
+
+        return count;
+    }
+
+    /// <summary>Returns the next requested emails to enqueue, skipping those whose address has changed.</summary>
+    /// <param name="window">The maximum number of QR code emails that may await a first attempt in the queue.</param>
+    public async Task<ImmutableArray<RequestedMail>> ListRequestedAsync(int window, CancellationToken cancellationToken)
+    {
+        var untried = await tables.FindAsync(
+            "SELECT count(*) FROM tally_code_mail m JOIN mail q ON q.id = m.mail WHERE m.state = 1 AND q.tries = 0",
+            parameters: null,
+            row => row.GetInt64(0),
+            cancellationToken
+        );
+        return await tables.ListAsync(
+            $"""
+            SELECT {HolderStore.Columns}, m.mail, m.address, l.campaign, l.subject, l.body, l.site
+            FROM {MailWithCertificateSql} JOIN tally_letter l ON l.campaign = m.campaign
+            WHERE {RequestedCondition} LIMIT @limit
+            """,
+            new { limit = Math.Max(0, window - untried) },
+            row => new RequestedMail(
+                HolderStore.Read(row),
+                row.GetString(9),
+                row.GetString(10),
+                new(row.GetString(11), row.GetString(12), row.GetString(13), row.GetString(14))
+            ),
+            cancellationToken
+        );
+    }
+
+    /// <summary>Marks a requested email as failed because it cannot be enqueued.</summary>
+    public async Task FailAsync(RequestedMail mail, string error, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            $"""
+            {tables.AdvisoryLockSql(AdvisoryLockId)} {IncrementRevisionSql} = @Campaign;
+            UPDATE tally_code_mail SET state = {(int)MailState.Failed}, error = @error
+            WHERE certificate = @Id AND mail = @QueueId AND state = 0
+            """,
+            new
+            {
+                mail.Letter.Campaign,
+                mail.Holder.Id,
+                mail.QueueId,
+                error,
+                now = time.GetUtcNow(),
+            },
+            cancellationToken
+        );
+
+    /// <summary>
+    /// Copies delivery states from the mail queue. Only changed rows are written, because SQLite's single writer is
+    /// shared with scans.
+    /// </summary>
+    /// <param name="added">The certificates whose emails were just enqueued.</param>
+    public async Task SyncWithQueueAsync(IEnumerable<Guid> added, CancellationToken cancellationToken)
+    {
+        var changed = await tables.ListAsync(
+            """
+            SELECT m.certificate FROM tally_code_mail m JOIN mail q ON q.id = m.mail
+            WHERE m.state = 1 AND (q.state <> 1 OR q.last_error <> coalesce(m.error, ''))
+            """,
+            parameters: null,
+            row => row.Uuid(0),
+            cancellationToken
+        );
+        var batchFilter = $"m.certificate IN (SELECT certificate FROM {tables.JsonRows("@rows", "certificate uuid")})";
+        foreach (var batch in changed.Union(added).Chunk(RowsPerWrite))
+        {
+            await tables.WriteAsync(
+                $"""
+                {tables.AdvisoryLockSql(
+                    AdvisoryLockId
+                )} {IncrementRevisionSql} IN (SELECT m.campaign FROM tally_code_mail m WHERE {batchFilter});
+                UPDATE tally_code_mail AS m SET state = q.state, error = q.last_error
+                FROM mail q WHERE q.id = m.mail AND {batchFilter}
+                """,
+                new { now = time.GetUtcNow(), rows = ColumnTypes.Json(batch.Select(id => new { certificate = id })) },
+                cancellationToken
+            );
+        }
+    }
+
+    /// <summary>
+    /// Counts attendees by email status. Counting 100,000 attendees takes a second, so the result is cached until a
+    /// certificate or an email changes.
+    /// </summary>
+    public async Task<CodeMailCounts> CountAsync(string campaign, CancellationToken cancellationToken)
+    {
+        var version = await tables.FindAsync(
+            """
+            SELECT (SELECT max(change) FROM tally_certificate WHERE campaign = @campaign),
+              (SELECT revision FROM tally_letter WHERE campaign = @campaign)
+            """,
+            new { campaign },
+            row => $"{row.NumberOrNull(0)} {row.NumberOrNull(1)}",
+            cancellationToken
+        );
+        if (_countsCache.TryGetValue(campaign, out var known) && known.Version == version)
+        {
+            return known.Counts;
+        }
+
+        const int NoAddress = -2;
+
+        // replace() is the only exact substring search that both databases support.
+        var counts = await tables.ListAsync(
+            $"""
+            SELECT CASE WHEN replace(c.metadata, m.entry, '') <> c.metadata THEN m.state
+              WHEN replace(c.metadata, @any, '') <> c.metadata AND replace(c.metadata, @empty, '') = c.metadata
+              THEN {Stopped} ELSE {NoAddress} END, count(*)
+            FROM tally_certificate c LEFT JOIN tally_code_mail m ON m.certificate = c.certificate
+            WHERE c.campaign = @campaign AND NOT c.revoked GROUP BY 1
+            """,
+            new
+            {
+                campaign,
+                any = SerializeEmailEntry("")[..^2],
+                empty = SerializeEmailEntry(""),
+            },
+            row => (State: row.GetInt32(0), Count: (int)row.GetInt64(1)),
+            cancellationToken
+        );
+        var result = new CodeMailCounts(
+            WithoutAddress: CountIn(NoAddress),
+            Unsent: CountIn(Stopped),
+            Queued: CountIn(Requested) + CountIn((int)MailState.Queued),
+            Sent: CountIn((int)MailState.Sent),
+            Failed: CountIn((int)MailState.Failed)
+        );
+        _countsCache[campaign] = (version, result);
+        return result;
+
+        int CountIn(int state) => counts.FirstOrDefault(count => count.State == state).Count;
+    }
+
+    /// <summary>Returns a page of a campaign's QR code emails.</summary>
+    /// <param name="failed">Whether to return only emails that failed permanently or on their last attempt.</param>
+    public Task<ListPage<CodeMail>> ListAsync(
+        string campaign,
+        ListQuery query,
+        bool failed,
+        CancellationToken cancellationToken
+    ) =>
+        tables.PageAsync(
+            new ListSql(
+                $"{HolderStore.Columns}, m.address, m.state, m.error",
+                MailWithCertificateSql,
+                "m.name_key, m.certificate"
+            )
+            {
+                Where =
+                    $"m.campaign = @campaign AND m.state <> {Stopped} AND NOT c.revoked "
+                    + (failed ? "AND m.error IS NOT NULL" : ""),
+                SearchKey = "m.name_key",
+                SearchText = "m.address",
+                Sorts = { ["name"] = "m.name_key", ["state"] = "m.state" },
+            },
+            query,
+            new { campaign },
+            row => new CodeMail(
+                row.Uuid(0),
+                HolderStore.Read(row).Name,
+                row.GetString(9),
+                (MailState)Math.Max((int)MailState.Queued, row.GetInt32(10)),
+                row.TextOrNull(11)
+            ),
+            cancellationToken
+        );
+
+    private static string SerializeEmailEntry(string email) =>
+        ColumnTypes.Json(new TextPair(Attendee.EmailField, email));
+
+    private static object ToRow(Holder holder)
+    {
+        var address = MailAddresses.IsValid(holder.Email) ? MailAddresses.Parse(holder.Email).Address : null;
+        return new
+        {
+            Certificate = holder.Id,
+            Mail = $"code-{Guid.NewGuid():N}>{address?.ToLowerInvariant()}",
+            NameKey = ColumnText.Truncate(NameKey.From(holder.Name)),
+            Address = address is null ? ColumnText.Truncate(holder.Email) : holder.Email,
+            Entry = SerializeEmailEntry(holder.Email),
+            State = address is null ? (int)MailState.Failed : Requested,
+            Error = address is null ? "No valid mail address." : null,
+        };
+    }
+}

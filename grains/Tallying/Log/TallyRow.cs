@@ -1,0 +1,61 @@
+namespace Actors.Tallying;
+
+/// <summary>A row of the log: a scan, the decision on it, and the certificate's resulting check-in state.</summary>
+/// <param name="Number">
+/// The row's sequence number within its certificate, starting at 1. Null for a refused scan, which bypasses the
+/// certificate grain.
+/// </param>
+/// <param name="Visit">The check-in state after this scan. Null if the row has no sequence number.</param>
+/// <param name="Position">The row's position in the log, assigned when it is stored.</param>
+public sealed record TallyRow(
+    Guid Certificate,
+    int? Number,
+    Scan Scan,
+    ScanDecision Decision,
+    VisitState? Visit,
+    long Position = 0
+)
+{
+    /// <summary>Returns the scan's event, followed by a reorder event if it displaced the first scan.</summary>
+    internal IEnumerable<TallyEvent> ToEvents()
+    {
+        var scanned = new TallyEvent(
+            Position,
+            Scan.EventId,
+            Certificate,
+            Scan.ReaderId,
+            Scan.ReaderName,
+            Scan.Type,
+            Decision.Outcome,
+            Scan.Time,
+            Scan.ReaderTime,
+            Scan.ReceivedAt,
+            Scan.Offset,
+            Scan.RelatedEventId,
+            WinnerEventId: null,
+            Scan.Offline,
+            Scan.Gate
+        );
+        yield return scanned;
+        if (Decision.Displaced is { EventId: var displaced })
+        {
+            yield return scanned with
+            {
+                EventId = CreateReorderId(displaced, Scan.EventId),
+                Type = TallyEventType.Reorder,
+                RelatedEventId = displaced,
+                WinnerEventId = Scan.EventId,
+            };
+        }
+    }
+
+    /// <summary>Derives a deterministic event ID from the two scans.</summary>
+    private static Guid CreateReorderId(Guid displaced, Guid winner)
+    {
+        Span<byte> bytes = stackalloc byte[48];
+        "actors-reorder:v"u8.CopyTo(bytes);
+        displaced.TryWriteBytes(bytes[16..], bigEndian: true, out _);
+        winner.TryWriteBytes(bytes[32..], bigEndian: true, out _);
+        return HashedUuid.Create(bytes);
+    }
+}

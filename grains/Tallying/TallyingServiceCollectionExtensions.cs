@@ -1,0 +1,28 @@
+namespace Actors.Tallying;
+
+/// <summary>Registers the services that the tallying grains need in a silo.</summary>
+internal static class TallyingServiceCollectionExtensions
+{
+    /// <summary>Adds gossip, log retention and metrics. The host must register the options and storage.</summary>
+    public static IServiceCollection AddTallying(this IServiceCollection services)
+    {
+        services.AddMetrics();
+        services.TryAddSingleton(TimeProvider.System);
+        services.TryAddSingleton<CertificateSecrets>();
+        services.AddSingleton<TallyingInstruments>();
+        services.AddSingleton<GossipService>();
+        services.AddHostedService(provider => provider.GetRequiredService<GossipService>());
+        return services.AddHostedService<LogRetention>();
+    }
+
+    /// <summary>Adds the stores, which every process needs. Call it after registering the database.</summary>
+    public static IServiceCollection AddTallyingStores(this IServiceCollection services) =>
+        services
+            .AddSingleton<ITallyLog, TallyLog>()
+            .AddSingleton<CertificateStore>()
+            .AddSingleton<CampaignStore>()
+            .AddSingleton<AttendanceStore>()
+            .AddSingleton<AttendanceIndex>()
+            .AddSingleton<HolderStore>()
+            .AddSingleton<CodeMailStore>();
+}

@@ -1,4 +1,0 @@
-namespace Actors.Tallying;
-
-/// <summary>What an event that takes something back was answered.</summary>
-internal sealed record UndoAnswer(Guid EventId, ScanOutcome Outcome);

@@ -1,0 +1,21 @@
+using Actors.Http;
+
+namespace Actors.Webhooks;
+
+/// <summary>Registers the webhook services in a silo. The host provides options, storage and the mail queue.</summary>
+internal static class WebhookServiceCollectionExtensions
+{
+    public static IServiceCollection AddWebhooks(this IServiceCollection services)
+    {
+        services.TryAddSingleton<INetwork, SocketNetwork>();
+        services.AddSingleton<WebhookInstruments>();
+        return services
+            .AddSingleton<WebhookSender>()
+            .AddHostedService<WebhookActivator>()
+            .AddHostedService<WebhookRetention>();
+    }
+
+    /// <summary>Adds the stores, which every process needs. Call it after registering the database.</summary>
+    public static IServiceCollection AddWebhookStores(this IServiceCollection services) =>
+        services.AddSingleton<WebhookStore>().AddSingleton<WebhookQueue>().AddSingleton<TallyEvents>();
+}

@@ -1,0 +1,108 @@
+using System.Buffers;
+using System.IO.Pipelines;
+using System.Text.RegularExpressions;
+using System.Text.Unicode;
+
+namespace Actors;
+
+/// <summary>
+/// Converts incoming text to UTF-8. Valid UTF-8 is always treated as UTF-8, because many clients declare Latin-1
+/// regardless of what they send. Otherwise the declared charset is used. If none is declared, UTF-16 and Windows-1252
+/// are detected.
+/// </summary>
+public sealed partial class Charset(Encoding? declared)
+{
+    public const string UnreadableMessage =
+        "The text is not in UTF-8 or the declared charset. Save it as UTF-8, or specify its charset in Content-Type.";
+
+    private static readonly Encoding s_windows1252 = CodePagesEncodingProvider.Instance.GetEncoding(1252)!;
+
+    /// <summary>
+    /// Creates a converter for a charset name, or returns null if the name is unknown. A null or empty name means that
+    /// no charset was declared.
+    /// </summary>
+    public static Charset? FromName(string? name)
+    {
+        try
+        {
+            name = name
+                ?.Trim('"')
+                .ToLowerInvariant()
+                .Replace("utf8", "utf-8", StringComparison.Ordinal)
+                .Replace("cp125", "windows-125", StringComparison.Ordinal);
+            var encoding = string.IsNullOrEmpty(name)
+                ? null
+                : CodePagesEncodingProvider.Instance.GetEncoding(name) ?? Encoding.GetEncoding(name);
+            // The WHATWG Encoding Standard treats both names as Windows-1252.
+            return new(encoding?.WebName is "iso-8859-1" or "us-ascii" ? s_windows1252 : encoding);
+        }
+        catch (Exception exception) when (exception is ArgumentException or NotSupportedException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>
+    /// Returns the body as an ASCII-compatible stream without a byte order mark. The caller splits it into lines or
+    /// fields and converts each with <see cref="TryToUtf8"/>.
+    /// </summary>
+    public async ValueTask<Stream> OpenAsync(Stream body, CancellationToken cancellationToken)
+    {
+        var pipe = PipeReader.Create(body, new StreamPipeReaderOptions(bufferSize: 64 << 10, leaveOpen: true));
+        var start = (await pipe.ReadAtLeastAsync(4, cancellationToken)).Buffer;
+        var (multiByte, bomLength) = Sniff(start);
+        pipe.AdvanceTo(start.GetPosition(bomLength));
+        return multiByte is null
+            ? pipe.AsStream()
+            : Encoding.CreateTranscodingStream(pipe.AsStream(), multiByte, Encoding.UTF8);
+    }
+
+    /// <summary>Converts a whole body.</summary>
+    public bool TryRead(ReadOnlySequence<byte> body, out ReadOnlyMemory<byte> utf8)
+    {
+        var (multiByte, bomLength) = Sniff(body);
+        var bytes = body.Slice(bomLength).ToArray();
+        return TryToUtf8(multiByte is null ? bytes : Encoding.Convert(multiByte, Encoding.UTF8, bytes), out utf8);
+    }
+
+    /// <summary>Converts a line or a field. Returns false if its encoding cannot be determined reliably.</summary>
+    public bool TryToUtf8(ReadOnlyMemory<byte> bytes, out ReadOnlyMemory<byte> utf8)
+    {
+        if (Utf8.IsValid(bytes.Span))
+        {
+            utf8 = bytes;
+            return true;
+        }
+
+        var text = (declared ?? s_windows1252).GetString(bytes.Span);
+        utf8 = Encoding.UTF8.GetBytes(text);
+        return declared?.IsSingleByte ?? !MisdecodedText().IsMatch(text);
+    }
+
+    /// <summary>
+    /// Detects the encoding and the length of the byte order mark. The encoding is null for UTF-8 and single-byte text.
+    /// </summary>
+    private (Encoding? MultiByte, int BomLength) Sniff(ReadOnlySequence<byte> start) =>
+        start.Slice(0, Math.Min(4, start.Length)).ToArray() switch
+        {
+            [0xEF, 0xBB, 0xBF, ..] => (null, 3),
+            [0xFF, 0xFE, 0, 0] => (Encoding.UTF32, 4),
+            [0xFF, 0xFE, ..] => (Encoding.Unicode, 2),
+            [0xFE, 0xFF, ..] => (Encoding.BigEndianUnicode, 2),
+            [not 0, 0, not 0, 0] => (Encoding.Unicode, 0),
+            [0, not 0, 0, not 0] => (Encoding.BigEndianUnicode, 0),
+            _ => (declared is { IsSingleByte: false } and not UTF8Encoding ? declared : null, 0),
+        };
+
+    /// <summary>
+    /// Matches typical results of decoding another charset as Windows-1252: unassigned bytes, words made only of
+    /// accented letters (Cyrillic, Greek), symbols or a capital Ž inside a word (Polish, DOS, Mac), and UTF-8
+    /// fragments.
+    /// </summary>
+    [GeneratedRegex(
+        @"[\u0080-\u009F]|[À-ÿ]{4}|\b([À-ÿ]{3}|[À-ÆÈ-ß][À-ÿ])\b|[A-Za-z][³¹¿±‚ƒ„†‡ˆ‰]+[a-zà-ÿ]|[£ƒ¯][a-z]{2}"
+            + @"|[a-z]{3}[³¹]|[A-Z][ŽŸ][a-z]|[a-z][ŽŠŸ‚]|Ã[\u00A0-¿]",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture
+    )]
+    private static partial Regex MisdecodedText();
+}

@@ -1,0 +1,166 @@
+using System.Collections.Concurrent;
+using System.Runtime.ExceptionServices;
+
+namespace Actors;
+
+/// <summary>
+/// Runs a call for each of many items with bounded concurrency. A failed call does not stop the others, unless so many
+/// fail that an outage is likely.
+/// </summary>
+/// <param name="limit">The maximum number of concurrent calls.</param>
+public sealed class FanOut(int limit)
+{
+    /// <summary>No more calls start after this many failures. Bad items do not count.</summary>
+    public const int MaxFailures = 100;
+
+    private Exception? _firstException;
+    private int _failures;
+    private int _outages;
+    private long _count;
+
+    /// <summary>
+    /// Runs a call for each item and counts the calls that return true. Failures are thrown at the end.
+    /// </summary>
+    public static async Task<long> CountAsync<T>(
+        IReadOnlyCollection<T> items,
+        int limit,
+        Func<T, Task<bool>> call,
+        CancellationToken cancellationToken
+    )
+    {
+        var calls = new FanOut(limit);
+        await calls.RunAsync(items, call, cancellationToken);
+        return calls.Complete();
+    }
+
+    /// <summary>Processes items one at a time. Failures are thrown after the last item.</summary>
+    public static Task ForEachAsync<T>(
+        IReadOnlyCollection<T> items,
+        Func<T, Task> call,
+        CancellationToken cancellationToken
+    ) =>
+        CountAsync(
+            items,
+            limit: 1,
+            async item =>
+            {
+                await call(item);
+                return true;
+            },
+            cancellationToken
+        );
+
+    /// <summary>Runs the independent steps of a sweep in order. Failures are thrown after the last step.</summary>
+    public static Task RunStepsAsync(IReadOnlyCollection<Func<Task>> steps, CancellationToken cancellationToken) =>
+        ForEachAsync(steps, step => step(), cancellationToken);
+
+    /// <summary>
+    /// Processes a stream of items concurrently, preserving the order of items that have the same key. Stops at the
+    /// first failure.
+    /// </summary>
+    public static Task ForEachByKeyAsync<T, TKey>(
+        IAsyncEnumerable<T> items,
+        Func<T, TKey> keySelector,
+        int limit,
+        Func<T, Task> call,
+        CancellationToken cancellationToken
+    )
+        where TKey : notnull
+    {
+        var latest = new ConcurrentDictionary<TKey, Task>();
+        var started = items.Select(item =>
+        {
+            var key = keySelector(item);
+            var task = AfterAsync(latest.GetValueOrDefault(key), item);
+            latest[key] = task;
+            return KeyValuePair.Create(key, task);
+        });
+        return Parallel.ForEachAsync(
+            started,
+            new ParallelOptions { MaxDegreeOfParallelism = limit, CancellationToken = cancellationToken },
+            async (entry, loopCancellation) =>
+            {
+                await entry.Value.WaitAsync(loopCancellation);
+                latest.TryRemove(entry);
+            }
+        );
+
+        async Task AfterAsync(Task? previous, T item)
+        {
+            if (previous is not null)
+            {
+                await previous.WaitAsync(cancellationToken);
+            }
+
+            await call(item);
+        }
+    }
+
+    /// <summary>
+    /// Runs a call for each item. Failures are collected and thrown by <see cref="Complete"/>, unless they reach
+    /// <see cref="MaxFailures"/>, in which case this method throws.
+    /// </summary>
+    public async Task RunAsync<T>(
+        IReadOnlyCollection<T> items,
+        Func<T, Task<bool>> call,
+        CancellationToken cancellationToken
+    )
+    {
+        var queue = new ConcurrentQueue<T>(items);
+        await Task.WhenAll(Enumerable.Range(0, Math.Min(limit, items.Count)).Select(_ => WorkAsync()));
+        if (_outages >= MaxFailures)
+        {
+            Complete();
+        }
+
+        async Task WorkAsync()
+        {
+            while (Volatile.Read(ref _outages) < MaxFailures && queue.TryDequeue(out var item))
+            {
+                cancellationToken.ThrowIfCancellationRequested();
+                try
+                {
+                    if (await call(item))
+                    {
+                        Interlocked.Increment(ref _count);
+                    }
+                }
+                catch (Exception exception)
+                    when (exception is not OutOfMemoryException && !cancellationToken.IsCancellationRequested)
+                {
+                    Interlocked.CompareExchange(ref _firstException, exception, comparand: null);
+                    Interlocked.Increment(ref _failures);
+                    if (!Failures.IsBadItem(exception))
+                    {
+                        Interlocked.Increment(ref _outages);
+                    }
+                }
+            }
+        }
+    }
+
+    /// <summary>Returns how many calls returned true, or throws if any call failed.</summary>
+    /// <exception cref="InvalidOperationException">
+    /// Several calls failed. If only one failed, its exception is rethrown instead.
+    /// </exception>
+    public long Complete()
+    {
+        if (_failures > 1)
+        {
+            throw new InvalidOperationException(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{_failures} éléments ont échoué, le premier ainsi : {_firstException!.Message}"
+                ),
+                _firstException
+            );
+        }
+
+        if (_firstException is not null)
+        {
+            ExceptionDispatchInfo.Throw(_firstException);
+        }
+
+        return _count;
+    }
+}

@@ -1,0 +1,37 @@
+using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
+
+namespace Actors;
+
+/// <summary>
+/// Reads and writes JSON times by the rules of <see cref="Times"/>. Use <see cref="WithTimeZone"/> to set the default time zone.
+/// </summary>
+public sealed class TimeConverter : JsonConverter<DateTimeOffset?>
+{
+    public const string Hint = "A time is ISO 8601, such as 2027-07-01T10:00:00+02:00.";
+
+    private TimeZoneInfo Zone { get; init; } = TimeZoneInfo.Utc;
+
+    /// <summary>Returns a resolver whose converters interpret times without an offset in the given zone.</summary>
+    public static IJsonTypeInfoResolver WithTimeZone(TimeZoneInfo zone, IJsonTypeInfoResolver contracts) =>
+        contracts.WithAddedModifier(type =>
+        {
+            foreach (var property in type.Properties.Where(property => property.CustomConverter is TimeConverter))
+            {
+                property.CustomConverter = new TimeConverter { Zone = zone };
+            }
+        });
+
+    public override DateTimeOffset? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
+    {
+        if (reader.TokenType is not JsonTokenType.String || !Times.TryParse(reader.GetString(), Zone, out var time))
+        {
+            throw new JsonException(Hint);
+        }
+
+        return time;
+    }
+
+    public override void Write(Utf8JsonWriter writer, DateTimeOffset? value, JsonSerializerOptions options) =>
+        writer.WriteStringValue(Times.Format(value));
+}

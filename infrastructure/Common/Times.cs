@@ -1,0 +1,106 @@
+namespace Actors;
+
+/// <summary>Parses and formats times for the API. Scans use Unix seconds, and user input uses ISO 8601.</summary>
+public static class Times
+{
+    /// <summary>9999-12-31T23:59:59Z in Unix seconds.</summary>
+    private const double MaxSeconds = 253402300799;
+    private const int MaxFractionDigits = 7;
+    private const int MaxTextLength = 40;
+
+    private static readonly string[] s_formats =
+    [
+        "yyyy-MM-dd",
+        "yyyyMMdd'T'HHmmssK",
+        .. from day in (string[])["yyyy-MM-dd'T'", "yyyy-MM-dd' '"]
+        from hour in (string[])["HH:mm:ss.FFFFFFF", "HH:mm"]
+        from offset in (string[])["K", "zz"]
+        select day + hour + offset,
+    ];
+
+    /// <summary>
+    /// Converts Unix seconds from a reader's clock. Out-of-range values are clamped rather than rejected, so that scans
+    /// from a reader with a broken clock are still accepted.
+    /// </summary>
+    public static DateTimeOffset FromSeconds(double seconds) =>
+        DateTimeOffset.UnixEpoch.AddTicks(
+            (long)(Math.Clamp(double.IsNaN(seconds) ? 0 : seconds, 0, MaxSeconds) * 1_000_000d)
+                * TimeSpan.TicksPerMicrosecond
+        );
+
+    /// <summary>Converts a time to Unix seconds with microsecond precision.</summary>
+    public static decimal ToSeconds(DateTimeOffset time) =>
+        (time - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond / 1_000_000m;
+
+    /// <summary>Formats a time as ISO 8601 in UTC, to the second. Returns null for null.</summary>
+    public static string? Format(DateTimeOffset? time) =>
+        time?.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
+
+    /// <summary>Converts an instant to local time in a time zone.</summary>
+    public static DateTime ToLocalTime(this TimeZoneInfo zone, DateTimeOffset time) =>
+        TimeZoneInfo.ConvertTime(time, zone).DateTime;
+
+    /// <summary>
+    /// Converts a local time to an instant. A time skipped by daylight saving time moves one hour forward, and an
+    /// ambiguous time resolves to its second occurrence.
+    /// </summary>
+    public static DateTimeOffset ToInstant(this TimeZoneInfo zone, DateTime local)
+    {
+        var real = zone.IsInvalidTime(local) ? local.AddHours(1) : local;
+        return new DateTimeOffset(
+            Math.Clamp(real.Ticks - zone.GetUtcOffset(real).Ticks, 0, DateTime.MaxValue.Ticks),
+            TimeSpan.Zero
+        );
+    }
+
+    /// <summary>
+    /// Parses an ISO 8601 time from 1970 onwards. A date without a time means midnight, and empty text yields null.
+    /// </summary>
+    /// <param name="zone">The time zone to assume if the text has no offset.</param>
+    /// <param name="extraFormats">Additional formats to accept.</param>
+    public static bool TryParse(
+        string? text,
+        TimeZoneInfo zone,
+        out DateTimeOffset? time,
+        params ReadOnlySpan<string> extraFormats
+    )
+    {
+        time = null;
+        if (string.IsNullOrEmpty(text))
+        {
+            return true;
+        }
+
+        text = text.Trim().ToUpperInvariant().Replace(',', '.');
+
+        // Some clients send more fractional digits than DateTime can parse, so drop the excess.
+        var point = text.IndexOf('.', StringComparison.Ordinal);
+        var decimals = point < 0 ? 0 : text.Skip(point + 1).TakeWhile(char.IsAsciiDigit).Count();
+        var excessDigits = decimals - MaxFractionDigits;
+        var exact = excessDigits > 0 ? text.Remove(point + 1 + MaxFractionDigits, excessDigits) : text;
+        string[] formats = [.. s_formats, .. extraFormats];
+        if (
+            text.Length > MaxTextLength
+            || !DateTime.TryParseExact(
+                exact,
+                formats,
+                CultureInfo.InvariantCulture,
+                DateTimeStyles.AdjustToUniversal,
+                out var parsed
+            )
+        )
+        {
+            return false;
+        }
+
+        // Some clients send 0001-01-01 to mean "no value". Any other time before 1970 is invalid.
+        if (parsed < DateTime.UnixEpoch)
+        {
+            return parsed == DateTime.MinValue;
+        }
+
+        var instant = parsed.Kind is DateTimeKind.Utc ? new DateTimeOffset(parsed) : zone.ToInstant(parsed);
+        time = instant < DateTimeOffset.UnixEpoch ? DateTimeOffset.UnixEpoch : instant;
+        return true;
+    }
+}

@@ -1,0 +1,77 @@
+namespace Actors.Jobs;
+
+/// <summary>
+/// The base class for background jobs that run on a timer. A failed run is logged and the job continues.
+/// </summary>
+/// <param name="initialDelay">The delay before the first run, or null to wait for one interval.</param>
+public abstract partial class PeriodicService(
+    TimeSpan interval,
+    TimeProvider time,
+    ILogger logger,
+    TimeSpan? initialDelay = null
+) : BackgroundService
+{
+    private const int FailuresBeforeReport = 3;
+    private static readonly TimeSpan s_retryDelay = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_stalledAfter = TimeSpan.FromMinutes(15);
+
+    private volatile JobProblem? _failing;
+    private volatile JobProblem? _currentRun;
+
+    /// <summary>Describes a stalled run or repeated failures. Null if the job is healthy.</summary>
+    public JobProblem? CurrentProblem
+    {
+        get
+        {
+            if (_currentRun is { } round && time.GetUtcNow() - round.Since > s_stalledAfter)
+            {
+                return round;
+            }
+
+            return _failing is { Count: >= FailuresBeforeReport } failing ? failing : null;
+        }
+    }
+
+    protected TimeProvider Time => time;
+
+    protected ILogger Logger => logger;
+
+    protected abstract Task RunOnceAsync(CancellationToken cancellationToken);
+
+    protected sealed override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        using var timer = new PeriodicTimer(initialDelay ?? interval, time);
+        while (await timer.WaitForNextTickAsync(stoppingToken))
+        {
+            timer.Period = interval;
+            try
+            {
+                _currentRun = new(GetType().Name, JobProblemKind.Stalled, time.GetUtcNow(), Count: 0, Error: null);
+                await RunOnceAsync(stoppingToken);
+                _failing = null;
+            }
+            catch (Exception exception)
+                when (exception is not OutOfMemoryException && !stoppingToken.IsCancellationRequested)
+            {
+                var since = _failing?.Since ?? time.GetUtcNow();
+                var count = (_failing?.Count ?? 0) + 1;
+                _failing = new(GetType().Name, JobProblemKind.Failing, since, count, exception.GetType().Name);
+
+                // Without early retries, an hourly job would fail for hours before it is reported.
+                if (count < FailuresBeforeReport && interval > s_retryDelay)
+                {
+                    timer.Period = s_retryDelay;
+                }
+
+                LogFailed(logger, exception, timer.Period);
+            }
+            finally
+            {
+                _currentRun = null;
+            }
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The background job failed and will retry within {Interval}.")]
+    private static partial void LogFailed(ILogger logger, Exception exception, TimeSpan interval);
+}

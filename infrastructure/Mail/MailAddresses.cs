@@ -1,0 +1,103 @@
+using MimeKit;
+
+namespace Actors.Mail;
+
+/// <summary>Parses email addresses and normalizes them to a form that every mail server accepts.</summary>
+public static class MailAddresses
+{
+    private const int MaxLength = 254;
+
+    private static readonly ParserOptions s_strict = new()
+    {
+        AddressParserComplianceMode = RfcComplianceMode.Strict,
+        AllowAddressesWithoutDomain = false,
+        AllowUnquotedCommasInAddresses = false,
+    };
+
+    /// <summary>
+    /// Converts the domain to ASCII, and rejects characters that would allow SMTP command or header injection.
+    /// </summary>
+    /// <exception cref="ArgumentException">The address is invalid.</exception>
+    public static MailParty Normalize(MailParty party) =>
+        TryNormalize(party) ?? throw CreateInvalidAddressException(party.Address);
+
+    /// <summary>Parses an address with an optional name, such as <c>Ada &lt;ada@example.org&gt;</c>.</summary>
+    public static MailParty Parse(string text) => TryParse(text) ?? throw CreateInvalidAddressException(text);
+
+    /// <summary>Returns whether <see cref="Parse"/> accepts the text.</summary>
+    public static bool IsValid(string text) => TryParse(text) is not null;
+
+    /// <summary>Splits a list of addresses that are separated by commas or semicolons.</summary>
+    public static string[] Split(string? addresses) =>
+        addresses?.Split([',', ';'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) ?? [];
+
+    private static MailParty? TryParse(string text) =>
+        TryParseMailbox(text) is { } parsed
+            ? TryNormalize(new MailParty(parsed.Address, parsed.Name is { Length: > 0 } name ? name : null))
+            : null;
+
+    /// <summary>Idempotent: the mail queue normalizes addresses that its callers have parsed already.</summary>
+    private static MailParty? TryNormalize(MailParty party)
+    {
+        var at = party.Address.LastIndexOf('@');
+        if (at < 1 || TryEncodeDomain(party.Address[(at + 1)..]) is not { } domain)
+        {
+            return null;
+        }
+
+        var address = $"{party.Address[..at]}@{domain}";
+        var isSafe =
+            address.Length <= MaxLength
+            && address.All(c => c is > ' ' and < '\x7F' and not ('<' or '>' or '\\' or '"'));
+
+        // MimeKit decodes punycode when it parses, so the encoded forms are compared.
+        var parsed = isSafe ? TryParseMailbox(address)?.GetAddress(idnEncode: true) : null;
+        return address.Equals(parsed, StringComparison.OrdinalIgnoreCase) ? party with { Address = address } : null;
+    }
+
+    private static MailboxAddress? TryParseMailbox(string text)
+    {
+        try
+        {
+            return MailboxAddress.TryParse(s_strict, text, out var parsed) ? parsed : null;
+        }
+        catch (Exception exception) when (exception is ArgumentException or FormatException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>
+    /// With InvariantGlobalization, <see cref="IdnMapping"/> neither folds case nor normalizes, and would encode
+    /// another domain than the intended one. So case is folded here, and characters that need more are refused.
+    /// </summary>
+    private static string? TryEncodeDomain(string domain)
+    {
+        if (!domain.All(c => char.IsAscii(c) || IsCanonicalInDomain(c)))
+        {
+            return null;
+        }
+
+        try
+        {
+            return new IdnMapping().GetAscii(Ascii.IsValid(domain) ? domain : domain.ToLowerInvariant());
+        }
+        catch (ArgumentException)
+        {
+            // A label is empty or too long.
+            return null;
+        }
+    }
+
+    private static bool IsCanonicalInDomain(char c)
+    {
+        var isCombiningAccent = c is >= '\u0300' and <= '\u036F';
+        var isCompatibilityForm = c is (>= '\u2070' and <= '\u218F') or >= '\uF900';
+        var isMark =
+            char.GetUnicodeCategory(c) is UnicodeCategory.NonSpacingMark or UnicodeCategory.SpacingCombiningMark;
+        return (char.IsLetterOrDigit(c) || isMark) && !isCombiningAccent && !isCompatibilityForm;
+    }
+
+    private static ArgumentException CreateInvalidAddressException(string text) =>
+        new($"'{text.ReplaceLineEndings(" ")}' is not a valid email address.", nameof(text));
+}

@@ -1,0 +1,82 @@
+using MimeKit;
+using MimeKit.Text;
+
+namespace Actors.Mail;
+
+/// <summary>Builds MIME messages. The output is deterministic: the same email produces the same bytes.</summary>
+public static class MailMessages
+{
+    public static MimeMessage Create(OutgoingMail mail, MailParty from, DateTimeOffset date)
+    {
+        var idHash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(mail.Id)).AsSpan(0, 16));
+        var message = new MimeMessage
+        {
+            Date = date.ToUniversalTime(),
+            Subject = ToSingleLine(mail.Subject),
+            Body = CreateBody(mail, idHash),
+        };
+        message.From.Add(ToMailbox(from));
+        message.To.AddRange(mail.To.Select(ToMailbox));
+        message.Cc.AddRange(mail.Cc.Select(ToMailbox));
+        if (mail.ReplyTo is not null)
+        {
+            message.ReplyTo.Add(ToMailbox(mail.ReplyTo));
+        }
+
+        // A stable Message-ID lets recipients deduplicate an email that was resent after a lost SMTP response.
+        message.MessageId = $"{idHash}@{from.Address[(from.Address.LastIndexOf('@') + 1)..]}";
+        message.Headers.Add("Auto-Submitted", "auto-generated");
+        message.Prepare(EncodingConstraint.SevenBit);
+        return message;
+    }
+
+    private static MimeEntity CreateBody(OutgoingMail mail, string idHash)
+    {
+        var alternatives = new List<MimeEntity> { new TextPart(TextFormat.Plain) { Text = mail.Text } };
+        if (mail.Html is not null)
+        {
+            alternatives.Add(new TextPart(TextFormat.Html) { Text = mail.Html });
+        }
+
+        var attachments = mail.Attachments.Select(CreateAttachment).ToList();
+        if (mail.Calendar is { } calendar)
+        {
+            // Calendars ignore the part unless the content type also has the method (RFC 6047, section 2.4).
+            var invitation = new TextPart("calendar") { Text = calendar.Text };
+            invitation.ContentType.Parameters.Add("method", calendar.Method);
+            alternatives.Add(invitation);
+            attachments.Add(
+                CreateAttachment(
+                    new MailAttachment("invite.ics", "application/ics", Encoding.UTF8.GetBytes(calendar.Text))
+                )
+            );
+        }
+
+        var text = alternatives is [var only] ? only : CreateMultipart("alternative", $"=_a{idHash}", alternatives);
+        return attachments.Count == 0 ? text : CreateMultipart("mixed", $"=_m{idHash}", attachments.Prepend(text));
+    }
+
+    private static Multipart CreateMultipart(string kind, string boundary, IEnumerable<MimeEntity> parts) =>
+        new(kind, [.. parts]) { Boundary = boundary };
+
+    private static MimeEntity CreateAttachment(MailAttachment attachment)
+    {
+        var contentType =
+            ContentType.TryParse(attachment.ContentType, out var parsed) && !attachment.ContentType.Any(char.IsControl)
+                ? parsed
+                : new ContentType("application", "octet-stream");
+        return new MimePart(contentType)
+        {
+            Content = new MimeContent(new MemoryStream(attachment.Content.ToArray())),
+            ContentTransferEncoding = ContentEncoding.Base64,
+            ContentDisposition = new ContentDisposition(ContentDisposition.Attachment),
+            FileName = ToSingleLine(attachment.FileName).Replace('/', '_').Replace('\\', '_'),
+        };
+    }
+
+    private static MailboxAddress ToMailbox(MailParty party) =>
+        new(party.Name is null ? null : ToSingleLine(party.Name), party.Address);
+
+    /// <summary>Replaces line breaks and other control characters with spaces, to prevent header injection.</summary>
+    public static string ToSingleLine(string text) => new([.. text.Trim().Select(c => char.IsControl(c) ? ' ' : c)]);
+}

@@ -1,0 +1,134 @@
+namespace Actors.Mail;
+
+/// <summary>
+/// Settings for the outgoing mail server. Without a host, mail stays in the queue. The upper-case alternative names
+/// come from the original specification (seed 002).
+/// </summary>
+public sealed class MailOptions : ISettings
+{
+    private const int SubmissionPort = 587;
+    private const int SubmissionTlsPort = 465;
+    private const int RelayPort = 25;
+
+    /// <inheritdoc/>
+    public static string Section => "Mail";
+
+    /// <summary>Whether mail is sent. If false, it stays in the queue. Default: true.</summary>
+    [AlternativeNames("MAIL_ENABLED")]
+    public bool Enabled { get; set; } = true;
+
+    /// <summary>The host name or IP address of the mail server. Default: none.</summary>
+    [AlternativeNames("MAIL_HOST"), NotSecret]
+    public string? Host { get; set; }
+
+    /// <summary>The port of the mail server. Default: 587 for starttls, 465 for tls, 25 for none.</summary>
+    [AlternativeNames("MAIL_PORT")]
+    [Range(1, 65535, ErrorMessage = "{0} must be a port, {1} to {2}")]
+    public int? Port { get; set; }
+
+    /// <summary>starttls (mandatory STARTTLS), tls (implicit TLS) or none. Default: derived from Mail:UseTls.</summary>
+    public MailSecurity? Security { get; set; }
+
+    /// <summary>Whether to encrypt, with implicit TLS on port 465 and STARTTLS on others. Default: true.</summary>
+    [AlternativeNames("MAIL_USE_TLS")]
+    public bool? UseTls { get; set; }
+
+    /// <summary>The user name, if the mail server requires authentication. Default: none.</summary>
+    [AlternativeNames("Mail:Username", "MAIL_USERNAME")]
+    public string? User { get; set; }
+
+    /// <summary>The password for Mail:User. Default: none.</summary>
+    [AlternativeNames("MAIL_PASSWORD")]
+    public string? Password { get; set; }
+
+    /// <summary>
+    /// A PEM file with the certificate authority of the mail server, if the system does not trust it. Default: none.
+    /// </summary>
+    [NotSecret]
+    public string? Authority { get; set; }
+
+    /// <summary>
+    /// The default sender, such as <c>counter@example.org</c> or <c>The counter &lt;counter@example.org&gt;</c>.
+    /// Required if Mail:Host is set. Default: none.
+    /// </summary>
+    [AlternativeNames("MAIL_FROM"), NotSecret]
+    public string? From { get; set; }
+
+    /// <summary>A folder with mail templates that override the built-in ones. Default: none.</summary>
+    [NotSecret]
+    public string? Templates { get; set; }
+
+    /// <summary>The timeout for each response from the mail server. Default: 00:00:30.</summary>
+    [Range(typeof(TimeSpan), "00:00:01", "00:10:00", ErrorMessage = "{0} must be {1} to {2}")]
+    public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(30);
+
+    public bool Sends => Enabled && Host is not null;
+
+    public MailSecurity EffectiveSecurity =>
+        Security
+        ?? (UseTls, Port) switch
+        {
+            (false, _) => MailSecurity.None,
+            (_, SubmissionTlsPort) => MailSecurity.Tls,
+            _ => MailSecurity.StartTls,
+        };
+
+    public int EffectivePort =>
+        Port
+        ?? EffectiveSecurity switch
+        {
+            MailSecurity.Tls => SubmissionTlsPort,
+            MailSecurity.StartTls => SubmissionPort,
+            _ => RelayPort,
+        };
+
+    /// <inheritdoc/>
+    public IEnumerable<string> Validate()
+    {
+        if (Host is not null && Uri.CheckHostName(Host) is UriHostNameType.Unknown)
+        {
+            yield return $"Mail:Host is '{Host}', which is not a valid host name or IP address.";
+        }
+
+        if (Host is not null && From is null)
+        {
+            yield return "Mail:From is missing: it is required when Mail:Host is set.";
+        }
+
+        if (From is not null && !MailAddresses.IsValid(From))
+        {
+            yield return $"Mail:From is '{From}', which is not a valid email address.";
+        }
+
+        if ((User is null) != (Password is null))
+        {
+            var missing = User is null ? "User" : "Password";
+            yield return $"Mail:{missing} is missing: set both Mail:User and Mail:Password, or neither.";
+        }
+
+        if (Authority is not null && !File.Exists(Authority))
+        {
+            yield return $"Mail:Authority is '{Authority}', but there is no such file.";
+        }
+
+        if (Security is { } security && UseTls is { } useTls && useTls == (security is MailSecurity.None))
+        {
+            yield return "Mail:Security and Mail:UseTls contradict each other: remove one of them.";
+        }
+
+        if (
+            User is not null
+            && EffectiveSecurity is MailSecurity.None
+            && Host is not ("localhost" or "127.0.0.1" or "::1")
+        )
+        {
+            yield return "Mail:Security is none or Mail:UseTls is false, so the password would be sent unencrypted: "
+                + "use starttls or tls.";
+        }
+
+        if (Templates is not null && !Directory.Exists(Templates))
+        {
+            yield return $"Mail:Templates is '{Templates}', but there is no such folder.";
+        }
+    }
+}

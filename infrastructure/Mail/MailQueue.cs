@@ -1,0 +1,41 @@
+namespace Actors.Mail;
+
+/// <summary>The mail outbox. It stores one row per recipient, so that each recipient is retried separately.</summary>
+public sealed class MailQueue(MailStore store, MailSignal signal, TimeProvider time)
+{
+    /// <summary>Queues an email durably. Idempotent: an id that was queued before is ignored.</summary>
+    /// <exception cref="ArgumentException">The id or the recipients are missing, or an address is invalid.</exception>
+    public async ValueTask EnqueueAsync(OutgoingMail mail, CancellationToken cancellationToken)
+    {
+        if (mail.Id.Length == 0)
+        {
+            throw new ArgumentException("The email must have an id.", nameof(mail));
+        }
+
+        var now = time.GetUtcNow();
+        var normalized = mail with
+        {
+            To = [.. mail.To.Select(MailAddresses.Normalize)],
+            Cc = [.. mail.Cc.Select(MailAddresses.Normalize)],
+            From = mail.From is null ? null : MailAddresses.Normalize(mail.From),
+            ReplyTo = mail.ReplyTo is null ? null : MailAddresses.Normalize(mail.ReplyTo),
+        };
+        var recipients = normalized
+            .To.Concat(normalized.Cc)
+            .Select(party => party.Address)
+            .Distinct(StringComparer.OrdinalIgnoreCase)
+            .ToArray();
+        if (recipients.Length == 0)
+        {
+            throw new ArgumentException("The email must have at least one recipient.", nameof(mail));
+        }
+
+        foreach (var recipient in recipients)
+        {
+            var payload = JsonSerializer.SerializeToUtf8Bytes(new MailJob(normalized, recipient, now));
+            await store.EnqueueAsync($"{mail.Id}>{recipient.ToLowerInvariant()}", payload, now, cancellationToken);
+        }
+
+        signal.Raise();
+    }
+}

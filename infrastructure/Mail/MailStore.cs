@@ -1,0 +1,137 @@
+using System.Data.Common;
+
+namespace Actors.Mail;
+
+/// <summary>Stores the rows of the mail outbox. The row id makes enqueueing idempotent.</summary>
+public class MailStore(Tables tables)
+{
+    private const string Columns = "id, payload, tries, next_attempt_at, state, last_error";
+
+    /// <summary>Queues an email. Returns false if a row with this id already exists, in any state.</summary>
+    public virtual async ValueTask<bool> EnqueueAsync(
+        string id,
+        byte[] payload,
+        DateTimeOffset dueAt,
+        CancellationToken cancellationToken
+    ) =>
+        await tables.WriteAsync(
+            """
+            INSERT INTO mail (id, state, tries, next_attempt_at, payload) VALUES (@id, 1, 0, @dueAt, @payload)
+            ON CONFLICT (id) DO NOTHING
+            """,
+            new
+            {
+                id,
+                payload,
+                dueAt,
+            },
+            cancellationToken
+        ) == 1;
+
+    /// <summary>
+    /// Leases a batch of due emails, earliest first, and increments their attempt counts. An email becomes due again at
+    /// <paramref name="until"/> unless it is marked as sent or failed before then.
+    /// </summary>
+    /// <remarks>The UPDATE rechecks that each row is due, so two processes never claim the same email.</remarks>
+    public async ValueTask<ImmutableArray<QueuedMail>> ClaimDueAsync(
+        DateTimeOffset now,
+        DateTimeOffset until,
+        int limit,
+        CancellationToken cancellationToken
+    )
+    {
+        const string Due = "state = 1 AND next_attempt_at <= @now";
+        var ids = await tables.ListAsync(
+            $"SELECT id FROM mail WHERE {Due} ORDER BY next_attempt_at, id LIMIT @limit",
+            new { now, limit },
+            row => row.GetString(0),
+            cancellationToken
+        );
+        if (ids.IsEmpty)
+        {
+            return [];
+        }
+
+        var claimed = await tables.WriteAsync(
+            $"""
+            UPDATE mail SET tries = tries + 1, next_attempt_at = @until
+            WHERE id IN {tables.JsonValues("@ids")} AND {Due} RETURNING {Columns}
+            """,
+            new
+            {
+                now,
+                until,
+                ids = JsonSerializer.Serialize(ids),
+            },
+            Read,
+            cancellationToken
+        );
+        return [.. claimed.OrderBy(mail => ids.IndexOf(mail.Id))];
+    }
+
+    /// <summary>Marks an email as sent. This state is final: a late result of another attempt is ignored.</summary>
+    public async ValueTask MarkSentAsync(string id, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "UPDATE mail SET state = 2, last_error = NULL WHERE id = @id AND state <> 2",
+            new { id },
+            cancellationToken
+        );
+
+    /// <summary>Records a failed attempt.</summary>
+    /// <param name="retryAt">When to retry, or null to fail the email permanently.</param>
+    public async ValueTask MarkFailedAsync(
+        string id,
+        string reason,
+        DateTimeOffset? retryAt,
+        CancellationToken cancellationToken
+    ) =>
+        await tables.WriteAsync(
+            """
+            UPDATE mail SET state = @state, last_error = @reason,
+              next_attempt_at = coalesce(CAST(@retryAt AS bigint), next_attempt_at)
+            WHERE id = @id AND state <> 2
+            """,
+            new
+            {
+                id,
+                reason,
+                retryAt,
+                state = retryAt is null ? MailState.Failed : MailState.Queued,
+            },
+            cancellationToken
+        );
+
+    public ValueTask<QueuedMail?> ReadAsync(string id, CancellationToken cancellationToken) =>
+        tables.FindAsync($"SELECT {Columns} FROM mail WHERE id = @id", new { id }, Read, cancellationToken);
+
+    /// <summary>Returns when the next email is due, or null if the queue is empty.</summary>
+    public ValueTask<DateTimeOffset?> GetNextDueAsync(CancellationToken cancellationToken) =>
+        tables.FindAsync(
+            "SELECT min(next_attempt_at) FROM mail WHERE state = 1",
+            parameters: null,
+            row => row.TimeOrNull(0),
+            cancellationToken
+        );
+
+    /// <summary>Deletes a batch of sent or failed emails that were last due before a time.</summary>
+    /// <returns>The number of rows deleted.</returns>
+    public ValueTask<int> DeleteDoneAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
+        tables.WriteAsync(
+            """
+            DELETE FROM mail WHERE id IN (
+              SELECT id FROM mail WHERE state <> 1 AND next_attempt_at < @before LIMIT @limit)
+            """,
+            new { before, limit },
+            cancellationToken
+        );
+
+    private static QueuedMail Read(DbDataReader row) =>
+        new(
+            row.GetString(0),
+            row.Bytes(1),
+            row.GetInt32(2),
+            row.Time(3),
+            (MailState)row.GetInt32(4),
+            row.TextOrNull(5)
+        );
+}

@@ -1,0 +1,21 @@
+namespace Actors.Mail;
+
+/// <summary>An email to send.</summary>
+/// <param name="Id">The idempotency key. The Message-ID header is derived from it.</param>
+public sealed record OutgoingMail(string Id, ImmutableArray<MailParty> To, string Subject, string Text)
+{
+    public ImmutableArray<MailParty> Cc { get; init; } = [];
+
+    /// <summary>The sender, or null to use Mail:From.</summary>
+    public MailParty? From { get; init; }
+
+    /// <summary>The address for replies, or null if they go to the sender.</summary>
+    public MailParty? ReplyTo { get; init; }
+
+    /// <summary>The HTML alternative to the plain text, or null.</summary>
+    public string? Html { get; init; }
+
+    public MailCalendar? Calendar { get; init; }
+
+    public ImmutableArray<MailAttachment> Attachments { get; init; } = [];
+}

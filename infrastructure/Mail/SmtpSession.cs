@@ -1,0 +1,148 @@
+using System.Net.Security;
+using System.Security.Cryptography.X509Certificates;
+using MailKit;
+using MailKit.Net.Smtp;
+using MailKit.Security;
+using MimeKit;
+
+namespace Actors.Mail;
+
+/// <summary>An SMTP connection that is opened on first use, with the configured encryption and credentials.</summary>
+public sealed class SmtpSession : IDisposable
+{
+    private readonly SmtpClient _client;
+    private readonly MailOptions _options;
+
+    public SmtpSession(MailOptions options)
+    {
+        _options = options;
+        _client = new SmtpClient
+        {
+            Timeout = (int)options.Timeout.TotalMilliseconds,
+            CheckCertificateRevocation = false,
+        };
+        if (options.Authority is { } authority)
+        {
+            _client.ServerCertificateValidationCallback = (_, certificate, _, problems) =>
+                problems is SslPolicyErrors.None or SslPolicyErrors.RemoteCertificateChainErrors
+                && IsSignedBy(authority, certificate);
+        }
+    }
+
+    /// <summary>Whether the last attempt to connect and authenticate failed.</summary>
+    public bool ConnectFailed { get; private set; }
+
+    /// <summary>Sends an email to one recipient.</summary>
+    /// <exception cref="IOException">
+    /// The connection failed, or the mail server does not support the configured encryption or authentication.
+    /// </exception>
+    public async Task<SmtpResult> SendAsync(
+        MimeMessage message,
+        string from,
+        string to,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            if (!_client.IsConnected)
+            {
+                ConnectFailed = true;
+                await ConnectAsync(cancellationToken);
+                ConnectFailed = false;
+            }
+
+            await _client.SendAsync(
+                message,
+                new MailboxAddress(name: null, from),
+                [new MailboxAddress(name: null, to)],
+                cancellationToken
+            );
+            return new SmtpResult(SmtpVerdict.Taken, Reason: null);
+        }
+        catch (SmtpCommandException exception)
+        {
+            // Authentication errors are retried despite their 5xx codes, because correcting the settings fixes them.
+            var code = (int)exception.StatusCode;
+            var isAuthenticationError = code is 530 or 534 or 535 or 538;
+            var verdict = code >= 500 && !isAuthenticationError ? SmtpVerdict.Refused : SmtpVerdict.Later;
+            return new SmtpResult(verdict, $"{code} {exception.Message}");
+        }
+        catch (NotSupportedException exception)
+        {
+            throw new IOException(
+                "The mail server offers no STARTTLS or no supported authentication mechanism. Check Mail:Security.",
+                exception
+            );
+        }
+        catch (SslHandshakeException exception)
+        {
+            throw new IOException(
+                "The mail server's certificate is not trusted, or the port does not use TLS. "
+                    + "Check Mail:Authority and Mail:Security.",
+                exception
+            );
+        }
+        // MailKit throws many unrelated exception types for connection problems. Wrap them all in IOException.
+        catch (Exception exception)
+            when (exception
+                    is ProtocolException
+                        or System.Security.Authentication.AuthenticationException
+                        or MailKit.Security.AuthenticationException
+                        or System.Net.Sockets.SocketException
+                        or TimeoutException
+                        or ServiceNotConnectedException
+                        or ServiceNotAuthenticatedException
+            )
+        {
+            throw new IOException(exception.Message, exception);
+        }
+    }
+
+    /// <summary>Sends QUIT and disconnects. Emails that were already accepted do not depend on it.</summary>
+    public Task QuitAsync(CancellationToken cancellationToken) =>
+        _client.DisconnectAsync(quit: true, cancellationToken);
+
+    public void Dispose() => _client.Dispose();
+
+    private async Task ConnectAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            await _client.ConnectAsync(
+                _options.Host!,
+                _options.EffectivePort,
+                _options.EffectiveSecurity switch
+                {
+                    MailSecurity.Tls => SecureSocketOptions.SslOnConnect,
+                    MailSecurity.StartTls => SecureSocketOptions.StartTls,
+                    _ => SecureSocketOptions.None,
+                },
+                cancellationToken
+            );
+            if (_options.User is not null)
+            {
+                await _client.AuthenticateAsync(_options.User, _options.Password!, cancellationToken);
+            }
+        }
+        catch (SmtpCommandException exception)
+        {
+            // The mail server rejected the connection itself, so the email must not fail permanently.
+            throw new IOException(exception.Message, exception);
+        }
+    }
+
+    private static bool IsSignedBy(string authority, X509Certificate? certificate)
+    {
+        using var chain = new X509Chain
+        {
+            ChainPolicy =
+            {
+                TrustMode = X509ChainTrustMode.CustomRootTrust,
+                RevocationMode = X509RevocationMode.NoCheck,
+            },
+        };
+        chain.ChainPolicy.CustomTrustStore.ImportFromPemFile(authority);
+        return certificate is X509Certificate2 serverCertificate && chain.Build(serverCertificate);
+    }
+}

@@ -1,0 +1,44 @@
+using Actors.Jobs;
+
+namespace Actors.Operations;
+
+/// <summary>The latest heartbeat of a process.</summary>
+/// <param name="Name">The machine name and the process id.</param>
+/// <param name="SeenAt">When the heartbeat was created, by the clock of that process.</param>
+/// <param name="FreeBytes">The free space on the disk of the data folder, or null if there is no data folder.</param>
+/// <param name="ClockAheadSeconds">
+/// A lower bound of the clock skew against the shared database. Positive if the process is ahead, negative if it is
+/// behind.
+/// </param>
+public sealed record ProcessInfo(
+    string Name,
+    ProcessRole Role,
+    string Machine,
+    string DataPath,
+    string Version,
+    DateTimeOffset StartedAt,
+    DateTimeOffset SeenAt,
+    long MemoryBytes,
+    long? FreeBytes,
+    bool SendsMail,
+    double ClockAheadSeconds = 0
+)
+{
+    /// <summary>The interval between heartbeats.</summary>
+    public static readonly TimeSpan HeartbeatInterval = TimeSpan.FromSeconds(10);
+
+    /// <summary>The name of the current process.</summary>
+    public static string CurrentName { get; } = $"{Environment.MachineName}-{Environment.ProcessId}";
+
+    /// <summary>The problems of the process's queues and periodic jobs, or null if there are none.</summary>
+    public IReadOnlyList<JobProblem>? JobProblems { get; init; }
+
+    /// <summary>Returns whether the process has missed four heartbeats.</summary>
+    public bool IsSilentAt(DateTimeOffset now) => now - SeenAt > 4 * HeartbeatInterval;
+
+    /// <summary>Returns whether this process is a restart of another one that has sent no heartbeat since.</summary>
+    public bool Replaces(ProcessInfo other) =>
+        (Role, Machine, DataPath) == (other.Role, other.Machine, other.DataPath)
+        && other.SeenAt < StartedAt
+        && SeenAt - other.SeenAt > 2 * HeartbeatInterval;
+}

@@ -1,0 +1,35 @@
+using System.Text.Encodings.Web;
+
+namespace Actors.Outbox;
+
+/// <summary>
+/// An event to deliver to webhooks. The body is a public contract (docs/how-to/webhooks.md) and must not contain
+/// credentials.
+/// </summary>
+/// <param name="Id">The <c>webhook-id</c> header. It is deterministic, so that duplicates can be detected.</param>
+/// <param name="At">The time of the event in its database representation. Deliveries are ordered by it.</param>
+public sealed record WebhookEvent(string Id, string Type, long At, string Body)
+{
+    /// <summary>The test event, which staff send on demand. It needs no subscription.</summary>
+    public const string TestType = "webhook.test";
+
+    private static readonly JsonSerializerOptions s_json = new(JsonSerializerDefaults.Web)
+    {
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+    };
+
+    /// <summary>Creates an event with a deterministic ID.</summary>
+    /// <param name="uniqueKey">Identifies the event within its type. It is hashed, so it may contain a secret.</param>
+    public static WebhookEvent Create(string type, string uniqueKey, DateTimeOffset time, object data)
+    {
+        var hash = SHA256.HashData(Encoding.UTF8.GetBytes($"{type} {uniqueKey}"));
+        var id = "msg_" + Convert.ToHexStringLower(hash.AsSpan(0, 16));
+        var payload = new
+        {
+            type,
+            timestamp = time.ToUniversalTime(),
+            data,
+        };
+        return new(id, type, ColumnTypes.ToTicks(time), JsonSerializer.Serialize(payload, s_json));
+    }
+}

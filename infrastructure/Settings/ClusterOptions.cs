@@ -1,0 +1,80 @@
+using System.Net;
+
+namespace Actors.Settings;
+
+/// <summary>The identity and network settings of a cluster. A standalone process needs none of them.</summary>
+public sealed class ClusterOptions : ISettings
+{
+    public static string Section => "Cluster";
+
+    /// <summary>Name of the cluster. Default: actors.</summary>
+    [
+        RegularExpression(
+            "^[a-z0-9][a-z0-9-]{0,62}$",
+            ErrorMessage = "{0} must be 1 to 63 characters of a-z, 0-9 and -"
+        ),
+        NotSecret
+    ]
+    public string Id { get; set; } = "actors";
+
+    /// <summary>
+    /// A PEM file with the certificate and private key that the cluster's processes use for mutual TLS, and any
+    /// additional certificates to trust. Default: a certificate that is generated once and kept in the shared database.
+    /// </summary>
+    [NotSecret]
+    public string? Certificate { get; set; }
+
+    /// <summary>
+    /// The address and port that a silo advertises to other processes. <c>:11111</c> uses the address that this
+    /// machine's host name resolves to. Default: a free port that only this machine can reach.
+    /// </summary>
+    [NotSecret]
+    public string? Endpoint { get; set; }
+
+    /// <summary>
+    /// The address and port that a silo listens on, if they differ from the advertised ones. Default: Cluster:Endpoint.
+    /// </summary>
+    [NotSecret]
+    public string? Listen { get; set; }
+
+    /// <summary>The gateway port on which API processes connect to a silo. Default: a free port.</summary>
+    [Range(1, IPEndPoint.MaxPort, ErrorMessage = "{0} must be a port from {1} to {2}")]
+    public int? Gateway { get; set; }
+
+    /// <summary>The port on which a silo serves /healthz and /readyz, on all interfaces. Default: none.</summary>
+    [Range(1, IPEndPoint.MaxPort, ErrorMessage = "{0} must be a port from {1} to {2}")]
+    public int? HealthPort { get; set; }
+
+    /// <summary>
+    /// Whether the silo runs in a Kubernetes pod and marks silos as dead when their pods are gone. Default: false.
+    /// </summary>
+    public bool Kubernetes { get; set; }
+
+    public IEnumerable<string> Validate()
+    {
+        if (Endpoint is not null && !IsEndpoint(Endpoint))
+        {
+            yield return $"Cluster:Endpoint is '{Endpoint}', but must be an address and a port such as 10.0.0.7:11111.";
+        }
+
+        if (Listen is not null && !IPEndPoint.TryParse(Listen, out _))
+        {
+            yield return $"Cluster:Listen is '{Listen}', "
+                + "but must be an address of this machine and a port such as 0.0.0.0:11111.";
+        }
+
+        if (Kubernetes && Environment.GetEnvironmentVariable("KUBERNETES_SERVICE_HOST") is null)
+        {
+            yield return "Cluster:Kubernetes is set, but this process does not run in a pod. Remove the setting.";
+        }
+    }
+
+    private static bool IsEndpoint(string text) =>
+        (IPEndPoint.TryParse(text, out var endpoint) && endpoint.Port != 0)
+        || (
+            text.Split(':') is [var host, var port]
+            && (host.Length == 0 || Uri.CheckHostName(host) == UriHostNameType.Dns)
+            && ushort.TryParse(port, out var number)
+            && number != 0
+        );
+}

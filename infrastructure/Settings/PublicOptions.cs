@@ -1,0 +1,38 @@
+namespace Actors.Settings;
+
+/// <summary>The organisation's public URL and time zone.</summary>
+public sealed class PublicOptions : ISettings
+{
+    public static string Section => "Public";
+
+    /// <summary>
+    /// The base URL of all links, including those in emails and QR codes. Default: the origin of the current request.
+    /// </summary>
+    [NotSecret]
+    public Uri? Url { get; set; }
+
+    /// <summary>
+    /// The IANA time zone for calendar dates, schedules, emails and times without an offset. Default: Europe/Paris.
+    /// </summary>
+    [AlternativeNames("Permits:TimeZone", "Bbb:TimeZone"), NotSecret]
+    public string TimeZone { get; set; } = "Europe/Paris";
+
+    public TimeZoneInfo Zone => TimeZones.Find(TimeZone);
+
+    public IEnumerable<string> Validate()
+    {
+        if (
+            Url is not null
+            && (Url.Query.Length > 0 || Url.Fragment.Length > 0 || Url.UserInfo.Length > 0 || Url.AbsolutePath != "/")
+        )
+        {
+            yield return "Public:Url must be a scheme and a host only, such as https://actors.example.org.";
+        }
+
+        if (!TimeZones.TryFind(TimeZone, out _))
+        {
+            yield return $"Public:TimeZone is '{TimeZone}', but that time zone was not found on this machine. "
+                + "Use an IANA name such as Europe/Paris.";
+        }
+    }
+}

@@ -1,0 +1,48 @@
+using System.Collections.Concurrent;
+using System.Diagnostics.CodeAnalysis;
+using NodaTime.TimeZones;
+
+namespace Actors.Settings;
+
+/// <summary>Finds time zones by IANA id, such as <c>Europe/Paris</c>, on every operating system.</summary>
+/// <remarks>
+/// On Windows, <see cref="TimeZoneInfo"/> maps these ids with ICU, which invariant globalization turns off.
+/// </remarks>
+public static class TimeZones
+{
+    private static readonly ConcurrentDictionary<string, TimeZoneInfo> s_windowsZones = new(StringComparer.Ordinal);
+
+    /// <exception cref="TimeZoneNotFoundException">The id is unknown.</exception>
+    public static TimeZoneInfo Find(string id) =>
+        TryFind(id, out var zone) ? zone : throw new TimeZoneNotFoundException($"The time zone '{id}' was not found.");
+
+    public static bool TryFind(string id, [NotNullWhen(true)] out TimeZoneInfo? zone) =>
+        TimeZoneInfo.TryFindSystemTimeZoneById(id, out zone)
+        || (OperatingSystem.IsWindows() && TryFindOnWindows(id, out zone));
+
+    private static bool TryFindOnWindows(string id, [NotNullWhen(true)] out TimeZoneInfo? zone)
+    {
+        if (
+            !TzdbDateTimeZoneSource.Default.TzdbToWindowsIds.TryGetValue(id, out var windowsId)
+            || !TimeZoneInfo.TryFindSystemTimeZoneById(windowsId, out var windowsZone)
+        )
+        {
+            zone = null;
+            return false;
+        }
+
+        // The copy keeps the IANA id, which mails and exports show.
+        zone = s_windowsZones.GetOrAdd(id, Rename, windowsZone);
+        return true;
+    }
+
+    private static TimeZoneInfo Rename(string id, TimeZoneInfo zone) =>
+        TimeZoneInfo.CreateCustomTimeZone(
+            id,
+            zone.BaseUtcOffset,
+            zone.DisplayName,
+            zone.StandardName,
+            zone.DaylightName,
+            zone.GetAdjustmentRules()
+        );
+}

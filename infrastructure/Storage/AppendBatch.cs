@@ -1,0 +1,22 @@
+namespace Actors.Storage;
+
+/// <summary>A batch of rows to append. Each row is assigned a position, and positions follow commit order.</summary>
+/// <param name="Head">The counter that assigns the positions.</param>
+/// <param name="Now">The current time as a position. All assigned positions are greater.</param>
+/// <param name="PositionColumn">The name of the column that receives the position.</param>
+/// <param name="Columns">The other columns with their PostgreSQL types, such as <c>surname text, id bigint</c>.</param>
+/// <param name="OnConflict">The <c>ON CONFLICT</c> clause for rows that already exist.</param>
+/// <param name="Values">The column values of each row. An object in a text column is stored as JSON.</param>
+public sealed record AppendBatch(
+    LogHead Head,
+    long Now,
+    string Table,
+    string PositionColumn,
+    string Columns,
+    string OnConflict,
+    IReadOnlyList<object?[]> Values
+)
+{
+    /// <summary>The comma-separated column names, with the position column last.</summary>
+    public string ColumnNames { get; } = $"{Tables.GetColumnNames(Columns)}, {PositionColumn}";
+}

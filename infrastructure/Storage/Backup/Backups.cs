@@ -1,0 +1,469 @@
+using System.Data;
+using System.Data.Common;
+using Dapper;
+using Microsoft.Data.Sqlite;
+using Npgsql;
+
+namespace Actors.Storage;
+
+/// <summary>
+/// Creates online backups and restores them. A backup always has the layout of a SQLite data folder, whichever database
+/// it came from. It can therefore be restored into either database, and a newer version migrates it like any other
+/// data folder.
+/// </summary>
+/// <param name="connectionString">The PostgreSQL connection string, or null for the embedded database.</param>
+/// <param name="uploadFolder">The configured upload folder, or null for the default.</param>
+public sealed class Backups(
+    string dataPath,
+    string? connectionString,
+    string? uploadFolder,
+    string? passphrase,
+    TimeProvider time
+)
+{
+    private const string Https = "https";
+    private const string NotEmpty = "already contains data. Restore into an empty one, or add --replace.";
+    private const int StatementTimeoutSeconds = 3_600;
+    private const int MaxSnapshotAttempts = 100_000;
+
+    private readonly string _workFolder = Path.Combine(dataPath, "backup.work");
+
+    /// <summary>The upload folder, or null if uploads are stored in the database.</summary>
+    private readonly string? _uploads = uploadFolder
+        ?? (connectionString is null ? Path.Combine(dataPath, FolderFileStore.DefaultName) : null);
+
+    /// <summary>Whether to accept an unencrypted backup even though a passphrase is configured.</summary>
+    public bool AllowUnencrypted { get; init; }
+
+    private string WorkUploads => Path.Combine(_workFolder, FolderFileStore.DefaultName);
+
+    /// <summary>Writes a consistent snapshot of all data without blocking writers.</summary>
+    /// <exception cref="InvalidDataException">
+    /// The database is missing, is corrupt or has a different schema version.
+    /// </exception>
+    public Task<BackupContents> WriteAsync(Stream output, CancellationToken cancellationToken) =>
+        RunInWorkFolderAsync(async () =>
+        {
+            var createdAt = time.GetUtcNow();
+            if (connectionString is null)
+            {
+                SnapshotSqlite();
+            }
+            else
+            {
+                SnapshotPostgres(cancellationToken);
+            }
+
+            // Copy the files after the rows, because an upload is stored before the row that refers to it.
+            CopyFiles(_uploads, WorkUploads);
+            CopyFiles(Path.Combine(dataPath, Https), Path.Combine(_workFolder, Https));
+            BackupContents contents;
+            using (var copy = OpenWorkDatabase())
+            {
+                // After a restore, these rows would report dead processes as missing and revive signed-out sessions.
+                await copy.ExecuteAsync("DELETE FROM cluster_process; DELETE FROM console_session");
+                if (await copy.ExecuteScalarAsync<string>("PRAGMA quick_check(1)") is not "ok")
+                {
+                    throw new InvalidDataException(
+                        "The database file is damaged, so no backup was made. Restore the most recent backup."
+                    );
+                }
+
+                contents = CountContents(copy, createdAt);
+            }
+
+            BackupArchive.Write(_workFolder, createdAt, output, passphrase, cancellationToken);
+            return contents;
+        });
+
+    /// <summary>Restores a backup atomically and verifies the result. All other processes must be stopped.</summary>
+    /// <param name="replace">
+    /// Whether to replace existing data. SQLite files are moved to a <c>replaced-…</c> subfolder of the data folder.
+    /// </param>
+    /// <exception cref="InvalidDataException">The backup is invalid, or the target is not empty.</exception>
+    /// <exception cref="IOException">Another process is using the target, or the target is not writable.</exception>
+    public Task<BackupContents> RestoreAsync(Stream input, bool replace, CancellationToken cancellationToken) =>
+        RunInWorkFolderAsync(async () =>
+        {
+            using var folderLock = connectionString is null ? SqliteDatabase.Lock(dataPath) : null;
+            var marker = Path.Combine(dataPath, SqliteDatabase.RestoreMarkerFileName);
+            if (
+                folderLock is not null
+                && !replace
+                && !File.Exists(marker)
+                && SqliteDatabase.FileNames.Any(name => File.Exists(Path.Combine(dataPath, name)))
+            )
+            {
+                throw new InvalidDataException($"The data folder {dataPath} {NotEmpty}");
+            }
+
+            var manifest = BackupArchive.Read(input, passphrase, AllowUnencrypted, _workFolder, cancellationToken);
+            using (var unpacked = SqliteDatabase.Open(_workFolder, exclusive: false))
+            {
+                using var tables = new SqliteTables(unpacked.TablesConnectionString, new StorageHealth());
+                await ConvertUploadsAsync(tables, cancellationToken);
+            }
+
+            BackupContents contents;
+            using (var copy = OpenWorkDatabase())
+            {
+                contents = CountContents(copy, manifest.MadeAt);
+                if (_uploads is not null)
+                {
+                    // Move the uploads first, because their disk may be full. They are harmless without their rows.
+                    await MoveAsync(WorkUploads, _uploads, ListFileNames(WorkUploads));
+                }
+
+                if (connectionString is not null)
+                {
+                    RestorePostgres(copy, replace, cancellationToken);
+                }
+            }
+
+            var replacedFolder = Path.Combine(dataPath, $"replaced-{time.GetUtcNow():yyyyMMdd-HHmmss-fff}");
+            if (connectionString is null)
+            {
+                // Two files cannot be renamed atomically, so the marker blocks startup until both are in place.
+                OwnerFile.Write(marker, "");
+                FileFlush.FlushFolder(dataPath);
+                await MoveAsync(dataPath, replacedFolder, SqliteDatabase.FileNames);
+                await MoveAsync(_workFolder, dataPath, SqliteDatabase.FileNames);
+            }
+
+            var keys = ListFileNames(Path.Combine(_workFolder, Https));
+            await MoveAsync(Path.Combine(dataPath, Https), Path.Combine(replacedFolder, Https), keys);
+            await MoveAsync(Path.Combine(_workFolder, Https), Path.Combine(dataPath, Https), keys);
+            File.Delete(marker);
+            FileFlush.FlushFolder(dataPath);
+            return contents;
+        });
+
+    private static List<string> ListFileNames(string? folder) =>
+        Directory.Exists(folder)
+            ?
+            [
+                .. new DirectoryInfo(folder)
+                    .EnumerateFiles()
+                    .Select(file => file.Name)
+                    .Where(FolderFileStore.IsSafeName),
+            ]
+            : [];
+
+    private static void CopyFiles(string? from, string to)
+    {
+        foreach (var name in ListFileNames(from))
+        {
+            try
+            {
+                File.Copy(Path.Combine(from!, name), Path.Combine(OwnerFile.CreateFolder(to), name));
+            }
+            catch (FileNotFoundException)
+            {
+                // The file expired and was deleted after it was listed.
+            }
+        }
+    }
+
+    /// <summary>
+    /// Moves the named files, skipping missing ones. Each file is flushed and verified, because a move to another disk
+    /// is a copy.
+    /// </summary>
+    private static async Task MoveAsync(string from, string to, IEnumerable<string> names)
+    {
+        foreach (var name in names.Where(name => File.Exists(Path.Combine(from, name))))
+        {
+            var source = Path.Combine(from, name);
+            var target = Path.Combine(OwnerFile.CreateFolder(to), name);
+            var hash = BackupArchive.Hash(source);
+            if (File.Exists(target) && BackupArchive.Hash(target) == hash)
+            {
+                continue;
+            }
+
+            File.Move(source, target, overwrite: true);
+            await FileFlush.FlushFileAsync(target);
+            if (BackupArchive.Hash(target) != hash)
+            {
+                throw new IOException($"{target} differs from the data that was written. Check the disk for faults.");
+            }
+        }
+
+        if (Directory.Exists(to))
+        {
+            FileFlush.FlushFolder(to);
+        }
+    }
+
+    private static SqliteConnection Open(string folder, string name, SqliteOpenMode mode = SqliteOpenMode.ReadWrite)
+    {
+        var connection = new SqliteConnection(
+            new SqliteConnectionStringBuilder
+            {
+                DataSource = Path.Combine(folder, name),
+                Mode = mode,
+                Pooling = false,
+            }.ToString()
+        );
+        connection.Open();
+        return connection;
+    }
+
+    /// <summary>
+    /// Throws if the schema belongs to another version. Migrating it would change it under the running processes.
+    /// </summary>
+    private static void CheckVersion(DbConnection connection)
+    {
+        if (!Schema.IsCurrent(connection))
+        {
+            throw new InvalidDataException(
+                "The database was written by another version of this program. Make the backup with that version."
+            );
+        }
+    }
+
+    /// <summary>
+    /// Runs an operation with the backup lock and an empty work folder, removing anything left by an interrupted run.
+    /// The work folder is inside the data folder because it contains unencrypted signing keys.
+    /// </summary>
+    private async Task<BackupContents> RunInWorkFolderAsync(Func<Task<BackupContents>> work)
+    {
+        using var backupLock = OwnerFile.TryLock(Path.Combine(OwnerFile.CreateFolder(dataPath), "backup.lock"))
+            ?? throw new IOException($"Another backup or restore is running in {dataPath}.");
+        Directory.Delete(OwnerFile.CreateFolder(_workFolder), recursive: true);
+        OwnerFile.CreateFolder(_workFolder);
+        try
+        {
+            return await work();
+        }
+        catch (SqliteException exception)
+        {
+            throw new IOException(
+                $"A database in {dataPath} is damaged, or there is not enough disk space to copy it "
+                    + $"({exception.Message.TrimEnd('.')}).",
+                exception
+            );
+        }
+        catch (NpgsqlException exception)
+        {
+            throw PostgresFailure.ToIOException(exception);
+        }
+        finally
+        {
+            Directory.Delete(_workFolder, recursive: true);
+        }
+    }
+
+    /// <summary>Opens both database files in the work folder on one connection.</summary>
+    private SqliteConnection OpenWorkDatabase()
+    {
+        var connection = Open(_workFolder, SqliteDatabase.TablesFileName);
+        connection.Execute(
+            "ATTACH DATABASE @file AS orleans",
+            new { file = Path.Combine(_workFolder, SqliteDatabase.StateFileName) }
+        );
+        return connection;
+    }
+
+    private BackupContents CountContents(SqliteConnection copy, DateTimeOffset createdAt)
+    {
+        var rows = TableCopy
+            .GetTableNames(copy)
+            .Where(table => table is not ("print_content" or "print_chunk"))
+            .Sum(table => copy.ExecuteScalar<long>($"SELECT count(*) FROM {table}"));
+        var uploads = copy.ExecuteScalar<long>("SELECT count(*) FROM print_content") + ListFileNames(WorkUploads).Count;
+        var waiting = copy.ExecuteScalar<long>(
+            "SELECT count(*) FROM print_file WHERE expires_at > @at",
+            new { at = ColumnTypes.ToTicks(createdAt) }
+        );
+        return new(createdAt, rows, uploads, Math.Max(0, waiting - uploads));
+    }
+
+    private void SnapshotSqlite()
+    {
+        SqliteDatabase.ThrowIfRestoreIncomplete(dataPath);
+        if (!File.Exists(Path.Combine(dataPath, SqliteDatabase.TablesFileName)))
+        {
+            throw new InvalidDataException(
+                $"There is no database in {dataPath}. "
+                    + "Run this command with the same Data:Path or ConnectionStrings:Actors as the API process."
+            );
+        }
+
+        using var tables = Open(dataPath, SqliteDatabase.TablesFileName);
+        using var state = Open(dataPath, SqliteDatabase.StateFileName);
+        using var watcher = Open(dataPath, SqliteDatabase.StateFileName);
+        CheckVersion(tables);
+        // A file truncated to zero bytes passes SQLite's integrity checks, so check that a known table exists.
+        state.ExecuteScalar("SELECT 1 FROM grain_state LIMIT 1");
+
+        // Each read transaction sees a snapshot as of its first read. The two snapshots are consistent if nothing was
+        // committed to the state database between those reads, so retry until that is the case.
+        const string BeginReading = "BEGIN; SELECT count(*) FROM sqlite_schema";
+        for (var attempt = 1; ; attempt++)
+        {
+            var version = watcher.ExecuteScalar<long>("PRAGMA data_version");
+            state.ExecuteScalar(BeginReading);
+            tables.ExecuteScalar(BeginReading);
+            if (watcher.ExecuteScalar<long>("PRAGMA data_version") == version)
+            {
+                break;
+            }
+
+            state.Execute("ROLLBACK");
+            tables.Execute("ROLLBACK");
+            if (attempt == MaxSnapshotAttempts)
+            {
+                throw new IOException(
+                    "No backup was made, because continuous writes prevented a consistent snapshot. Try again."
+                );
+            }
+        }
+
+        CopyToWorkFolder(state, SqliteDatabase.StateFileName);
+        CopyToWorkFolder(tables, SqliteDatabase.TablesFileName);
+    }
+
+    private void CopyToWorkFolder(SqliteConnection source, string name)
+    {
+        using var copy = Open(_workFolder, name, SqliteOpenMode.ReadWriteCreate);
+        source.BackupDatabase(copy);
+    }
+
+    private void SnapshotPostgres(CancellationToken cancellationToken)
+    {
+        using var guard = new GenerationGuard();
+        using var source = PostgresSetup.Build(
+            new PostgresOptions
+            {
+                ConnectionString = connectionString!,
+                CommandTimeoutSeconds = StatementTimeoutSeconds,
+            },
+            guard
+        );
+        using var postgres = source.OpenConnection();
+        postgres.Execute("SET lock_timeout = 0; SET idle_in_transaction_session_timeout = 0; RESET enable_seqscan");
+        using var snapshot = postgres.BeginTransaction(IsolationLevel.RepeatableRead);
+        if (postgres.ExecuteScalar<bool>("SELECT to_regclass('schemaversions') IS NULL"))
+        {
+            throw new InvalidDataException("The database in ConnectionStrings:Actors contains no Actors data.");
+        }
+
+        CheckVersion(postgres);
+        SqliteDatabase.Open(_workFolder, exclusive: false).Dispose();
+        using var copy = OpenWorkDatabase();
+        new TableCopy(copy, postgres).CopyToSqlite(cancellationToken);
+    }
+
+    private void RestorePostgres(SqliteConnection copy, bool replace, CancellationToken cancellationToken)
+    {
+        // Use a different application name, so that connections from silos and API processes can be counted below.
+        var settings = PostgresSetup.Parse(connectionString!)!;
+        var applicationName = settings.ApplicationName ?? PostgresSetup.ApplicationName;
+        settings.ApplicationName = $"restore by {applicationName}";
+        using var source = PostgresSetup.Open(
+            new PostgresOptions
+            {
+                ConnectionString = settings.ConnectionString,
+                CommandTimeoutSeconds = StatementTimeoutSeconds,
+            }
+        );
+        using var postgres = source.OpenConnection();
+        postgres.Execute("SET lock_timeout = 0; SET idle_in_transaction_session_timeout = 0; RESET enable_seqscan");
+        using var transaction = postgres.BeginTransaction();
+        postgres.Execute("LOCK storage_generation");
+        var others = postgres.ExecuteScalar<long>(
+            "SELECT count(*) FROM pg_stat_activity "
+                + "WHERE datname = current_database() AND application_name = @applicationName",
+            new { applicationName }
+        );
+        if (others > 0)
+        {
+            throw new IOException(
+                $"Silos or API processes are still using the database ({others} connections). Stop all of them first."
+            );
+        }
+
+        var tables = new TableCopy(copy, postgres);
+        if (!replace && !tables.IsPostgresEmpty())
+        {
+            throw new InvalidDataException($"The database {NotEmpty}");
+        }
+
+        tables.CopyToPostgres(cancellationToken);
+        // A process that was disconnected during the restore sees the new id on reconnecting and shuts down.
+        postgres.Execute("UPDATE storage_generation SET id = gen_random_uuid()");
+        transaction.Commit();
+    }
+
+    /// <summary>
+    /// Converts the backup's uploads between files and database rows, to match how this installation stores them.
+    /// </summary>
+    private async Task ConvertUploadsAsync(Tables tables, CancellationToken cancellationToken)
+    {
+        var tableStore = new TableFileStore(tables, _workFolder, time);
+        var uploads = await ListUploadsToConvertAsync(tables, cancellationToken);
+        foreach (var (name, savedAt) in uploads.Where(upload => FolderFileStore.IsSafeName(upload.Name)))
+        {
+            var path = Path.Combine(OwnerFile.CreateFolder(WorkUploads), name);
+            await using (var file = OwnerFile.Open(path, FileShare.None))
+            {
+                await using var content = _uploads is null ? null : await tableStore.OpenAsync(name, cancellationToken);
+                if (content is null)
+                {
+                    await tableStore.SaveAsync(name, file, savedAt, cancellationToken);
+                }
+                else
+                {
+                    await content.CopyToAsync(file, cancellationToken);
+                }
+            }
+
+            await using var stored = (await tableStore.OpenAsync(name, cancellationToken))!;
+            var storedHash = Convert.ToHexStringLower(await SHA256.HashDataAsync(stored, cancellationToken));
+            if (storedHash != BackupArchive.Hash(path))
+            {
+                throw new InvalidDataException(
+                    $"The copy of the upload {name} differs from the original. Nothing was restored."
+                );
+            }
+
+            if (_uploads is null)
+            {
+                File.Delete(path);
+            }
+            else
+            {
+                File.SetLastWriteTimeUtc(path, savedAt.UtcDateTime);
+            }
+        }
+
+        if (_uploads is not null)
+        {
+            await tables.WriteAsync(
+                "DELETE FROM print_content; DELETE FROM print_chunk",
+                parameters: null,
+                cancellationToken
+            );
+        }
+    }
+
+    private async Task<ImmutableArray<(string Name, DateTimeOffset SavedAt)>> ListUploadsToConvertAsync(
+        Tables tables,
+        CancellationToken cancellationToken
+    )
+    {
+        if (_uploads is null)
+        {
+            return [.. ListFileNames(WorkUploads).Select(name => (name, GetLastWriteTime(name)))];
+        }
+
+        return await tables.ListAsync(
+            "SELECT name, saved_at FROM print_content",
+            parameters: null,
+            row => (Name: row.GetString(0), SavedAt: row.Time(1)),
+            cancellationToken
+        );
+
+        DateTimeOffset GetLastWriteTime(string name) => new(File.GetLastWriteTimeUtc(Path.Combine(WorkUploads, name)));
+    }
+}

@@ -1,0 +1,88 @@
+using System.Data;
+using System.Diagnostics;
+using System.Threading.Channels;
+
+namespace Actors.Storage;
+
+/// <summary>
+/// Processes items in batches, one batch at a time. Items that arrive while a batch is running go into the next batch.
+/// </summary>
+public sealed class Batcher<TItem, TResult> : IDisposable
+{
+    private const int MaxQueueLength = 10_000;
+
+    private readonly Channel<PendingItem> _queue = Channel.CreateBounded<PendingItem>(
+        new BoundedChannelOptions(MaxQueueLength) { SingleReader = true }
+    );
+    private readonly Func<List<TItem>, Task<TResult[]>> _run;
+    private readonly Task _loop;
+
+    /// <param name="run">
+    /// Processes a batch and returns one result per item, in order. If it throws <see cref="RowRefusedException"/>, the
+    /// items are retried in smaller batches.
+    /// </param>
+    public Batcher(Func<List<TItem>, Task<TResult[]>> run, int maxSize = 500)
+    {
+        _run = run;
+        _loop = Task.Run(() => ProcessQueueAsync(maxSize));
+    }
+
+    /// <summary>Queues an item and returns its result. Waits for space if the queue is full.</summary>
+    public async Task<TResult> AddAsync(TItem item)
+    {
+        var pending = new PendingItem(
+            item,
+            new TaskCompletionSource<TResult>(TaskCreationOptions.RunContinuationsAsynchronously),
+            Activity.Current
+        );
+        await _queue.Writer.WriteAsync(pending);
+        return await pending.Result.Task;
+    }
+
+    public void Dispose()
+    {
+        _queue.Writer.TryComplete();
+#pragma warning disable VSTHRD002 // The loop runs on the thread pool, so blocking here cannot deadlock.
+        _loop.GetAwaiter().GetResult();
+#pragma warning restore VSTHRD002
+    }
+
+    private async Task ProcessQueueAsync(int maxSize)
+    {
+        while (await _queue.Reader.WaitToReadAsync())
+        {
+            var batch = new List<PendingItem>();
+            while (batch.Count < maxSize && _queue.Reader.TryRead(out var next))
+            {
+                batch.Add(next);
+            }
+
+            await RunBatchAsync(batch);
+        }
+    }
+
+    private async Task RunBatchAsync(List<PendingItem> batch)
+    {
+        try
+        {
+            StatementSpans.SetCallers(batch.Select(pending => pending.Caller));
+            var results = await _run(batch.ConvertAll(pending => pending.Item));
+            for (var i = 0; i < batch.Count; i++)
+            {
+                batch[i].Result.SetResult(results[i]);
+            }
+        }
+        catch (RowRefusedException) when (batch.Count > 1)
+        {
+            // One invalid item fails the whole batch. Split the batch in half until that item is isolated.
+            await RunBatchAsync(batch[..(batch.Count / 2)]);
+            await RunBatchAsync(batch[(batch.Count / 2)..]);
+        }
+        catch (Exception exception)
+        {
+            batch.ForEach(pending => pending.Result.SetException(exception));
+        }
+    }
+
+    private sealed record PendingItem(TItem Item, TaskCompletionSource<TResult> Result, Activity? Caller);
+}

@@ -1,0 +1,110 @@
+using System.Buffers;
+
+namespace Actors.Storage;
+
+/// <summary>Stores uploads as files in a folder, which is either local or shared by all processes.</summary>
+public sealed class FolderFileStore(string folder) : IFileStore
+{
+    /// <summary>The subfolder of the data folder that is used unless an upload folder is configured.</summary>
+    public const string DefaultName = "files";
+    private const int MaxNameLength = 200;
+
+    /// <summary>The extra time for which spool files are kept. Older ones were left by interrupted uploads.</summary>
+    private static readonly TimeSpan s_spoolAge = TimeSpan.FromDays(1);
+
+    private static readonly SearchValues<char> s_allowed = SearchValues.Create(
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_."
+    );
+
+    public string Spool { get; } =
+        OwnerFile.CreateFolder(Path.Combine(OwnerFile.CreateFolder(Path.GetFullPath(folder)), ".spool"));
+
+    /// <summary>Returns whether a name is a plain file name that cannot escape the folder.</summary>
+    public static bool IsSafeName(string name) =>
+        name.Length is > 0 and <= MaxNameLength && name[0] != '.' && !name.AsSpan().ContainsAnyExcept(s_allowed);
+
+    /// <summary>Deletes the files last written before a given time and returns how many were deleted.</summary>
+    public static int DeleteOld(string folder, DateTimeOffset before, CancellationToken cancellationToken)
+    {
+        var count = 0;
+        Exception? firstFailure = null;
+        foreach (var file in new DirectoryInfo(folder).EnumerateFiles())
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            try
+            {
+                if (file.LastWriteTimeUtc < before.UtcDateTime)
+                {
+                    file.Delete();
+                    count++;
+                }
+            }
+            catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+            {
+                firstFailure ??= exception;
+            }
+        }
+
+        if (firstFailure is not null)
+        {
+            throw new IOException("An old file could not be deleted.", firstFailure);
+        }
+
+        return count;
+    }
+
+    public async ValueTask SaveAsync(string name, string path, CancellationToken cancellationToken)
+    {
+        cancellationToken.ThrowIfCancellationRequested();
+        // Move before flushing: one file system commit then covers content and name, which makes the second flush
+        // cheap. Cancellation is ignored after the move, because the caller would not know that the file was stored.
+        File.Move(path, GetPath(name), overwrite: false);
+        await FileFlush.FlushFileAsync(GetPath(name));
+        FileFlush.FlushFolder(folder);
+    }
+
+    public ValueTask<Stream?> OpenAsync(string name, CancellationToken cancellationToken)
+    {
+        if (!IsSafeName(name))
+        {
+            return ValueTask.FromResult<Stream?>(null);
+        }
+
+        try
+        {
+            return ValueTask.FromResult<Stream?>(
+                new FileStream(
+                    GetPath(name),
+                    FileMode.Open,
+                    FileAccess.Read,
+                    FileShare.Read | FileShare.Delete,
+                    bufferSize: 0,
+                    FileOptions.Asynchronous | FileOptions.SequentialScan
+                )
+            );
+        }
+        catch (Exception exception) when (exception is FileNotFoundException or DirectoryNotFoundException)
+        {
+            return ValueTask.FromResult<Stream?>(null);
+        }
+    }
+
+    public ValueTask DeleteAsync(string name, CancellationToken cancellationToken)
+    {
+        File.Delete(GetPath(name));
+        return ValueTask.CompletedTask;
+    }
+
+    public ValueTask<int> DeleteOldAsync(DateTimeOffset before, CancellationToken cancellationToken)
+    {
+        var spoolBefore = before > DateTimeOffset.MinValue + s_spoolAge ? before - s_spoolAge : before;
+        return ValueTask.FromResult(
+            DeleteOld(folder, before, cancellationToken) + DeleteOld(Spool, spoolBefore, cancellationToken)
+        );
+    }
+
+    private string GetPath(string name) =>
+        IsSafeName(name)
+            ? Path.Combine(folder, name)
+            : throw new ArgumentException("The name is not a valid file name.", nameof(name));
+}

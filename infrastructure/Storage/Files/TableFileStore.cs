@@ -1,0 +1,149 @@
+namespace Actors.Storage;
+
+/// <summary>
+/// Stores uploads in the database, in chunks, so that every process of a cluster can read them and database backups
+/// include them.
+/// </summary>
+internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvider time) : IFileStore
+{
+    private const int ChunkBytes = 256 << 10;
+    private const int DeleteBatchSize = 64;
+
+    public string Spool { get; } = OwnerFile.CreateFolder(Path.Combine(Path.GetFullPath(dataPath), "spool"));
+
+    public async ValueTask SaveAsync(string name, string path, CancellationToken cancellationToken)
+    {
+        await using var file = new FileStream(
+            path,
+            FileMode.Open,
+            FileAccess.Read,
+            FileShare.Read,
+            bufferSize: 0,
+            FileOptions.Asynchronous | FileOptions.SequentialScan | FileOptions.DeleteOnClose
+        );
+        await SaveAsync(name, file, time.GetUtcNow(), cancellationToken);
+    }
+
+    /// <summary>Stores a stream with the given timestamp, which determines when it is deleted.</summary>
+    public async Task SaveAsync(
+        string name,
+        Stream content,
+        DateTimeOffset savedAt,
+        CancellationToken cancellationToken
+    )
+    {
+        var chunk = new byte[ChunkBytes];
+        var length = 0L;
+        var chunks = 0;
+        while (true)
+        {
+            var read = await content.ReadAtLeastAsync(chunk, ChunkBytes, throwOnEndOfStream: false, cancellationToken);
+            if (read == 0)
+            {
+                break;
+            }
+
+            await tables.WriteAsync(
+                "INSERT INTO print_chunk (name, ordinal, content, saved_at) "
+                    + "VALUES (@name, @chunks, @content, @savedAt) ON CONFLICT DO NOTHING",
+                new
+                {
+                    name,
+                    chunks,
+                    content = chunk[..read],
+                    savedAt,
+                },
+                cancellationToken
+            );
+            length += read;
+            chunks++;
+        }
+
+        await tables.WriteAsync(
+            "INSERT INTO print_content (name, length, chunks, saved_at) "
+                + "VALUES (@name, @length, @chunks, @savedAt) ON CONFLICT DO NOTHING",
+            new
+            {
+                name,
+                length,
+                chunks,
+                savedAt,
+            },
+            cancellationToken
+        );
+    }
+
+    public async ValueTask<Stream?> OpenAsync(string name, CancellationToken cancellationToken) =>
+        FolderFileStore.IsSafeName(name)
+            ? await tables.FindAsync(
+                "SELECT length, chunks FROM print_content WHERE name = @name",
+                new { name },
+                row => new ChunkStream(row.GetInt64(0), row.GetInt32(1), (ordinal, cancel) =>
+                    ReadAsync(name, ordinal, cancel)
+                ),
+                cancellationToken
+            )
+            : null;
+
+    public async ValueTask DeleteAsync(string name, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "DELETE FROM print_content WHERE name = @name; DELETE FROM print_chunk WHERE name = @name",
+            new { name },
+            cancellationToken
+        );
+
+    public async ValueTask<int> DeleteOldAsync(DateTimeOffset before, CancellationToken cancellationToken)
+    {
+        var contents = await DeleteAllAsync(
+            "DELETE FROM print_content WHERE name IN "
+                + "(SELECT name FROM print_content WHERE saved_at < @before LIMIT @limit)"
+        );
+        await DeleteAllAsync(
+            "DELETE FROM print_chunk WHERE (name, ordinal) IN "
+                + "(SELECT name, ordinal FROM print_chunk WHERE saved_at < @before LIMIT @limit)"
+        );
+        FolderFileStore.DeleteOld(Spool, before, cancellationToken);
+        return contents;
+
+        Task<int> DeleteAllAsync(string sql) =>
+            Tables.DeleteInBatchesAsync(
+                limit => tables.WriteAsync(sql, new { before, limit }, cancellationToken),
+                DeleteBatchSize
+            );
+    }
+
+    private async ValueTask<byte[]> ReadAsync(string name, int ordinal, CancellationToken cancellationToken) =>
+        await tables.FindAsync(
+            "SELECT content FROM print_chunk WHERE name = @name AND ordinal = @ordinal",
+            new { name, ordinal },
+            row => row.Bytes(0),
+            cancellationToken
+        ) ?? throw new IOException("The file was deleted while it was being read.");
+
+    /// <summary>Streams a stored file, keeping one chunk in memory at a time.</summary>
+    private sealed class ChunkStream(long length, int chunks, Func<int, CancellationToken, ValueTask<byte[]>> read)
+        : ReadStream
+    {
+        private ReadOnlyMemory<byte> _remaining;
+        private int _next;
+
+        public override long Length => length;
+
+        public override async ValueTask<int> ReadAsync(
+            Memory<byte> buffer,
+            CancellationToken cancellationToken = default
+        )
+        {
+            if (_remaining.IsEmpty && _next < chunks)
+            {
+                _remaining = await read(_next, cancellationToken);
+                _next++;
+            }
+
+            var count = Math.Min(_remaining.Length, buffer.Length);
+            _remaining[..count].CopyTo(buffer);
+            _remaining = _remaining[count..];
+            return count;
+        }
+    }
+}

@@ -1,0 +1,23 @@
+using System.Text.Encodings.Web;
+using System.Text.Json.Serialization;
+using Orleans.Storage;
+
+namespace Actors.Storage;
+
+/// <summary>
+/// Serializes grain state as human-readable JSON. A renamed property must keep its stored name with
+/// <see cref="JsonPropertyNameAttribute"/>.
+/// </summary>
+public sealed class JsonStateSerializer : IGrainStorageSerializer
+{
+    private static readonly JsonSerializerOptions s_readable = new()
+    {
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+        IgnoreReadOnlyProperties = true,
+        Converters = { new JsonStringEnumConverter() },
+    };
+
+    public BinaryData Serialize<T>(T? input) => new(JsonSerializer.SerializeToUtf8Bytes(input, s_readable));
+
+    public T Deserialize<T>(BinaryData input) => input.ToObjectFromJson<T>(s_readable)!;
+}

@@ -1,0 +1,112 @@
+using System.Data.Common;
+using Dapper;
+
+namespace Actors.Storage;
+
+/// <summary>Executes a <see cref="ListQuery"/>. Throws <see cref="ListQueryException"/> if it is invalid.</summary>
+public static class Lists
+{
+    private const int MaxWords = 8;
+    private const int MaxLimit = 1_000;
+
+    /// <summary>Searches, sorts and pages a list in SQL.</summary>
+    public static async Task<ListPage<T>> PageAsync<T>(
+        this Tables tables,
+        ListSql list,
+        ListQuery query,
+        object? parameters,
+        Func<DbDataReader, T> read,
+        CancellationToken cancellationToken
+    )
+    {
+        Validate(query, list.Sorts.Keys);
+        var values = new DynamicParameters(parameters);
+        var where = new StringBuilder($"({list.Where})");
+        foreach (var (index, word) in GetSearchWords(query).Index())
+        {
+            values.Add($"key{index}", ToLikePattern(NameKey.From(word)));
+            values.Add($"word{index}", ToLikePattern(word));
+            where.Append($" AND (({list.SearchKey ?? "''"}) LIKE @key{index} ESCAPE '!'");
+            where.Append($" OR lower({list.SearchText ?? "''"}) LIKE lower(@word{index}) ESCAPE '!')");
+        }
+
+        var direction = query.Descending ? "DESC" : "ASC";
+        var order = query.Sort is null ? list.Order : $"{list.Sorts[query.Sort]} {direction} NULLS LAST, {list.Order}";
+        var rows = await tables.ListAsync(
+            $"SELECT {list.Columns} FROM {list.From} WHERE {where} "
+                + $"ORDER BY {order} LIMIT {query.Limit} OFFSET {query.Offset}",
+            values,
+            read,
+            cancellationToken
+        );
+
+        // On the last page, the total is known without a second query.
+        var isLastPage = rows.Length < query.Limit && (rows.Length > 0 || query.Offset == 0);
+        if (isLastPage)
+        {
+            return new(rows, query.Offset + rows.Length);
+        }
+
+        var total = await tables.FindAsync(
+            $"SELECT count(*) FROM {list.From} WHERE {where}",
+            values,
+            row => (int)row.GetInt64(0),
+            cancellationToken
+        );
+        return new(rows, total);
+    }
+
+    /// <summary>Searches, sorts and pages a short list in memory.</summary>
+    /// <param name="text">Returns the searchable text of a row.</param>
+    public static ListPage<T> Page<T>(
+        this IEnumerable<T> rows,
+        ListQuery query,
+        Func<T, string>? text = null,
+        params (string Name, Func<T, object?> Value)[] sorts
+    )
+    {
+        Validate(query, sorts.Select(sort => sort.Name));
+        var keys = GetSearchWords(query).Select(NameKey.From).ToList();
+        rows = rows.Where(row =>
+            keys.TrueForAll(key => NameKey.From(text?.Invoke(row) ?? "").Contains(key, StringComparison.Ordinal))
+        );
+        if (Array.Find(sorts, sort => sort.Name == query.Sort).Value is { } value)
+        {
+            object? Key(T row) => value(row) is string name ? NameKey.From(name) : value(row);
+            rows = query.Descending ? rows.OrderByDescending(Key) : rows.OrderBy(Key);
+        }
+
+        var all = rows.ToList();
+        return new([.. all.Skip(query.Offset).Take(query.Limit)], all.Count);
+    }
+
+    private static IEnumerable<string> GetSearchWords(ListQuery query) =>
+        ColumnText
+            .Truncate(query.Search ?? "")
+            .Replace(',', ' ')
+            .Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)
+            .Take(MaxWords);
+
+    private static string ToLikePattern(string word)
+    {
+        var escaped = word.Select(character => character is '%' or '_' or '!' ? $"!{character}" : $"{character}");
+        return $"%{string.Concat(escaped)}%";
+    }
+
+    private static void Validate(ListQuery query, IEnumerable<string> sorts)
+    {
+        var problem = query switch
+        {
+            { Limit: < 1 or > MaxLimit } => $"'limit' must be between 1 and {MaxLimit}.",
+            { Offset: < 0 } => "'offset' must not be negative.",
+            { Search.Length: > ColumnText.MaxLength } => $"'search' must be at most {ColumnText.MaxLength} characters.",
+            { Sort: not null } when !sorts.Any() => "'sort' is not supported for this list.",
+            { Sort: { } sort } when !sorts.Contains(sort) => $"'sort' must be one of: {string.Join(", ", sorts)}.",
+            _ => null,
+        };
+        if (problem is not null)
+        {
+            throw new ListQueryException(problem);
+        }
+    }
+}

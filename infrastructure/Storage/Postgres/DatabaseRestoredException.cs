@@ -1,0 +1,12 @@
+namespace Actors.Storage;
+
+/// <summary>
+/// Thrown when the database was replaced by a different one or an older copy. The process must exit, because its
+/// in-memory state no longer matches what is stored.
+/// </summary>
+public sealed class DatabaseRestoredException(string reason, Exception? inner = null)
+    : IOException(
+        $"The database was replaced while this process was running: {reason}. "
+            + "Stop every silo and API process of the cluster before restoring a backup, then start them again.",
+        inner
+    );

@@ -1,0 +1,100 @@
+using Npgsql;
+
+namespace Actors.Storage;
+
+/// <summary>Classifies PostgreSQL and network errors, and translates them to <see cref="IOException"/>.</summary>
+/// <remarks>
+/// The SQLSTATE prefixes used here are 08 (connection), 21 to 23 (invalid data or constraint violation),
+/// 28 (authorization) and 57P (shutdown or startup).
+/// </remarks>
+public static class PostgresFailure
+{
+    /// <summary>
+    /// Returns whether the connection is broken or unusable. If it broke during a write, the outcome of that write is
+    /// unknown.
+    /// </summary>
+    public static bool IsConnectionLost(Exception exception) =>
+        exception is PostgresException server
+            ? server.InvariantSeverity is "FATAL" or "PANIC"
+                || server.SqlState
+                    is ['0', '8', ..]
+                        or ['5', '7', 'P', ..]
+                        or PostgresErrorCodes.InvalidSqlStatementName
+            : exception
+                is NpgsqlException
+                    or IOException
+                    or TimeoutException
+                    or System.Net.Sockets.SocketException
+                    or ObjectDisposedException;
+
+    /// <summary>Returns whether the pool had no free connection. The pooled connections are still healthy.</summary>
+    public static bool IsPoolExhausted(Exception exception) =>
+        exception is NpgsqlException { InnerException: TimeoutException }
+        && exception.Message.StartsWith("The connection pool has been exhausted", StringComparison.Ordinal);
+
+    /// <summary>
+    /// Returns whether a retry may succeed because the database is unreachable or not ready yet. A wrong user name,
+    /// password or database name is permanent.
+    /// </summary>
+    public static bool IsTransientAtStartup(Exception exception) =>
+        exception
+            is PostgresException
+            {
+                SqlState: ['0', '8', ..] or ['5', '7', 'P', ..] or PostgresErrorCodes.TooManyConnections
+            }
+        || (exception is not PostgresException && IsConnectionLost(exception));
+
+    /// <summary>Wraps an error in an <see cref="IOException"/> whose message contains no address or secret.</summary>
+    public static IOException ToIOException(Exception exception) =>
+        exception switch
+        {
+            IOException known
+            and not EndOfStreamException when known.InnerException is not System.Net.Sockets.SocketException => known,
+            PostgresException { SqlState: PostgresErrorCodes.DiskFull } => new IOException(
+                "Nothing was written: the database server's disk is full.",
+                exception
+            ),
+            PostgresException { SqlState: PostgresErrorCodes.TooManyConnections } => new IOException(
+                "The database server has reached its connection limit.",
+                exception
+            ),
+            PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction } => new IOException(
+                "Nothing was written: the database server is read-only.",
+                exception
+            ),
+            PostgresException { SqlState: PostgresErrorCodes.LockNotAvailable } => new IOException(
+                "Nothing was written: another transaction has locked the row.",
+                exception
+            ),
+            PostgresException { SqlState: PostgresErrorCodes.QueryCanceled } => new IOException(
+                "Nothing was written: the statement timed out.",
+                exception
+            ),
+            PostgresException { SqlState: ['2', '8', ..] } => new IOException(
+                "The database server rejected the user name or password.",
+                exception
+            ),
+            PostgresException { SqlState: PostgresErrorCodes.InvalidCatalogName } => new IOException(
+                "The database does not exist on this server.",
+                exception
+            ),
+            PostgresException { SqlState: ['5', '7', 'P', ..] } => new IOException(
+                "The database server is stopping or starting.",
+                exception
+            ),
+            PostgresException { SqlState: ['2', '1' or '2' or '3', ..] } row => new RowRefusedException(
+                $"Database error: {row.MessageText} ({row.SqlState}).",
+                exception
+            ),
+            PostgresException server => new IOException(
+                $"Database error: {server.MessageText} ({server.SqlState}).",
+                exception
+            ),
+            TimeoutException or NpgsqlException { InnerException: TimeoutException } => new IOException(
+                "The database server did not respond in time.",
+                exception
+            ),
+            _ when IsConnectionLost(exception) => new IOException("The database server cannot be reached.", exception),
+            _ => new IOException($"Database error: {exception.Message}", exception),
+        };
+}

@@ -1,0 +1,98 @@
+using System.Data.Common;
+
+namespace Actors.Storage;
+
+/// <summary>Stores the audit log of successful and attempted actions. It never contains secrets.</summary>
+public sealed class AuditLog : IDisposable
+{
+    private const string ColumnsWithTypes = "who text, address text, what text, about text, outcome text";
+    private static readonly string s_columns = Tables.GetColumnNames(ColumnsWithTypes);
+
+    private readonly Tables _tables;
+    private readonly TimeProvider _time;
+    private readonly Batcher<AuditEvent, bool> _events;
+
+    public AuditLog(Tables tables, TimeProvider time)
+    {
+        _tables = tables;
+        _time = time;
+        _events = new Batcher<AuditEvent, bool>(WriteAsync);
+    }
+
+    /// <summary>Adds an event. The event is durable when the task completes.</summary>
+    public Task AddAsync(AuditEvent auditEvent) => _events.AddAsync(auditEvent);
+
+    /// <summary>Returns events in log order, starting after a cursor.</summary>
+    /// <param name="after">The position of the last event already read, or 0 to start at the beginning.</param>
+    public ValueTask<ImmutableArray<(long Position, AuditEvent Event)>> ReadAsync(
+        long after,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        _tables.ListAsync(
+            $"SELECT id, {s_columns} FROM audit_event WHERE id > @after ORDER BY id LIMIT @limit",
+            new { after, limit },
+            Read,
+            cancellationToken
+        );
+
+    /// <summary>Searches the events in a time range, newest first by default.</summary>
+    /// <param name="failedOnly">Whether to return only events that did not succeed.</param>
+    public Task<ListPage<(long Position, AuditEvent Event)>> SearchAsync(
+        ListQuery query,
+        DateTimeOffset? from,
+        DateTimeOffset? before,
+        bool failedOnly,
+        CancellationToken cancellationToken
+    ) =>
+        _tables.PageAsync(
+            new($"id, {s_columns}", "audit_event", "id DESC")
+            {
+                Where = "id >= @from AND id < @before" + (failedOnly ? " AND outcome NOT LIKE '2%'" : ""),
+                SearchText = "who || ' ' || address || ' ' || what || ' ' || about || ' ' || outcome",
+                Sorts = { ["time"] = "id", ["who"] = "who" },
+            },
+            query,
+            new
+            {
+                from = LogHead.PositionAt(from ?? DateTimeOffset.UnixEpoch),
+                before = LogHead.PositionAt(before ?? DateTimeOffset.MaxValue),
+            },
+            Read,
+            cancellationToken
+        );
+
+    public async ValueTask DeleteBeforeAsync(DateTimeOffset before, CancellationToken cancellationToken) =>
+        await _tables.WriteAsync(
+            "DELETE FROM audit_event WHERE id < @before",
+            new { before = LogHead.PositionAt(before) },
+            cancellationToken
+        );
+
+    public void Dispose() => _events.Dispose();
+
+    private static (long Position, AuditEvent Event) Read(DbDataReader row) =>
+        (
+            row.GetInt64(0),
+            new AuditEvent(row.GetString(1), row.GetString(2), row.GetString(3), row.GetString(4), row.GetString(5))
+        );
+
+    private async Task<bool[]> WriteAsync(List<AuditEvent> events)
+    {
+        var values = events.ConvertAll(auditEvent =>
+            new object?[] { auditEvent.Who, auditEvent.Address, auditEvent.What, auditEvent.About, auditEvent.Outcome }
+        );
+        var now = LogHead.PositionAt(_time.GetUtcNow());
+        var batch = new AppendBatch(
+            LogHead.Audit,
+            now,
+            "audit_event",
+            "id",
+            ColumnsWithTypes,
+            "ON CONFLICT DO NOTHING",
+            values
+        );
+        var result = await _tables.InsertAsync(batch);
+        return result.Stored;
+    }
+}

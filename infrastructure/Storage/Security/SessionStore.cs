@@ -1,0 +1,174 @@
+using System.Data.Common;
+
+namespace Actors.Storage;
+
+/// <summary>
+/// Stores console sessions. A session is valid until it expires, reaches its idle timeout or is deleted, or until the
+/// token that opened it is revoked or expires.
+/// </summary>
+public sealed class SessionStore(Tables tables, TimeProvider time)
+{
+    private const string Columns = "id, subject, name, scopes, expires_at, idle_expires_at";
+    private const string Valid = """
+        expires_at > @now
+        AND (idle_expires_at IS NULL OR idle_expires_at > @now)
+        AND NOT EXISTS (
+            SELECT 1 FROM api_token t WHERE t.id = subject AND (t.revoked_at IS NOT NULL OR t.expires_at <= @now))
+        """;
+
+    /// <summary>Adds a session, and deletes those that have expired.</summary>
+    public async Task InsertAsync(
+        StaffSession session,
+        byte[] hash,
+        ProviderLogin? login,
+        CancellationToken cancellationToken
+    ) =>
+        await tables.WriteAsync(
+            $"""
+            DELETE FROM console_session WHERE expires_at <= @now;
+            INSERT INTO console_session ({Columns}, hash, id_token, provider_sid, auth_time)
+            VALUES (@Id, @Subject, @Name, @scopes, @ExpiresAt, @idleExpiresAt, @hash, @IdToken, @Sid, @AuthTime)
+            """,
+            new
+            {
+                session.Id,
+                session.Subject,
+                session.Name,
+                scopes = string.Join(' ', session.Scopes),
+                session.ExpiresAt,
+                idleExpiresAt = ColumnTypes.ToTicks(session.IdleExpiresAt),
+                hash,
+                login?.IdToken,
+                login?.Sid,
+                login?.AuthTime,
+                now = time.GetUtcNow(),
+            },
+            cancellationToken
+        );
+
+    /// <summary>
+    /// Marks a login at the identity provider as used for one day, to prevent replay. Returns false if it was already
+    /// used.
+    /// </summary>
+    public async Task<bool> TryUseLoginAsync(string subject, long authTime, CancellationToken cancellationToken)
+    {
+        var now = time.GetUtcNow();
+        var inserted = await tables.WriteAsync(
+            """
+            DELETE FROM used_login WHERE expires_at <= @now;
+            INSERT INTO used_login (subject, auth_time, expires_at) VALUES (@subject, @authTime, @expiresAt)
+            ON CONFLICT DO NOTHING RETURNING 1
+            """,
+            new
+            {
+                subject,
+                authTime,
+                expiresAt = now.AddDays(1),
+                now,
+            },
+            static _ => true,
+            cancellationToken
+        );
+        return !inserted.IsEmpty;
+    }
+
+    /// <summary>Postpones the idle expiry. A session that has already ended stays ended.</summary>
+    public async Task ExtendAsync(string id, DateTimeOffset idleExpiresAt, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            $"UPDATE console_session SET idle_expires_at = @idleExpiresAt WHERE id = @id AND {Valid}",
+            new
+            {
+                id,
+                idleExpiresAt,
+                now = time.GetUtcNow(),
+            },
+            cancellationToken
+        );
+
+    public ValueTask<StaffSession?> FindAsync(byte[] hash, CancellationToken cancellationToken) =>
+        tables.FindAsync(
+            $"SELECT {Columns} FROM console_session WHERE hash = @hash AND {Valid}",
+            new { hash, now = time.GetUtcNow() },
+            Read,
+            cancellationToken
+        );
+
+    public ValueTask<ImmutableArray<string>> FindValidAsync(
+        IReadOnlyCollection<string> ids,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            $"SELECT id FROM console_session WHERE id IN {tables.JsonValues("@ids")} AND {Valid}",
+            new { ids = JsonSerializer.Serialize(ids), now = time.GetUtcNow() },
+            row => row.GetString(0),
+            cancellationToken
+        );
+
+    public Task<ListPage<StaffSession>> ListAsync(ListQuery query, CancellationToken cancellationToken) =>
+        tables.PageAsync(
+            new(Columns, "console_session", "expires_at DESC, id") { Where = Valid, SearchText = "name" },
+            query,
+            new { now = time.GetUtcNow() },
+            Read,
+            cancellationToken
+        );
+
+    public async Task<bool> DeleteAsync(string id, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "DELETE FROM console_session WHERE id = @id",
+            new { id = ColumnText.Truncate(id) },
+            cancellationToken
+        ) == 1;
+
+    /// <summary>Deletes a session and returns the ID token that opened it, if there is one.</summary>
+    public async Task<string?> DeleteAndGetIdTokenAsync(string id, CancellationToken cancellationToken)
+    {
+        var tokens = await tables.WriteAsync(
+            "DELETE FROM console_session WHERE id = @id RETURNING id_token",
+            new { id },
+            row => row.TextOrNull(0),
+            cancellationToken
+        );
+        return tokens.FirstOrDefault();
+    }
+
+    /// <summary>
+    /// Deletes and returns the sessions that a logout at the provider applies to. They are matched by sid where both
+    /// sides have one, otherwise by subject. The subject does not match later logins, so a replay is harmless.
+    /// </summary>
+    /// <param name="subject">The user, or empty.</param>
+    /// <param name="sid">The provider's session id, or empty.</param>
+    /// <param name="logoutTime">Unix seconds on the provider's clock.</param>
+    public ValueTask<ImmutableArray<StaffSession>> DeleteByProviderLogoutAsync(
+        string subject,
+        string sid,
+        long logoutTime,
+        CancellationToken cancellationToken
+    ) =>
+        tables.WriteAsync(
+            $"""
+            DELETE FROM console_session
+            WHERE (provider_sid = @sid AND (@subject = '' OR subject = @subject))
+               OR (subject = @subject AND (@sid = '' OR provider_sid IS NULL) AND coalesce(auth_time, 0) <= @logoutTime)
+            RETURNING {Columns}
+            """,
+            new
+            {
+                subject,
+                sid,
+                logoutTime,
+            },
+            Read,
+            cancellationToken
+        );
+
+    private static StaffSession Read(DbDataReader row) =>
+        new(
+            row.GetString(0),
+            row.GetString(1),
+            row.GetString(2),
+            row.GetString(3).Split(' '),
+            row.Time(4),
+            row.TimeOrNull(5)
+        );
+}

@@ -1,0 +1,34 @@
+namespace Actors.Storage;
+
+/// <summary>Stores small named values and secrets that all processes share.</summary>
+public sealed class SettingStore(Tables tables)
+{
+    private const string Select = "SELECT value FROM setting WHERE name = @name";
+
+    public ValueTask<byte[]?> ReadAsync(string name, CancellationToken cancellationToken) =>
+        tables.FindAsync(Select, new { name }, row => row.Bytes(0), cancellationToken);
+
+    /// <summary>
+    /// Returns the stored value, or stores the result of <paramref name="create"/> if there is none. Concurrent callers
+    /// all receive the value that was stored first.
+    /// </summary>
+    public async ValueTask<byte[]> GetOrCreateAsync(
+        string name,
+        Func<byte[]> create,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await ReadAsync(name, cancellationToken) is { } existing)
+        {
+            return existing;
+        }
+
+        var stored = await tables.WriteAsync(
+            $"INSERT INTO setting (name, value) VALUES (@name, @value) ON CONFLICT (name) DO NOTHING; {Select}",
+            new { name, value = create() },
+            row => row.Bytes(0),
+            cancellationToken
+        );
+        return stored[0];
+    }
+}

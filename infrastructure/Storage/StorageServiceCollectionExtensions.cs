@@ -1,0 +1,78 @@
+using Actors.Jobs;
+using Actors.Mail;
+using Actors.Operations;
+
+namespace Actors.Storage;
+
+/// <summary>Registers a database, either SQLite or PostgreSQL, and the stores that belong to no capability.</summary>
+public static class StorageServiceCollectionExtensions
+{
+    /// <summary>Registers the embedded SQLite database. It is opened when the first store is resolved.</summary>
+    /// <param name="exclusive">
+    /// Whether to lock the data folder. Pass false for CLI commands that run alongside the serving process.
+    /// </param>
+    public static IServiceCollection AddSqliteStorage(
+        this IServiceCollection services,
+        string dataPath,
+        bool exclusive = true
+    )
+    {
+        services.TryAddSingleton(TimeProvider.System);
+        return services
+            .AddSingleton(_ => SqliteDatabase.Open(dataPath, exclusive))
+            .AddSingleton<OrleansDatabase>(provider => new SqliteOrleansDatabase(
+                provider.GetRequiredService<SqliteDatabase>().StateFile
+            ))
+            .AddSingleton<Tables>(provider => new SqliteTables(
+                provider.GetRequiredService<SqliteDatabase>().TablesConnectionString,
+                new StorageHealth(provider.GetService<ILogger<StorageHealth>>())
+            ))
+            .AddSharedStores()
+            .AddSingleton<IFileStore>(_ => new FolderFileStore(Path.Combine(dataPath, FolderFileStore.DefaultName)));
+    }
+
+    /// <summary>Registers the cluster's PostgreSQL database. It is opened when the first store is resolved.</summary>
+    /// <param name="connectionString">An Npgsql connection string, such as <c>Host=…;Database=…;Username=…</c>.</param>
+    /// <param name="dataPath">This process's own data folder, in which incoming uploads are spooled.</param>
+    public static IServiceCollection AddPostgresStorage(
+        this IServiceCollection services,
+        string connectionString,
+        string dataPath
+    )
+    {
+        services.TryAddSingleton(TimeProvider.System);
+        return services
+            .AddSingleton(provider => new PostgresDatabase(
+                new PostgresOptions
+                {
+                    ConnectionString = connectionString,
+                    StartupTimeout = TimeSpan.FromMinutes(1),
+                    Stopping = provider.GetService<IHostApplicationLifetime>()?.ApplicationStopping ?? default,
+                    OnReplaced = () => ProcessShutdown.Begin(provider.GetService<IHostApplicationLifetime>()),
+                },
+                provider.GetService<ILogger<PostgresDatabase>>()
+            ))
+            .AddSingleton(provider => new OrleansDatabase(
+                PostgresDatabase.Invariant,
+                provider.GetRequiredService<PostgresDatabase>().Grains
+            ))
+            .AddSingleton<Tables, PostgresTables>()
+            .AddSharedStores()
+            .AddSingleton<IFileStore>(provider => new TableFileStore(
+                provider.GetRequiredService<Tables>(),
+                dataPath,
+                provider.GetRequiredService<TimeProvider>()
+            ));
+    }
+
+    private static IServiceCollection AddSharedStores(this IServiceCollection services) =>
+        services
+            .AddSingleton<TokenStore>()
+            .AddSingleton<SessionStore>()
+            .AddSingleton<AuditLog>()
+            .AddSingleton<SettingStore>()
+            .AddSingleton<ProcessStore>()
+            .AddSingleton<SkippedItems>()
+            .AddSingleton<MailStore>()
+            .AddSingleton<Leases>();
+}

@@ -1,0 +1,166 @@
+using System.Data;
+using System.Data.Common;
+using Dapper;
+
+namespace Actors.Storage;
+
+/// <summary>
+/// Runs SQL against the application's tables. The same statements work on SQLite and PostgreSQL. The differences
+/// between the two are the abstract members of this class and the type variables in the scripts in Schema/tables.
+/// </summary>
+/// <remarks>
+/// Database errors are thrown as <see cref="IOException"/>. A failed write was rolled back, unless the connection was
+/// lost before the response arrived, in which case its outcome is unknown.
+/// </remarks>
+public abstract class Tables(StorageHealth health)
+{
+    static Tables() => ColumnTypes.Register();
+
+    /// <summary>Whether the database is shared by a cluster (PostgreSQL) rather than embedded (SQLite).</summary>
+    public abstract bool IsShared { get; }
+
+    /// <summary>The instance to use for stores that write large batches sequentially.</summary>
+    public virtual Tables ForBatches => this;
+
+    /// <summary>Why the last write failed, or null while writes succeed.</summary>
+    public string? Problem => health.Problem;
+
+    protected StorageHealth Health => health;
+
+    /// <summary>A write statement that needs disk space but leaves the data unchanged.</summary>
+    protected abstract string ProbeSql { get; }
+
+    /// <summary>Removes the types from a column list: <c>name text, id bigint</c> becomes <c>name, id</c>.</summary>
+    public static string GetColumnNames(string columns) =>
+        string.Join(
+            ", ",
+            columns.Split(", ").Select(column => column[..column.IndexOf(' ', StringComparison.Ordinal)])
+        );
+
+    /// <summary>
+    /// Deletes rows in batches of at most <paramref name="limit"/> until none are left, so that other writes are never
+    /// blocked for long.
+    /// </summary>
+    /// <returns>The total number of deleted rows.</returns>
+    public static async Task<int> DeleteInBatchesAsync(Func<int, ValueTask<int>> delete, int limit = 1_000)
+    {
+        var count = 0;
+        int deleted;
+        do
+        {
+            deleted = await delete(limit);
+            count += deleted;
+        } while (deleted == limit);
+
+        return count;
+    }
+
+    /// <summary>Returns SQL that expands a JSON array of strings into a table with the column <c>value</c>.</summary>
+    /// <param name="parameter">The SQL parameter that holds the array, with its prefix, such as <c>@ids</c>.</param>
+    public abstract string JsonValues(string parameter);
+
+    /// <summary>Returns SQL that expands a JSON array of objects into a table named <c>item</c>.</summary>
+    /// <param name="parameter">
+    /// The SQL parameter that holds the array, serialized with <see cref="ColumnTypes.Json{T}(T)"/>.
+    /// </param>
+    /// <param name="columns">
+    /// The properties to read, with their PostgreSQL types, such as <c>surname text, id bigint</c>. A nested object in
+    /// a text column is read as JSON.
+    /// </param>
+    public abstract string JsonRows(string parameter, string columns);
+
+    /// <summary>
+    /// Returns a statement that takes an advisory lock until the end of the transaction. Start a write with it to
+    /// serialize all writes that use the same lock id.
+    /// </summary>
+    public abstract string AdvisoryLockSql(int lockId);
+
+    /// <summary>
+    /// Reports that rows written by this process are missing because the database was restored from a backup. Always
+    /// throws. On PostgreSQL it also blocks all further reads and writes, and shuts down the process.
+    /// </summary>
+    public virtual void FailAsReplaced(string reason) => throw new IOException($"The database was replaced: {reason}.");
+
+    public ValueTask<ImmutableArray<T>> ListAsync<T>(
+        string sql,
+        object? parameters,
+        Func<DbDataReader, T> read,
+        CancellationToken cancellationToken
+    ) =>
+        this.TraceAsync("SQL read", sql, () =>
+            ReadAsync(connection => QueryRowsAsync(connection, sql, parameters, read), cancellationToken)
+        );
+
+    /// <summary>Returns the first row of a query, or the default value if there are no rows.</summary>
+    public async ValueTask<T?> FindAsync<T>(
+        string sql,
+        object? parameters,
+        Func<DbDataReader, T> read,
+        CancellationToken cancellationToken
+    ) => (await ListAsync(sql, parameters, read, cancellationToken)).FirstOrDefault();
+
+    /// <summary>Executes one or more statements in a single transaction, which is durable on return.</summary>
+    /// <returns>The number of affected rows.</returns>
+    public ValueTask<int> WriteAsync(string sql, object? parameters, CancellationToken cancellationToken) =>
+        this.TraceAsync("SQL write", sql, () =>
+            WriteAsync(connection => connection.ExecuteAsync(sql, parameters), cancellationToken)
+        );
+
+    /// <summary>Executes statements in a single transaction and returns the rows that they produce.</summary>
+    public ValueTask<ImmutableArray<T>> WriteAsync<T>(
+        string sql,
+        object? parameters,
+        Func<DbDataReader, T> read,
+        CancellationToken cancellationToken
+    ) =>
+        this.TraceAsync("SQL write", sql, () =>
+            WriteAsync(connection => QueryRowsAsync(connection, sql, parameters, read), cancellationToken)
+        );
+
+    /// <summary>Appends a batch of rows in a single transaction and assigns each row a log position.</summary>
+    public abstract ValueTask<AppendResult> InsertAsync(AppendBatch rows);
+
+    /// <summary>Performs a test write, updates <see cref="Problem"/> and returns whether the write succeeded.</summary>
+    public async ValueTask<bool> ProbeAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            await WriteAsync(ProbeSql, parameters: null, cancellationToken);
+            return true;
+        }
+        catch (IOException)
+        {
+            // The failed write has already reported the reason to StorageHealth.
+            return false;
+        }
+    }
+
+    /// <summary>Runs a query on a connection. The callback may be retried.</summary>
+    protected abstract ValueTask<T> ReadAsync<T>(Func<DbConnection, Task<T>> read, CancellationToken cancellationToken);
+
+    /// <summary>Runs a write in its own transaction.</summary>
+    protected abstract ValueTask<T> WriteAsync<T>(
+        Func<DbConnection, Task<T>> write,
+        CancellationToken cancellationToken
+    );
+
+    protected static async Task<ImmutableArray<T>> QueryRowsAsync<T>(
+        DbConnection connection,
+        string sql,
+        object? parameters,
+        Func<DbDataReader, T> read
+    )
+    {
+        var found = ImmutableArray.CreateBuilder<T>();
+        await using var rows = await connection.ExecuteReaderAsync(sql, parameters);
+        do
+        {
+            while (await rows.ReadAsync())
+            {
+                found.Add(read(rows));
+            }
+        } while (await rows.NextResultAsync());
+
+        return found.DrainToImmutable();
+    }
+}

@@ -1,0 +1,99 @@
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using ArchUnitNET.Loader;
+using ArchUnitNET.xUnitV3;
+using static ArchUnitNET.Fluent.ArchRuleDefinition;
+
+namespace Actors.Api.Tests.Architecture;
+
+/// <summary>Enforces the rules of docs/architecture.md that project references cannot express.</summary>
+public sealed class LayerTests
+{
+    /// <summary>A capability may depend only on those before it, so there can be no cycle.</summary>
+    private static readonly string[] s_capabilities =
+    [
+        "Tallying",
+        "Webhooks",
+        "Notifications",
+        "Meetings",
+        "Permits",
+        "Printing",
+    ];
+
+    private static readonly Assembly s_infrastructure = Assembly.Load("Actors.Infrastructure");
+    private static readonly Assembly s_api = Assembly.Load("Actors.Api");
+
+    private static readonly Assembly[] s_product =
+    [
+        s_infrastructure,
+        Assembly.Load("Actors.GrainInterfaces"),
+        Assembly.Load("Actors.Grains"),
+        Assembly.Load("Actors.Silo"),
+        s_api,
+    ];
+
+    private static readonly ArchUnitNET.Domain.Architecture s_architecture = new ArchLoader()
+        .LoadAssemblies(s_product)
+        .Build();
+
+    public static TheoryData<string> CapabilitiesExceptTheLast => [.. s_capabilities.SkipLast(1)];
+
+    [Theory]
+    [MemberData(nameof(CapabilitiesExceptTheLast))]
+    public void Capability_InAnyLayer_DependsOnlyOnEarlierCapabilities(string capability)
+    {
+        var later = s_capabilities.SkipWhile(name => name != capability).Skip(1);
+
+        Types()
+            .That()
+            .ResideInNamespaceMatching(GetNamespacePattern([capability]))
+            .Should()
+            .NotDependOnAny(Types().That().ResideInNamespaceMatching(GetNamespacePattern(later)))
+            .Because("capabilities must not form a cycle")
+            .Check(s_architecture);
+    }
+
+    [Fact]
+    public void Infrastructure_NamesNoCapability()
+    {
+        Assert.DoesNotContain(s_infrastructure.GetReferencedAssemblies(), reference => IsProduct(reference.Name));
+        Types()
+            .That()
+            .ResideInAssembly(s_infrastructure)
+            .Should()
+            .NotResideInNamespaceMatching(GetNamespacePattern(s_capabilities))
+            .Check(s_architecture);
+    }
+
+    [Fact]
+    public void Internals_AreHiddenFromOtherProductAssemblies()
+    {
+        var friends = s_product.SelectMany(assembly => assembly.GetCustomAttributes<InternalsVisibleToAttribute>());
+
+        Assert.DoesNotContain(friends, friend => IsProduct(friend.AssemblyName));
+    }
+
+    [Fact]
+    public void GrainMethod_StatesWhetherItMayBeRetried()
+    {
+        var methods = s_product
+            .SelectMany(assembly => assembly.GetTypes())
+            .Where(type => type.IsInterface && type.IsAssignableTo(typeof(IAddressable)))
+            .Where(type => !type.IsAssignableTo(typeof(IGrainObserver)))
+            .SelectMany(type => type.GetMethods())
+            .ToList();
+
+        Assert.NotEmpty(methods);
+        Assert.All(methods, method =>
+            Assert.True(
+                method.IsDefined(typeof(IdempotentAttribute)) != method.IsDefined(typeof(AtMostOnceAttribute)),
+                $"{method.DeclaringType!.Name}.{method.Name} needs either [Idempotent] or [AtMostOnce]."
+            )
+        );
+    }
+
+    private static string GetNamespacePattern(IEnumerable<string> capabilities) =>
+        $@"^Actors\.(Api\.)?({string.Join('|', capabilities)})($|\.)";
+
+    private static bool IsProduct(string? name) => s_product.Any(assembly => assembly.GetName().Name == name);
+}

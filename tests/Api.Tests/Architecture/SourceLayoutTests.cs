@@ -1,0 +1,34 @@
+using System.Text.RegularExpressions;
+
+namespace Actors.Api.Tests.Architecture;
+
+/// <summary>Enforces the conventions that make a type easy to find.</summary>
+public sealed partial class SourceLayoutTests
+{
+    [GeneratedRegex(
+        @"^(?:public|internal) (?:[a-z]+ )*?(?<!record )(?:class|interface) (?<name>\w+)",
+        RegexOptions.Multiline,
+        matchTimeoutMilliseconds: 10_000
+    )]
+    private static partial Regex TopLevelClass { get; }
+
+    [Theory]
+    [InlineData("infrastructure")]
+    [InlineData("grain-interfaces")]
+    [InlineData("grains")]
+    [InlineData("silo")]
+    [InlineData("api")]
+    [InlineData("bench")]
+    [InlineData("tests")]
+    public void Class_IsInTheFileOfItsName(string folder)
+    {
+        var classes = (
+            from file in Directory.EnumerateFiles(Repository.PathOf(folder), "*.cs", SearchOption.AllDirectories)
+            from match in TopLevelClass.Matches(File.ReadAllText(file))
+            select (Name: match.Groups["name"].Value, File: Path.GetFileName(file))
+        ).ToList();
+
+        Assert.NotEmpty(classes);
+        Assert.All(classes, found => Assert.StartsWith($"{found.Name}.", found.File, StringComparison.Ordinal));
+    }
+}
