@@ -3,17 +3,22 @@ using System.Buffers;
 namespace Actors.Api;
 
 /// <summary>
-/// Prevents formula injection in CSV exports. A program that expects another list separator ignores our quotes and
-/// starts a cell after each of its own separators. So an apostrophe is inserted before a formula character at the
-/// start of a value, and also after every possible separator or line break inside it.
+/// Prevents formula injection in CSV exports by inserting an apostrophe before formula characters such as <c>=</c>.
 /// </summary>
-/// <remarks>Workbooks need no escaping, because <see cref="Workbook.CreateTextCell"/> writes text cells.</remarks>
+/// <remarks>
+/// The apostrophe is inserted at the start of a value, and also after any separator or line break inside it. A
+/// spreadsheet that expects a different separator ignores the quotes around the value, and starts a new cell there.
+/// Workbooks need no escaping, because <see cref="Workbook.CreateTextCell"/> writes text cells.
+/// </remarks>
 internal static class CsvFormulas
 {
-    /// <summary>Every control character counts as a separator too, including tab, CR and LF.</summary>
+    /// <summary>
+    /// The characters that a spreadsheet may treat as a cell separator, in addition to control characters such as tab,
+    /// CR and LF.
+    /// </summary>
     private const string Separators = ",;|\u060C\u061B\u2028\u2029";
 
-    /// <summary>The ASCII characters, their full-width and small forms, and the minus sign.</summary>
+    /// <summary>The characters that start a formula: <c>= + - @</c> and their Unicode variants.</summary>
     private static readonly SearchValues<char> s_formulaCharacters = SearchValues.Create("=+-@＝＋－＠﹦﹢﹣﹫−");
 
     /// <summary>Escapes a header or a value. The caller still has to quote it.</summary>

@@ -37,7 +37,7 @@ string[] https = arguments.Parsed.GetResult(Commands.Https) is { Implicit: false
     ? [$"--Https:Enabled={arguments.Parsed.GetValue(Commands.Https)}"]
     : [];
 
-// Configuration reload is off, because its file watcher would fire on every write to a database in the same folder.
+// Turn off configuration reload. Its file watcher would fire on every write to a database in the same folder.
 var builder = WebApplication.CreateSlimBuilder(
     new WebApplicationOptions
     {

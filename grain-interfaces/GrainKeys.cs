@@ -9,11 +9,11 @@ using Actors.Webhooks;
 
 namespace Actors;
 
-/// <summary>
-/// Gets grain references from domain identifiers. Keys have the form <c>kind:id</c>. The prefix keeps storage providers
-/// from mistaking a key for a hexadecimal number, which could make keys collide, and lets the log formatter recognize
-/// and mask pins and codes.
-/// </summary>
+/// <summary>Gets grain references from domain identifiers.</summary>
+/// <remarks>
+/// Keys have the form <c>kind:id</c>. Without the prefix, a storage provider could read a key as a hexadecimal number,
+/// and two keys could collide. The prefix also lets the log formatter recognize and mask PINs and codes.
+/// </remarks>
 public static class GrainKeys
 {
     /// <summary>
@@ -52,7 +52,7 @@ public static class GrainKeys
     public static ITerminalGrain GetTerminalGrain(this IGrainFactory grains, string id) =>
         grains.GetGrain<ITerminalGrain>("terminal:" + id);
 
-    /// <summary>Gets a QR token by its text, without the configured prefix.</summary>
+    /// <summary>Gets the grain of a print terminal's QR token. Pass the token without its configured prefix.</summary>
     public static IQrTokenGrain GetQrTokenGrain(this IGrainFactory grains, string text) =>
         grains.GetGrain<IQrTokenGrain>("qr-token:" + text);
 
@@ -70,11 +70,11 @@ public static class GrainKeys
     public static IBbbServerGrain GetBbbServerGrain(this IGrainFactory grains, string name) =>
         grains.GetGrain<IBbbServerGrain>("bbb-server:" + name);
 
-    /// <summary>Gets a user by the id that the portal assigned, which is any string of 1 to 128 characters.</summary>
+    /// <summary>Gets a notification recipient by the id that the API client assigned (1 to 128 characters).</summary>
     public static IUserGrain GetUserGrain(this IGrainFactory grains, string id) =>
         grains.GetGrain<IUserGrain>("user:" + Encode(id));
 
-    /// <summary>Gets a group by the id that the portal assigned, which is any string of 1 to 128 characters.</summary>
+    /// <summary>Gets a group of recipients by the id that the API client assigned (1 to 128 characters).</summary>
     public static IGroupGrain GetGroupGrain(this IGrainFactory grains, string id) =>
         grains.GetGrain<IGroupGrain>("group:" + Encode(id));
 
@@ -119,7 +119,9 @@ public static class GrainKeys
         return key[(key.IndexOf(':', StringComparison.Ordinal) + 1)..];
     }
 
-    /// <summary>Returns the portal's user or group id, which the grain's key holds in Base64url.</summary>
+    /// <summary>
+    /// Returns the id of a notification user or group, decoded from the Base64url in the grain's key.
+    /// </summary>
     public static string GetPortalId(this IAddressable grain) =>
         Encoding.UTF8.GetString(Base64Url.DecodeFromChars(grain.GetId()));
 

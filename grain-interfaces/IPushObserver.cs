@@ -1,6 +1,6 @@
 namespace Actors;
 
-/// <summary>Receives a grain's pushes on behalf of the pages connected to one API process.</summary>
+/// <summary>Receives a grain's live updates on behalf of the web pages connected to one API process.</summary>
 [Alias("actors.push-observer")]
 public interface IPushObserver : IGrainObserver
 {

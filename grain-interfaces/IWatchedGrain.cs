@@ -9,11 +9,12 @@ public interface IWatchedGrain : IGrainWithStringKey
     /// </summary>
     /// <param name="observer">The observer. An API process has one for each grain that its pages watch.</param>
     /// <param name="known">
-    /// The activation id that the previous call returned. If it differs, the grain pushes its current state
-    /// immediately.
+    /// The activation id that the previous call returned, or an empty GUID. If the grain's current activation id is
+    /// different, the grain pushes its state immediately.
     /// </param>
     /// <returns>
-    /// The id of the current activation. If it has changed, pushes may have been missed and pages must fetch them.
+    /// The grain's current activation id. If it has changed, updates may have been lost, and pages must reload their
+    /// data.
     /// </returns>
     [Alias("watch"), Idempotent, AlwaysInterleave]
     Task<Guid> WatchAsync(IPushObserver observer, Guid known);

@@ -1,8 +1,8 @@
 namespace Actors;
 
 /// <summary>
-/// The key of a push delivery queue. Each push service has several queues, partitioned by user, so that they can send
-/// concurrently.
+/// The key of a Web Push delivery queue. Each browser vendor's push service has several queues, partitioned by user, so
+/// that deliveries run concurrently.
 /// </summary>
 /// <param name="Origin">The origin of the service's endpoints, such as <c>https://push.example.org</c>.</param>
 /// <param name="Part">The zero-based partition number.</param>

@@ -1,6 +1,6 @@
 namespace Actors;
 
-/// <summary>The key of a monthly report.</summary>
+/// <summary>The key of a monthly work permit report.</summary>
 /// <param name="Month">The first day of the month.</param>
 public readonly record struct ReportKey(string Group, DateOnly Month)
 {

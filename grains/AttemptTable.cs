@@ -18,7 +18,7 @@ public sealed class AttemptTable(TimeProvider time, int capacity)
 
     /// <summary>Records a failed attempt.</summary>
     /// <param name="isPinned">
-    /// Whether the entry is exempt from eviction when the table is full, like a global count.
+    /// True to keep the entry even when the table is full. Used for the total of all callers.
     /// </param>
     public void Add(string caller, bool isPinned = false)
     {
@@ -36,7 +36,8 @@ public sealed class AttemptTable(TimeProvider time, int capacity)
     {
         foreach (var (caller, entry) in _entries)
         {
-            // Evicting a live entry is safe: with this many callers, the global limit already applies.
+            // Remove expired entries, and also unexpired ones while the table is full. Losing a caller's count is
+            // acceptable, because with this many failing callers the limit on the total already applies.
             var isExpired = entry.Window < window - 1;
             if (isExpired || (_entries.Count >= capacity && !entry.IsPinned))
             {

@@ -1,12 +1,13 @@
 namespace Actors;
 
 /// <summary>
-/// Keeps at most <see cref="Capacity"/> idle, empty activations in a silo by deactivating the oldest ones. Orleans
-/// would keep each for 15 minutes.
+/// Limits the number of grain activations in a silo that hold no data (see <see cref="IMayBeEmpty"/>). Above
+/// <see cref="Capacity"/>, the oldest is deactivated. Otherwise Orleans would keep each one for 15 minutes.
 /// </summary>
 /// <remarks>
-/// An empty grain is not deactivated immediately, because the next call often creates it. Concurrent calls for one
-/// unknown key would also be forwarded from one activation to the next until Orleans rejects them.
+/// An empty grain is not deactivated immediately, for two reasons. The next call often stores its first state. Also,
+/// concurrent calls for one unknown key would be forwarded from one short-lived activation to the next, until Orleans
+/// rejects them.
 /// </remarks>
 public sealed class EmptyActivationLimiter : IIncomingGrainCallFilter
 {
@@ -38,7 +39,9 @@ public sealed class EmptyActivationLimiter : IIncomingGrainCallFilter
         }
     }
 
-    /// <returns>The oldest tracked grain if the new one exceeds the capacity, otherwise null.</returns>
+    /// <summary>
+    /// Tracks an empty grain. Returns the oldest tracked grain if the capacity is exceeded, or else null.
+    /// </summary>
     private IMayBeEmpty? Track(IMayBeEmpty grain)
     {
         lock (_lock)

@@ -6,9 +6,10 @@ internal sealed record BasicPassword
     private const string Scheme = "Basic ";
 
     /// <summary>
-    /// Detects a cross-site request, to which a browser would add the password automatically. The check uses Fetch
-    /// Metadata, or the Origin header for older browsers. Following a link is the user's own action and is allowed.
+    /// Returns whether another site caused the request, so that a password that the browser added automatically cannot
+    /// be trusted. Following a link does not count, because the user chose to do it.
     /// </summary>
+    /// <remarks>The check uses the Sec-Fetch headers, or the Origin header for older browsers.</remarks>
     public static bool IsCrossSite(HttpRequest request)
     {
         var site = request.Headers["Sec-Fetch-Site"].ToString();

@@ -21,10 +21,16 @@ internal sealed record Caller(
     /// <summary>Whether the call comes from a console page. <see cref="Via"/> is then the page's path.</summary>
     public bool IsConsole { get; init; }
 
-    /// <summary>The method and the route template. Unlike <see cref="Via"/>, it has a fixed set of values.</summary>
+    /// <summary>
+    /// The HTTP method and route template, such as <c>DELETE /api/tokens/{id}</c>. Unlike <see cref="Via"/>, it
+    /// contains no values from the request.
+    /// </summary>
     public string Route { get; init; } = "";
 
-    /// <summary>Hides the path from the audit log. Use it if the path has a user id, which may be personal.</summary>
+    /// <summary>
+    /// Returns a copy that keeps the request path out of the audit log. Use it if the path contains a user id, which
+    /// may be personal data.
+    /// </summary>
     public Caller WithoutPath() => this with { Via = IsConsole ? "" : Route };
 
     public ClaimsPrincipal ToPrincipal(string scheme) =>

@@ -57,7 +57,10 @@ internal sealed partial class OpenConnections(
         }
     }
 
-    /// <summary>Runs a check with a timeout, so that it cannot block the others. The next tick retries it.</summary>
+    /// <summary>
+    /// Runs a credential check with a timeout, so that it cannot block the other checks. A check that fails or times
+    /// out runs again on the next timer tick.
+    /// </summary>
     private async Task TryCheckAsync(Func<Task> check)
     {
         try

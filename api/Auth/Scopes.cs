@@ -1,6 +1,6 @@
 namespace Actors.Api.Auth;
 
-/// <summary>The scopes that a token can have. The list is closed, so a typo is rejected on token creation.</summary>
+/// <summary>The scopes that a token can have. Any other scope is rejected when a token is created.</summary>
 internal static class Scopes
 {
     /// <summary>Grants every scope, and allows managing tokens.</summary>

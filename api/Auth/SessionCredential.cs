@@ -1,4 +1,4 @@
 namespace Actors.Api.Auth;
 
-/// <summary>A console session.</summary>
+/// <summary>The credential of a connection that was authenticated with a console session.</summary>
 internal sealed record SessionCredential(string Id) : Credential;

@@ -5,8 +5,8 @@ using System.Runtime.InteropServices;
 namespace Actors.Api.Chaos;
 
 /// <summary>
-/// The <c>api chaos</c> command. It runs a scan load against a deployment while operator-supplied shell commands
-/// inject faults, then checks every response against the event log. The API itself has no fault injection endpoints.
+/// The <c>api chaos</c> command. It runs a scan load against a deployment while operator-supplied shell commands inject
+/// faults. It then checks every response against the scan log. The API itself has no fault injection endpoints.
 /// </summary>
 internal static class ChaosCommand
 {
@@ -149,8 +149,8 @@ internal static class ChaosCommand
     }
 
     /// <summary>
-    /// Runs each fault, prints its statistics and records its longest service gap. Returns the reason if the run
-    /// stopped early, otherwise null.
+    /// Runs each fault command, prints its statistics, and records the longest time that a reader went without a
+    /// successful response. Returns the reason if the run stopped early, otherwise null.
     /// </summary>
     private static async Task<string?> RunFaultsAsync(
         ScanLoad load,

@@ -1,9 +1,9 @@
 namespace Actors.Api.Chaos;
 
 /// <summary>
-/// Checks the responses that clients received against the event log, independently of the scan rules. It verifies
-/// three invariants: at most one online scan of a certificate is first, every acknowledged scan is in the log exactly
-/// once, and a retried scan keeps its outcome.
+/// Checks the responses that clients received against the scan log, without using the production check-in rules. It
+/// verifies three invariants: a certificate is admitted by at most one online scan, every acknowledged scan is in the
+/// log exactly once, and a retried scan keeps its outcome.
 /// </summary>
 internal static class HistoryChecker
 {

@@ -31,7 +31,8 @@ internal sealed class ScanDoor(Venue venue, Guid reader, LoadClient client, Scan
         }
     }
 
-    // Picks a repeated scan that simulates a lost response (10%), an offline batch (5%), or a new online scan.
+    // Picks the next request: a repeat of a recent scan, as after a lost response (10%), a batch of offline scans (5%),
+    // or a new online scan.
     private DoorScan[] ChooseScans() =>
         Random.Shared.Next(20) switch
         {

@@ -10,7 +10,7 @@ internal sealed class ScanHistory
     private readonly ConcurrentQueue<string> _failures = new();
     private long _requests;
 
-    /// <summary>All acknowledgements received so far.</summary>
+    /// <summary>The confirmed responses to scans that have been received so far.</summary>
     public IReadOnlyCollection<ObservedScan> Responses => _responses;
 
     /// <summary>The number of requests sent, including retries.</summary>
@@ -47,7 +47,10 @@ internal sealed class ScanHistory
         return true;
     }
 
-    /// <summary>Returns all violations. The log must have been read after the last response.</summary>
+    /// <summary>
+    /// Compares the responses with the scan log and returns all violations. Read the log after the last response has
+    /// arrived.
+    /// </summary>
     public ImmutableArray<Violation> Check(IEnumerable<(Guid Certificate, Guid Event, string Outcome)> log) =>
         [
             .. HistoryChecker.Check(

@@ -1,6 +1,6 @@
 namespace Actors.Api.Chaos;
 
-/// <summary>Generates scan load with one simulated door per reader, until it is stopped.</summary>
+/// <summary>Generates scan load until it is stopped. Each reader is simulated by a <see cref="ScanDoor"/>.</summary>
 internal sealed class ScanLoad : IAsyncDisposable
 {
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(20);

@@ -81,8 +81,8 @@ internal sealed class Venue
     }
 
     /// <summary>
-    /// Returns the next certificate to scan. Each is returned several times in a row, so that doors race for it.
-    /// If the supply runs out, a recent certificate is reused.
+    /// Returns the next certificate to scan. Each certificate is returned four times in a row, so that several readers
+    /// scan it concurrently. If no unused certificate is left, a recent one is reused.
     /// </summary>
     public Guid Next()
     {
@@ -121,7 +121,7 @@ internal sealed class Venue
         }
     }
 
-    /// <summary>Reads all of the campaign's entry scans from the event log.</summary>
+    /// <summary>Reads all of the campaign's entry scans from the scan log.</summary>
     public async Task<List<(Guid Certificate, Guid Event, string Outcome)>> ReadLogAsync(
         IReadOnlyList<Uri> servers,
         CancellationToken cancellationToken

@@ -36,14 +36,18 @@ internal static class BackupCommands
             s_allowUnencrypted,
         };
 
-    /// <summary>Runs either command without a host, whose logs would corrupt a backup on standard output.</summary>
+    /// <summary>
+    /// Runs the backup or restore command. No host is started, because its log output would corrupt a backup that is
+    /// written to standard output.
+    /// </summary>
     public static async Task<int> RunAsync(
         ParseResult parsed,
         IServiceCollection settings,
         IConfiguration configuration
     )
     {
-        // Other blank settings count as unset. Here, a missing secret file would then silently turn encryption off.
+        // Reject a blank passphrase instead of treating it as unset, as other settings do. Otherwise a script that
+        // failed to read its secret file would silently make unencrypted backups.
         if (configuration["Backup:Passphrase"] is { } configured && string.IsNullOrWhiteSpace(configured))
         {
             return Exit.With(Exit.Refused, "Backup:Passphrase is set but empty. Give it a value, or remove it.");
@@ -115,8 +119,8 @@ internal static class BackupCommands
             .AddAsync(ToolCommands.CreateAuditEvent(parsed.CommandResult.Command.Name, summary));
         return Exit.Done;
 
-        // The first signal cancels gracefully and a second one kills the process. With a pipe, which can block
-        // indefinitely, the first signal kills it.
+        // The first signal cancels gracefully, and a second one kills the process. If the backup is piped, the first
+        // signal kills the process, because a pipe can block indefinitely.
         void Stop(PosixSignalContext signal)
         {
             signal.Cancel = !stop.IsCancellationRequested && file != Pipe;

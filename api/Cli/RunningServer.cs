@@ -26,7 +26,10 @@ internal sealed class RunningServer(DataOptions data, MachineKey key)
         }
     }
 
-    /// <summary>Deletes the file only if this process wrote it, because another process may own the folder.</summary>
+    /// <summary>
+    /// Deletes server.json if this process wrote it. Otherwise the file belongs to another process that is using the
+    /// data folder.
+    /// </summary>
     public void Delete()
     {
         if (_written)

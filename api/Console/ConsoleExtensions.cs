@@ -33,10 +33,10 @@ internal static class ConsoleExtensions
             .AddOptions<KeyManagementOptions>()
             .Configure<SettingStore>((keys, store) => keys.XmlRepository = new SharedKey(store));
 
-        // Suppress the warning that the key is unencrypted. The database stores the other keys unencrypted too.
+        // Suppress the warning that the data protection key is stored unencrypted. So are the database's other keys.
         services.AddLogging(logging => logging.AddFilter(typeof(XmlKeyManager).FullName, LogLevel.Error));
 
-        // Load the key when the first page is opened instead of at startup.
+        // Load the data protection key when the first page is opened, instead of at startup.
         services.Remove(services.Single(service => service.ImplementationType?.Name == "DataProtectionHostedService"));
     }
 
@@ -51,7 +51,7 @@ internal static class ConsoleExtensions
             })
             .WithMetadata(new RequiresSession())
             .RequireAuthorization()
-            // Pages accept no form posts. All their actions go over the WebSocket.
+            // Antiforgery tokens are not needed, because pages accept no form posts. All actions use the WebSocket.
             .DisableAntiforgery()
             .Add(endpoint =>
             {
@@ -64,7 +64,7 @@ internal static class ConsoleExtensions
 
     /// <summary>
     /// Shares one data protection key between all API processes, so that a page and its WebSocket can be served by
-    /// different ones. The first key that is stored wins.
+    /// different processes. If several processes create a key, the first one stored is kept.
     /// </summary>
     private sealed class SharedKey(SettingStore store) : IXmlRepository
     {

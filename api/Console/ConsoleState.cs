@@ -6,7 +6,9 @@ using Microsoft.AspNetCore.Components.Server.Circuits;
 
 namespace Actors.Api.StaffConsole;
 
-/// <summary>The state of one console circuit: its user, language, notices and live components.</summary>
+/// <summary>
+/// The state of one browser tab of the console (a Blazor circuit): its user, language, notice and live components.
+/// </summary>
 internal sealed partial class ConsoleState(
     AuthenticationStateProvider authentication,
     NavigationManager navigation,
@@ -18,7 +20,10 @@ internal sealed partial class ConsoleState(
     private const int MinPollSeconds = 2;
     private const int MaxPollSeconds = 30;
 
-    /// <summary>The ratio of waiting time to refresh time, summed over all consoles in this process.</summary>
+    /// <summary>
+    /// How many times longer a console waits than its refresh took. The wait is also multiplied by the number of open
+    /// consoles in this process.
+    /// </summary>
     private const int WaitToRefreshRatio = 5;
 
     private static int s_pollingConsoles;
@@ -70,7 +75,8 @@ internal sealed partial class ConsoleState(
 
     public override async Task OnCircuitOpenedAsync(Circuit circuit, CancellationToken cancellationToken)
     {
-        // A page reconnects with the browser's current cookie, which may belong to another user by then.
+        // Reload the page if it reconnects with a different session. The browser's cookie may belong to another user by
+        // then.
         authentication.AuthenticationStateChanged += state => _ = ReloadIfSessionChangedAsync(state);
         _user = (await authentication.GetAuthenticationStateAsync()).User;
         navigation.LocationChanged += (_, _) => RecordActivity();
@@ -102,7 +108,10 @@ internal sealed partial class ConsoleState(
     public string L(string english, string french, string? russian = null) =>
         SelectText(PageLanguage, english, french, russian);
 
-    /// <summary>Returns the lang attribute for a text whose Russian translation is missing, otherwise null.</summary>
+    /// <summary>
+    /// Returns the HTML <c>lang</c> attribute for a text: <c>en</c> if a Russian user sees it in English because it has
+    /// no translation, otherwise null.
+    /// </summary>
     public string? GetFallbackLanguage(string? russian) => Language == "ru" && russian is null ? "en" : null;
 
     public void Notify(string? text, bool isProblem = false)
@@ -125,8 +134,8 @@ internal sealed partial class ConsoleState(
     public Task RefreshAsync() => Task.WhenAll(Live.ToList().Select(component => component.RefreshAsync()));
 
     /// <summary>
-    /// Refreshes the page every two seconds. Under load it backs off to as much as thirty seconds, so that all consoles
-    /// together spend at most a fifth of the time refreshing.
+    /// Refreshes the page every two seconds. If refreshes are slow, the interval grows to at most thirty seconds. The
+    /// aim is that all open consoles together spend at most a fifth of the time refreshing.
     /// </summary>
     public async Task PollAsync(CancellationToken cancellationToken)
     {
@@ -137,7 +146,8 @@ internal sealed partial class ConsoleState(
             var previousSeconds = 0d;
             while (true)
             {
-                // Use the faster of the last two refreshes, because a single one may have hit a process pause.
+                // Use the faster of the last two refreshes, so that one outlier, such as a GC pause, does not slow
+                // polling.
                 var waitSeconds = Math.Min(lastSeconds, previousSeconds) * WaitToRefreshRatio * s_pollingConsoles;
                 var delay = TimeSpan.FromSeconds(Math.Clamp(waitSeconds, MinPollSeconds, MaxPollSeconds));
                 await Task.Delay(delay, time, cancellationToken);

@@ -1,6 +1,9 @@
 namespace Actors.Api.StaffConsole;
 
-/// <summary>A layout component. It stays in the user's language even if the page falls back to English.</summary>
+/// <summary>
+/// The base class of the console's layout components, such as the menu. They use the user's language even if the
+/// current page is not translated into it.
+/// </summary>
 public abstract class ShellComponent : ConsoleComponent
 {
     protected override string L(string english, string french, string? russian = null) =>

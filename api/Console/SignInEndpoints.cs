@@ -35,7 +35,8 @@ internal static class SignInEndpoints
             return Results.Redirect(SessionService.SignInPath);
         }
 
-        // Use a page that refreshes instead of a redirect. CSP form-action also applies to redirects after a form post.
+        // Return a page that navigates to the provider, instead of a redirect. The CSP form-action directive would
+        // block a redirect to another site after a form post.
         return new RazorComponentResult<SignInPage>(new { Next = GetSafeReturnUrl(next: null), EndSessionUrl = url });
     }
 
@@ -132,7 +133,10 @@ internal static class SignInEndpoints
         }
     }
 
-    /// <summary>Returns the redirect target after sign-in. Only console paths pass, to avoid open redirects.</summary>
+    /// <summary>
+    /// Returns the URL to open after sign-in. To prevent open redirects, any URL outside the console is replaced with
+    /// /console.
+    /// </summary>
     private static string GetSafeReturnUrl(string? next) =>
         next is not null
         && next.StartsWith("/console/", StringComparison.Ordinal)

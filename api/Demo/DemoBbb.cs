@@ -1,8 +1,8 @@
 namespace Actors.Api.Demo;
 
 /// <summary>
-/// An in-process BigBlueButton simulator, used when no server is configured. Join links are signed like real ones.
-/// Conferences are kept in memory, limited in number and size, and removed when empty.
+/// An in-process BigBlueButton simulator, used when no real BigBlueButton server is configured. Join links are signed
+/// like real ones. Conferences are kept in memory, limited in number and size, and removed when empty.
 /// </summary>
 /// <param name="real">The client for real BigBlueButton servers that are added at run time.</param>
 internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
@@ -15,14 +15,14 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
     private const int MaxRooms = 50;
     private const int MaxPeople = 50;
 
-    // Like a real server (facts.md, section 1.3), remove a conference after five minutes if it was never joined, or
-    // one minute after the last participant leaves.
+    // Like a real BigBlueButton server, remove a conference after five minutes if it was never joined, or one minute
+    // after the last participant leaves.
     private static readonly TimeSpan s_unusedRoomTimeout = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan s_emptyRoomTimeout = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// How long a participant stays without polling. The page polls every few seconds, but browsers throttle
-    /// background tabs to once a minute.
+    /// How long after their page's last poll a participant is removed. The page polls every few seconds, but browsers
+    /// throttle background tabs to once a minute.
     /// </summary>
     private static readonly TimeSpan s_participantTimeout = TimeSpan.FromSeconds(90);
 
@@ -150,7 +150,9 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
         return new Uri($"{Path}?{query}&checksum={Checksum(query)}", UriKind.Relative);
     }
 
-    /// <summary>Verifies the checksum against the raw query string, without parsing and re-encoding it.</summary>
+    /// <summary>
+    /// Returns whether the query string of a join URL has a valid checksum. Pass the query exactly as it was received.
+    /// </summary>
     public bool IsSigned(string query)
     {
         const string name = "&checksum=";
@@ -215,7 +217,10 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
         }
     }
 
-    /// <summary>Ends a moderator's conference and returns its end callback URL, or null for a non-moderator.</summary>
+    /// <summary>
+    /// Ends the conference of the given participant and returns its end callback URL. Returns null, and does nothing,
+    /// if the participant is not a moderator.
+    /// </summary>
     public string? End(string person)
     {
         lock (_lock)

@@ -4,8 +4,8 @@ using System.Net;
 namespace Actors.Api.Demo;
 
 /// <summary>
-/// Creates the demo data for printing, meetings, notifications and permits. A method that returns links to print
-/// returns null if its simulator is unavailable.
+/// Creates the demo data for printing, meetings, notifications and permits. The methods for meetings and notifications
+/// return null if the simulator that they need is disabled.
 /// </summary>
 internal static class DemoContents
 {
@@ -105,7 +105,7 @@ internal static class DemoContents
         static string GetPath(object link) => new Uri(link.ToString()!).AbsolutePath;
     }
 
-    /// <summary>Subscribes a simulated device for a portal user and sends it a notification.</summary>
+    /// <summary>Subscribes a simulated device to the demo user's notifications and sends a notification.</summary>
     public static async Task<IReadOnlyList<(string Url, string Text)>?> SeedNotificationsAsync(
         DemoApiClient server,
         string url,

@@ -18,7 +18,7 @@ internal static class DemoExtensions
         var meetings = services.Find<MeetingOptions>();
         if (meetings.Demo is not false && meetings.Servers.Count == 0)
         {
-            // The server has no URL because its calls never leave this process.
+            // The simulated BigBlueButton server needs no URL, because calls to it never leave this process.
             meetings.Servers = new Dictionary<string, BbbServerOptions>(StringComparer.Ordinal)
             {
                 [DemoBbb.Server] = new(),

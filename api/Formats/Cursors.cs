@@ -1,8 +1,8 @@
 namespace Actors.Api.Formats;
 
 /// <summary>
-/// Formats and parses cursors. A cursor encodes a log position, in microseconds since the Unix epoch. Current
-/// clients get an opaque base-36 string. Legacy (Passerelle) clients get a number of seconds.
+/// Formats and parses paging cursors. A cursor encodes a log position, in microseconds since the Unix epoch. Most
+/// clients get an opaque base-36 string. Clients of the legacy check-in API (Passerelle) get a number of seconds.
 /// </summary>
 internal static class Cursors
 {
@@ -66,7 +66,8 @@ internal static class Cursors
             return false;
         }
 
-        // Check the range as a double, which lacks microsecond precision, then parse the exact value as a decimal.
+        // Use the double only to check the range, because it lacks microsecond precision. Parse the exact value as a
+        // decimal.
         if (rough >= long.MaxValue / 1_000_000d)
         {
             position = long.MaxValue;

@@ -1,8 +1,8 @@
 namespace Actors.Api.Formats;
 
 /// <summary>
-/// A 5 × 7 bitmap font for the characters of a short code. Each glyph has one byte per row, from top to bottom.
-/// Bit 4 of a byte is the leftmost pixel.
+/// A 5 × 7 bitmap font for printing a certificate's short code below its QR code. Each glyph has one byte per row, from
+/// top to bottom. Bit 4 of a byte is the leftmost pixel.
 /// </summary>
 internal static class LabelFont
 {

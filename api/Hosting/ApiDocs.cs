@@ -49,7 +49,8 @@ internal static class ApiDocs
                         operation.Security = Secured(TokenAuthenticationHandler.SchemeName, scopes);
                     }
 
-                    // The parameters of a ListQuery take the PascalCase names of its properties.
+                    // Convert query parameter names to camelCase. Those of a ListQuery would have its PascalCase
+                    // property names.
                     var parameters = operation.Parameters?.OfType<OpenApiParameter>() ?? [];
                     foreach (var parameter in parameters.Where(item => item.In is ParameterLocation.Query))
                     {

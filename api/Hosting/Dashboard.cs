@@ -7,7 +7,10 @@ internal static class Dashboard
 {
     private const string Prefix = "/orleans";
 
-    /// <summary>Grain state contains signing keys and personal data, and the trace shows unmasked logs.</summary>
+    /// <summary>
+    /// The dashboard routes that are blocked. Grain state contains signing keys and personal data, and the trace shows
+    /// unmasked logs.
+    /// </summary>
     private static readonly PathString[] s_blockedPaths = [$"{Prefix}/GrainState", $"{Prefix}/Trace"];
 
     public static void MapDashboard(this WebApplication app)
@@ -50,7 +53,7 @@ internal static class Dashboard
                 && !http.Response.HasStarted
             )
         {
-            // The dashboard does not validate its route values, so an invalid one throws.
+            // Return 404 for an invalid route value. The dashboard does not validate them, and throws instead.
             http.Response.StatusCode = StatusCodes.Status404NotFound;
         }
     }

@@ -40,8 +40,9 @@ internal static partial class HttpPipeline
                     )
             );
 
-        // Compression over HTTPS leaks secrets (BREACH) only if another site can make a browser send its credentials.
-        // That is possible only for console pages, which get all their data over an uncompressed WebSocket.
+        // Compression over HTTPS is safe here. The BREACH attack needs another site to make the browser send its
+        // credentials. Browsers do that only for console pages, and those get all their data over an uncompressed
+        // WebSocket.
         services.AddResponseCompression(compression =>
         {
             compression.EnableForHttps = true;
@@ -102,9 +103,12 @@ internal static partial class HttpPipeline
     }
 
     /// <summary>
-    /// Rejects paths with dot segments. Kestrel removes them (RFC 3986, 5.2.4), so a proxy that allows only certain
-    /// paths would have checked a different path than the one that is served. Browsers and libraries never send them.
+    /// Rejects paths that contain <c>.</c> or <c>..</c> segments. Browsers and HTTP libraries never send them.
     /// </summary>
+    /// <remarks>
+    /// Kestrel resolves these segments (RFC 3986, 5.2.4). A request for <c>/allowed/../other</c> could therefore bypass
+    /// a proxy that allows only certain paths.
+    /// </remarks>
     public static void UseDotSegmentRejection(this WebApplication app) =>
         app.Use(
             (http, next) =>
@@ -128,8 +132,8 @@ internal static partial class HttpPipeline
         );
 
     /// <summary>
-    /// Enables HSTS, except with the local CA. A browser that no longer trusted that CA could not reach the page that
-    /// explains how to trust it.
+    /// Enables HSTS, unless the certificate comes from the local CA. With HSTS, a browser that stopped trusting that CA
+    /// could not open the plain HTTP page that explains how to trust it again.
     /// </summary>
     public static void UseStrictTransport(this WebApplication app)
     {

@@ -10,12 +10,16 @@ internal static class KestrelSetup
     public const int DefaultPort = 5080;
 
     /// <summary>
-    /// The number of bytes that a connection buffers while its request is not being read. The default of 1 MiB would
-    /// add up over many connections, outside the <see cref="BodyBudget"/>.
+    /// The number of bytes that Kestrel buffers per connection before the application reads them. These buffers do not
+    /// count against the <see cref="BodyBudget"/>, so the default of 1 MiB would use too much memory with many
+    /// connections.
     /// </summary>
     private const int ReadAheadBytes = 64 << 10;
 
-    /// <summary>The equivalent for HTTP/2. It also limits an upload to this many bytes per round trip.</summary>
+    /// <summary>
+    /// The HTTP/2 flow control window, which bounds the unread data per connection. It also limits an upload to this
+    /// many bytes per round trip.
+    /// </summary>
     private const int Http2WindowBytes = 256 << 10;
 
     private static readonly string[] s_otherAddressKeys = ["http_ports", "https_ports", "Kestrel:Endpoints"];
@@ -32,7 +36,7 @@ internal static class KestrelSetup
             return [];
         }
 
-        // --https is meant for phones, so it listens on all interfaces. Without HTTPS, only localhost is useful.
+        // Listen on all interfaces with --https, which is meant for phones. Otherwise listen only on localhost.
         var defaultHost = https.Enabled ? "*" : "localhost";
         var urls = (configured ?? $"http://{defaultHost}:{DefaultPort}")
             .Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)

@@ -4,7 +4,10 @@ namespace Actors.Api.Hosting;
 internal sealed class PublicAddress(PublicOptions options)
 {
     /// <summary>Returns Public:Url if it is set, otherwise the origin of the request.</summary>
-    /// <remarks>The request's scheme is not copied, because a proxy may forward any value that a client sent.</remarks>
+    /// <remarks>
+    /// The scheme is always http or https. Request.Scheme is not used, because a client can set it to any text through
+    /// X-Forwarded-Proto.
+    /// </remarks>
     public string GetBaseUrl(HttpRequest request) =>
         options.Url?.GetLeftPart(UriPartial.Authority)
         ?? $"{(request.IsHttps ? "https" : "http")}://{request.Host.ToUriComponent()}";

@@ -16,8 +16,8 @@ internal sealed partial class ReadinessChecks(
     private static readonly TimeSpan s_grainTimeout = TimeSpan.FromMilliseconds(500);
 
     /// <summary>
-    /// How long grain failures are ignored. The probe grain may be on a hung silo while other grains respond, and such
-    /// a silo is replaced within this time.
+    /// How long failed grain calls are ignored after the last successful one. The probed grain may be on a hung silo
+    /// while the other silos work. The cluster evicts a hung silo within this time.
     /// </summary>
     private static readonly TimeSpan s_gracePeriod = TimeSpan.FromSeconds(6);
 

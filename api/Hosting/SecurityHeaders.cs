@@ -5,7 +5,7 @@ internal static class SecurityHeaders
 {
     private const string OwnStyles = "style-src 'self'";
 
-    // The QR decoder needs 'wasm-unsafe-eval'. Its worker and the images that pages generate need blob:.
+    // The QR decoder needs 'wasm-unsafe-eval'. The blob: source is for its worker and for images that pages generate.
     private const string Policy =
         "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; "
         + OwnStyles
@@ -14,8 +14,8 @@ internal static class SecurityHeaders
         + "base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
     /// <summary>
-    /// Relaxes two headers for the console. Blazor needs a base element, and with <c>no-referrer</c> browsers post
-    /// forms with the origin "null".
+    /// Relaxes two headers for the console. It allows a <c>base</c> element, which Blazor needs. It also allows
+    /// same-origin referrers, because with <c>no-referrer</c> browsers post forms with <c>Origin: null</c>.
     /// </summary>
     public static void SetForConsole(IHeaderDictionary headers)
     {
@@ -23,7 +23,7 @@ internal static class SecurityHeaders
         headers["Referrer-Policy"] = "same-origin";
     }
 
-    /// <summary>Returns the policy for a page that has this inline style sheet.</summary>
+    /// <summary>Returns a Content Security Policy that also allows the given inline style sheet.</summary>
     public static string WithStyle(string sheet)
     {
         var hash = Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(sheet)));
@@ -44,7 +44,7 @@ internal static class SecurityHeaders
                         // setting the header.
                         headers.TryAdd("Cache-Control", "no-store");
                         headers.TryAdd("X-Content-Type-Options", "nosniff");
-                        // The UUIDs in our URLs are secrets and must not leak through the Referer header.
+                        // The UUIDs in page URLs are secrets and must not leak through the Referer header.
                         headers.TryAdd("Referrer-Policy", "no-referrer");
                         headers.TryAdd(
                             "Permissions-Policy",

@@ -45,7 +45,7 @@ internal sealed class StartupAnnouncer(
             lines.AddRange(GetTrustInstructions(bindings));
         }
 
-        // A single write keeps log lines from being interleaved.
+        // Print everything in one write, so that log lines cannot appear in the middle.
         await Console.Out.WriteLineAsync(string.Join(Environment.NewLine, lines));
     }
 
@@ -90,8 +90,8 @@ internal sealed class StartupAnnouncer(
     }
 
     /// <summary>
-    /// Returns the base URL for links: Public:Url if it is set, a URL that phones can open for <c>--https</c>, or else
-    /// the first listen address.
+    /// Returns the base URL for links. This is Public:Url if it is set. Otherwise it is an HTTPS URL that phones can
+    /// open if <c>--https</c> is given, or else the first listen address.
     /// </summary>
     private string GetPublicUrl(BindingAddress[] bindings)
     {

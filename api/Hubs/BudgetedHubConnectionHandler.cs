@@ -5,8 +5,8 @@ using Microsoft.AspNetCore.Http.Connections;
 namespace Actors.Api.Hubs;
 
 /// <summary>
-/// Charges a hub connection's unfinished handshake or message to the <see cref="BodyBudget"/>. SignalR limits the
-/// size of each message, but not the sum over all connections.
+/// Counts the bytes of a hub connection's partly received message against the <see cref="BodyBudget"/>. SignalR limits
+/// the size of each message, but not the total over all connections.
 /// </summary>
 internal sealed class BudgetedHubConnectionHandler<THub>(
     BodyBudget budget,

@@ -6,12 +6,16 @@ using Microsoft.AspNetCore.SignalR.Protocol;
 namespace Actors.Api.Hubs;
 
 /// <summary>
-/// Wraps the JSON hub protocol so that every error starts with an error code. SignalR adds its own prefix to the
-/// message of a <see cref="HubException"/>, and provides no code for calls that it rejects itself.
+/// Wraps SignalR's JSON protocol so that every error message starts with an error code, such as <c>invalid:</c>. It
+/// removes the text that SignalR puts before a <see cref="HubException"/> message, and adds a code to SignalR's own
+/// errors.
 /// </summary>
 internal sealed class CodedHubProtocol(IOptions<JsonHubProtocolOptions> options) : IHubProtocol
 {
-    /// <summary>Exceeds the largest sync batch that a page sends over the hub. Larger batches use HTTP.</summary>
+    /// <summary>
+    /// The maximum size of a hub message. It fits the largest batch of scans that a reader sends over the hub. Readers
+    /// send larger batches over HTTP.
+    /// </summary>
     public const int MaxMessageBytes = 1 << 20;
 
     private const string Marker = "HubException: ";

@@ -2,10 +2,15 @@ using System.Runtime.InteropServices;
 
 namespace Actors.Api.Hubs;
 
-/// <summary>Charges the parsed arguments of a hub call to the <see cref="BodyBudget"/> while the call runs.</summary>
+/// <summary>
+/// Counts the parsed arguments of a hub call against the <see cref="BodyBudget"/> while the call runs.
+/// </summary>
 internal sealed class HubCallBudget(BodyBudget budget) : IHubFilter
 {
-    /// <summary>A JsonElement keeps its text, and 12 bytes for each token, which can be as short as "0,".</summary>
+    /// <summary>
+    /// The worst-case memory per byte of JSON. A JsonElement keeps the text plus 12 bytes per JSON token, so the two
+    /// bytes <c>0,</c> take 14.
+    /// </summary>
     private const int ParsedBytesPerByte = 7;
 
     public async ValueTask<object?> InvokeMethodAsync(

@@ -2,7 +2,10 @@ using Microsoft.AspNetCore.Http.Connections;
 
 namespace Actors.Api.Hubs;
 
-/// <summary>Tracks each hub connection's credential, so that it is closed on expiry or revocation.</summary>
+/// <summary>
+/// Registers each hub connection with <see cref="OpenConnections"/>, which closes the connection when its credential
+/// expires or is revoked.
+/// </summary>
 internal sealed class HubCredentialFilter(OpenConnections connections) : IHubFilter
 {
     public async Task OnConnectedAsync(HubLifetimeContext context, Func<HubLifetimeContext, Task> next)
@@ -24,7 +27,10 @@ internal sealed class HubCredentialFilter(OpenConnections connections) : IHubFil
         return next(context, exception);
     }
 
-    /// <summary>Returns the connection's credential, or null if it cannot be revoked, like a meeting's GUID.</summary>
+    /// <summary>
+    /// Returns the connection's credential. Returns null if there is nothing to revalidate, such as for a connection
+    /// that is authorized only by a meeting's GUID.
+    /// </summary>
     private static Credential? GetCredential(HttpContext http)
     {
         if (

@@ -1,10 +1,10 @@
 namespace Actors.Api.Hubs;
 
 /// <summary>
-/// Converts exceptions from hub methods to error codes. Expected problems are not logged, outages are logged as
-/// warnings and all other exceptions as errors. SignalR's own logging of failed calls makes no such distinction and is
-/// disabled.
+/// Converts exceptions from hub methods to errors with a code, and logs them. Outages are logged as warnings and
+/// unexpected exceptions as errors. A <see cref="ProblemException"/> is not logged.
 /// </summary>
+/// <remarks>This replaces SignalR's own logging of failed calls, which would log all of them as errors.</remarks>
 internal sealed partial class HubExceptionFilter(ILogger<HubExceptionFilter> logger) : IHubFilter
 {
     public async ValueTask<object?> InvokeMethodAsync(

@@ -21,7 +21,7 @@ internal static class HubExtensions
         );
         services.AddSignalR(hubs =>
         {
-            // CodedHubProtocol enforces the actual, lower limit and reports it with an error code.
+            // ErrorCodeHubProtocol enforces the actual, lower limit and reports it with an error code.
             hubs.MaximumReceiveMessageSize = CodedHubProtocol.MaxMessageBytes * 2;
             hubs.MaximumParallelInvocationsPerClient = 4;
             hubs.AddFilter<HubExceptionFilter>();
@@ -33,7 +33,10 @@ internal static class HubExtensions
         services.Replace(ServiceDescriptor.Singleton<IHubProtocol, CodedHubProtocol>());
     }
 
-    /// <summary>Maps a hub, with limits on what a client can leave behind before its connection starts.</summary>
+    /// <summary>
+    /// Maps a hub, and limits the memory that clients can use before they are connected. Negotiate requests are
+    /// rate-limited, and each connection's buffer is small.
+    /// </summary>
     public static HubEndpointConventionBuilder MapLimitedHub<THub>(this IEndpointRouteBuilder app, string path)
         where THub : Hub
     {
@@ -42,7 +45,8 @@ internal static class HubExtensions
         {
             options.AllowStatefulReconnects = false;
 
-            // Data that is posted before the first poll waits here, where the body budget cannot see it.
+            // Keep this buffer small. A long-polling client can fill it before its first poll, and those bytes do not
+            // count against the BodyBudget.
             options.ApplicationMaxBufferSize = BodyBudget.FreeBytes;
         });
         hub.Add(endpoint =>

@@ -3,14 +3,17 @@ using System.Threading.RateLimiting;
 namespace Actors.Api.Hubs;
 
 /// <summary>
-/// Limits SignalR's negotiate requests for each hub and caller. Each one creates a connection that stays in memory for
-/// about 20 seconds without holding a socket. Our own pages connect by WebSocket without negotiating.
+/// Rate-limits SignalR negotiate requests per hub and caller. Each request creates a connection object that stays in
+/// memory for about 20 seconds, even if the client never connects. Actors' own pages are not affected, because they
+/// skip negotiation.
 /// </summary>
 internal sealed class NegotiationLimiter : IDisposable
 {
     private readonly PartitionedRateLimiter<string> _buckets;
 
-    /// <param name="replenishmentPeriod">How often a caller regains 50 of its 1,000 requests.</param>
+    /// <param name="replenishmentPeriod">
+    /// How often a caller's allowance grows by 50 requests, up to a maximum of 1,000.
+    /// </param>
     public NegotiationLimiter(TimeSpan replenishmentPeriod)
     {
         var bucket = new TokenBucketRateLimiterOptions

@@ -4,8 +4,8 @@ using Actors.Silo.Hosting;
 namespace Actors.Api.Hubs;
 
 /// <summary>
-/// Renews subscriptions that grains keep only in memory. Runs every few seconds, because a grain can be deactivated at
-/// any time, and immediately when a silo joins or leaves, because that moves grains.
+/// Renews subscriptions to grains, which lose their subscribers when they are deactivated. Renewal runs every five
+/// seconds, and immediately when a silo joins or leaves.
 /// </summary>
 internal sealed class SubscriptionRenewer(SiloLossMonitor losses, TimeProvider time)
 {
@@ -13,7 +13,9 @@ internal sealed class SubscriptionRenewer(SiloLossMonitor losses, TimeProvider t
 
     /// <summary>Runs the renewal loop until it is canceled.</summary>
     /// <param name="getSubscriptions">Returns the current subscriptions.</param>
-    /// <param name="renew">Renews one subscription. It must handle its own errors. The next round retries.</param>
+    /// <param name="renew">
+    /// Renews one subscription. It must not throw. A failed renewal is retried in the next round.
+    /// </param>
     public async Task RunAsync<T>(
         Func<IEnumerable<T>> getSubscriptions,
         Func<T, Task> renew,

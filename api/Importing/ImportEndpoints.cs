@@ -27,7 +27,8 @@ internal static class ImportEndpoints
             .RequireScope(Scopes.PrintUserUpdate)
             .RequireScope(Scopes.PrintUserDelete)
             .WithName("importMembers")
-            .WithSummary("Creates or replaces members by number from the CSV or XLSX file in the body.");
+            .WithSummary("Imports print members from the CSV or XLSX file in the body.")
+            .WithDescription("A row replaces the existing member with the same union or student number.");
 
     private static RouteHandlerBuilder AcceptsImportFile(this RouteHandlerBuilder route) =>
         route

@@ -6,7 +6,9 @@ using ExcelDataReader;
 
 namespace Actors.Api.Importing;
 
-/// <summary>Reads a CSV or XLSX file into rows of single-line strings. The content determines the format.</summary>
+/// <summary>
+/// Reads a CSV or XLSX file into rows of single-line strings. The format is detected from the content.
+/// </summary>
 internal sealed partial class ImportFile(CancellationToken cancellationToken)
 {
     public const int MaxBytes = 32 << 20;
@@ -18,14 +20,15 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
     private const int MaxCharacters = 2 * MaxBytes;
     private const int DelimiterSampleLength = 64 << 10;
 
-    /// <summary>Limits the rows of a sheet up to its last value, including empty rows.</summary>
+    /// <summary>The highest row number at which a sheet may have a value.</summary>
     private const int MaxLines = 2 * MaxRows;
 
     /// <summary>Limits the cells visited across all sheets, including empty cells.</summary>
     private const int MaxPositions = 5 * MaxCells;
 
     /// <summary>
-    /// ExcelDataReader clears all formatted columns for each row. This many cost as much as one cell.
+    /// The number of formatted columns that count as one visited cell. ExcelDataReader clears every formatted column
+    /// for each row, which is much cheaper than reading a cell but not free.
     /// </summary>
     private const int FormattedColumnsPerPosition = 64;
 
@@ -55,7 +58,9 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
         "Файл пуст, повреждён или не в формате CSV или XLSX. Откройте его в редакторе таблиц и сохраните как XLSX без пароля."
     );
 
-    /// <summary>A last resort for files that are within all limits but still slow to read.</summary>
+    /// <summary>
+    /// The timeout for reading a file. It catches files that are within all size limits but still slow to read.
+    /// </summary>
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(2);
 
     private static readonly SemaphoreSlim s_concurrencyLimit = new(2);
@@ -87,7 +92,7 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
         {
             cancellationToken.ThrowIfCancellationRequested();
 
-            // The libraries have no common exception for a damaged file.
+            // Catch everything, because CsvHelper and ExcelDataReader throw many exception types for a damaged file.
             var isTooLarge = exception is OperationCanceledException or RecordTooLongException;
             throw new ProblemException(isTooLarge ? TooLarge : s_unreadable);
         }
@@ -184,7 +189,8 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
 
         var text = Encoding.UTF8.GetString(utf8.Span);
 
-        // CsvHelper's delimiter detection needs the delimiter in every line, so it fails on files with title rows.
+        // Choose the delimiter that occurs in the most lines. CsvHelper's own detection needs the delimiter in every
+        // line, so it fails on files with title rows.
         var sample = Quoted().Replace(text[..Math.Min(text.Length, DelimiterSampleLength)], "").Split('\r', '\n');
         var delimiter = "\t;,".MaxBy(character =>
             sample.Count(line => line.Contains(character, StringComparison.Ordinal))
@@ -215,7 +221,7 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
         }
         catch (RecordTooLongException) when (csv.RawRow > csv.Row)
         {
-            // The row spans several lines, so it is inside quotation marks.
+            // A row that is too long and spans several lines is probably caused by an unclosed quotation mark.
             throw UnclosedQuote(csv.Row);
         }
 
@@ -281,11 +287,14 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
     [GeneratedRegex(@"[\s\p{Cc}\u200B\uFEFF]+", RegexOptions.NonBacktracking)]
     private static partial Regex Blanks();
 
-    /// <summary>Makes ExcelDataReader cancellable: it parses a whole sheet before it returns the first row.</summary>
+    /// <summary>
+    /// A stream that throws when the import is cancelled. ExcelDataReader cannot be cancelled otherwise, and it parses
+    /// a whole sheet before it returns the first row.
+    /// </summary>
     private sealed class CancellableStream(byte[] content, CancellationToken cancellationToken)
         : MemoryStream(content, writable: false)
     {
-        // In a derived class, MemoryStream routes reads into spans through this overload.
+        // Overriding this overload is enough. In a derived class, MemoryStream calls it for reads into spans too.
         public override int Read(byte[] buffer, int offset, int count)
         {
             cancellationToken.ThrowIfCancellationRequested();

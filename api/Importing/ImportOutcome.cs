@@ -7,7 +7,9 @@ public enum ImportOutcome
     Updated,
     Unchanged,
 
-    /// <summary>A member was added, or replaced the member with the same number.</summary>
+    /// <summary>
+    /// The row was imported as a print member. It replaces any member with the same union or student number.
+    /// </summary>
     Accepted,
 
     /// <summary>The ticket is cancelled in the file and has no valid QR code to revoke.</summary>

@@ -12,10 +12,15 @@ public sealed class ImportQuery
     /// <summary>The number of the header row, from 1 to 30, or 0 if the file has none.</summary>
     public int? HeaderLine { get; set; }
 
-    /// <summary>Maps fields to columns, numbered from 1, as in <c>name:2,email:0</c>. 0 ignores the field.</summary>
+    /// <summary>
+    /// Maps fields to column numbers, which start at 1. For example, <c>name:2,email:0</c> reads the name from column 2
+    /// and does not import the email address.
+    /// </summary>
     public string? Columns { get; set; }
 
-    /// <summary>For attendee imports, the additional columns to store as metadata, such as <c>5,6</c>.</summary>
+    /// <summary>
+    /// For attendee imports, the numbers of the extra columns to store as metadata, such as <c>5,6</c>.
+    /// </summary>
     public string? Keep { get; set; }
 
     /// <summary>The date order: <c>dayFirst</c> or <c>monthFirst</c>. If omitted, the year must come first.</summary>

@@ -15,7 +15,9 @@ public sealed partial record ImportTable(
 {
     internal const int MaxHeaderLine = 30;
 
-    /// <summary>The additional columns to store as metadata, keyed by their headers.</summary>
+    /// <summary>
+    /// The numbers of the extra columns to store as metadata. Each column's header becomes the metadata key.
+    /// </summary>
     public ImmutableSortedSet<int> Keep { get; init; } = [];
 
     public DateOrder Dates { get; init; }
@@ -23,14 +25,20 @@ public sealed partial record ImportTable(
     /// <summary>Whether to revoke the QR codes of tickets that are cancelled in the file.</summary>
     public bool Revoke { get; init; }
 
-    /// <summary>A date from the file that is ambiguous without <see cref="Dates"/>, or null.</summary>
+    /// <summary>
+    /// An example from the file of a date with the year last, such as 03/04/2026, or null if there is none. Such dates
+    /// can be read only if <see cref="Dates"/> is set.
+    /// </summary>
     internal string? SampleDate =>
         Columns
             .Where(column => column.Key.IsDate && column.Value > 0)
             .SelectMany(column => Rows.Select(row => row[column.Value]))
             .FirstOrDefault(text => YearLast().IsMatch(text));
 
-    /// <summary>Selects the sheet and header row that match the most fields, unless they are specified.</summary>
+    /// <summary>
+    /// Creates a table from a file's sheets. Unless the caller specifies them, the sheet and header row are those whose
+    /// column names match the most fields.
+    /// </summary>
     /// <exception cref="ProblemException">There is no such sheet or line.</exception>
     internal static ImportTable Recognize(
         Sheet[] sheets,
@@ -131,8 +139,9 @@ public sealed partial record ImportTable(
     }
 
     /// <summary>
-    /// Returns the row that matches the most fields. If none matches, takes the first row with the most values, unless
-    /// it contains an email address or a number. Returns 0 if there is no header row.
+    /// Returns the number of the header row, which is the row whose cells match the most field names. If no row
+    /// matches, uses the first row with the most values. If that row contains an email address or a number, it is data,
+    /// and the method returns 0 for "no header".
     /// </summary>
     private static int FindHeader(Sheet sheet, IReadOnlyList<ImportField> fields) =>
         sheet

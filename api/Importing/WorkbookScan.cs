@@ -4,9 +4,9 @@ using System.Xml;
 namespace Actors.Api.Importing;
 
 /// <summary>
-/// A streaming pass over an XLSX file before ExcelDataReader opens it. The library has no limits of its own, and it
-/// returns every position between A1 and the last formatted cell. This pass rejects files that would take too much time
-/// or memory, and finds the last cell that has a value.
+/// Checks an XLSX file before the ExcelDataReader library opens it. The library has no limits of its own, so this class
+/// rejects files that would take too much time or memory. It also finds each sheet's last cell with a value, because
+/// the library would otherwise return every cell up to the last formatted one.
 /// </summary>
 internal sealed class WorkbookScan
 {
@@ -17,16 +17,24 @@ internal sealed class WorkbookScan
     /// <summary>The last column of a worksheet, XFD (ECMA-376).</summary>
     private const int MaxColumn = 16_384;
 
-    /// <summary>Apache POI uses the same ratio to detect zip bombs. Real workbooks stay below 30.</summary>
+    /// <summary>
+    /// The compression ratio above which a file counts as a zip bomb. Apache POI uses the same value. Real workbooks
+    /// stay below 30.
+    /// </summary>
     private const int MaxCompressionRatio = 100;
     private const int BytesExemptFromRatio = 4 << 20;
     private const int MaxNodeBytes = 1 << 20;
     private const int MaxDepth = 64;
 
-    /// <summary>The library copies a formatted text once for each of its runs. This bounds the sum.</summary>
+    /// <summary>
+    /// The maximum number of characters that ExcelDataReader may copy while it reads rich text. It copies the text read
+    /// so far for each formatting run, so the cost is quadratic.
+    /// </summary>
     private const long MaxCopiedCharacters = 2L * MaxUnpackedBytes;
 
-    /// <summary>Limits styles, column widths and merged ranges, all of which the library keeps in memory.</summary>
+    /// <summary>
+    /// The maximum total number of styles, column widths and merged ranges. ExcelDataReader keeps them all in memory.
+    /// </summary>
     private const int MaxFormats = 500_000;
 
     private readonly List<string> _sheetIds = [];
@@ -53,24 +61,26 @@ internal sealed class WorkbookScan
         using var zip = new ZipArchive(file, ZipArchiveMode.Read, leaveOpen: true);
         var allowedBytes = Math.Clamp(file.Length * MaxCompressionRatio, BytesExemptFromRatio, MaxUnpackedBytes);
 
-        // An entry is never unpacked beyond the length that it declares.
+        // The declared lengths can be trusted, because ZipArchive never unpacks more than an entry declares.
         ImportFile.CheckSize(zip.Entries.All(entry => entry.Length is >= 0 and <= MaxUnpackedBytes));
         ImportFile.CheckSize(zip.Entries.Sum(entry => entry.Length) <= allowedBytes);
 
-        // A relationship can point to a part of any name, so parts are recognised by their content.
+        // Scan every zip entry, because a worksheet can be stored under any name.
         var scan = new WorkbookScan();
         foreach (var entry in zip.Entries)
         {
             scan.ScanPart(entry);
         }
 
-        // The library parses a part again for each sheet that refers to it.
+        // Reject sheets that share a zip entry. ExcelDataReader would parse the entry once per sheet, beyond the limit.
         var parts = scan._sheetIds.Select(scan._partsById.GetValueOrDefault).OfType<string>().ToList();
         ImportFile.CheckSize(parts.Distinct(StringComparer.OrdinalIgnoreCase).Count() == parts.Count);
         return scan;
     }
 
-    /// <summary>Returns the range of a sheet that has values, or null if the sheet's part was not found.</summary>
+    /// <summary>
+    /// Returns the last row and column of a sheet that have a value, or null if the sheet's zip entry was not found.
+    /// </summary>
     /// <param name="index">The sheet's position in the workbook, from 0.</param>
     public SheetExtent? FindExtent(int index) =>
         index < _sheetIds.Count
@@ -92,7 +102,7 @@ internal sealed class WorkbookScan
             xml.MoveToContent();
             if (xml.LocalName is not ("workbook" or "worksheet" or "sst" or "styleSheet" or "Relationships"))
             {
-                // The library does not read comments, charts, pivot caches and the like.
+                // Skip comments, charts, pivot caches and the like, which ExcelDataReader does not read.
                 return;
             }
 
@@ -119,7 +129,8 @@ internal sealed class WorkbookScan
         }
         catch (XmlException)
         {
-            // The part is not XML, such as an image. If the library needs the part, it fails at the same position.
+            // The entry is not valid XML. It may be an image. If ExcelDataReader needs the entry, it will fail at the
+            // same point, so the rest does not need to be checked.
         }
     }
 
@@ -161,13 +172,13 @@ internal sealed class WorkbookScan
     private static bool IsSpreadsheetElement(XmlReader xml, int depth) =>
         xml.Depth == depth && xml.NamespaceURI == "http://schemas.openxmlformats.org/spreadsheetml/2006/main";
 
-    /// <summary>Resolves the target of a relationship as the library does.</summary>
+    /// <summary>Converts the target of an XLSX relationship to a zip entry name, as ExcelDataReader does.</summary>
     private static string ResolvePart(string target) =>
         target.StartsWith("/xl/", StringComparison.OrdinalIgnoreCase) ? target[1..] : $"xl/{target}";
 
     private bool IsPart(string name) => _part.Equals(name, StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>Starts a row. As in the library, a missing or out-of-order row number means the next row.</summary>
+    /// <summary>Starts a row. As in ExcelDataReader, a missing or out-of-order row number means the next row.</summary>
     private void StartRow(string? reference)
     {
         var number = int.TryParse(reference, CultureInfo.InvariantCulture, out var parsed) ? parsed : 0;
@@ -183,7 +194,9 @@ internal sealed class WorkbookScan
         ImportFile.CheckSize(_column <= MaxColumn && _cellsInRow <= MaxColumn);
     }
 
-    /// <summary>Returns 28 for "AB7", or null if the text is not a cell reference.</summary>
+    /// <summary>
+    /// Returns the column number of a cell reference, such as 28 for "AB7", or null if the reference is not valid.
+    /// </summary>
     private static int? ParseColumn(ReadOnlySpan<char> reference)
     {
         var letters = reference.IndexOfAnyExceptInRange('A', 'Z');

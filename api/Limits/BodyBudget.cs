@@ -1,18 +1,20 @@
 namespace Actors.Api.Limits;
 
 /// <summary>
-/// The memory that all request bodies and unfinished hub messages of this process may occupy together. One caller
-/// gets a quarter of it, and all callers without a credential count as one.
+/// Limits the total memory that request bodies and partly received hub messages use in this process. One caller can use
+/// at most a quarter of the budget. All anonymous callers count as one caller.
 /// </summary>
 internal sealed class BodyBudget(LimitsOptions limits) : SharedBudget(4 * GetShareBytes(limits), GetShareBytes(limits))
 {
     /// <summary>
-    /// Bodies up to this size are not counted, so scans are still served when the budget is exhausted. Request headers
-    /// can already be this large.
+    /// The size up to which a body does not count against the budget. Small requests such as scans are therefore served
+    /// even when the budget is exhausted. The value equals the limit for request headers.
     /// </summary>
     public const int FreeBytes = 16 << 10;
 
-    /// <summary>The largest body that any route buffers by default: one dossier.</summary>
+    /// <summary>
+    /// The minimum share per caller. It fits the largest body that a route buffers by default, which is a dossier.
+    /// </summary>
     private const int MinShareBytes = 64 << 20;
 
     private static long GetShareBytes(LimitsOptions limits) => Math.Max(MinShareBytes, limits.BodyBytes);

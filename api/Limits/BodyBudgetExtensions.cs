@@ -1,9 +1,12 @@
 namespace Actors.Api.Limits;
 
-/// <summary>Connects requests to the <see cref="BodyBudget"/>.</summary>
+/// <summary>Counts request bodies against the <see cref="BodyBudget"/>.</summary>
 internal static class BodyBudgetExtensions
 {
-    /// <summary>Gives each request a lease until it completes, because the parsed body lives that long.</summary>
+    /// <summary>
+    /// Gives each request with a large body a <see cref="BodyLease"/>. The lease lasts until the request completes,
+    /// because the parsed body stays in memory until then.
+    /// </summary>
     public static void UseBodyBudget(this IApplicationBuilder app)
     {
         var budget = app.ApplicationServices.GetRequiredService<BodyBudget>();

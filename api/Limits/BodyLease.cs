@@ -11,10 +11,12 @@ internal sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposab
     private string? _caller;
     private long _held;
 
-    /// <summary>Charges the request's body to a reader, whose link the route has just verified.</summary>
+    /// <summary>
+    /// Counts the request's body against a reader's share of the budget. Call it after authenticating the reader.
+    /// </summary>
     public static void ChargeToReader(HttpContext http, Guid reader) => http.Items[s_readerKey] = reader;
 
-    /// <summary>Sets the number of bytes that the lease holds, which may be more or fewer than before.</summary>
+    /// <summary>Sets the total number of bytes that this lease takes from the budget.</summary>
     /// <exception cref="ProblemException">
     /// 503 if the budget is exhausted, or 413 if an anonymous caller sends a large body.
     /// </exception>
@@ -45,7 +47,10 @@ internal sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposab
 
     public void Dispose() => Hold(0);
 
-    /// <summary>Returns the budget key of the request's reader or token. Anonymous callers share one key.</summary>
+    /// <summary>
+    /// Returns the key of the caller's share of the budget: its reader or its token. All anonymous callers have the
+    /// same key.
+    /// </summary>
     public static string GetCallerKey(HttpContext http)
     {
         if (http.Items.TryGetValue(s_readerKey, out var reader))

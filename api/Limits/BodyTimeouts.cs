@@ -13,7 +13,8 @@ internal static class BodyTimeouts
     public static readonly TimeSpan MaxTimeout = TimeSpan.FromMinutes(15);
     private const int BytesPerSecond = 16 << 10;
 
-    /// <summary>Returns the timeout for a body of this length in bytes, which is null if unknown.</summary>
+    /// <summary>Returns the timeout for a request body.</summary>
+    /// <param name="length">The body's length in bytes, or null if it is unknown.</param>
     public static TimeSpan GetTimeout(long? length)
     {
         if (length is not { } bytes)
@@ -26,8 +27,8 @@ internal static class BodyTimeouts
     }
 
     /// <summary>
-    /// Marks a route that streams its body. The body gets the longest timeout if it declares no length, and the route
-    /// itself charges what it keeps in memory to the <see cref="BodyBudget"/>.
+    /// Marks a route that streams its request body. A body without a Content-Length then gets the maximum timeout. The
+    /// route itself must count the bytes that it keeps in memory against the <see cref="BodyBudget"/>.
     /// </summary>
     public static TBuilder WithStreamedBody<TBuilder>(this TBuilder builder)
         where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new StreamedBodyMetadata());
@@ -37,8 +38,9 @@ internal static class BodyTimeouts
         where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new OwnTimeoutMetadata());
 
     /// <summary>
-    /// Returns 408 for bodies that time out, and charges buffered bodies to the <see cref="BodyBudget"/>.
-    /// Must come after routing and before authentication, whose handlers read forms.
+    /// Adds middleware that responds with 408 when a body times out, and counts buffered bodies against the
+    /// <see cref="BodyBudget"/>. Add it after routing, and before authentication, because authentication handlers read
+    /// form bodies.
     /// </summary>
     public static void UseBodyTimeouts(this IApplicationBuilder app) =>
         app.Use(

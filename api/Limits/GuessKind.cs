@@ -1,6 +1,8 @@
 namespace Actors.Api.Limits;
 
-/// <summary>A category of guessable secrets. The rate limit applies to the category, not to each secret.</summary>
+/// <summary>
+/// A category of secrets that callers could guess, such as PINs. A caller's failed guesses are counted per category.
+/// </summary>
 /// <param name="Scopes">Tokens with one of these scopes are exempt from the limit.</param>
 internal sealed record GuessKind(string Name, params string[] Scopes)
 {
@@ -18,7 +20,10 @@ internal sealed record GuessKind(string Name, params string[] Scopes)
     public static readonly GuessKind QrTokens = new("qr-tokens", Auth.Scopes.PrintFileSend);
     public static readonly GuessKind Terminals = new("terminals");
 
-    /// <summary>Pairing codes of kiosks that have no token yet. Every request for a code counts as a failure.</summary>
+    /// <summary>
+    /// The codes with which new kiosks are paired. Every request for a new code counts as a failed attempt, which
+    /// limits how many codes one caller can obtain.
+    /// </summary>
     public static readonly GuessKind Pairings = new("pairings", Auth.Scopes.PrintTerminalService);
     public static readonly GuessKind Members = new(
         "members",

@@ -7,8 +7,9 @@ namespace Actors.Api.Limits;
 
 /// <summary>Rate-limits attempts to guess secrets such as tokens, PINs and codes.</summary>
 /// <remarks>
-/// Only failed attempts count, and only against the requester that made them. Many failures against one target, such as
-/// a member or a permit, delay responses for that target by up to two seconds but never lock it.
+/// Only failed attempts count, and only the client that made them is blocked. Repeated failures against one target,
+/// such as a member or a permit, also delay all responses about that target by up to two seconds. The target is never
+/// locked.
 /// </remarks>
 internal sealed class GuessLimiter(
     AttemptCounter counter,
@@ -17,7 +18,10 @@ internal sealed class GuessLimiter(
     AuditTrail? audit = null
 ) : IDisposable
 {
-    /// <summary>Limits concurrency per requester, so that a burst cannot finish before it is counted.</summary>
+    /// <summary>
+    /// The number of attempts that one requester can run concurrently. Without a limit, a burst of guesses could all
+    /// pass the check before any failure is counted.
+    /// </summary>
     private const int MaxConcurrentAttempts = 4;
     private const int MaxQueuedAttempts = 1_000;
 
@@ -56,7 +60,8 @@ internal sealed class GuessLimiter(
 
     /// <summary>Evaluates a guess unless the requester is rate-limited, and records it if it is wrong.</summary>
     /// <param name="target">
-    /// The target, if it has few enough possible values for a brute-force attack, such as one permit. Otherwise null.
+    /// The id of the record that the guess is about, such as a permit, if its secret is weak enough for a brute-force
+    /// attack. Otherwise null.
     /// </param>
     public async Task<GuessResult<T>> EvaluateAsync<T>(
         GuessKind kind,
@@ -135,7 +140,8 @@ internal sealed class GuessLimiter(
         await counter.AddAsync(kind.Name, requester.Key, cancellationToken);
         if (audit is not null)
         {
-            // A key without a space is an IP address, which is not an identity.
+            // Log the key as the actor only if it names one, such as "token abc". A key without a space is an IP
+            // address.
             var who = requester.Key.Contains(' ', StringComparison.Ordinal) ? Masking.MaskSecrets(requester.Key) : "";
             await audit.AddFailedAttemptAsync(
                 new AuditEvent(who, requester.Address, $"guess {kind.Name}", About: "", Outcome: "wrong")

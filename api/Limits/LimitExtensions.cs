@@ -16,9 +16,12 @@ internal static class LimitExtensions
     }
 
     /// <summary>
-    /// Counts each response with the <paramref name="miss"/> problem as a failed attempt, and replaces it with 429 once
-    /// the limit is reached. Successful requests are never blocked, because all phones at a door share one IP address.
+    /// Rate-limits guessing on an endpoint. Each response with the <paramref name="miss"/> problem counts as a failed
+    /// attempt. Once the caller reaches the limit, those responses are replaced with 429.
     /// </summary>
+    /// <remarks>
+    /// Successful requests are never blocked, because all the readers at a venue may share one IP address.
+    /// </remarks>
     public static TBuilder LimitAttempts<TBuilder>(this TBuilder builder, GuessKind kind, Problem miss)
         where TBuilder : IEndpointConventionBuilder =>
         builder

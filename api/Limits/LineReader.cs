@@ -9,7 +9,10 @@ internal static class LineReader
     private const int ChunkBytes = 64 << 10;
 
     /// <summary>Streams the lines that are not blank.</summary>
-    /// <param name="hold">Called with the size of the line buffer before it grows.</param>
+    /// <param name="hold">
+    /// Called with the line buffer's size in bytes before it grows, so that the caller can count it against the
+    /// <see cref="BodyBudget"/>.
+    /// </param>
     /// <returns>The lines. The bytes of each are valid only until the next line is requested.</returns>
     public static async IAsyncEnumerable<BodyLine> ReadAsync(
         Stream body,

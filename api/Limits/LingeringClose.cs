@@ -56,7 +56,8 @@ internal static class LingeringClose
     {
         using var timeout = new CancellationTokenSource(s_drainTimeout);
 
-        // CancelPendingRead is used because cancelling by token would leave Kestrel's own read pending.
+        // Stop with CancelPendingRead. Passing a cancellation token to ReadAsync would leave Kestrel's own read
+        // pending.
         await using var registration = timeout.Token.UnsafeRegister(
             static pending => ((PipeReader)pending!).CancelPendingRead(),
             body

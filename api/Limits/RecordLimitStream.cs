@@ -1,14 +1,17 @@
 namespace Actors.Api.Limits;
 
 /// <summary>
-/// Bounds the memory of a parser that buffers one record at a time (a CSV row, a JSON element, an XML node) and has
-/// no limit for its size. The bytes that the parser reads ahead count too, so the limit must be generous.
+/// A stream that throws when one record, such as a CSV row, a JSON element or an XML node, exceeds a size limit. It
+/// protects parsers that would buffer a record of any size.
 /// </summary>
+/// <remarks>
+/// Bytes that the parser reads ahead count towards the current record, so the limit must be generous.
+/// </remarks>
 internal sealed class RecordLimitStream(Stream source, int maxRecordBytes) : ReadStream
 {
     private long _recordBytes;
 
-    /// <summary>Call after each record that the parser has returned.</summary>
+    /// <summary>Resets the byte count. Call it each time the parser returns a record.</summary>
     public void EndRecord() => _recordBytes = 0;
 
     /// <exception cref="RecordTooLongException">The current record is longer than the limit.</exception>

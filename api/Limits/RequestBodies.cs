@@ -8,13 +8,16 @@ namespace Actors.Api.Limits;
 /// <summary>Buffers and parses request bodies, with a size limit and a timeout.</summary>
 internal static class RequestBodies
 {
-    /// <summary>The maximum size of a sync request. It fits 10,000 events in verbose JSON.</summary>
+    /// <summary>The maximum size of a reader's sync request. It fits 10,000 scan events in verbose JSON.</summary>
     public const int MaxSyncBytes = 8 << 20;
 
     /// <summary>The maximum size of a request that contains one certificate or reader.</summary>
     public const int MaxEntityBytes = 256 << 10;
 
-    /// <summary>Reads snake_case JSON. Rejects duplicates and accepts <see cref="AlternativeNamesAttribute"/> names.</summary>
+    /// <summary>
+    /// The options for reading snake_case JSON. They reject duplicate properties and accept the names declared with
+    /// <see cref="AlternativeNamesAttribute"/>.
+    /// </summary>
     public static readonly JsonSerializerOptions SnakeCaseOptions = new()
     {
         PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower,
@@ -30,13 +33,18 @@ internal static class RequestBodies
         JsonSerializerOptions
     > s_optionsByZone = new();
 
-    /// <summary>Returns a cached copy of the options that reads times without an offset in this time zone.</summary>
+    /// <summary>
+    /// Returns a cached copy of the options that uses the given time zone for times without an offset.
+    /// </summary>
     public static JsonSerializerOptions WithTimeZone(this JsonSerializerOptions options, TimeZoneInfo zone) =>
         s_optionsByZone.GetOrAdd((options, zone), static key =>
             new(key.Options) { TypeInfoResolver = TimeConverter.WithTimeZone(key.Zone, key.Options.TypeInfoResolver!) }
         );
 
-    /// <summary>Buffers the body and passes it to <paramref name="use"/>. The bytes are valid only during it.</summary>
+    /// <summary>
+    /// Buffers the whole body and passes it to the callback <paramref name="use"/>. The bytes are valid only until the
+    /// callback returns.
+    /// </summary>
     /// <exception cref="ProblemException">
     /// The body is too large, times out or exceeds the <see cref="BodyBudget"/>.
     /// </exception>
@@ -70,7 +78,10 @@ internal static class RequestBodies
         }
     }
 
-    /// <summary>Returns the charset that the request declares. If it declares none, the charset is detected.</summary>
+    /// <summary>
+    /// Returns a converter for the request's declared charset. If none is declared, the converter detects the charset
+    /// when it reads the body.
+    /// </summary>
     /// <exception cref="ProblemException">The declared charset is unknown.</exception>
     public static Charset GetCharset(HttpContext http) =>
         Charset.FromName(http.Request.GetTypedHeaders().ContentType?.Charset.Value)
@@ -147,8 +158,8 @@ internal static class RequestBodies
             http.RequestServices.GetRequiredService<TimeProvider>()
         );
 
-        // CancelPendingRead is used because cancelling by token would leave Kestrel's own read pending. A client
-        // disconnect ends the read without a token.
+        // Time out with CancelPendingRead. Passing a cancellation token to ReadAsync would leave Kestrel's own read
+        // pending. A client disconnect needs no token, because it ends the read anyway.
         await using var registration = timeout.Token.UnsafeRegister(
             static pending => ((PipeReader)pending!).CancelPendingRead(),
             reader
@@ -166,7 +177,10 @@ internal static class RequestBodies
         }
     }
 
-    /// <summary>Charges the bytes read so far to the budget. A rejected body is released immediately.</summary>
+    /// <summary>
+    /// Counts the body against the <see cref="BodyBudget"/>. If the budget is exceeded, discards the buffered bytes and
+    /// throws.
+    /// </summary>
     private static void Charge(HttpContext http, PipeReader reader, ReadResult result)
     {
         try

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace Actors.Api.Limits;
 
-/// <summary>The party whose failed attempts are counted.</summary>
+/// <summary>The client whose failed guesses are counted for rate limiting.</summary>
 /// <param name="Key">Identifies a token, a reader, a terminal or an IP address.</param>
 /// <param name="Limit">The number of failed attempts in ten minutes after which requests are rejected.</param>
 /// <param name="Address">The IP address for the audit log, or empty.</param>

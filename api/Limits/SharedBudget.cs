@@ -1,6 +1,6 @@
 namespace Actors.Api.Limits;
 
-/// <summary>A number of bytes that callers share, with a limit for each caller. Thread-safe.</summary>
+/// <summary>A memory budget in bytes, with a total limit and a limit per caller. Thread-safe.</summary>
 internal class SharedBudget(long totalBytes, long shareBytes)
 {
     private readonly Lock _lock = new();
@@ -8,7 +8,7 @@ internal class SharedBudget(long totalBytes, long shareBytes)
     private long _held;
 
     /// <summary>Takes bytes from the budget, or returns them if <paramref name="bytes"/> is negative.</summary>
-    /// <param name="caller">Null for a trusted caller, to which only the total applies.</param>
+    /// <param name="caller">The caller's key, or null for a trusted caller that has no limit of its own.</param>
     /// <returns>False, with nothing changed, if the caller's share or the total would be exceeded.</returns>
     public bool TryAdd(string? caller, long bytes)
     {

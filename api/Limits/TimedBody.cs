@@ -13,7 +13,10 @@ internal sealed class TimedBody(PipeReader reader, HttpContext http, bool isBuff
     private long _received;
     private volatile bool _ended;
 
-    /// <summary>Cancels a pending read, unless the body has ended and the reader now serves the next request.</summary>
+    /// <summary>
+    /// Cancels a pending read. Does nothing once the body has ended, because the pipe reader may already be serving the
+    /// connection's next request.
+    /// </summary>
     public void CancelRead()
     {
         if (!_ended)

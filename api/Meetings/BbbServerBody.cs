@@ -7,7 +7,9 @@ namespace Actors.Api.Meetings;
 /// <param name="Url">The HTTP or HTTPS URL, usually ending with /bigbluebutton/.</param>
 /// <param name="Secret">The shared secret, as printed by bbb-conf --secret.</param>
 /// <param name="Pool">The slug of the pool to join, or an empty string for no pool.</param>
-/// <param name="Weight">The relative capacity within the pool, 0 to 1,000. Weight 0 drains the server.</param>
+/// <param name="Weight">
+/// The server's capacity relative to the others in its pool, 0 to 1,000. With 0, it gets no new conferences.
+/// </param>
 /// <param name="Algorithm">The checksum algorithm. The default for a new server is SHA-256.</param>
 public sealed record BbbServerBody(
     [property: StringLength(500)] string? Url = null,

@@ -126,8 +126,8 @@ internal sealed class BbbServerService(
 
             var test = check.RunAsync(name, server, cancellationToken);
 
-            // Also update the cached status. The probe can return a result from before a settings change, so force a
-            // new poll if it disagrees with the test.
+            // Also update the status that the grain has cached. ProbeAsync can return a poll from before the settings
+            // changed, so force a new poll if its result differs from the test's.
             var grain = grains.GetBbbServerGrain(name);
             var status = await grain.ProbeAsync();
             var result = await test;

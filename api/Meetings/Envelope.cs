@@ -14,7 +14,7 @@ internal sealed class Envelope : IErrorShape
     {
         var code = problem.Extensions.TryGetValue("code", out var value) ? value as string ?? "error" : "error";
 
-        // The protocol uses PascalCase class names, so id_not_unique becomes IdNotUnique.
+        // The protocol expects err_class in PascalCase, so id_not_unique becomes IdNotUnique.
         var errorClass = string.Concat(
             code.Split('_', StringSplitOptions.RemoveEmptyEntries)
                 .Select(word => char.ToUpperInvariant(word[0]) + word[1..])

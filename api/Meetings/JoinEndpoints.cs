@@ -6,7 +6,9 @@ internal static class JoinEndpoints
     private const int MaxKeyLength = 64;
     private const int MaxFullNameLength = 250;
 
-    /// <summary>How long a join is retried. It must cover a slow BigBlueButton server and the loss of a silo.</summary>
+    /// <summary>
+    /// How long a join is retried. This must be long enough to outlast a slow BigBlueButton server or a silo failure.
+    /// </summary>
     private static readonly TimeSpan s_joinTimeout = TimeSpan.FromSeconds(10);
 
     public static void MapJoins(this IEndpointRouteBuilder meetings)
@@ -83,7 +85,7 @@ internal static class JoinEndpoints
         bool isConfirmed
     )
     {
-        // Cache the hash across retries, because computing it can set a new cookie.
+        // Compute the visitor's hash only once. Otherwise each retry could set a new cookie.
         string? visitor = null;
         return HandleJoinAsync(http, grains, guid, key, isConfirmed, meeting =>
         {
@@ -92,7 +94,10 @@ internal static class JoinEndpoints
         });
     }
 
-    /// <summary>Redirects to the conference, or returns the error as HTML to browsers and as JSON otherwise.</summary>
+    /// <summary>
+    /// Redirects to the conference. If the join fails, returns an HTML page to browsers and a JSON error to other
+    /// clients.
+    /// </summary>
     private static async Task<IResult> HandleJoinAsync(
         HttpContext http,
         IGrainFactory grains,
@@ -136,7 +141,8 @@ internal static class JoinEndpoints
             case MeetingStatus.Unavailable:
                 return page?.Unavailable() ?? MeetingProblems.Unavailable.ToResult(outcome.Problem?.Message);
             case MeetingStatus.TooEarly when page is not null && result.Link is not null:
-                // The lobby shows the join button at the opening time. The key is in the fragment, which is not logged.
+                // Send the visitor to the lobby page, which shows the join button when the meeting opens. The link's
+                // key goes in the URL fragment, so that it stays out of access logs.
                 return Results.Redirect($"/meeting/{guid}#link={key}");
             case MeetingStatus.TooEarly:
                 return page?.TooEarly(outcome.At!.Value)

@@ -6,8 +6,8 @@ namespace Actors.Api.Meetings;
 /// <param name="Id">The caller's ID for the link, which makes the request idempotent.</param>
 /// <param name="Name">The participant's display name.</param>
 /// <param name="Email">The recipient of the invitation. Required if <c>invite</c> is true.</param>
-/// <param name="User">The user who receives a push reminder before the meeting.</param>
-/// <param name="Role"><c>user</c> (the default) or <c>agent</c>, who joins as a moderator.</param>
+/// <param name="User">The ID of the user who receives a push reminder before the meeting.</param>
+/// <param name="Role"><c>user</c> (the default) or <c>agent</c>. An agent joins as a moderator.</param>
 /// <param name="Use"><c>multi</c> (the default) or <c>single</c> for a link that works only once.</param>
 /// <param name="Locale">The language of the invitation: <c>fr</c> (the default) or <c>en</c>.</param>
 /// <param name="NotBefore">When the link becomes valid.</param>

@@ -11,7 +11,10 @@ internal static class LinkEndpoints
             .RequireScope(Scopes.MeetingsWrite)
             .WithExample(MeetingExamples.AddLink, MeetingExamples.Link)
             .WithName("addMeetingLink")
-            .WithSummary("Creates a personal link, idempotently by id. With \"invite\": true, also emails it.");
+            .WithSummary(
+                "Creates a personal link, and emails it if `invite` is true. "
+                    + "Repeating the request with the same `id` returns the existing link."
+            );
         links
             .MapGet("", ListAsync)
             .RequireScope(Scopes.MeetingsRead)
@@ -29,7 +32,7 @@ internal static class LinkEndpoints
             .RequireScope(Scopes.MeetingsWrite)
             .WithExample(response: MeetingExamples.Link)
             .WithName("inviteToMeeting")
-            .WithSummary("Resends a link's invitation. Requests within one minute are deduplicated.");
+            .WithSummary("Resends a link's invitation, unless one was already requested in the last minute.");
     }
 
     private static async Task<IResult> AddAsync(

@@ -11,7 +11,9 @@ namespace Actors.Api.Meetings;
 /// <param name="Over">Whether the meeting has taken place, has expired or is closed.</param>
 /// <param name="Running">Whether the conference is running.</param>
 /// <param name="AsksName">Whether the page must prompt for a display name.</param>
-/// <param name="JoinUrl">The visitor's personal join URL, or else the shared join URL for users.</param>
+/// <param name="JoinUrl">
+/// The visitor's personal join URL. Without a personal link, the URL that all users share.
+/// </param>
 /// <param name="Person">The display name on the visitor's personal link, or null without a personal link.</param>
 /// <param name="OpensStrictly">Whether the opening time applies even if the conference is already running.</param>
 /// <param name="Now">The current time according to the API process.</param>
@@ -34,7 +36,7 @@ public sealed record LobbyBody(
     DateTimeOffset Now
 )
 {
-    /// <summary>How long before the start the join button appears if no opening time is set.</summary>
+    /// <summary>How long before the planned start the join button appears, unless an opening time is set.</summary>
     private static readonly TimeSpan s_defaultEarlyEntry = TimeSpan.FromMinutes(10);
 
     /// <summary>Creates the lobby data for one visitor.</summary>
@@ -87,7 +89,7 @@ public sealed record LobbyBody(
             return link.NotBefore;
         }
 
-        // A link's own opening time replaces the default early entry.
+        // If the link has its own opening time, use that time, unless the meeting opens later.
         if (link?.NotBefore is { } linkOpens)
         {
             return meeting.NotBefore > linkOpens ? meeting.NotBefore : linkOpens;
@@ -96,7 +98,10 @@ public sealed record LobbyBody(
         return meeting.NotBefore ?? start - s_defaultEarlyEntry;
     }
 
-    /// <summary>Returns whether an idle meeting has expired, or has taken place and is past its planned end.</summary>
+    /// <summary>
+    /// Returns whether the meeting is over. A running meeting never is. Any other meeting is over if it has expired, or
+    /// if it took place and its planned end has passed.
+    /// </summary>
     private static bool IsOver(MeetingInfo meeting, MeetingPresence presence, MeetingPlan plan, DateTimeOffset now)
     {
         if (presence.Running)

@@ -1,6 +1,8 @@
 namespace Actors.Api.Meetings;
 
-/// <summary>The lobby page of a meeting and its data endpoint. The meeting's GUID is the only credential.</summary>
+/// <summary>
+/// Serves a meeting's lobby (waiting room) page and its data. Anyone who knows the meeting's GUID has access.
+/// </summary>
 internal static class LobbyEndpoints
 {
     public static readonly Problem UnknownMeeting = new("meeting_unknown", 404, "There is no such meeting.");
@@ -47,7 +49,7 @@ internal static class LobbyEndpoints
             return UnknownMeeting.ToResult();
         }
 
-        // The key is sent in a header because URLs end up in logs.
+        // The personal link's key is sent in a header, because URLs are written to logs.
         if (http.Request.Headers[LinkHeader].ToString() is not { Length: > 0 } key)
         {
             return Results.Ok(

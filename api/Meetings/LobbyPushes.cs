@@ -1,6 +1,9 @@
 namespace Actors.Api.Meetings;
 
-/// <summary>Converts presence pushes to hub messages. Each has the full state, so a missed one does no harm.</summary>
+/// <summary>
+/// Converts changes in a meeting's participant counts to SignalR messages for the lobby page. Each message carries the
+/// full state, so a missed message does no harm.
+/// </summary>
 internal sealed class LobbyPushes(IMeetingGrain meeting, TimeProvider time, TimeZoneInfo zone) : IPushWriter
 {
     public SerializedHubMessage? Missed => null;

@@ -40,10 +40,13 @@ internal sealed record MeetingBody(
     private const int MaxMetadataBytes = 16 << 10;
     private const string LengthMessage = "{0} must be a string of {2} to {1} characters.";
 
-    /// <summary>Web servers accept URLs of up to 8 KiB. The remainder is left for the reserved parameters.</summary>
+    /// <summary>
+    /// The maximum length of the caller's parameters when URL-encoded. Web servers accept URLs of up to 8 KiB, and
+    /// Actors needs the rest for its own parameters.
+    /// </summary>
     private const int MaxQueryLength = 7_000;
 
-    /// <summary>The create and join parameters that this service controls. A caller's values are ignored.</summary>
+    /// <summary>The BigBlueButton parameters that Actors sets itself. A caller's values are ignored.</summary>
     private static readonly ImmutableHashSet<string> s_reserved = ImmutableHashSet.Create(
         StringComparer.OrdinalIgnoreCase,
         "meetingID",
@@ -226,7 +229,10 @@ internal sealed record MeetingBody(
     /// <summary>Treats a blank form field as missing.</summary>
     private static string? NullIfBlank(string? text) => string.IsNullOrWhiteSpace(text) ? null : text;
 
-    /// <summary>Sorts properties recursively, so that their order does not affect the idempotency check.</summary>
+    /// <summary>
+    /// Sorts JSON properties recursively, so that a repeated request matches the original even if its properties are in
+    /// a different order.
+    /// </summary>
     private static JsonNode? Sort(JsonNode? node) =>
         node switch
         {

@@ -21,7 +21,7 @@ internal static class MeetingEndpoints
             .WithName("getMeeting")
             .WithExample(response: MeetingExamples.Meeting)
             .ProducesProblem(StatusCodes.Status404NotFound)
-            .WithSummary("Returns a meeting. The agent link and the passwords require the meetings.read scope.");
+            .WithSummary("Returns a meeting. Omits the agent link and passwords without the meetings.read scope.");
         meetings
             .MapGet("{guid}/is-running", IsRunningAsync)
             .WithName("isMeetingRunning")

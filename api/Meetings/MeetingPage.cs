@@ -78,7 +78,10 @@ internal sealed class MeetingPage
             StatusCodes.Status502BadGateway
         );
 
-    /// <summary>Renders the confirmation form for a single-use link. Link scanners do not submit forms.</summary>
+    /// <summary>
+    /// Renders the confirmation form for a single-use link. Email security scanners open links but do not submit forms,
+    /// so they cannot use up the link.
+    /// </summary>
     public IResult Confirm(string name)
     {
         var label = WebUtility.HtmlEncode((_isFrench ? "Entrer en tant que " : "Enter as ") + name);
@@ -90,8 +93,8 @@ internal sealed class MeetingPage
     }
 
     /// <summary>
-    /// Renders a page that forwards to the conference with a <c>Refresh</c> header. The CSP <c>form-action</c>
-    /// directive would block an HTTP redirect to another origin after a form is submitted.
+    /// Renders a page that forwards to the conference with a <c>Refresh</c> header. An HTTP redirect would not work
+    /// after the confirmation form, because the CSP <c>form-action</c> directive blocks redirects to another origin.
     /// </summary>
     public IResult Forward(string url)
     {

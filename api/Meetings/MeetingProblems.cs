@@ -1,8 +1,8 @@
 namespace Actors.Api.Meetings;
 
 /// <summary>
-/// The errors of the meeting and link endpoints. Most permanent errors use HTTP 200, as the protocol requires, so that
-/// clients that retry on HTTP errors stop retrying. Unknown resources use 404.
+/// The errors of the meeting and link endpoints. The protocol requires HTTP 200 for most permanent errors, because its
+/// clients retry after any HTTP error. Unknown resources return 404.
 /// </summary>
 internal static class MeetingProblems
 {

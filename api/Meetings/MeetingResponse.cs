@@ -3,8 +3,10 @@ using System.Text.Json.Serialization;
 namespace Actors.Api.Meetings;
 
 /// <summary>The response body that describes a meeting.</summary>
-/// <param name="JoinAgentUrl">The shared join URL for agents. Omitted for callers without access to secrets.</param>
-/// <param name="BbbMeetingInfo">The values returned by BigBlueButton's <c>create</c>, with snake_case names.</param>
+/// <param name="JoinAgentUrl">
+/// The join URL that all agents share. Omitted when reading a meeting without the <c>meetings.read</c> scope.
+/// </param>
+/// <param name="BbbMeetingInfo">The elements of BigBlueButton's <c>create</c> response, with snake_case names.</param>
 internal sealed record MeetingResponse(
     Guid Guid,
     string IdempotentId,

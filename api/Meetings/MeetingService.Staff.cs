@@ -1,7 +1,7 @@
 namespace Actors.Api.Meetings;
 
-// Staff operations: listing, monitoring and ending meetings. Listing requires its own scope, because it reveals the
-// GUIDs that grant access to the meetings.
+// Staff operations: listing, monitoring and ending meetings. Listing requires the meetings.manage scope, because it
+// reveals each meeting's GUID, and anyone who knows a GUID can join.
 internal sealed partial class MeetingService
 {
     /// <summary>Returns a page of meetings with their current participant counts.</summary>

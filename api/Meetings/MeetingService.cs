@@ -36,7 +36,7 @@ internal sealed partial class MeetingService(
             };
         });
 
-    /// <summary>Returns a meeting. No scope is required, because the GUID itself grants access.</summary>
+    /// <summary>Returns a meeting. No scope is required, because knowing the GUID grants access.</summary>
     public async Task<MeetingInfo> GetAsync(string slug, string guid)
     {
         var meeting = MeetingEndpoints.ParseGuid(guid) is { } id ? await grains.GetMeetingGrain(id).GetAsync() : null;
@@ -48,7 +48,10 @@ internal sealed partial class MeetingService(
         return meeting;
     }
 
-    /// <summary>Creates a personal link, idempotently by its ID, and emails an invitation if requested.</summary>
+    /// <summary>
+    /// Creates a personal link, and emails an invitation if requested. Repeating the request with the same link ID
+    /// returns the existing link.
+    /// </summary>
     public Task<(MeetingInfo Meeting, LinkInfo Link)> AddLinkAsync(
         Caller caller,
         string slug,
@@ -68,7 +71,7 @@ internal sealed partial class MeetingService(
         string id
     ) => ChangeAsync(caller, slug, guid, id, meeting => meeting.RevokeLinkAsync(id));
 
-    /// <summary>Resends a link's invitation. Calls within one minute are deduplicated.</summary>
+    /// <summary>Resends a link's invitation, unless one was already requested in the last minute.</summary>
     public Task<(MeetingInfo Meeting, LinkInfo Link)> InviteAsync(Caller caller, string slug, string guid, string id) =>
         ChangeAsync(caller, slug, guid, id, meeting => meeting.InviteAsync(id, caller.BaseUrl));
 

@@ -13,7 +13,8 @@ internal static class MeetingStaffEndpoints
             .RequireScope(Scopes.MeetingsManage)
             .WithName("listMeetings")
             .WithSummary(
-                "Lists meetings, newest first. Searches name and idempotent_id, and sorts by name, start or created."
+                "Lists meetings, newest first. The search matches `name` and `idempotent_id`. "
+                    + "Sort by `name`, `start` or `created`."
             );
         routes
             .MapGet(
@@ -66,7 +67,9 @@ internal static class MeetingStaffEndpoints
                 ) => NoContentAsync(servers.ChangeAsync(caller, name, body, cancellationToken))
             )
             .WithName("changeMeetingServer")
-            .WithSummary("Updates a BigBlueButton server that was added at run time. Weight 0 drains it.");
+            .WithSummary(
+                "Updates a BigBlueButton server that was added at run time. With weight 0, it gets no new conferences."
+            );
         changes
             .MapDelete(
                 "",

@@ -12,7 +12,10 @@ internal static class MeetingsExtensions
             .AddSingleton<BbbServerService>()
             .AddSingleton(new ErrorShapePath(Prefix, new Envelope()));
 
-    /// <summary>Allows CORS requests from any origin to <c>is-running</c>, which needs only the GUID.</summary>
+    /// <summary>
+    /// Allows any website to call the <c>is-running</c> endpoint (CORS). That endpoint needs no credentials besides the
+    /// meeting's GUID.
+    /// </summary>
     public static void UseMeetingsOrigins(this WebApplication app) =>
         app.UseWhen(
             static context =>

@@ -7,7 +7,10 @@ internal static class Visitor
 {
     private const string Cookie = "actors-visitor";
 
-    /// <summary>Only this host can set a <c>__Host-</c> cookie, and only over HTTPS (RFC 6265bis, 4.1.3.2).</summary>
+    /// <summary>
+    /// The cookie's name over HTTPS. The <c>__Host-</c> prefix prevents other hosts and plain HTTP responses from
+    /// setting it (RFC 6265bis, 4.1.3.2).
+    /// </summary>
     private const string SecureCookie = "__Host-" + Cookie;
 
     /// <summary>Returns a hash of the cookie and the request path. Sets the cookie if it is missing.</summary>

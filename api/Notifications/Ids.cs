@@ -13,7 +13,10 @@ internal static class Ids
     public static bool IsMessage(ReadOnlySpan<char> id) =>
         id.Length is > 0 and <= 64 && !id.ContainsAnyExcept(s_characters);
 
-    /// <summary>Returns whether the text is a message id, optionally followed by a dot and a 16-digit hash.</summary>
+    /// <summary>
+    /// Returns whether the text is a valid notification ID: <c>{message ID}</c> or <c>{message ID}.{16-character
+    /// hash}</c>.
+    /// </summary>
     public static bool IsNotification(string id)
     {
         var end = id.IndexOf('.', StringComparison.Ordinal);
@@ -24,9 +27,9 @@ internal static class Ids
 
     /// <summary>Returns the user or group id in the route, or null if it is invalid.</summary>
     /// <remarks>
-    /// Kestrel does not decode %2F, so an id with a slash looks the same as an id with those three characters. In that
-    /// case the id is decoded from the raw request target. A target in absolute form (RFC 9112, section 3.2.2) needs no
-    /// such handling, because Kestrel decodes it completely.
+    /// Kestrel decodes everything in a path except %2F, so the IDs <c>a/b</c> and <c>a%2Fb</c> produce the same route
+    /// value. Such IDs are therefore decoded from the raw request target. This is not needed if the target is an
+    /// absolute URL (RFC 9112, section 3.2.2), which Kestrel decodes completely.
     /// </remarks>
     public static string? FromRoute(HttpContext http)
     {

@@ -18,7 +18,7 @@ internal sealed class NotificationService(
     private const int MessageIdBytes = 24;
     private const int MaxListedServices = 1_000;
 
-    /// <summary>Creates a short-lived token for a user's pages.</summary>
+    /// <summary>Creates a short-lived token that lets a user's browser manage their notifications.</summary>
     public async Task<UserTokenBody> CreateUserTokenAsync(
         Caller caller,
         string user,
@@ -41,8 +41,8 @@ internal sealed class NotificationService(
     }
 
     /// <summary>
-    /// Sends a message to a user, a list of users or a group. Requests are deduplicated by message id, or else by
-    /// caller and idempotency key.
+    /// Sends a message to a user, a list of users or a group. A repeated request is recognized by its message ID and is
+    /// not sent again. If the request has no ID, one is derived from the caller and the idempotency key.
     /// </summary>
     /// <param name="key">The Idempotency-Key header, or an empty string.</param>
     /// <returns>The message id.</returns>
@@ -100,7 +100,9 @@ internal sealed class NotificationService(
         return await grains.GetGroupGrain(group).ListAsync(after, limit);
     }
 
-    /// <summary>Returns the backlog of each push service and its response statistics for the last hours.</summary>
+    /// <summary>
+    /// Returns each push service's backlog, and its response statistics for the last <paramref name="hours"/> hours.
+    /// </summary>
     public async Task<(
         ImmutableArray<QueueLength> Waiting,
         ImmutableArray<PushResponseStats> Answers

@@ -13,7 +13,8 @@ internal static class ServiceEndpoints
             .RequireScope(Scopes.ConsoleRead)
             .WithName("listPushServices")
             .WithSummary(
-                "Lists each push service's backlog, and its response statuses and latencies over the last hours."
+                "Lists the browser push services with their backlog, response statuses and response times. "
+                    + "`hours` sets the period covered, from 1 to 24."
             )
             .Produces<IReadOnlyList<ServiceBody>>();
     }

@@ -1,6 +1,6 @@
 namespace Actors.Api.Notifications;
 
-/// <summary>Converts a user grain's pushes to hub messages.</summary>
+/// <summary>Converts the updates that a user grain publishes to SignalR messages.</summary>
 internal sealed class UserPushWriter : IPushWriter
 {
     private static readonly SerializedHubMessage s_missed = HubRecords.Call("Missed", true);

@@ -3,9 +3,9 @@ using System.Buffers.Text;
 namespace Actors.Api.Notifications;
 
 /// <summary>
-/// Issues and validates user tokens, which a portal requests for its users' pages, and device tokens, which a service
-/// worker uses while no page is open. Tokens are not stored: they contain their claims, signed with HMAC-SHA-256
-/// (RFC 2104). A device token is valid until the device is removed.
+/// Issues and validates the bearer tokens of the notification endpoints. A portal requests a short-lived user token for
+/// a signed-in user's browser. A service worker uses a device token, which is valid until the device is removed. Tokens
+/// are not stored: each contains its claims, signed with HMAC-SHA-256 (RFC 2104).
 /// </summary>
 internal sealed class UserTokens(SettingStore settings, TimeProvider time)
 {
@@ -29,7 +29,9 @@ internal sealed class UserTokens(SettingStore settings, TimeProvider time)
     public ValueTask<string> CreateDeviceTokenAsync(string user, string device, CancellationToken cancellationToken) =>
         SignAsync($"0{Separator}{device}{Separator}{user}", cancellationToken);
 
-    /// <summary>Validates a token. Returns its caller (null if it is invalid) and whether it has expired.</summary>
+    /// <summary>
+    /// Validates a token. Returns the user it identifies, or null if the token is invalid, and whether it has expired.
+    /// </summary>
     public async ValueTask<(UserCaller? Caller, bool IsExpired)> ReadAsync(
         string token,
         CancellationToken cancellationToken

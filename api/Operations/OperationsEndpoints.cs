@@ -23,7 +23,7 @@ internal static class OperationsEndpoints
             )
             .RequireScope(Scopes.ConsoleRead)
             .WithName("getStatus")
-            .WithSummary("Returns the status of processes, storage, queues and backups, with problems and remedies.");
+            .WithSummary("Returns the status of processes, storage, queues and backups, and how to fix any problems.");
         status
             .MapPost("backup", (Caller caller, StatusService service, CancellationToken cancellationToken) =>
                 service.RecordBackupAsync(caller, cancellationToken)
@@ -48,7 +48,7 @@ internal static class OperationsEndpoints
             .ProducesProblem(StatusCodes.Status404NotFound)
             .WithSummary(
                 "Lists the effective settings and their sources, with secrets masked. "
-                    + "'process' takes a name from the status and defaults to the process that handles the request."
+                    + "'process' is a process name from GET /api/status. Default: the process that handles the request."
             );
         settings
             .MapPost("tests/mail", (Caller caller, SettingsService service, MailTest test) =>

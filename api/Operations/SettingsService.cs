@@ -151,8 +151,8 @@ internal sealed class SettingsService(
         {
             try
             {
-                // A placement hint only affects new activations, so use a new key. The hint is scoped to this async
-                // method.
+                // Place the probe grain on this silo. A placement hint affects only new activations, so use a new grain
+                // key. The hint does not outlive this async method.
                 RequestContext.Set(IPlacementDirector.PlacementHintKey, silo);
                 return await test(grains.GetProbeGrain(Guid.NewGuid()));
             }

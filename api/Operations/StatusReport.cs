@@ -4,7 +4,9 @@ namespace Actors.Api.Operations;
 /// <param name="Processes">The known processes, starting with the one that handled the request.</param>
 /// <param name="GrainsAnswer">Whether a test call to a grain succeeded.</param>
 /// <param name="WriteProblem">Why the database is not writable, or null if it is.</param>
-/// <param name="Stored">The figures from the database, or null if it cannot be read.</param>
+/// <param name="Stored">
+/// The database size, queue lengths and last backup, or null if the database cannot be read.
+/// </param>
 internal sealed record StatusReport(
     DateTimeOffset At,
     IReadOnlyList<ProcessInfo> Processes,

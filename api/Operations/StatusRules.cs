@@ -50,7 +50,8 @@ internal static class StatusRules
             );
         }
 
-        // Include silent processes, because a process whose clock is behind appears to have missed its heartbeats.
+        // Check the processes that have missed heartbeats too. A process whose clock is behind only appears to have
+        // missed them.
         var skewed = status.Processes.Where(process => Math.Abs(process.ClockAheadSeconds) > MaxClockSkewSeconds);
         foreach (var process in skewed)
         {

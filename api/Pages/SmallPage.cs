@@ -17,8 +17,11 @@ internal static class SmallPage
         a{color:var(--brand)}.self,:focus-visible{outline:3px solid #e08a00;outline-offset:2px}
         """;
 
-    /// <summary>Returns true if the request is a browser navigation.</summary>
-    /// <remarks>Java's HTTP client also accepts HTML by default, but only browsers accept XHTML.</remarks>
+    /// <summary>Returns whether the request comes from a browser that is opening a page.</summary>
+    /// <remarks>
+    /// An Accept header that merely lists HTML is not enough, because Java's HTTP client sends one by default. Only
+    /// browsers list XHTML.
+    /// </remarks>
     public static bool IsNavigation(HttpContext http)
     {
         if (!HttpMethods.IsGet(http.Request.Method))

@@ -1,6 +1,6 @@
 namespace Actors.Api.Permits;
 
-/// <summary>An alert.</summary>
+/// <summary>An alert that a dossier needs attention, for example because it is overdue.</summary>
 /// <param name="Dossier">The dossier's key.</param>
 /// <param name="Code">The numeric code of the rule that raised the alert.</param>
 /// <param name="Message">The description of the alert, in French.</param>
@@ -9,7 +9,7 @@ namespace Actors.Api.Permits;
 /// <param name="ClosedAt">When the cause was resolved, or null while the alert is open.</param>
 /// <param name="ClosedBecause">Why the alert was closed, in French, or null while it is open.</param>
 /// <param name="HandledAt">When a staff member marked the alert as handled, or null.</param>
-/// <param name="SnoozedUntil">When the snooze ends, or null if none was set.</param>
+/// <param name="SnoozedUntil">The time until which the alert is snoozed, or null.</param>
 /// <param name="Mail">The status of the email to the applicant.</param>
 /// <param name="Instructors">The email addresses of all past and current instructors of the dossier.</param>
 internal sealed record AlertBody(

@@ -11,15 +11,15 @@ internal static class AlertEndpoints
         app.MapGet("/api/alerts", ListAsync)
             .RequireScope(Scopes.PermitsRead)
             .WithName("listAlerts")
-            .WithSummary("Lists alerts, oldest first. Filters by department, code and open status.")
+            .WithSummary("Lists alerts, oldest first. Filter by `group` (department), `code` or `open`.")
             .Produces<AlertPage>()
             .ProducesProblem(StatusCodes.Status400BadRequest);
         app.MapGet("/api/alerts/search", SearchAsync)
             .RequireScope(Scopes.PermitsRead)
             .WithName("searchAlerts")
             .WithSummary(
-                "Searches alerts by dossier key, with filters such as handled and snoozed. "
-                    + "Sorts by dossier, code or openedAt."
+                "Searches alerts by dossier key. Filter by `group`, `code`, `open`, `handled` or `snoozed`. "
+                    + "Sort by `dossier`, `code` or `openedAt`."
             )
             .ProducesProblem(StatusCodes.Status400BadRequest);
         app.MapPatch("/api/alerts/{key}/{code:int}", ChangeAsync)
@@ -64,8 +64,8 @@ internal static class AlertEndpoints
     }
 
     /// <summary>
-    /// Parses a <c>{ticks}.{code}.{key}</c> cursor into an alert that holds only the sort key. Returns null if the
-    /// cursor is missing or invalid.
+    /// Parses a <c>{ticks}.{code}.{key}</c> cursor, or returns null if it is missing or invalid. The result is a
+    /// placeholder alert in which only those three values are meaningful.
     /// </summary>
     private static PermitAlert? ParseCursor(string? text)
     {

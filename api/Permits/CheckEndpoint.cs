@@ -1,8 +1,8 @@
 namespace Actors.Api.Permits;
 
 /// <summary>
-/// The anonymous endpoint that checks a permit by its number and its holder's birth date. The contract is that of the
-/// legacy back office.
+/// The public validity check: an anonymous endpoint that checks a permit by its dossier number and its holder's birth
+/// date. It is compatible with the legacy back office.
 /// </summary>
 internal static class CheckEndpoint
 {
@@ -13,8 +13,8 @@ internal static class CheckEndpoint
         app.MapGet(Path + "/{ds_id}/{date}", CheckAsync)
             .WithName("checkPermit")
             .WithSummary(
-                "Checks whether a permit is valid today. Returns 200 for both valid and invalid permits, "
-                    + "or 429 after too many wrong numbers or birth dates."
+                "Checks whether a permit is valid today, given its dossier number (`ds_id`) and the holder's birth "
+                    + "date (`date`). Returns 200 whether or not it is valid, or 429 after too many failed lookups."
             )
             .Produces<PermitCheckResponse>()
             .ProducesProblem(StatusCodes.Status429TooManyRequests);
@@ -45,7 +45,8 @@ internal static class CheckEndpoint
             return Results.Ok(PermitCheckResponse.Invalid);
         }
 
-        // Rate limit wrong guesses: dossier numbers are sequential, and there are few possible birth dates.
+        // Rate limit failed lookups. Otherwise permits could be guessed, because dossier numbers are sequential and
+        // there are few possible birth dates.
         var client = limiter.GetRequester(http, GuessKind.Permits);
         var guess = await limiter.EvaluateAsync(
             GuessKind.Permits,

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Mvc;
 namespace Actors.Api.Permits;
 
 /// <summary>
-/// The endpoints that read dossiers, and that write them as an alternative to synchronizing with Kinto.
+/// The endpoints that read and write dossiers. Writing them here is an alternative to fetching them from Kinto.
 /// </summary>
 internal static class DossierEndpoints
 {
@@ -79,7 +79,10 @@ internal static class DossierEndpoints
             .RequireScope(Scopes.PermitsRead)
             .WithName("searchFaultyDossiers")
             .ProducesProblem(StatusCodes.Status400BadRequest)
-            .WithSummary("Searches dossiers with faults by key and department. Sorts by dossier, group or savedAt.");
+            .WithSummary(
+                "Searches the dossiers that have missing or invalid data. The search matches key and department. "
+                    + "Sort by `dossier`, `group` or `savedAt`."
+            );
         dossiers
             .MapPost("{key}/certificate", IssueAsync)
             .RequireScope(Scopes.PermitsWrite)
@@ -88,7 +91,7 @@ internal static class DossierEndpoints
             .WithExample("""{"campaign":"permits"}""")
             .WithSummary(
                 "Issues the permit as a signed QR code that a campaign's readers can verify offline. "
-                    + "The code is revoked if the permit is withdrawn."
+                    + "The QR code is revoked if the permit is withdrawn."
             )
             .Produces<IssuedPermitBody>()
             .ProducesProblem(StatusCodes.Status400BadRequest)
@@ -303,7 +306,9 @@ internal sealed record SavedDossierBody(bool Changed, ImmutableArray<string> Fau
 /// <param name="Record">The dossier's data. Message texts are not stored.</param>
 /// <param name="Alerts">The open and closed alerts.</param>
 /// <param name="SavedAt">When the dossier's data last changed.</param>
-/// <param name="NextLook">When the dossier is next due for evaluation, or null if nothing is pending.</param>
+/// <param name="NextLook">
+/// When the dossier's alerts will next be re-evaluated, or null if no evaluation is scheduled.
+/// </param>
 /// <param name="Certificate">The UUID of the certificate (QR code) issued for the permit, or null.</param>
 internal sealed record DossierBody(
     string Dossier,

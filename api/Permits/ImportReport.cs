@@ -7,8 +7,8 @@ namespace Actors.Api.Permits;
 /// <param name="RefusedCount">The number of rejected lines.</param>
 /// <param name="Refused">The first 1,000 rejected lines.</param>
 /// <param name="Repeated">
-/// Up to 1,000 lines that repeat an earlier key, among the first million dossiers. The later line wins unless it is
-/// outdated.
+/// The first 1,000 lines whose dossier key already appeared on an earlier line. The later line replaces the earlier one
+/// unless it is an older version. Only the first million dossiers are checked for repeats.
 /// </param>
 internal sealed record ImportReport(
     long Saved,

@@ -3,8 +3,8 @@ using Actors.Spreadsheets;
 namespace Actors.Api.Permits;
 
 /// <summary>
-/// The staff routes of the legacy back office, under <c>/api/{prefix}</c>. Unlike the originals, they require a token.
-/// Downloads also accept it as the HTTP Basic password, so that they work in a browser.
+/// The staff routes of the legacy back office, under <c>/api/{prefix}</c>. Unlike the originals, they require an API
+/// token. Download routes also accept the token as the HTTP Basic password, so that they work in a browser.
 /// </summary>
 internal static class LegacyPermitEndpoints
 {
@@ -31,7 +31,8 @@ internal static class LegacyPermitEndpoints
             .RequireScope(Scopes.PermitsAdmin)
             .WithName("deleteAlerts")
             .WithSummary(
-                "Deletes all alerts and their comments. The next evaluation reopens those whose cause persists."
+                "Deletes all alerts and their comments. "
+                    + "An alert whose cause still exists is raised again when its dossier is next evaluated."
             )
             .Produces<MessageBody>();
         legacy

@@ -5,8 +5,8 @@ namespace Actors.Api.Permits;
 /// <summary>The endpoint that previews mail templates with example data.</summary>
 internal static class MailPreviewEndpoint
 {
-    // A custom template can contain any HTML. Allow styles and images, but sandbox the page so that it cannot act on
-    // behalf of this origin.
+    // A custom template can contain any HTML. This Content-Security-Policy allows styles and images, but sandboxes the
+    // page so that it cannot run scripts with the viewer's session.
     private const string Policy =
         "default-src 'none'; style-src 'unsafe-inline'; img-src https: data:; frame-ancestors 'none'; sandbox";
 

@@ -26,7 +26,10 @@ internal sealed class PermitService(
     public string DownloadsPath => $"/api/{options.Value.Prefix}";
 
     /// <summary>Creates or updates a dossier. An identical or outdated version is ignored.</summary>
-    /// <param name="isBulk">Whether it is part of an import, which <see cref="ImportAsync"/> audits as a whole.</param>
+    /// <param name="isBulk">
+    /// Whether the dossier is part of an import. If so, no audit entry is written, because <see cref="ImportAsync"/>
+    /// writes one for the whole import.
+    /// </param>
     public Task<SaveDossierStatus> SaveDossierAsync(Caller caller, Dossier dossier, bool isBulk)
     {
         caller.EnsureScope(Scopes.PermitsWrite);

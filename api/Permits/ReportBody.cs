@@ -4,8 +4,8 @@ namespace Actors.Api.Permits;
 /// <param name="Month">The month, such as <c>2026-01</c>.</param>
 /// <param name="Revision">Starts at 1 and increases each time the content changes.</param>
 /// <param name="MailedAt">When this revision was emailed, or null.</param>
-/// <param name="AcceptedLong">The number of permits accepted for 91 days or more.</param>
-/// <param name="AcceptedShort">The number of permits accepted for a shorter period or without dates.</param>
+/// <param name="AcceptedLong">The number of accepted permits that last 91 days or more.</param>
+/// <param name="AcceptedShort">The number of accepted permits that last 90 days or less, or have no dates.</param>
 /// <param name="Filed">The number of dossiers dismissed without a decision.</param>
 /// <param name="Url">The download URL of the Excel workbook.</param>
 internal sealed record ReportBody(

@@ -1,6 +1,6 @@
 namespace Actors.Api.Permits;
 
-/// <summary>A schedule.</summary>
+/// <summary>A scheduled job with its status and recent runs.</summary>
 /// <param name="Cron">
 /// A six-field cron expression (second, minute, hour, day, month, day of week), or <c>-</c> for never.
 /// </param>

@@ -13,7 +13,10 @@ internal static class JobEndpoints
                 codes.ClaimAsync(http, body.QrToken)
             )
             .WithName("claimTerminal")
-            .WithSummary("Exchanges a terminal's QR token for a claim that is valid for ten minutes.")
+            .WithSummary(
+                "Exchanges a terminal's short-lived QR token for a claim. "
+                    + "The claim can be used once in place of the QR token, within ten minutes."
+            )
             .Produces<TerminalClaim>()
             .ProducesValidationProblem()
             .ProducesProblem(StatusCodes.Status429TooManyRequests);
@@ -42,7 +45,7 @@ internal static class JobEndpoints
         files
             .MapDelete("job", CancelAsync)
             .WithName("cancelPrint")
-            .WithSummary("Cancels the file's whole job, unless the terminal has already received it.")
+            .WithSummary("Cancels the job that contains this file, unless the terminal has already received it.")
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status409Conflict);
     }
@@ -81,7 +84,7 @@ internal static class JobEndpoints
         var terminal = file.Job?.Terminal;
         if (file.TakenAt is { } takenAt && (job is null || job.QueuedAt < takenAt))
         {
-            // A print-api terminal can fetch a file by PIN without a job, and it reports no progress.
+            // A legacy terminal can fetch a file by PIN without a job. Show such a print as a job in the Taken state.
             var progress = new PrintProgress(PrintState.Taken, Sheet: null, Of: null, Reason: null);
             terminal = file.TakenBy;
             job = new PrintJobInfo(file.Id, Files: 1, file.Sheets, progress, takenAt);
@@ -129,11 +132,11 @@ internal static class JobEndpoints
 }
 
 /// <summary>The settings that a client of the print service needs.</summary>
-/// <param name="Prefix">The path prefix of the print-api routes.</param>
+/// <param name="Prefix">The path prefix of the legacy API routes.</param>
 /// <param name="MaxSize">The maximum file size in bytes.</param>
 /// <param name="MaxSheets">The maximum number of sheets per file.</param>
 /// <param name="StorageHours">The number of hours for which a file is kept.</param>
-/// <param name="QrTokenPrefix">The text that precedes the token in a terminal's QR code.</param>
+/// <param name="QrTokenPrefix">The text that precedes the QR token in a terminal's QR code.</param>
 /// <param name="Formats">The printable formats: pdf, and any that can be converted, such as jpeg and docx.</param>
 public sealed record PrintConfiguration(
     string Prefix,

@@ -3,8 +3,8 @@ using System.Text.Json.Serialization;
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// Reads the snake_case JSON bodies of the print-api routes. As in print-api, unknown properties are ignored, and
-/// validation errors have status 422 and the body <c>{"detail":[{"loc":[…],"msg":…,"type":…}]}</c>.
+/// Reads the snake_case JSON bodies of the legacy API routes. Unknown properties are ignored. Validation errors have
+/// status 422 and the body <c>{"detail":[{"loc":[…],"msg":…,"type":…}]}</c>.
 /// </summary>
 internal static class PrintBodies
 {

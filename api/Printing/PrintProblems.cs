@@ -3,8 +3,8 @@ using Microsoft.AspNetCore.Mvc;
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// The errors of the print service, in English and Russian. Errors that print-api also has keep its exact wording,
-/// including its spelling mistakes.
+/// The errors of the print service, in English and Russian. Errors from the legacy API keep their exact wording,
+/// including spelling mistakes.
 /// </summary>
 internal static class PrintProblems
 {
@@ -270,6 +270,7 @@ internal static class PrintProblems
             _ => throw new ArgumentOutOfRangeException(nameof(status), status, message: null),
         };
 
+    /// <summary>Creates the error for a print that would exceed the owner's monthly sheet limit.</summary>
     /// <param name="left">The number of sheets that the owner has left, or null if unknown.</param>
     public static PrintResult QuotaExceeded(int? limit, long? left) =>
         new(

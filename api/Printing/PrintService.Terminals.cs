@@ -7,7 +7,7 @@ internal sealed partial class PrintService
     private const int MaxStatisticsRows = 10_000;
     private const int MaxStatisticsDays = 3_660;
 
-    /// <summary>Creates a terminal by issuing its token.</summary>
+    /// <summary>Creates a terminal by issuing an API token for it.</summary>
     public Task<(ApiToken Token, string Secret)> CreateTerminalAsync(
         Caller caller,
         string name,
@@ -26,7 +26,7 @@ internal sealed partial class PrintService
             static created => TokenService.Describe(created.Token)
         );
 
-    /// <summary>Confirms a kiosk's pairing code. The kiosk receives its token the next time it polls.</summary>
+    /// <summary>Confirms a kiosk's pairing code. The kiosk receives its API token the next time it polls.</summary>
     public Task<string> ConfirmPairingAsync(Caller caller, string code, string name) =>
         audit.DoAsync(caller, Scopes.PrintTerminalService, name, async () =>
         {
@@ -121,7 +121,7 @@ internal sealed partial class PrintService
             return await tokens.RenameAsync(terminal, name, cancellationToken);
         });
 
-    /// <summary>Cancels the terminal's jobs and revokes its token.</summary>
+    /// <summary>Cancels the terminal's jobs and revokes its API token.</summary>
     public async Task RemoveTerminalAsync(Caller caller, string terminal, CancellationToken cancellationToken) =>
         await audit.DoAsync(
             caller,
@@ -222,7 +222,9 @@ internal sealed partial class PrintService
         return new(token.Id, token.Name, state.IsConnected, state.SeenAt, state.Waiting, [.. jobs], state.Printer);
     }
 
-    /// <summary>Requires the admin scope to change a terminal whose token also has other scopes.</summary>
+    /// <summary>
+    /// Throws if the terminal's API token has scopes besides the terminal scope and the caller is not an admin.
+    /// </summary>
     private async Task CheckMayChangeAsync(Caller caller, string terminal, CancellationToken cancellationToken)
     {
         var token = await GetTerminalTokenAsync(terminal, cancellationToken);

@@ -15,7 +15,7 @@ internal sealed partial class PrintService(
     IOptions<PrintingOptions> options
 )
 {
-    /// <summary>How long a grain call that gets no response is retried.</summary>
+    /// <summary>How long to keep retrying a grain call that gets no response.</summary>
     public static readonly TimeSpan RetryTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>
@@ -68,7 +68,8 @@ internal sealed partial class PrintService(
         }
 
         var command = new QueuePrint(Guid.NewGuid(), token, queued);
-        // Link the files to the job before queuing it. Otherwise a job could print without its owners seeing it.
+        // Link the files to the job before queuing it. Otherwise a failure in between could print a job that the owner
+        // cannot track or cancel.
         var place = new PrintJobLocation(command.Id, terminal);
         var areBound = await Task.WhenAll(
             queued.Select(file => grains.GetPrintFileGrain(file.Pin).BindJobAsync(file.File, place))
@@ -128,7 +129,7 @@ internal sealed partial class PrintService(
     /// <summary>Deletes the members that have this number.</summary>
     public async Task<bool> DeleteMemberAsync(Caller caller, string number, CancellationToken cancellationToken)
     {
-        // The number is a credential and is masked in the audit log, so the record names the members by id.
+        // A member number is a credential and is masked in the audit log, so identify the members there by ID.
         var ids = await members.FindIdsAsync(number, cancellationToken);
         var about = string.Join(", ", ids.Select(id => $"member {id}"));
         return await audit.DoAsync(caller, Scopes.PrintUserDelete, about, async () =>
@@ -148,7 +149,8 @@ internal sealed partial class PrintService(
         surname is null || (file.Owner is { } owner && NameKey.AreSame(owner.Surname, surname));
 
     /// <summary>
-    /// Reserves sheets from each owner's quota. If one is exceeded, releases all and returns the error.
+    /// Reserves sheets from each file owner's quota. If any quota is exceeded, releases the reservations and returns
+    /// the error. Returns null on success.
     /// </summary>
     private async Task<PrintResult?> ReserveAsync(ImmutableArray<QueuedFile> files)
     {

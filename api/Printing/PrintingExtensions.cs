@@ -41,8 +41,8 @@ internal static class PrintingExtensions
     public static void UseTerminalSockets(this WebApplication app) => app.UseMiddleware<TerminalSocketMiddleware>();
 
     /// <summary>
-    /// Enables CORS on the print-api routes, because its web app runs on another origin. Any origin is safe, because
-    /// these routes use no cookies or other credentials that a browser sends automatically.
+    /// Enables CORS on the legacy API routes, because the legacy web app runs on another origin. Allowing any origin is
+    /// safe, because these routes use no cookies or other credentials that a browser sends automatically.
     /// </summary>
     public static void UsePrintingCors(this WebApplication app)
     {
@@ -66,11 +66,11 @@ internal static class PrintingExtensions
         print.MapFiles();
         print.MapQr();
         print.MapAdmin();
-        // Existing print-api clients also call these routes without the prefix.
+        // Legacy clients also call these routes without the /print prefix.
         var unprefixed = app.MapPrinting("").WithMetadata(StatusBody.Shape).ExcludeFromDescription();
         unprefixed.MapQr();
         unprefixed.MapAdmin();
-        // These routes are not part of print-api.
+        // The routes under /api/print are not part of the legacy API.
         var api = app.MapPrinting("/api/print");
         api.MapMemberImport();
         api.MapMemberList();
@@ -93,7 +93,8 @@ internal static class PrintingExtensions
         app.MapGroup(prefix).WithTags("Printing");
 
     /// <summary>
-    /// Maps the route that the terminal program calls at startup. It requires a flat object of strings.
+    /// Maps /auth/me, which legacy terminals call at startup. They require the response to be a flat JSON object of
+    /// strings.
     /// </summary>
     private static void MapMe(this IEndpointRouteBuilder app) =>
         app.MapGet("/auth/me", (HttpContext http) =>
@@ -104,13 +105,14 @@ internal static class PrintingExtensions
             .WithTags("Printing")
             .WithExample(response: PrintExamples.Me)
             .WithName("me")
-            .WithSummary("Returns the id and name of the caller's token.");
+            .WithSummary("Returns the id and name of the caller's API token.");
 
     /// <summary>Maps the pages for members, kiosks and staff.</summary>
     private static void MapPrintPages(this IEndpointRouteBuilder app)
     {
         app.MapPage("/print", "print.html");
-        // The page's service worker normally handles the share target. Without it, redirect to an error message.
+        // Files shared from another app are posted here, and the print page's service worker normally intercepts them.
+        // If it is not running, redirect to an error message.
         app.MapPost("/print/share", (HttpResponse response) =>
             {
                 response.StatusCode = StatusCodes.Status303SeeOther;

@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.Printing;
 
-/// <summary>The error body of print-api: <c>{"status":"Error","message":…,"ru":…}</c>.</summary>
+/// <summary>Writes errors in the legacy API's format: <c>{"status":"Error","message":…,"ru":…}</c>.</summary>
 internal sealed class StatusBody : IErrorShape
 {
     public static readonly StatusBody Shape = new();

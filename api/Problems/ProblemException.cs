@@ -1,6 +1,9 @@
 namespace Actors.Api.Problems;
 
-/// <summary>Rejects an operation. The problem becomes an HTTP response, a hub error or a console message.</summary>
+/// <summary>
+/// Thrown to reject an operation. The caller receives it as an HTTP error response, a hub error or a message in the
+/// console.
+/// </summary>
 /// <param name="detail">What is wrong and how to fix it; null if the problem's title is enough.</param>
 /// <param name="members">Extension members to add to the problem details.</param>
 internal sealed class ProblemException(
@@ -27,7 +30,8 @@ internal sealed class ProblemException(
     public string? Russian { get; init; }
 
     /// <summary>
-    /// Validates the attributes on a body's top-level properties. ASP.NET Core does this only for endpoint parameters.
+    /// Throws if a top-level property of the body fails its validation attributes. Use it for objects that are not
+    /// endpoint parameters, because ASP.NET Core validates only those.
     /// </summary>
     public static void ThrowIfInvalid(object body)
     {

@@ -15,7 +15,7 @@ internal static class ProblemServices
         services.AddExceptionHandler<OutageLog>();
         services.AddValidation();
 
-        // The exception lets the response report where the body is invalid.
+        // Throw on binding errors, so that the response can report which part of the body is invalid.
         services.Configure<RouteHandlerOptions>(options => options.ThrowOnBadRequest = true);
     }
 
@@ -25,7 +25,7 @@ internal static class ProblemServices
             new ExceptionHandlerOptions
             {
                 StatusCodeSelector = GetStatusCode,
-                // Only unexpected exceptions are logged as errors. The response is enough for the expected ones.
+                // Log only unexpected exceptions (status 500) as errors.
                 SuppressDiagnosticsCallback = context =>
                     GetStatusCode(context.Exception) != StatusCodes.Status500InternalServerError,
             }
@@ -45,7 +45,10 @@ internal static class ProblemServices
         });
     }
 
-    /// <summary>Rejects compressed bodies, to prevent decompression bombs, and unknown charsets.</summary>
+    /// <summary>
+    /// Rejects request bodies that are compressed or have an unknown charset. A compressed body could be a
+    /// decompression bomb.
+    /// </summary>
     /// <remarks>Must come after routing.</remarks>
     public static void UseEncodingValidation(this IApplicationBuilder app) =>
         app.Use(

@@ -7,9 +7,10 @@ using Microsoft.AspNetCore.Mvc;
 namespace Actors.Api.Problems;
 
 /// <summary>
-/// Writes every error response. ASP.NET Core's writer leaves the body empty for <c>Accept: text/html</c>. This one
-/// sends an HTML page to browsers. API clients get the route's own error format if it has one, or problem details.
+/// Writes every error response. Browsers get an HTML page. API clients get problem details, or the route's legacy error
+/// format if it has one.
 /// </summary>
+/// <remarks>It replaces ASP.NET Core's writer, which leaves the body empty for <c>Accept: text/html</c>.</remarks>
 internal sealed class ProblemWriter(
     IOptions<Microsoft.AspNetCore.Http.Json.JsonOptions> json,
     IEnumerable<ErrorShapePath> shapes
@@ -100,7 +101,7 @@ internal sealed class ProblemWriter(
             problemType.Fill(problem);
         }
 
-        // Report only the location of a JSON error. The path comes from the caller's own input, so it leaks nothing.
+        // For a JSON error, report only the JSON path. It comes from the caller's own input, so it reveals nothing.
         problem.Detail ??= JsonErrors.Describe(jsonError);
         if (problem is HttpValidationProblemDetails { Errors: var errors })
         {

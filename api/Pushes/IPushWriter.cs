@@ -1,11 +1,11 @@
 namespace Actors.Api.Pushes;
 
-/// <summary>Converts a grain's pushes to the messages of a hub.</summary>
+/// <summary>Converts a grain's live updates (<see cref="Push"/>) to SignalR messages for one hub.</summary>
 internal interface IPushWriter
 {
     /// <summary>
-    /// The message that makes a page reload its data after it has missed pushes. Null if every message contains the
-    /// full state, in which case the oldest queued messages can be dropped.
+    /// The message that tells a page to reload its data because it has missed updates. Null if every message contains
+    /// the full state, so that missing one does no harm.
     /// </summary>
     SerializedHubMessage? Missed { get; }
 

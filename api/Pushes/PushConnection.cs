@@ -3,8 +3,8 @@ using System.Threading.Channels;
 namespace Actors.Api.Pushes;
 
 /// <summary>
-/// The bounded send queue of one page. If the page is too slow, excess messages are dropped and the page receives the
-/// <see cref="IPushWriter.Missed"/> message, if the hub has one.
+/// The bounded queue of messages for one web page's hub connection. If the page reads too slowly, messages are dropped.
+/// The page is then sent <see cref="IPushWriter.Missed"/>, if the hub defines it, so that it reloads its data.
 /// </summary>
 internal sealed class PushConnection(
     string id,

@@ -13,7 +13,10 @@ internal sealed class PushGroup(IWatchedGrain grain, IPushWriter writer) : IPush
 
     public Guid Activation { get; private set; }
 
-    /// <summary>Records the grain's activation id. If it changed, pushes may have been lost, so pages reload.</summary>
+    /// <summary>
+    /// Records the grain's activation id. A new id means that the grain was reactivated and updates may have been lost,
+    /// so the pages are sent a message to reload.
+    /// </summary>
     public void SetActivation(Guid activation)
     {
         if (Activation != Guid.Empty && Activation != activation)
@@ -26,7 +29,7 @@ internal sealed class PushGroup(IWatchedGrain grain, IPushWriter writer) : IPush
 
     public Task OnPushAsync(Push push)
     {
-        // Do not await, so that a push that needs a lookup does not delay later pushes.
+        // Do not await. Serializing a push may need a slow lookup, which must not delay later pushes.
         _ = NotifyAsync(push);
         return Task.CompletedTask;
     }

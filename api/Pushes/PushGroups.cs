@@ -14,8 +14,8 @@ internal sealed partial class PushGroups(IGrainFactory grains, SubscriptionRenew
     private readonly ConcurrentDictionary<string, PushGroup> _byConnection = new(StringComparer.Ordinal);
 
     /// <summary>
-    /// Subscribes a page to a grain, which immediately pushes its current state. All pages in a group use the writer of
-    /// the first page.
+    /// Subscribes a page's hub connection to a grain, which immediately pushes its current state. If another page in
+    /// this process is already subscribed to the grain, its writer is used instead of <paramref name="writer"/>.
     /// </summary>
     public async Task SubscribeAsync(HubConnectionContext page, IWatchedGrain grain, IPushWriter writer)
     {

@@ -6,9 +6,13 @@ internal sealed class AdminOptions : ISettings
     private const int MinTokenLength = 16;
 
     /// <summary>
-    /// The minimum number of distinct differences between adjacent characters. It rejects repeated words and sequences
-    /// such as "abcd" or "aaaa". About one in 400 random 16-digit hexadecimal tokens also fails.
+    /// The threshold of the randomness check for <see cref="Token"/>. The check subtracts each character from the next,
+    /// and requires this many distinct results.
     /// </summary>
+    /// <remarks>
+    /// The check rejects repeated words and sequences such as "abcd" or "aaaa". It also rejects about one in 400 random
+    /// 16-digit hexadecimal tokens.
+    /// </remarks>
     private const int MinDistinctDifferences = 9;
 
     public static string Section => "Admin";

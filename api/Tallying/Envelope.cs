@@ -4,7 +4,8 @@ using Microsoft.AspNetCore.Mvc;
 namespace Actors.Api.Tallying;
 
 /// <summary>
-/// The response envelope of the Passerelle-compatible endpoints: <c>{"err":0,"data":…}</c> on success and
+/// The response envelope of the endpoints under <c>/qrcode</c> and <c>/pointage</c>, which follows the format of the
+/// Passerelle integration platform: <c>{"err":0,"data":…}</c> on success and
 /// <c>{"err":1,"err_class","err_desc","data":null}</c> on failure.
 /// </summary>
 internal sealed class Envelope : IErrorShape

@@ -9,7 +9,9 @@ internal sealed class TallyService(
     AuditTrail audit
 )
 {
-    /// <summary>A position before every event. Position 0 cannot be used because it means the last 24 hours.</summary>
+    /// <summary>
+    /// A scan log position that precedes every event. Position 0 cannot be used, because it selects only recent events.
+    /// </summary>
     private const long FromTheBeginning = 1;
 
     public async Task<ListPage<CampaignLine>> ListCampaignsAsync(
@@ -75,7 +77,7 @@ internal sealed class TallyService(
             static campaign => campaign.Keys[^1].KeyId
         );
 
-    /// <summary>Reads a page of the event log, in the order received.</summary>
+    /// <summary>Reads a page of the campaign's scan log, in the order received.</summary>
     /// <param name="after">The log position after which to read, or 0 for the beginning.</param>
     public async Task<EventPage> ReadEventsAsync(Caller caller, string slug, long after, int limit)
     {
@@ -134,7 +136,9 @@ internal sealed class TallyService(
             return (id, await links.CreateAsync(caller, campaign, id));
         });
 
-    /// <summary>Returns a certificate. Its link is included only if the caller has the write scope.</summary>
+    /// <summary>
+    /// Returns a certificate. Its QR code URL and short code are included only if the caller has the write scope.
+    /// </summary>
     public async Task<(CertificateInfo Certificate, CertificateLink? Link)> GetCertificateAsync(
         Caller caller,
         string campaign,
@@ -190,7 +194,9 @@ internal sealed class TallyService(
             static report => $"{report.Saved} saved, {report.RefusedCount} refused"
         );
 
-    /// <summary>Creates or updates a reader. Its UUID is a credential, so the audit log gets its public ID.</summary>
+    /// <summary>
+    /// Creates or updates a reader. The audit log records the reader's public ID, because its UUID is a credential.
+    /// </summary>
     public Task<Guid> SaveReaderAsync(Caller caller, string campaign, string uuid, ReaderBody reader)
     {
         ThrowIfInvalidSlug(campaign);

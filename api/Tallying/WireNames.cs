@@ -1,6 +1,8 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>The wire names of the tallying enums, indexed by enum value. The names must never change.</summary>
+/// <summary>
+/// Converts the tallying enums to and from the strings used in JSON. These strings must never change.
+/// </summary>
 internal static class WireNames
 {
     private static readonly string[] s_outcomes =

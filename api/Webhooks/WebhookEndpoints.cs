@@ -24,7 +24,8 @@ internal static class WebhookEndpoints
                 ) => hooks.ListAsync(caller, query, cancellationToken)
             )
             .WithName("listWebhooks")
-            .WithSummary("Lists webhooks, without their secrets. Sortable by name.");
+            .WithSummary("Lists webhooks, without their secrets.")
+            .WithDescription("Sort by `name`.");
 
         var one = all.MapGroup("{id}").ProducesProblem(StatusCodes.Status404NotFound);
         one.MapGet("", (Caller caller, string id, WebhookService hooks, CancellationToken cancellationToken) =>
@@ -58,7 +59,7 @@ internal static class WebhookEndpoints
                 hooks.TestAsync(caller, id, cancellationToken)
             )
             .WithName("testWebhook")
-            .WithSummary("Queues a webhook.test event.");
+            .WithSummary("Queues a test event of type `webhook.test` for delivery.");
         one.MapGet(
                 "deliveries",
                 (
@@ -70,14 +71,15 @@ internal static class WebhookEndpoints
                 ) => hooks.ListDeliveriesAsync(caller, id, query, cancellationToken)
             )
             .WithName("listWebhookDeliveries")
-            .WithSummary("Lists a webhook's deliveries, newest first. Sortable by time.");
+            .WithSummary("Lists a webhook's deliveries, newest first.")
+            .WithDescription("Sort by `time`.");
         one.MapPost(
                 "deliveries/{eventId}/resend",
                 (Caller caller, string id, string eventId, WebhookService hooks, CancellationToken cancellationToken) =>
                     hooks.ResendAsync(caller, id, eventId, cancellationToken)
             )
             .WithName("resendWebhookDelivery")
-            .WithSummary("Queues a delivery again, with the same webhook-id.");
+            .WithSummary("Queues a delivery again. Its `webhook-id` header stays the same.");
         one.MapPost(
                 "deliveries/{eventId}/skip",
                 (Caller caller, string id, string eventId, WebhookService hooks, CancellationToken cancellationToken) =>

@@ -71,10 +71,13 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
     /// <summary>How often each fault was injected.</summary>
     public SortedDictionary<string, int> FaultCounts { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>The timeline of faults and of the waits that they caused.</summary>
+    /// <summary>One line for each injected fault, with the waiting times that it caused.</summary>
     public List<string> Timeline { get; } = [];
 
-    /// <summary>The longest wait of any client and of any page, for each occurrence of a fault.</summary>
+    /// <summary>
+    /// For each kind of fault, one entry per injection: the longest time that a scanning client waited for a response,
+    /// and the longest time that a page waited for a push.
+    /// </summary>
     public SortedDictionary<string, List<(TimeSpan Client, TimeSpan Page)>> Waits { get; } =
         new(StringComparer.Ordinal);
 
@@ -92,7 +95,7 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
         await load.WaitForAcknowledgementsAsync(ScansBetween, CancellationToken.None);
         for (var round = 0; round < kills; round++)
         {
-            // Each round kills a silo, sometimes during another fault. A further fault may follow.
+            // Each round kills a silo, sometimes while another fault is active. The round may end with one more fault.
             var kill = faults.Kill();
             if (faults.ShouldOverlap)
             {

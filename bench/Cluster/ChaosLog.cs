@@ -1,6 +1,6 @@
 namespace Actors.Bench.Cluster;
 
-/// <summary>Writes the logs needed to investigate a long wait.</summary>
+/// <summary>Saves the logs of a chaos run, so that slow recoveries can be investigated.</summary>
 internal static class ChaosLog
 {
     /// <summary>Writes one log file per process, and the timeline of faults.</summary>

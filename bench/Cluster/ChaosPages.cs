@@ -15,7 +15,7 @@ internal sealed class ChaosPages : IAsyncDisposable
     private ChaosPages(Venue venue, IReadOnlyList<ApiProcess> apis) =>
         _running = Task.WhenAll(venue.Readers.Select((reader, i) => Task.Run(() => ListenAsync(apis, reader, i))));
 
-    /// <summary>The intervals between two event pushes on each page.</summary>
+    /// <summary>Tracks how long each page goes without receiving a push.</summary>
     public GapTracker Gaps { get; } = new();
 
     /// <summary>Opens one page per reader, distributed round-robin over the API processes.</summary>

@@ -1,6 +1,9 @@
 namespace Actors.Bench.Cluster;
 
-/// <summary>Restores a backup while the processes run. They must not continue with their in-memory state.</summary>
+/// <summary>
+/// Restores a database backup while the cluster is running. The silo must stop itself, because its in-memory state no
+/// longer matches the database.
+/// </summary>
 internal static class DatabaseRestore
 {
     private const string Problem = "The database was replaced while this process was running";

@@ -3,8 +3,8 @@ using System.Net;
 namespace Actors.Bench.Cluster;
 
 /// <summary>
-/// The faults that take too long for the system tests. Each is injected once, into a new cluster under load, and has an
-/// expected outcome besides a correct history. <see cref="Chaos"/> combines faults at random instead.
+/// Runs the fault scenarios that are too slow for the system tests. Each scenario injects one fault into a new cluster
+/// and checks how the cluster reacts. <see cref="Chaos"/> combines faults at random instead.
 /// </summary>
 internal sealed class Faults(ProcessCluster cluster, FaultRun run)
 {
@@ -82,7 +82,9 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
         return report;
     }
 
-    /// <summary>The silo is evicted. When it resumes, it exits and its supervisor restarts it.</summary>
+    /// <summary>
+    /// Freezes a silo until the others evict it. When it resumes, it must exit so that its supervisor restarts it.
+    /// </summary>
     private async Task FreezeSiloAsync()
     {
         await Silo.Process.FreezeAsync();
@@ -91,7 +93,9 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
         await Silo.Process.ThawAsync();
     }
 
-    /// <summary>The silo still reaches the database, and the other two outvote it.</summary>
+    /// <summary>
+    /// Cuts a silo off from the other two, but not from the database. The other two must vote it out of the cluster.
+    /// </summary>
     private async Task PartitionSiloAsync(bool fromApisToo)
     {
         cluster.Partition(Silo);
@@ -105,7 +109,7 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
         cluster.HealNetwork();
     }
 
-    /// <summary>The silo stops itself, because the others still reach the database.</summary>
+    /// <summary>Cuts only one silo off from the database. That silo must stop itself.</summary>
     private async Task CutSiloFromDatabaseAsync()
     {
         var process = Silo.Process;
@@ -115,7 +119,7 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
         Silo.Database.Heal();
     }
 
-    /// <summary>The last silo serves all doors.</summary>
+    /// <summary>Kills one silo and shuts down another. The remaining silo must serve all readers.</summary>
     private async Task KillOneSiloAndStopAnotherAsync()
     {
         await cluster.Silos[0].Process.KillAsync();
@@ -125,7 +129,9 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
         await Task.WhenAll(cluster.Silos.Take(2).Select(silo => silo.StartAsync(run.Cancel)));
     }
 
-    /// <summary>No silo stops, because none of them reaches the database.</summary>
+    /// <summary>
+    /// Stops the database for a while. No silo may restart, because the outage affects all of them equally.
+    /// </summary>
     private async Task StopDatabaseAsync()
     {
         var before = await ReadGenerationsAsync();
@@ -139,7 +145,8 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
     }
 
     /// <summary>
-    /// The API process returns 503 and evicts no silo, although it still reaches the membership table.
+    /// Cuts one API process off from all silos, but not from the database. That process must return 503, and must not
+    /// evict any silo from the membership table.
     /// </summary>
     private async Task CutApiFromSilosAsync(Action<TcpRelay, int> cut)
     {

@@ -10,7 +10,7 @@ internal sealed class ArrivalTimes(int scans, int pages)
     private readonly long _started = Stopwatch.GetTimestamp();
     private int _arrivals;
 
-    /// <summary>The number of expected arrivals that have not been recorded.</summary>
+    /// <summary>The number of deliveries still expected. Every scan must arrive on every page.</summary>
     public int Missing => scans * pages - _arrivals;
 
     /// <summary>Scans acknowledged per second.</summary>
@@ -54,7 +54,8 @@ internal sealed class ArrivalTimes(int scans, int pages)
     }
 
     /// <summary>
-    /// Formats p50 and p99 of the acknowledgement, the arrival on one other page and the arrival on the last page.
+    /// Formats the p50 and p99 of three latencies: until a scan is acknowledged, until it arrives on one other page,
+    /// and until it has arrived on all pages.
     /// </summary>
     public string Describe(ScanRun run)
     {

@@ -3,8 +3,8 @@ using System.Net;
 namespace Actors.Bench.Gossip;
 
 /// <summary>
-/// Two offline pages in Chromium admit the same person, then reconnect one after the other. Measures the time from the
-/// second reconnection, when the double entry first becomes detectable, until each page shows it.
+/// Measures how quickly a double entry is detected. Two offline reader pages in Chromium admit the same person, then
+/// reconnect one after the other. The time runs from the second reconnection until each page shows the conflict.
 /// </summary>
 internal static class DoubleEntry
 {
@@ -88,7 +88,9 @@ internal static class DoubleEntry
             await phone.Browser.SetOfflineAsync(true);
         }
 
-        /// <summary>Restores the network and returns the time of the online event, in Unix milliseconds.</summary>
+        /// <summary>
+        /// Restores the network and returns when the browser's <c>online</c> event fired, in Unix milliseconds.
+        /// </summary>
         public async Task<double> GoOnlineAsync()
         {
             network.Heal();

@@ -13,7 +13,7 @@ internal static class GossipBench
     private static readonly TimeSpan s_arrivalTimeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan s_pollPeriod = TimeSpan.FromSeconds(10);
 
-    /// <summary>The scan rates and durations. The first load is a warm-up.</summary>
+    /// <summary>The loads to run, each as scans per second and a duration. The first is a warm-up.</summary>
     private static readonly (int PerSecond, int Seconds)[] s_loads =
     [
         (100, 10),

@@ -3,8 +3,8 @@ using System.Text.Json.Nodes;
 namespace Actors.Bench.Meetings;
 
 /// <summary>
-/// Measures the throughput of is-running for many meetings, the BigBlueButton calls that it causes, and the latency
-/// that creating and joining add to BigBlueButton's own.
+/// Measures the throughput of the <c>is-running</c> route for many meetings, and counts the BigBlueButton calls that it
+/// causes. Also measures how much latency the API adds to creating and joining a meeting.
 /// </summary>
 internal static class MeetingCalls
 {
@@ -69,7 +69,7 @@ internal static class MeetingCalls
     }
 
     /// <summary>
-    /// Compares, for one caller, the latency of the BigBlueButton double with the latency through the API.
+    /// Compares the latency of calling the fake BigBlueButton server directly and through the API, with one caller.
     /// </summary>
     private static async Task JoinsAsync(
         BbbDouble bbb,

@@ -76,7 +76,7 @@ internal static class MeetingMoves
             }
             catch (HttpRequestException)
             {
-                // The link redirected to the stopped BigBlueButton server.
+                // The link still redirected to the killed BigBlueButton server, so retry.
             }
 
             await Task.Delay(s_retryDelay, TimeProvider.System);

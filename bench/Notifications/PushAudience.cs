@@ -6,7 +6,8 @@ using Actors.Notifications;
 namespace Actors.Bench.Notifications;
 
 /// <summary>
-/// Subscribes a browser for each portal user, and sends notifications as the portal's back end would.
+/// Simulates a portal (a website that sends notifications through Actors) and its users, with one subscribed browser
+/// per user.
 /// </summary>
 internal sealed class PushAudience(ApiProcess server, PushSink sink) : IDisposable
 {
@@ -49,7 +50,10 @@ internal sealed class PushAudience(ApiProcess server, PushSink sink) : IDisposab
 
     public void Dispose() => _http.Dispose();
 
-    /// <summary>Creates the keys that all browsers share. The cost of encryption does not depend on the key.</summary>
+    /// <summary>
+    /// Creates one set of subscription keys for all browsers. Sharing them does not affect the results, because
+    /// encryption costs the same for any key.
+    /// </summary>
     private static object NewKeys()
     {
         using var device = ECDiffieHellman.Create(ECCurve.NamedCurves.nistP256);

@@ -3,10 +3,10 @@ using System.Net;
 namespace Actors.Bench.Notifications;
 
 /// <summary>
-/// Sends a notification to 100,000 users and measures the time until it is durable, until the push service has received
-/// every message, and the same after a one-minute outage of that service. Also measures the latency of single
-/// notifications sent meanwhile. With the argument <c>kill</c>, counts the messages that are lost or duplicated when
-/// the API process is killed during delivery.
+/// Sends a notification to 100,000 users. Measures the time until it is stored and until the push service has received
+/// every message, both normally and after a one-minute outage of that service. Also measures the latency of single
+/// notifications sent meanwhile. With the argument <c>kill</c>, kills the API process during delivery and counts the
+/// lost and duplicated messages.
 /// </summary>
 internal static class PushDeliveries
 {
@@ -102,7 +102,8 @@ internal static class PushDeliveries
     }
 
     /// <summary>
-    /// Measures the time to accept a notification. It is scheduled for next year, so no delivery interferes.
+    /// Measures how long the API takes to accept a notification. The notification is scheduled for next year, so that
+    /// no deliveries run during the measurement.
     /// </summary>
     private static async Task<List<double>> MeasureAcceptanceAsync(PushAudience audience, List<string> users)
     {
@@ -122,7 +123,7 @@ internal static class PushDeliveries
             times.Add(Stopwatch.GetElapsedTime(began).TotalMilliseconds);
         }
 
-        // The first request includes JIT compilation.
+        // Skip the first request, because its time includes JIT compilation.
         return [.. times.Skip(1)];
     }
 
@@ -224,7 +225,9 @@ internal static class PushDeliveries
         return times;
     }
 
-    /// <summary>Measures the HTTP/2 rate for requests of this size without encryption, signing or storage.</summary>
+    /// <summary>
+    /// Measures the baseline: HTTP/2 requests per second to the push service, without encryption, signing or storage.
+    /// </summary>
     private static async Task<double> BareAsync(PushSink sink)
     {
         using var http = new HttpClient(new SocketsHttpHandler { EnableMultipleHttp2Connections = true });

@@ -22,17 +22,17 @@ internal sealed class PushSink : IAsyncDisposable
     /// <summary>The number of devices that received a message since <see cref="Expect"/>.</summary>
     public int Count => _count;
 
-    /// <summary>The timestamp at which the last of those devices received its message.</summary>
+    /// <summary>The timestamp at which <see cref="Count"/> last increased.</summary>
     public long LastAt { get; private set; }
 
     /// <summary>The number of duplicate deliveries.</summary>
     public int Duplicates => _deliveries.Sum(times => Math.Max(0, times - 1));
 
-    /// <summary>Returns the endpoint of a counted device.</summary>
+    /// <summary>Returns the push URL of a numbered device. Its messages are included in <see cref="Count"/>.</summary>
     public Uri GetEndpoint(int device) =>
         new(string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{_port}{Prefix}{device}"));
 
-    /// <summary>Returns the endpoint of a device whose arrival time is recorded.</summary>
+    /// <summary>Returns the push URL of a named device. The arrival time of its first message is recorded.</summary>
     public Uri GetEndpoint(string device) => new($"http://127.0.0.1:{_port}{Prefix}{device}");
 
     /// <summary>Resets the counters for this many devices.</summary>
@@ -42,7 +42,7 @@ internal sealed class PushSink : IAsyncDisposable
         _count = 0;
     }
 
-    /// <summary>Returns the timestamp of a timed device's first message, or null if none has arrived.</summary>
+    /// <summary>Returns the timestamp of a named device's first message, or null if none has arrived.</summary>
     public long? ArrivedAt(string device) => _awaited.TryGetValue(device, out var at) ? at : null;
 
     /// <summary>Starts or restarts the service, always on the same port.</summary>

@@ -1,6 +1,6 @@
 namespace Actors.Bench.Notifications;
 
-/// <summary>npm's web-push, in a process of its own.</summary>
+/// <summary>Runs the npm package web-push in a Node.js process, as a baseline for encryption speed.</summary>
 internal sealed class WebPushPeer : IAsyncDisposable
 {
     private readonly Process _process;

@@ -58,8 +58,8 @@ internal static class PermitOffice
     }
 
     /// <summary>
-    /// Writes the import file and returns last month. Half the dossiers were decided in that month, and the others are
-    /// under review.
+    /// Writes a file of dossiers to import. Half were decided last month, and the others are under review. Returns last
+    /// month's date.
     /// </summary>
     private static DateOnly Write(string path, int count)
     {

@@ -160,8 +160,9 @@ internal static class PermitSheets
     }
 
     /// <summary>
-    /// The cost of one process: milliseconds for the first and the second run, then the peak working set after the
-    /// first run and its growth, in megabytes.
+    /// The measurements of one process. <c>First</c> and <c>Second</c> are the durations of its two runs, in
+    /// milliseconds. <c>Peak</c> is the peak working set after the first run, and <c>Grown</c> is how much that run
+    /// raised it, both in megabytes.
     /// </summary>
     private sealed record Cost(int First, int Second, int Peak, int Grown)
     {

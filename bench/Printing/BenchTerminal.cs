@@ -34,8 +34,8 @@ internal sealed class BenchTerminal(Uri server, string token) : IAsyncDisposable
     }
 
     /// <summary>
-    /// Reconnects after the connection broke, retrying until it succeeds. print-winapp waits five seconds between
-    /// attempts, and the benchmarks use a shorter delay.
+    /// Reconnects after the connection broke, retrying until it succeeds. A real legacy terminal waits five seconds
+    /// between attempts, but the benchmarks pass a shorter delay.
     /// </summary>
     public async Task ReconnectAsync(TimeSpan retryDelay)
     {

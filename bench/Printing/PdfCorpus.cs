@@ -7,7 +7,7 @@ internal sealed class PdfCorpus : IDisposable
 {
     private const int CutFilesPerKind = 40;
 
-    /// <summary>Some files make either program hang. They count as rejected.</summary>
+    /// <summary>The time limit for checking one file. A file that makes a checker hang counts as rejected.</summary>
     private static readonly TimeSpan s_checkTimeout = TimeSpan.FromSeconds(10);
     private static readonly int[] s_cutPercents = [25, 50, 75, 90];
 
@@ -46,7 +46,8 @@ internal sealed class PdfCorpus : IDisposable
             Console.WriteLine($"{outcome}: {count} of {files.Count}");
         }
 
-        // Select by the pdfinfo result only, so that every version of the validation gets the same copies.
+        // Truncate only the files that pdfinfo accepts. Ignoring the API's verdict keeps the selection the same when
+        // the API's validation changes.
         var good = files
             .Where(file => file.Outcome is not ("rejected by both" or "accepted here only"))
             .Select(file => file.Path);

@@ -1,8 +1,8 @@
 namespace Actors.Bench.Printing;
 
 /// <summary>
-/// Measures printing on two silos and two API processes. Each job is submitted to the process that does not hold the
-/// terminal's connection. Then a process with 500 terminals is killed.
+/// Measures printing on two silos and two API processes. Each job is submitted to the API process that the terminal is
+/// not connected to. Also measures failover after killing an API process with 500 connected terminals.
 /// </summary>
 internal static class PrintCluster
 {
@@ -81,8 +81,8 @@ internal static class PrintCluster
     }
 
     /// <summary>
-    /// Alternately kills (kill -9) the API process that holds all terminals, and measures their failover to the other
-    /// one.
+    /// Repeatedly kills (kill -9) the API process that the terminals are connected to, and measures how long they take
+    /// to reconnect to the other one.
     /// </summary>
     private static async Task MeasureFailoverAsync(string database, ApiProcess[] servers, List<BenchTerminal> terminals)
     {

@@ -5,7 +5,7 @@ namespace Actors.Bench.Printing;
 /// </summary>
 internal static class PrintJobs
 {
-    /// <summary>The number of jobs that completes JIT compilation.</summary>
+    /// <summary>The number of jobs to run before measuring, so that JIT compilation has finished.</summary>
     public const int WarmUpJobs = 500;
 
     /// <summary>The number of measured jobs.</summary>

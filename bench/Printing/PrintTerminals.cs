@@ -41,8 +41,8 @@ internal static class PrintTerminals
     }
 
     /// <summary>
-    /// Measures the memory per idle terminal on additional terminals, because the first thousand also fill shared pools
-    /// and caches.
+    /// Measures the memory per idle terminal by connecting more terminals. The first thousand are not measured, because
+    /// they also fill shared pools and caches.
     /// </summary>
     private static async Task MeasureIdleMemoryAsync(ApiProcess server, PrintShop shop, List<BenchTerminal> terminals)
     {

@@ -7,7 +7,7 @@ internal static class PrintUploads
     private const int Rounds = 3;
     private static readonly TimeSpan s_window = TimeSpan.FromSeconds(5);
 
-    /// <summary>Authenticates as an integration, because a member's quota would not allow this many files.</summary>
+    /// <summary>The admin token's header. Uploading as a member would exceed the member's quota.</summary>
     private static readonly string s_authorizationHeader = $"Authorization: Bearer {ApiProcess.AdminToken}\r\n";
 
     public static async Task RunAsync()

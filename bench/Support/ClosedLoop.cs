@@ -8,7 +8,7 @@ internal static class ClosedLoop
 {
     private const int StackBytes = 256 << 10;
 
-    /// <summary>Runs until the step has returned false for every connection.</summary>
+    /// <summary>Calls <paramref name="step"/> repeatedly on each connection, until it returns false.</summary>
     /// <param name="connections">One per caller.</param>
     /// <param name="step">Performs one exchange on the connection with this index. Returns false to stop.</param>
     public static LoopResult Run(IReadOnlyList<RawConnection> connections, Func<int, RawConnection, bool> step)

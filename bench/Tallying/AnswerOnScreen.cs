@@ -37,7 +37,8 @@ internal static class AnswerOnScreen
         await phone.OpenAsync();
         if (isOffline)
         {
-            // The first load needs the network. The video restarts with the second load.
+            // Load the page once while online, to install its service worker. The video restarts when the browser
+            // reopens.
             await phone.Page.GotoAsync(address.ToString());
             await phone.Page.WaitForFunctionAsync("() => navigator.serviceWorker.controller !== null");
             await phone.CloseAsync();

@@ -3,7 +3,9 @@ using Microsoft.AspNetCore.SignalR;
 
 namespace Actors.Bench.Tallying;
 
-/// <summary>Responds to each scan immediately.</summary>
+/// <summary>
+/// A stub of the readers' hub, used as a baseline. It responds to each scan immediately and stores nothing.
+/// </summary>
 internal sealed class BareHub(Channel<JsonElement> scans) : Hub
 {
     public async Task<object> Scan(JsonElement scan)

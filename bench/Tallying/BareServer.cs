@@ -8,10 +8,12 @@ using Microsoft.Extensions.Logging;
 
 namespace Actors.Bench.Tallying;
 
-/// <summary>The baseline for pushes and responses: a separate ASP.NET Core process that stores nothing.</summary>
+/// <summary>
+/// A stub of the API in a separate ASP.NET Core process. It stores nothing, and serves as the latency baseline.
+/// </summary>
 internal sealed class BareServer : IAsyncDisposable
 {
-    /// <summary>The first argument of the child process.</summary>
+    /// <summary>The command-line argument that makes the benchmark program run as this stub.</summary>
     public const string Argument = "bare";
 
     private static readonly TimeSpan s_interval = TimeSpan.FromMilliseconds(10);

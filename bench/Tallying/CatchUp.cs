@@ -1,8 +1,8 @@
 namespace Actors.Bench.Tallying;
 
 /// <summary>
-/// Measures how long a reader takes to fetch the last 10,000 events, and all events, as the log grows. The baseline is
-/// a bare server that returns the same number of bytes and responses.
+/// Measures how long a reader takes to fetch the last 10,000 events, and all events, as the scan log grows. The
+/// baseline is a stub server that returns the same amount of data in the same number of responses.
 /// </summary>
 internal static class CatchUp
 {

@@ -56,7 +56,10 @@ internal sealed class DoorFixture(
         };
     }
 
-    /// <summary>Creates the same number of readers across new campaigns of the same API process.</summary>
+    /// <summary>
+    /// Creates a fixture on the same API process, with the same number of readers spread over <paramref name="count"/>
+    /// new campaigns.
+    /// </summary>
     public Task<DoorFixture> SpreadAsync(int count) =>
         OpenAsync(api, readers.Length, [.. Enumerable.Range(0, count).Select(i => $"{Campaign}-{i}")]);
 

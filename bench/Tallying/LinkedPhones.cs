@@ -1,8 +1,8 @@
 namespace Actors.Bench.Tallying;
 
 /// <summary>
-/// Measures three phones in Chromium, each in its own network namespace: first syncing through the API, then linked in
-/// a chain A–B–C without it.
+/// Measures how scans spread between three phones in Chromium, each in its own network namespace. The phones first sync
+/// through the API. Then the API is killed, and they sync over direct connections in a chain A–B–C.
 /// </summary>
 internal static class LinkedPhones
 {
@@ -31,7 +31,7 @@ internal static class LinkedPhones
         Console.WriteLine($"  baseline, through the API:  {await MeasureScansAsync(a, b, guests)}");
 
         await api.KillAsync();
-        // Restart the phones to drop pending connection attempts that could become links.
+        // Restart the phones. Otherwise their pending connection attempts could link them too early.
         await Task.WhenAll(a.RestartAsync(), b.RestartAsync(), c.RestartAsync());
         var alone = await MeasureIdleAsync(a);
         await b.Host.IsolateAsync(isIsolated: false);
@@ -142,8 +142,8 @@ internal static class LinkedPhones
     }
 
     /// <summary>
-    /// Measures catch-up after a broken link. The scans are inserted directly into A's database, and the page then
-    /// signs and sends them.
+    /// Measures how long phones take to catch up after a broken connection. The missed scans are inserted directly into
+    /// phone A's IndexedDB, and its page then signs and sends them.
     /// </summary>
     private static async Task MeasureCatchUpAsync(DoorPhone a, DoorPhone b, DoorPhone c)
     {
@@ -170,7 +170,10 @@ internal static class LinkedPhones
         );
     }
 
-    /// <summary>Returns the seconds until the number of scans known only from peers meets the condition.</summary>
+    /// <summary>
+    /// Waits until the phone's count of scans received only from other phones meets a JavaScript comparison. Returns
+    /// the seconds waited.
+    /// </summary>
     private static async Task<double> TimeAsync(DoorPhone phone, string condition)
     {
         var began = Stopwatch.GetTimestamp();

@@ -3,9 +3,9 @@ using static Microsoft.Playwright.Assertions;
 namespace Actors.Bench.Tallying;
 
 /// <summary>
-/// Measures scans at a steady rate before, while and after consoles are open in Chromium. Four in five consoles show
-/// the campaign's live page, and the others its attendees. The pages are hidden because the browser shares the CPU with
-/// the API process.
+/// Measures how open staff consoles affect scans, by scanning at a steady rate before, while and after the consoles are
+/// open in Chromium. Four in five consoles show the campaign's live page, and the others show its attendee list. The
+/// pages are hidden, so that the browser takes less CPU time from the API process.
 /// </summary>
 internal static class OpenConsoles
 {

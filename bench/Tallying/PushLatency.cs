@@ -1,7 +1,7 @@
 namespace Actors.Bench.Tallying;
 
 /// <summary>
-/// Measures the latency from a scan to its response, and to its push on each of 50 pages. The baseline is a bare
+/// Measures the latency from a scan to its response, and to its push on each of 50 pages. The baseline is a stub
 /// SignalR hub that responds immediately and broadcasts.
 /// </summary>
 internal static class PushLatency
@@ -19,7 +19,7 @@ internal static class PushLatency
         (1_000, 50, 10),
     ];
 
-    /// <summary>The load that covers JIT compilation. It is reported separately.</summary>
+    /// <summary>The warm-up load, during which JIT compilation happens. It is reported separately.</summary>
     private static readonly (int PerSecond, int Scanning, int Seconds) s_warmUp = (1_000, 50, 6);
 
     public static async Task RunAsync(string[] arguments)

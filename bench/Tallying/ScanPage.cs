@@ -5,8 +5,8 @@ using System.Net.WebSockets;
 namespace Actors.Bench.Tallying;
 
 /// <summary>
-/// A lightweight reader page. It sends scans as raw bytes and parses only the scan numbers from responses and events,
-/// so that a hundred pages leave the CPU to the API process.
+/// A lightweight simulation of a reader page. It sends scans as raw bytes and parses only the scan numbers in the
+/// messages it receives, so that a hundred pages take little CPU time from the API process.
 /// </summary>
 internal sealed class ScanPage(
     ClientWebSocket socket,
@@ -103,7 +103,8 @@ internal sealed class ScanPage(
 
                 if (part.EndOfMessage)
                 {
-                    // A WebSocket message always contains complete records.
+                    // A WebSocket message never ends in the middle of a SignalR record, so nothing needs to be carried
+                    // over.
                     Bytes += received.WrittenCount;
                     ParseRecords(received.WrittenSpan, Stopwatch.GetTimestamp());
                     received.ResetWrittenCount();

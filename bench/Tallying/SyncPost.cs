@@ -8,10 +8,12 @@ internal sealed class SyncPost
     private const string NoUuid = "00000000-0000-0000-0000-000000000000";
     private const string NoTime = "0000000000.000000";
 
-    /// <summary>The Unix time of the last scan, in seconds. A reader whose cursor is there is up to date.</summary>
+    /// <summary>
+    /// The Unix time of the most recent scan, in seconds. Requests that only poll derive their cursor from it.
+    /// </summary>
     private static double s_lastScan;
 
-    /// <summary>How far the cursor lags behind the clock, in seconds.</summary>
+    /// <summary>How far a request's <c>since</c> cursor lies before the most recent scan, in seconds.</summary>
     private const double CursorLagSeconds = 0.05;
 
     private static ReadOnlySpan<byte> Cursor => "\"timestamp\":"u8;

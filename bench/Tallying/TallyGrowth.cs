@@ -1,8 +1,8 @@
 namespace Actors.Bench.Tallying;
 
 /// <summary>
-/// Measures the cost per event when the log holds 1,000, 10,000 and 100,000 events, with both active and not yet
-/// activated certificates.
+/// Measures the cost per scan when the scan log holds 1,000, 10,000 and 100,000 events. Covers both certificates whose
+/// grain is active and certificates whose grain must first be activated.
 /// </summary>
 internal static class TallyGrowth
 {
@@ -28,7 +28,7 @@ internal static class TallyGrowth
         await door.Api.KillAsync();
         await door.Api.RestartAsync(CancellationToken.None);
         using var load = new TallyLoad(door);
-        // Repeated events are deduplicated, so the warm-up does not grow the log.
+        // Warm up by resending the same scans. The API deduplicates them, so the scan log does not grow.
         _ = load.MeasureRepeats("warm-up", s_warmUp, certificates[0]);
         var next = -1;
         var done = 0;

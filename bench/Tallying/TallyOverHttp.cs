@@ -103,7 +103,10 @@ internal static class TallyOverHttp
             ];
     }
 
-    /// <summary>Measures certificates that are not in memory after a restart, in a process that is warmed up.</summary>
+    /// <summary>
+    /// Measures scans of certificates whose grains are not active yet. The process is restarted to deactivate them, and
+    /// then warmed up with other certificates.
+    /// </summary>
     private static async Task UntouchedAsync(DoorFixture door, Guid[] warm)
     {
         var untouched = await door.CreateCertificatesAsync(UntouchedCount);

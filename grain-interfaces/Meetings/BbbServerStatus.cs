@@ -1,13 +1,13 @@
 namespace Actors.Meetings;
 
 /// <summary>The health and load of a BigBlueButton server.</summary>
-/// <param name="Answers">Whether the latest poll succeeded. True before the first poll.</param>
+/// <param name="Answers">Whether the server responded to the latest poll. True before the first poll.</param>
 /// <param name="Failures">The number of consecutive failed polls.</param>
-/// <param name="SilentSince">The time of the first of those failed polls, or null if the latest poll succeeded.</param>
+/// <param name="SilentSince">When the current run of failed polls began, or null if the latest poll succeeded.</param>
 /// <param name="Problem">The error message of the latest poll, or null if it succeeded.</param>
 /// <param name="Meetings">The number of conferences, including those created by other applications.</param>
-/// <param name="Participants">The total number of participants in those conferences.</param>
-/// <param name="Placed">The number of conferences that this service created there in the last 15 minutes.</param>
+/// <param name="Participants">The total number of participants in all conferences.</param>
+/// <param name="Placed">The number of conferences that Actors created on the server in the last 15 minutes.</param>
 /// <param name="AskedAt">The time of the last successful poll, or null if no poll has succeeded.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.server-status")]
 public sealed record BbbServerStatus(

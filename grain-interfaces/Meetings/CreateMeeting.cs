@@ -1,6 +1,8 @@
 namespace Actors.Meetings;
 
 /// <summary>A request to create a meeting.</summary>
-/// <param name="Address">The base URL of this service for BigBlueButton's callback, without a trailing slash.</param>
+/// <param name="Address">
+/// The public base URL of Actors, without a trailing slash. BigBlueButton calls back to it when the conference ends.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.create")]
 public sealed record CreateMeeting(MeetingContent Content, string Address);

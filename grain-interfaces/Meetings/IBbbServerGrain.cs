@@ -1,8 +1,8 @@
 namespace Actors.Meetings;
 
 /// <summary>
-/// Monitors one BigBlueButton server, keyed by its name. The grain polls for all meetings with one rate-limited request
-/// and serves reads from memory, so they succeed even when the BigBlueButton server is down.
+/// Monitors one BigBlueButton server by polling it. The grain key is the server's name. One request polls all
+/// conferences. Reads are served from memory, so they succeed even when the BigBlueButton server is down.
 /// </summary>
 [Alias("actors.meetings.server")]
 public interface IBbbServerGrain : IGrainWithStringKey
@@ -11,7 +11,9 @@ public interface IBbbServerGrain : IGrainWithStringKey
     [Alias("status"), Idempotent, AlwaysInterleave]
     Task<BbbServerStatus> GetStatusAsync();
 
-    /// <summary>Returns a meeting's presence at the last successful poll, or null if no poll has succeeded.</summary>
+    /// <summary>
+    /// Returns a meeting's participant counts from the last successful poll, or null if no poll has succeeded.
+    /// </summary>
     [Alias("look"), Idempotent, AlwaysInterleave]
     Task<MeetingPresence?> GetPresenceAsync(Guid meeting);
 
@@ -29,7 +31,7 @@ public interface IBbbServerGrain : IGrainWithStringKey
     Task<bool> HasEndedAsync(Guid meeting);
 
     /// <summary>Records a new conference, so that it counts as load before its participants have joined.</summary>
-    /// <remarks>A duplicate call only overestimates the load for 15 minutes.</remarks>
+    /// <remarks>A duplicate call is harmless: the load is merely overestimated for 15 minutes.</remarks>
     [Alias("placed"), Idempotent, AlwaysInterleave]
     Task RecordPlacementAsync();
 
@@ -37,7 +39,7 @@ public interface IBbbServerGrain : IGrainWithStringKey
     [Alias("doubt"), Idempotent, AlwaysInterleave]
     Task<BbbServerStatus> ProbeAsync();
 
-    /// <summary>Polls with the current settings, regardless of when the last poll ran.</summary>
+    /// <summary>Polls now, even if a poll has just finished. Use it after the server's URL or secret changes.</summary>
     [Alias("refresh"), Idempotent, AlwaysInterleave]
     Task RefreshAsync();
 }

@@ -20,7 +20,10 @@ public interface IMeetingGrain : IWatchedGrain
     [Alias("presence"), Idempotent, AlwaysInterleave]
     Task<MeetingPresence?> GetPresenceAsync();
 
-    /// <summary>Validates a shared join key, creates the conference if necessary and returns its join URL.</summary>
+    /// <summary>
+    /// Joins through a link that all users or all agents share. Validates the link's key, creates the conference if
+    /// necessary and returns the BigBlueButton join URL.
+    /// </summary>
     [Alias("join"), Idempotent]
     Task<JoinOutcome> JoinAsync(JoinMeeting command);
 
@@ -38,14 +41,14 @@ public interface IMeetingGrain : IWatchedGrain
     [Alias("revoke-link"), AtMostOnce]
     Task<LinkOutcome> RevokeLinkAsync(string id);
 
-    /// <summary>Resends a link's invitation. Calls within one minute are deduplicated.</summary>
+    /// <summary>Resends a link's invitation, unless one was already requested in the last minute.</summary>
     /// <param name="id">The link's ID.</param>
     /// <param name="address">The public base URL of this service, without a trailing slash.</param>
     [Alias("invite"), Idempotent]
     Task<LinkOutcome> InviteAsync(string id, string address);
 
     /// <summary>Validates a personal link, creates the conference if necessary and returns its join URL.</summary>
-    /// <remarks>The same browser can repeat the call for a single-use link for two minutes.</remarks>
+    /// <remarks>After a single-use link is used, the same browser can repeat the call for two minutes.</remarks>
     [Alias("join-by-link"), Idempotent]
     Task<LinkJoinOutcome> JoinByLinkAsync(JoinByLink command);
 
@@ -61,7 +64,10 @@ public interface IMeetingGrain : IWatchedGrain
     [Alias("end"), Idempotent]
     Task<MeetingStatus> EndAsync(bool close);
 
-    /// <summary>Applies the result of a poll. Ignored unless the meeting is on that BigBlueButton server.</summary>
+    /// <summary>
+    /// Updates the participant counts after a poll of a BigBlueButton server. Does nothing if the meeting is hosted on
+    /// a different server.
+    /// </summary>
     [Alias("seen"), Idempotent, AlwaysInterleave]
     Task UpdatePresenceAsync(string server, MeetingPresence presence);
 

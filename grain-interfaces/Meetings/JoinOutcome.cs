@@ -2,7 +2,7 @@ namespace Actors.Meetings;
 
 /// <summary>The result of a join request.</summary>
 /// <param name="Url">On success, the signed BigBlueButton join URL, valid for the current conference only.</param>
-/// <param name="At">When the join window opens or closed, if the request was too early or too late.</param>
+/// <param name="At">The opening time if the request was too early, or the closing time if it was too late.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.join-outcome")]
 public sealed record JoinOutcome(
     MeetingStatus Status,

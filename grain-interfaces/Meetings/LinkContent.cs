@@ -1,13 +1,16 @@
 namespace Actors.Meetings;
 
-/// <summary>The immutable definition of a personal link. A repeated request must have identical content.</summary>
+/// <summary>
+/// The definition of a personal link, which lets one named participant join a meeting. It cannot be changed after the
+/// link is created.
+/// </summary>
 /// <param name="Id">The caller's ID for the link, unique among the meeting's links that are not revoked.</param>
 /// <param name="Name">The participant's display name.</param>
 /// <param name="Email">The recipient of the invitation, or null.</param>
-/// <param name="User">The user who receives a push reminder before the meeting, or null.</param>
+/// <param name="User">The ID of the user who receives a push reminder before the meeting, or null.</param>
 /// <param name="IsSingle">Whether the link can be used only once.</param>
-/// <param name="NotBefore">When the link becomes valid, or null if only the meeting's window applies.</param>
-/// <param name="NotAfter">When the link expires, or null if only the meeting's window applies.</param>
+/// <param name="NotBefore">When the link becomes valid, or null if only the meeting's own time limits apply.</param>
+/// <param name="NotAfter">When the link expires, or null if only the meeting's own time limits apply.</param>
 /// <param name="Locale">The language of the invitation: <c>fr</c> or <c>en</c>.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.link-content")]
 public sealed record LinkContent(

@@ -1,8 +1,8 @@
 namespace Actors.Meetings;
 
-/// <summary>A snapshot of a personal link. Each optional time is null until its event has occurred.</summary>
+/// <summary>A snapshot of a personal link.</summary>
 /// <param name="Key">The secret in the link's URL.</param>
-/// <param name="Invited">When an invitation was last requested.</param>
+/// <param name="Invited">When an invitation was last requested, or null if none was.</param>
 /// <param name="Joined">The number of successful joins through the link.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.link")]
 public sealed record LinkInfo(

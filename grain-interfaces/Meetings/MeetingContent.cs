@@ -1,15 +1,24 @@
 namespace Actors.Meetings;
 
-/// <summary>The immutable definition of a meeting. A repeated create request must have identical content.</summary>
+/// <summary>The definition of a meeting. It cannot be changed after the meeting is created.</summary>
 /// <param name="Slug">The name of the BigBlueButton server or pool, as it appears in the URL.</param>
 /// <param name="IdempotentId">The caller's idempotency key, unique within the slug.</param>
-/// <param name="CreateParameters">Parameters for BigBlueButton's <c>create</c>, sorted, without reserved names.</param>
+/// <param name="CreateParameters">
+/// The caller's parameters for BigBlueButton's <c>create</c> call, sorted by name. Parameters that Actors sets itself,
+/// such as <c>meetingID</c>, are excluded.
+/// </param>
 /// <param name="UserParameters">Parameters for BigBlueButton's <c>join</c> when a user joins.</param>
 /// <param name="AgentParameters">Parameters for BigBlueButton's <c>join</c> when an agent joins.</param>
-/// <param name="UserFullName">The display name for the shared user link, or null to let the user choose.</param>
-/// <param name="AgentFullName">The display name for the shared agent link, or null to let the agent choose.</param>
+/// <param name="UserFullName">
+/// The display name for anyone who joins through the shared user link, or null to let each person choose.
+/// </param>
+/// <param name="AgentFullName">
+/// The display name for anyone who joins through the shared agent link, or null to let each person choose.
+/// </param>
 /// <param name="Metadata">The caller's own data: a JSON object with sorted properties.</param>
-/// <param name="NotBefore">Before this time, users can join only a running conference. Null for no limit.</param>
+/// <param name="NotBefore">
+/// When the meeting opens to users, or null for no limit. Users can join earlier if the conference is already running.
+/// </param>
 /// <param name="NotAfter">After this time, all joins are rejected. Null for no limit.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.content")]
 public sealed record MeetingContent(

@@ -1,11 +1,14 @@
 namespace Actors.Meetings;
 
 /// <summary>A snapshot of a meeting.</summary>
-/// <param name="Updated">Advanced by a join at most once a day, and when the meeting moves to another server.</param>
+/// <param name="Updated">
+/// When the meeting was last used. A join updates this time if it is more than a day old, or if the meeting moves to
+/// another BigBlueButton server.
+/// </param>
 /// <param name="LastTimeRunning">When the conference was last seen running, or null if it never was.</param>
 /// <param name="UserKey">The secret in the shared join link for users.</param>
 /// <param name="AgentKey">The secret in the shared join link for agents.</param>
-/// <param name="CreateAnswer">The values returned by BigBlueButton's <c>create</c>, with its own names.</param>
+/// <param name="CreateAnswer">The elements of BigBlueButton's <c>create</c> response, by XML element name.</param>
 /// <param name="Server">The name of the BigBlueButton server that hosts the conference.</param>
 /// <param name="Closed">When the meeting was permanently closed, or null if it is open.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.info")]

@@ -19,10 +19,10 @@ public enum MeetingStatus
     /// <summary>BigBlueButton is unreachable or sent an invalid response. The request can be retried.</summary>
     Unavailable = 4,
 
-    /// <summary>The join window has not opened yet.</summary>
+    /// <summary>The meeting or the personal link is not open yet.</summary>
     TooEarly = 5,
 
-    /// <summary>The join window has passed, or the meeting is closed.</summary>
+    /// <summary>The meeting or the personal link has expired, or the meeting is closed.</summary>
     TooLate = 6,
 
     /// <summary>No BigBlueButton server is configured for the meeting's slug.</summary>

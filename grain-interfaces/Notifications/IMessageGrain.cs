@@ -7,7 +7,10 @@ namespace Actors.Notifications;
 [Alias("actors.notifications.message-grain")]
 public interface IMessageGrain : IGrainWithStringKey
 {
-    /// <summary>Stores the message and starts the fan-out if it is due. Repeating the command has no effect.</summary>
+    /// <summary>
+    /// Stores the message and starts notifying its recipients, unless it is scheduled for later. Repeating the command
+    /// has no effect.
+    /// </summary>
     [Alias("send"), Idempotent]
     Task<SendStatus> SendAsync(SendMessage command);
 
@@ -19,7 +22,7 @@ public interface IMessageGrain : IGrainWithStringKey
     [Alias("deliveries"), Idempotent, AlwaysInterleave]
     Task<ImmutableArray<DeliveryInfo>> GetDeliveriesAsync(string notification);
 
-    /// <summary>Starts or resumes the fan-out if the message is due and unfinished.</summary>
+    /// <summary>Starts or resumes notifying the recipients, if the message is due and some remain.</summary>
     [Alias("wake"), Idempotent, AlwaysInterleave]
     Task WakeAsync();
 }

@@ -1,7 +1,8 @@
 namespace Actors.Notifications;
 
 /// <summary>
-/// One partition of the delivery queue of a push service. Sends due deliveries as fast as the service accepts them.
+/// Sends queued deliveries to one push service, as fast as the service accepts them. Each service's queue is split into
+/// partitions by user, and each grain handles one partition.
 /// </summary>
 [Alias("actors.notifications.push-queue")]
 public interface IPushQueueGrain : IGrainWithStringKey
@@ -10,11 +11,16 @@ public interface IPushQueueGrain : IGrainWithStringKey
     [Alias("wake"), Idempotent, AlwaysInterleave]
     Task WakeAsync();
 
-    /// <summary>Pauses sending until the given time, because another partition received a Retry-After header.</summary>
+    /// <summary>
+    /// Pauses sending until the given time. Another partition calls this when the push service responds with
+    /// Retry-After.
+    /// </summary>
     [Alias("pause"), Idempotent, AlwaysInterleave]
     Task PauseAsync(DateTimeOffset until);
 
-    /// <summary>Ends the outage backoff, because another partition has reached the push service again.</summary>
+    /// <summary>
+    /// Resumes sending after an outage. Another partition calls this when it reaches the push service again.
+    /// </summary>
     [Alias("recover"), Idempotent, AlwaysInterleave]
     Task RecoverAsync();
 }

@@ -1,6 +1,6 @@
 namespace Actors.Notifications;
 
-/// <summary>Aggregates the push service responses that all silos received in the last day, for operators.</summary>
+/// <summary>Collects statistics on the responses of push services, from all silos, for the last day.</summary>
 [Alias("actors.notifications.push-statistics")]
 public interface IPushStatisticsGrain : IGrainWithStringKey
 {

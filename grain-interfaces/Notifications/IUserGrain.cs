@@ -30,15 +30,16 @@ public interface IUserGrain : IWatchedGrain
     Task<int> RemoveDevicesAsync(string? device);
 
     /// <summary>
-    /// Removes a device whose endpoint has expired or now belongs to another user. Keeps the device if it has been
-    /// given a different endpoint in the meantime.
+    /// Removes a device whose push endpoint has expired or now belongs to another user. Does nothing if the device has
+    /// since subscribed with a different endpoint.
     /// </summary>
     [Alias("device-gone"), Idempotent]
     Task RemoveStaleDeviceAsync(string device, string endpoint);
 
     /// <summary>
-    /// Removes a device whose subscription the push service has ended, like <see cref="RemoveStaleDeviceAsync"/>. Also records
-    /// the device as expired, so that its browser can resubscribe without prompting the user.
+    /// Removes a device after the push service reports that its subscription has ended. Unlike
+    /// <see cref="RemoveStaleDeviceAsync"/>, this also lists the device as expired, so that its browser can resubscribe
+    /// without prompting the user.
     /// </summary>
     [Alias("device-expired"), Idempotent]
     Task ExpireDeviceAsync(string device, string endpoint);
@@ -47,7 +48,10 @@ public interface IUserGrain : IWatchedGrain
     [Alias("get-expired-devices"), Idempotent]
     Task<ImmutableArray<string>> GetExpiredDevicesAsync();
 
-    /// <summary>Returns whether a device has the same endpoint but a different <c>auth</c> secret.</summary>
+    /// <summary>
+    /// Returns whether one of the user's devices has this subscription's endpoint but a different <c>auth</c> secret.
+    /// If so, another user must not take over the endpoint.
+    /// </summary>
     [Alias("has-other-secret"), Idempotent]
     Task<bool> HasOtherSecretAsync(PushSubscription subscription);
 
@@ -56,7 +60,7 @@ public interface IUserGrain : IWatchedGrain
     [Alias("device-struck"), Idempotent]
     Task RecordRejectionAsync(string device, int status);
 
-    /// <summary>Sends a test notification to one device. Limited to five per user and minute.</summary>
+    /// <summary>Sends a test notification to one device. Each user can send five per minute.</summary>
     [Alias("test-device"), AtMostOnce]
     Task<TestOutcome> TestDeviceAsync(string device, NotificationContent content);
 
@@ -69,10 +73,10 @@ public interface IUserGrain : IWatchedGrain
     Task SetPreferencesAsync(PushPreferences preferences);
 
     /// <summary>
-    /// Adds a notification to the user's list, queues its deliveries and notifies the user's open pages. Deduplicates
-    /// by notification id.
+    /// Adds a notification to the user's list, queues its deliveries and notifies the user's open pages. Does nothing
+    /// if the user already has a notification with this ID.
     /// </summary>
-    /// <returns>The keys of the push queues that the caller should wake.</returns>
+    /// <returns>The keys of the push queue grains. The caller must wake them to start sending.</returns>
     [Alias("notify"), Idempotent]
     Task<ImmutableArray<string>> NotifyAsync(NotifyUser command);
 
@@ -80,12 +84,14 @@ public interface IUserGrain : IWatchedGrain
     [Alias("list"), Idempotent]
     Task<NotificationPage> ListAsync(ListNotifications command);
 
-    /// <summary>Acknowledges or dismisses a notification, and removes it from the other devices and pages.</summary>
+    /// <summary>
+    /// Marks a notification as read or dismissed, and removes it from the user's other devices and open pages.
+    /// </summary>
     /// <param name="device">The device on which the user acted, or null if the request came from a page.</param>
     [Alias("mark"), Idempotent]
     Task<NotificationStatus> MarkAsync(string notification, NotificationMark mark, string? device);
 
-    /// <summary>Records that a device has displayed a notification. Only the first time is stored.</summary>
+    /// <summary>Records that a device has displayed a notification. Repeated calls keep the first timestamp.</summary>
     [Alias("shown"), Idempotent]
     Task<NotificationStatus> MarkShownAsync(string notification, string device);
 }

@@ -2,8 +2,10 @@ namespace Actors.Notifications;
 
 /// <summary>A message and its delivery progress.</summary>
 /// <param name="Total">The number of recipients, or 0 for a message to a group.</param>
-/// <param name="Notified">The number of recipients that the fan-out has processed.</param>
-/// <param name="IsDone">Whether the fan-out has finished. Deliveries can still be pending.</param>
+/// <param name="Notified">The number of recipients notified so far.</param>
+/// <param name="IsDone">
+/// Whether all recipients have been processed. Deliveries to their devices can still be pending.
+/// </param>
 /// <param name="Counts">The number of deliveries in each state.</param>
 [GenerateSerializer, Immutable, Alias("actors.notifications.message")]
 public sealed record MessageInfo(

@@ -1,16 +1,16 @@
 namespace Actors.Notifications;
 
 /// <summary>The content and delivery options of a message. The API validates the lengths of the texts.</summary>
-/// <param name="Origin">The name of the portal service that sends the message. Users can mute an origin.</param>
+/// <param name="Origin">The sender's name, such as <c>library</c>. Users can mute a sender by this name.</param>
 /// <param name="Summary">The title.</param>
 /// <param name="Url">The URL that a click opens, or null.</param>
 /// <param name="Ttl">How long a push service may store the message, in seconds (0 to 2,419,200).</param>
 /// <param name="Topic">
-/// A newer message with the same topic replaces this one if it is still undelivered. At most 32 characters from A-Z,
-/// a-z, 0-9, - and _. If null, the message has a unique topic.
+/// A key that lets a newer message with the same key replace this one while it is undelivered. At most 32 characters
+/// from A-Z, a-z, 0-9, - and _. If null, no other message replaces this one.
 /// </param>
 /// <param name="ValidFrom">When to send the message, or null to send it immediately.</param>
-/// <param name="ValidTo">When the message stops being delivered and listed, or null for no end.</param>
+/// <param name="ValidTo">When the message expires, or null. After that it is neither delivered nor listed.</param>
 [GenerateSerializer, Immutable, Alias("actors.notifications.content")]
 public sealed record NotificationContent(
     string Origin,

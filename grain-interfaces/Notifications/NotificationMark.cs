@@ -1,6 +1,8 @@
 namespace Actors.Notifications;
 
-/// <summary>The read state of a notification. It only increases. The values are persisted: do not renumber.</summary>
+/// <summary>
+/// The read state of a notification. It can only change to a higher value. The values are persisted: do not renumber.
+/// </summary>
 [GenerateSerializer, Alias("actors.notifications.mark")]
 public enum NotificationMark
 {

@@ -4,7 +4,9 @@ namespace Actors.Notifications;
 /// <param name="Id">The notification id.</param>
 /// <param name="Message">The id of the message that the notification belongs to.</param>
 /// <param name="Created">When the message was created or, for a scheduled message, when it became due.</param>
-/// <param name="IsBulk">Whether the message targets a list or a group, which lowers its delivery priority.</param>
+/// <param name="IsBulk">
+/// Whether the message was sent to a list of users or a group. Such messages have a lower delivery priority.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.notifications.notify")]
 public sealed record NotifyUser(
     string Id,

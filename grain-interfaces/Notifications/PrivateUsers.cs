@@ -1,14 +1,14 @@
 namespace Actors.Notifications;
 
 /// <summary>
-/// The notification users that the product creates for itself, currently to send print PINs. Portals cannot obtain
-/// tokens for these users, and staff cannot read their messages.
+/// Identifies the internal recipients that Actors creates, currently to deliver print PINs. API clients cannot obtain
+/// user tokens for them, and staff cannot read the body of their messages.
 /// </summary>
 public static class PrivateUsers
 {
-    /// <summary>The prefix of their ids. It is stored, so it must not change.</summary>
+    /// <summary>The prefix of an internal recipient's user ID. It is stored, so it must not change.</summary>
     public const string Prefix = "actors-printer:";
 
-    /// <summary>Returns whether a user id belongs to a private user.</summary>
+    /// <summary>Returns whether a user ID belongs to an internal recipient.</summary>
     public static bool IsPrivate(string? user) => user?.StartsWith(Prefix, StringComparison.Ordinal) is true;
 }

@@ -1,7 +1,10 @@
 namespace Actors.Notifications;
 
 /// <summary>A request to send a message to one user, a list of users or a group.</summary>
-/// <param name="Fingerprint">A hash of the content and recipients. Distinguishes a retry from a reused id.</param>
+/// <param name="Fingerprint">
+/// A hash of the content and recipients. If the message ID already exists, the hash shows whether this is a retry or a
+/// different message.
+/// </param>
 /// <param name="User">The id of the single recipient, or null.</param>
 /// <param name="Users">At most 100,000 distinct user ids. Empty if a single user or a group is given.</param>
 /// <param name="Group">The id of the recipient group, or null.</param>

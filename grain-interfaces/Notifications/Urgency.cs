@@ -4,15 +4,15 @@ namespace Actors.Notifications;
 [GenerateSerializer, Alias("actors.notifications.urgency")]
 public enum Urgency
 {
-    /// <summary>For devices that are on power and Wi-Fi.</summary>
+    /// <summary>Delivered only when the device is both charging and on Wi-Fi.</summary>
     VeryLow = 0,
 
-    /// <summary>For devices that are on power or Wi-Fi.</summary>
+    /// <summary>Delivered only when the device is charging or on Wi-Fi.</summary>
     Low = 1,
 
     /// <summary>The default urgency.</summary>
     Normal = 2,
 
-    /// <summary>Delivered immediately, regardless of muted origins and quiet hours.</summary>
+    /// <summary>Delivered immediately, even if the sender is muted or during quiet hours.</summary>
     High = 3,
 }

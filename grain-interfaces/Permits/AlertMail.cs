@@ -14,8 +14,8 @@ public enum AlertMail
     Sent = 2,
 
     /// <summary>
-    /// <c>blocked</c>: not sent, because the decision is more than two days old, the alert closed first, or there is no
-    /// valid recipient.
+    /// <c>blocked</c>: the email will not be sent. The dossier was decided more than two days ago, the alert was closed
+    /// before the email went out, or there is no valid recipient.
     /// </summary>
     Blocked = 3,
 }

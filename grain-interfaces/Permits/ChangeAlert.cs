@@ -3,7 +3,7 @@ namespace Actors.Permits;
 /// <summary>A partial update of an alert. A null member leaves the current value unchanged.</summary>
 /// <param name="By">The name of the caller, stored when the alert is marked as handled.</param>
 /// <param name="Comment">A comment of at most 2,000 characters. An empty string removes the comment.</param>
-/// <param name="SnoozedUntil">When the snooze ends. A time in the past cancels the snooze.</param>
+/// <param name="SnoozedUntil">The time until which the alert is snoozed. A time in the past cancels the snooze.</param>
 [GenerateSerializer, Immutable, Alias("actors.permits.change-alert")]
 public sealed record ChangeAlert(
     AlertCode Code,

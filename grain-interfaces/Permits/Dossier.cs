@@ -1,8 +1,8 @@
 namespace Actors.Permits;
 
 /// <summary>
-/// A work permit application, reduced to the data that alert rules, validity checks and reports need. Message texts are
-/// not stored, only their timestamps and which side sent them.
+/// A work permit application. It holds only the data that alerts, validity checks and reports need. For messages
+/// between the applicant and instructors, only the times and the sending side are kept.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("actors.permits.case-record")]
 public sealed record Dossier
@@ -12,7 +12,7 @@ public sealed record Dossier
     public required string Key { get; init; }
 
     /// <summary>
-    /// The id of the Kinto record, which Kinto uses to report a deletion. Null if the record had no id.
+    /// The ID of the Kinto record, or null if the record had none. Kinto reports a deletion by this ID only.
     /// </summary>
     [Id(1)]
     public string? SourceId { get; init; }
@@ -29,7 +29,8 @@ public sealed record Dossier
     public required DossierGroup Group { get; init; }
 
     /// <summary>
-    /// Whether the permit is of the type <c>introduction</c> (<c>metadata.group.type</c>), which has no validity dates.
+    /// Whether the permit's type (<c>metadata.group.type</c>) is <c>introduction</c>. Such a permit has no validity
+    /// dates.
     /// </summary>
     [Id(5)]
     public bool IsIntroduction { get; init; }
@@ -81,11 +82,14 @@ public sealed record Dossier
     [Id(18)]
     public ImmutableArray<DossierField> Fields { get; init; } = [];
 
-    /// <summary>The latest 64 sequences of messages, in chronological order.</summary>
+    /// <summary>
+    /// The messages between the applicant and instructors, oldest first. Consecutive messages from the same side form
+    /// one entry, and only the latest 64 entries are kept.
+    /// </summary>
     [Id(19)]
     public ImmutableArray<DossierMessages> Messages { get; init; } = [];
 
-    /// <summary>The applicant's email address, which is not validated, or null.</summary>
+    /// <summary>The applicant's email address, or null. It is not validated.</summary>
     [Id(20)]
     public string? Email { get; init; }
 

@@ -2,7 +2,9 @@ namespace Actors.Permits;
 
 /// <summary>A stored dossier with its alerts and its certificate.</summary>
 /// <param name="SavedAt">When the dossier's data last changed.</param>
-/// <param name="NextLook">When the dossier is next due for evaluation, or null if nothing is pending.</param>
+/// <param name="NextLook">
+/// When the dossier's alerts must next be re-evaluated, or null if no evaluation is scheduled.
+/// </param>
 /// <param name="Certificate">The certificate issued for the permit, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.permits.case-info")]
 public sealed record DossierInfo(

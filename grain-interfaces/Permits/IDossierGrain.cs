@@ -1,8 +1,6 @@
 namespace Actors.Permits;
 
-/// <summary>
-/// Owns one dossier, its alerts and its permit. The key is <c>dossier:</c> followed by the dossier's key.
-/// </summary>
+/// <summary>Owns one dossier, its alerts and its permit. The grain key is <c>dossier:{dossier key}</c>.</summary>
 [Alias("actors.permits.case")]
 public interface IDossierGrain : IGrainWithStringKey
 {
@@ -34,7 +32,8 @@ public interface IDossierGrain : IGrainWithStringKey
     Task<PermitAlert?> ChangeAlertAsync(ChangeAlert change);
 
     /// <summary>
-    /// Deletes all alerts, including staff comments. The next evaluation reopens those whose cause persists.
+    /// Deletes all of the dossier's alerts, including staff comments. An alert whose cause still exists is raised again
+    /// at the next evaluation.
     /// </summary>
     /// <returns>False if the dossier had no alerts.</returns>
     [Alias("forget-alerts"), Idempotent]
@@ -46,8 +45,8 @@ public interface IDossierGrain : IGrainWithStringKey
     Task<AlertMail> MailAlertAsync(AlertCode code);
 
     /// <summary>
-    /// Issues the permit as a certificate that readers can verify offline. Repeating the call for the same campaign
-    /// returns the same certificate. Issuing it in another campaign revokes the previous one.
+    /// Issues the permit as a certificate (signed QR code) that readers can verify offline. Repeating the call for the
+    /// same campaign returns the same certificate. Calling it for another campaign revokes the previous certificate.
     /// </summary>
     /// <param name="campaign">The slug of the campaign.</param>
     [Alias("issue"), Idempotent]

@@ -1,8 +1,8 @@
 namespace Actors.Permits;
 
 /// <summary>
-/// Runs one job on a cron schedule. Runs never overlap within the cluster, and missed occurrences are combined into a
-/// single run.
+/// Runs one job on a cron schedule. Runs never overlap within the cluster. If several scheduled times were missed, the
+/// job runs only once to catch up.
 /// </summary>
 [Alias("actors.permits.schedule")]
 public interface IScheduleGrain : IGrainWithStringKey

@@ -1,7 +1,8 @@
 namespace Actors.Permits;
 
 /// <summary>
-/// An alert on a dossier. There is at most one per dossier and code, which is reopened if its cause recurs.
+/// An alert on a dossier. A dossier has at most one alert per code. If the cause returns after the alert was closed,
+/// the same alert is reopened.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("actors.permits.alert")]
 public sealed record PermitAlert
@@ -39,14 +40,14 @@ public sealed record PermitAlert
     [Id(8)]
     public string? Comment { get; init; }
 
-    /// <summary>When the snooze ends, or null if none was set.</summary>
+    /// <summary>The time until which the alert is snoozed, or null.</summary>
     [Id(9)]
     public DateTimeOffset? SnoozedUntil { get; init; }
 
     [Id(10)]
     public AlertMail Mail { get; init; }
 
-    /// <summary>When the email was sent or blocked, or null.</summary>
+    /// <summary>When the email was queued or marked as <see cref="AlertMail.Blocked"/>, or null.</summary>
     [Id(11)]
     public DateTimeOffset? MailAt { get; init; }
 

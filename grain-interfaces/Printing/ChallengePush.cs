@@ -1,5 +1,8 @@
 namespace Actors.Printing;
 
-/// <summary>Probes the active connection, which is replaced by a new one unless the terminal responds.</summary>
+/// <summary>
+/// Requests a ping of the terminal's active connection. If the terminal does not respond, a newer connection replaces
+/// the active one.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("actors.printing.challenge-push")]
 public sealed record ChallengePush : Push;

@@ -1,8 +1,8 @@
 namespace Actors.Printing;
 
 /// <summary>
-/// Pairs a kiosk that has no API token yet. The kiosk displays a pairing code, which is the grain's key, and staff
-/// confirm that code and name the terminal.
+/// Pairs a kiosk that has no API token yet. The kiosk displays a pairing code, and staff enter that code together with
+/// a name for the terminal. The grain's key is the pairing code.
 /// </summary>
 [Alias("actors.printing.pairing"), Orleans.CodeGeneration.Version(1)]
 public interface IPairingGrain : IGrainWithStringKey
@@ -12,15 +12,20 @@ public interface IPairingGrain : IGrainWithStringKey
     [Alias("open"), Idempotent]
     Task<bool> OpenAsync(string kiosk, DateTimeOffset until);
 
-    /// <summary>Confirms the kiosk and names its terminal. Returns false if no kiosk holds the code.</summary>
+    /// <summary>Confirms the pairing and names the new terminal. Returns false if no kiosk holds the code.</summary>
     [Alias("confirm"), AtMostOnce]
     Task<bool> ConfirmAsync(string name);
 
-    /// <summary>Confirms like <see cref="ConfirmAsync"/>, and records the API token's creator and expiry.</summary>
+    /// <summary>
+    /// Does the same as <see cref="ConfirmAsync"/>, and also records who confirmed the pairing and when the kiosk's API
+    /// token must expire.
+    /// </summary>
     [Alias("confirm-by"), AtMostOnce]
     Task<bool> ConfirmByAsync(string name, string? confirmedBy, DateTimeOffset? tokenExpiresAt);
 
-    /// <summary>Returns the pairing state. A confirmed pairing is returned only once, which frees the code.</summary>
+    /// <summary>
+    /// Returns the pairing state to a polling kiosk. A confirmed pairing is returned only once and then deleted.
+    /// </summary>
     /// <param name="kiosk">The hash of the kiosk's secret.</param>
     [Alias("claim"), AtMostOnce]
     Task<PairingState> ClaimAsync(string kiosk);

@@ -4,7 +4,8 @@ namespace Actors.Printing;
 [Alias("actors.printing.file")]
 public interface IPrintFileGrain : IGrainWithStringKey
 {
-    /// <summary>Reserves the PIN for a file, idempotently by file ID. Returns null if another file has it.</summary>
+    /// <summary>Reserves this PIN for a new file. Idempotent by file ID.</summary>
+    /// <returns>The file, or null if another file already has the PIN.</returns>
     [Alias("reserve"), Idempotent]
     Task<PrintFileInfo?> ReserveAsync(ReservePrintFile command);
 
@@ -12,7 +13,10 @@ public interface IPrintFileGrain : IGrainWithStringKey
     [Alias("get"), Idempotent, ReadOnly]
     Task<PrintFileInfo?> GetAsync();
 
-    /// <summary>Attaches content that is already in the file store. A second, different upload is rejected.</summary>
+    /// <summary>
+    /// Attaches an uploaded PDF, already saved in the file store, to this file. Fails if the file already has different
+    /// content.
+    /// </summary>
     [Alias("accept"), Idempotent]
     Task<PrintFileOutcome> AcceptAsync(AcceptPrintContent command);
 
@@ -30,7 +34,7 @@ public interface IPrintFileGrain : IGrainWithStringKey
     [Alias("bind-job"), Idempotent]
     Task<bool> BindJobAsync(Guid file, PrintJobLocation job);
 
-    /// <summary>Adds the file and the progress of its latest print to the help desk's list.</summary>
+    /// <summary>Adds this file to the help desk's file list, with the progress of its latest print.</summary>
     /// <returns>False if the PIN has no uploaded file.</returns>
     [Alias("add-to-list"), Idempotent]
     Task<bool> AddToListAsync();

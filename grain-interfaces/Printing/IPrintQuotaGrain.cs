@@ -1,9 +1,10 @@
 namespace Actors.Printing;
 
-/// <summary>
-/// Enforces a member's monthly sheet quota, keyed by member ID. Months follow <c>Public:TimeZone</c>. The sheets of a
-/// queued print stay reserved until the print is counted or cancelled.
-/// </summary>
+/// <summary>Enforces a member's monthly sheet quota. The grain's key is the member ID.</summary>
+/// <remarks>
+/// Months are calendar months in <c>Public:TimeZone</c>. The sheets of a queued print stay reserved until the print is
+/// recorded as printed or is cancelled.
+/// </remarks>
 [Alias("actors.printing.quota")]
 public interface IPrintQuotaGrain : IGrainWithStringKey
 {
@@ -11,7 +12,7 @@ public interface IPrintQuotaGrain : IGrainWithStringKey
     [Alias("reserve"), Idempotent]
     Task<QuotaOutcome> ReserveAsync(ImmutableArray<SheetReservation> prints);
 
-    /// <summary>Releases the reservations of prints that were counted or will not be printed.</summary>
+    /// <summary>Releases the sheets reserved for prints that have finished or will not be printed.</summary>
     [Alias("release"), Idempotent]
     Task ReleaseAsync(ImmutableArray<Guid> prints);
 

@@ -6,7 +6,7 @@ namespace Actors.Printing;
 /// <param name="Sheets">The number of sheets needed with the current options, or 0 before the upload.</param>
 /// <param name="ExpiresAt">When the file expires and its PIN becomes free.</param>
 /// <param name="Job">The latest job that prints the file, or null.</param>
-/// <param name="TakenBy">The terminal that last fetched the file by PIN rather than through a job, or null.</param>
+/// <param name="TakenBy">The last terminal that fetched the file directly by PIN, without a job, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.file-info")]
 public sealed record PrintFileInfo(
     Guid Id,

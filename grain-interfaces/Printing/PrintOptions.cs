@@ -13,9 +13,12 @@ public sealed record PrintOptions(string Pages, int Copies, bool TwoSided)
     public static PrintOptions Default { get; } = new("", 1, TwoSided: false);
 
     /// <summary>
-    /// Replaces "all pages" with an explicit range before the options are sent to a terminal. PDF readers can disagree
-    /// on the page count, and a terminal must not print more pages than were counted.
+    /// Returns a copy in which "all pages" is replaced by the range from 1 to <paramref name="count"/>.
     /// </summary>
+    /// <remarks>
+    /// A terminal's PDF library can find more pages than the upload check did. The explicit range keeps the terminal
+    /// from printing pages that were not charged.
+    /// </remarks>
     public PrintOptions WithExplicitPages(int count)
     {
         if (Pages.Length > 0)

@@ -7,7 +7,9 @@ public enum PrintState
     /// <summary>The job is waiting for the terminal.</summary>
     Queued = 0,
 
-    /// <summary>The terminal has received the job. This is the final state for a print-api terminal.</summary>
+    /// <summary>
+    /// The terminal has received the job. Legacy terminals report no progress, so this is their final state.
+    /// </summary>
     Taken = 1,
 
     /// <summary>The job is printing.</summary>
@@ -25,6 +27,8 @@ public enum PrintState
     /// <summary>The terminal disconnected after receiving the job, so the outcome is unknown.</summary>
     Unknown = 6,
 
-    /// <summary>The job was cancelled before the terminal received it, or abandoned by staff.</summary>
+    /// <summary>
+    /// The job was cancelled. Members can cancel until the terminal receives the job. Staff can cancel later too.
+    /// </summary>
     Cancelled = 7,
 }

@@ -2,7 +2,10 @@ namespace Actors.Printing;
 
 /// <summary>A request to print files as one job.</summary>
 /// <param name="Id">The job's ID. The caller generates it, so that the request can be retried.</param>
-/// <param name="Token">The scanned QR token or a claim, without the prefix. Null skips the token check.</param>
+/// <param name="Token">
+/// The scanned QR token or a claim, without <c>Print:QR_TOKEN_PREFIX</c>. Null if the PIN was typed at the terminal,
+/// which needs no QR token.
+/// </param>
 /// <param name="Files">1 to 10 files, in print order.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.queue")]
 public sealed record QueuePrint(Guid Id, string? Token, ImmutableArray<QueuedFile> Files);

@@ -1,7 +1,7 @@
 namespace Actors.Printing;
 
-/// <summary>The extensions to the print-api protocol that a terminal supports.</summary>
-/// <param name="Acknowledges">Whether the terminal acknowledges each item before processing it.</param>
+/// <summary>The optional protocol features that a terminal supports. A legacy terminal supports none.</summary>
+/// <param name="Acknowledges">Whether the terminal acknowledges each job or command before processing it.</param>
 /// <param name="Reports">Whether the terminal reports the progress of its jobs.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.abilities")]
 public sealed record TerminalAbilities(bool Acknowledges, bool Reports)

@@ -2,9 +2,9 @@ namespace Actors.Printing;
 
 /// <summary>A snapshot of a terminal.</summary>
 /// <param name="SeenAt">When the terminal was last connected, or null if it never was.</param>
-/// <param name="Waiting">The number of jobs and commands that the terminal has not yet taken.</param>
-/// <param name="Jobs">The open jobs followed by the recently ended ones, each newest first.</param>
-/// <param name="OpenJobs">The number of open jobs at the start of <paramref name="Jobs"/>.</param>
+/// <param name="Waiting">The number of jobs and commands that the terminal has not yet received.</param>
+/// <param name="Jobs">The unfinished jobs, then the recently finished jobs. Each group is newest first.</param>
+/// <param name="OpenJobs">The number of unfinished jobs at the start of <paramref name="Jobs"/>.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.terminal-info")]
 public sealed record TerminalInfo(
     string Id,

@@ -1,7 +1,7 @@
 namespace Actors.Tallying;
 
-/// <summary>A campaign's occupancy counters, computed from its log.</summary>
-/// <param name="Cursor">The log position up to which events are counted.</param>
+/// <summary>A campaign's occupancy counters, computed from its scan log.</summary>
+/// <param name="Cursor">The scan log position up to which scans are counted.</param>
 /// <param name="Entries">The number of check-ins, one per visit, excluding those that were undone.</param>
 /// <param name="Exits">The number of check-outs, excluding those that were undone.</param>
 /// <param name="Capacity">The maximum number of attendees inside, or null for no limit.</param>

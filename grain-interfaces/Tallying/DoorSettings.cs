@@ -1,6 +1,9 @@
 namespace Actors.Tallying;
 
-/// <summary>A campaign's gates and the upper limit of its readers' permissions. Null means not set.</summary>
+/// <summary>
+/// The campaign settings that apply to readers: the gate names, and the permissions that no reader can exceed. Each
+/// property is null until it is set.
+/// </summary>
 /// <param name="Gates">The gate names to suggest when a reader is configured.</param>
 /// <param name="ReadableMetadata">The metadata keys that readers may read.</param>
 /// <param name="OfflineRoster">Whether readers may download certificate data in advance for offline use.</param>

@@ -1,6 +1,8 @@
 namespace Actors.Tallying;
 
-/// <summary>Notifies reader pages of new events in the campaign.</summary>
-/// <param name="More">Whether there were too many events to push, so that the page must query for them.</param>
+/// <summary>Notifies reader pages of the campaign's new scan events.</summary>
+/// <param name="More">
+/// True if there were too many events to push. The page must then fetch them with a sync request.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.events-push")]
 public sealed record EventsPush(ImmutableArray<TallyEvent> Events, bool More = false) : Push;

@@ -11,7 +11,7 @@ public interface ICampaignGrain : IGrainWithStringKey
     [Alias("save"), Idempotent]
     Task<CampaignInfo> SaveAsync(string name);
 
-    /// <summary>Sets the maximum number of attendees inside. Null removes the limit.</summary>
+    /// <summary>Sets the maximum occupancy, which is displayed but not enforced. Null removes it.</summary>
     [Alias("capacity"), Idempotent]
     Task<CampaignInfo?> SetCapacityAsync(int? capacity);
 
@@ -19,7 +19,7 @@ public interface ICampaignGrain : IGrainWithStringKey
     [Alias("configure"), Idempotent]
     Task<CampaignInfo?> ConfigureAsync(DoorSettings change);
 
-    /// <summary>Returns the occupancy counters after catching up with the log.</summary>
+    /// <summary>Returns the occupancy counters, after adding any new scans from the scan log.</summary>
     [Alias("counters"), Idempotent, AlwaysInterleave]
     Task<CampaignCounters?> GetCountersAsync();
 
@@ -39,26 +39,28 @@ public interface ICampaignGrain : IGrainWithStringKey
     Task<string?> SignAsync(ImmutableArray<byte> payload);
 
     /// <summary>
-    /// Returns the 32-byte secret from which the access keys and short codes of certificates are derived. The secret
-    /// never changes and must never be sent to a client.
+    /// Returns the campaign's 32-byte secret. Each certificate's short code, and the access key in its QR code URL, are
+    /// derived from this secret. It never changes and must never be sent to a client.
     /// </summary>
     [Alias("secret"), Idempotent, AlwaysInterleave]
     Task<ImmutableArray<byte>?> GetSecretAsync();
 
-    /// <summary>Returns a page of the campaign's events, in log order.</summary>
-    /// <param name="after">A log position, or 0 for recent events (by default the last 24 hours).</param>
+    /// <summary>Returns a page of the campaign's scan events, in the order in which they were stored.</summary>
+    /// <param name="after">
+    /// The cursor of the previous page, or 0 to start with recent events (by default, those of the last 24 hours).
+    /// </param>
     /// <param name="limit">The page size, 1 to 1,000.</param>
     [Alias("events"), Idempotent, AlwaysInterleave]
     Task<EventPage?> ReadEventsAsync(long after, int limit);
 
-    /// <summary>Returns a page of the campaign's conflicts, oldest first.</summary>
-    /// <param name="after">A log position, or 0 to start at the beginning.</param>
+    /// <summary>Returns a page of the campaign's conflicts (certificates admitted twice), oldest first.</summary>
+    /// <param name="after">The cursor of the previous page, or 0 to start at the beginning.</param>
     /// <param name="limit">The page size, 1 to 1,000.</param>
     [Alias("conflicts"), Idempotent, AlwaysInterleave]
     Task<ConflictPage?> ReadConflictsAsync(long after, int limit);
 
     /// <summary>Marks a conflict as resolved, unless it already is.</summary>
-    /// <param name="eventId">The later of the two conflicting scans.</param>
+    /// <param name="eventId">The ID of the later of the two conflicting scans.</param>
     /// <returns>The conflict, or null if it does not exist.</returns>
     [Alias("resolve"), Idempotent, AlwaysInterleave]
     Task<ConflictInfo?> ResolveConflictAsync(Guid eventId);
@@ -70,12 +72,13 @@ public interface ICampaignGrain : IGrainWithStringKey
     Task<CertificateChanges?> ReadChangesAsync(long after, int limit);
 
     /// <summary>
-    /// Returns the certificates with a short code. There is more than one only if their 40-bit hashes collide.
+    /// Returns the certificates whose short code (printed for manual entry) equals <paramref name="code"/>. The code is
+    /// a 40-bit hash, so several certificates can match in rare cases.
     /// </summary>
     [Alias("code"), Idempotent, AlwaysInterleave]
     Task<ImmutableArray<Guid>> FindByCodeAsync(string code);
 
-    /// <summary>Returns the scan statistics after catching up with the log.</summary>
+    /// <summary>Returns the scan statistics, after adding any new scans from the scan log.</summary>
     [Alias("statistics"), Idempotent, AlwaysInterleave]
     Task<CampaignStatistics?> GetStatisticsAsync();
 }

@@ -1,14 +1,17 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// Limits the distinct certificates whose metadata one reader reads in a minute, across all API processes. Kept in
-/// memory only: a restart grants one extra quota.
+/// Rate-limits one reader's metadata reads across all API processes. The quota is a number of distinct certificates per
+/// minute. The count is kept in memory only, so a silo restart resets it.
 /// </summary>
 [Alias("actors.tallying.metadata-quota")]
 public interface IMetadataQuotaGrain : IGrainWithStringKey
 {
-    /// <summary>Counts a read. May be retried, because a certificate counts once per minute.</summary>
-    /// <returns>Null if the read is allowed; otherwise the time until the quota has room again.</returns>
+    /// <summary>
+    /// Counts a read of a certificate's metadata. Retrying is safe, because each certificate counts only once per
+    /// minute.
+    /// </summary>
+    /// <returns>Null if the read is allowed. Otherwise, how long the reader must wait.</returns>
     [Alias("acquire"), Idempotent]
     Task<TimeSpan?> AcquireAsync(Guid certificate);
 }

@@ -1,13 +1,15 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// The discovery and signalling service through which a campaign's phones open direct WebRTC links. The key is the
-/// campaign's slug. The state is kept in memory only, because every phone reports every few seconds.
+/// Lets a campaign's phones find each other and set up direct WebRTC connections. The key is the campaign's slug. The
+/// state is kept in memory only, because every phone registers again every 10 seconds.
 /// </summary>
 [Alias("actors.tallying.peer-directory")]
 public interface IPeerDirectoryGrain : IGrainWithStringKey
 {
-    /// <summary>Registers a phone, queues its outgoing calls, and dequeues the calls addressed to it.</summary>
+    /// <summary>
+    /// Registers a phone, queues its signalling messages for other phones, and returns the messages addressed to it.
+    /// </summary>
     [Alias("report"), Idempotent]
     Task<PeerReportResult> ReportAsync(PeerReport report);
 }

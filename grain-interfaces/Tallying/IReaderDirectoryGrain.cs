@@ -1,13 +1,14 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// Tracks which silos host a campaign's readers, so that the silos can gossip events to each other. The key is the
-/// campaign's slug. The list is kept in memory only, because every silo reports every few seconds.
+/// Tracks which silos host a campaign's readers, so that these silos can forward scan events to each other (gossip).
+/// The key is the campaign's slug. The list is kept in memory only, because every silo registers again every few
+/// seconds.
 /// </summary>
 [Alias("actors.tallying.reader-directory")]
 public interface IReaderDirectoryGrain : IGrainWithStringKey
 {
-    /// <summary>Renews the lease of one silo's readers and returns all silos that have a current lease.</summary>
+    /// <summary>Registers the calling silo or renews its lease. Returns all silos whose lease is still valid.</summary>
     [Alias("report"), Idempotent, AlwaysInterleave]
     Task<ImmutableArray<ReaderNode>> ReportAsync(ReaderReport report);
 
@@ -17,7 +18,9 @@ public interface IReaderDirectoryGrain : IGrainWithStringKey
     [Alias("tell-configuration"), Idempotent, OneWay, AlwaysInterleave]
     Task NotifyConfigurationAsync();
 
-    /// <summary>Returns each reader's last contact, as reported since this grain was activated.</summary>
+    /// <summary>
+    /// Returns when each reader was last online. Only reports received since this grain was activated are included.
+    /// </summary>
     [Alias("contacts"), Idempotent, AlwaysInterleave]
     Task<ImmutableArray<ReaderContact>> ReadContactsAsync();
 }

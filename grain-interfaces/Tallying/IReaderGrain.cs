@@ -23,21 +23,27 @@ public interface IReaderGrain : IWatchedGrain
     [Alias("sync"), Idempotent]
     Task<SyncOutcome> SyncAsync(SyncScans command);
 
-    /// <summary>Receives events that another silo gossips to this grain's silo.</summary>
+    /// <summary>
+    /// Receives scan events from another silo, for all of the campaign's readers on this grain's silo.
+    /// </summary>
     [Alias("hear"), Idempotent, OneWay, AlwaysInterleave]
     Task OnGossipAsync(ImmutableArray<TallyEvent> events);
 
-    /// <summary>Notifies this reader's pages of scans that conflict with those of another reader.</summary>
+    /// <summary>Notifies this reader's pages that another reader admitted the same certificates.</summary>
     [Alias("hear-conflicts"), Idempotent, OneWay, AlwaysInterleave]
     Task OnConflictsAsync(ImmutableArray<ScanConflict> conflicts);
 
     /// <summary>
-    /// Notifies the pages of all the campaign's readers on this silo that its keys, settings or revocations changed.
+    /// Notifies the pages of all the campaign's readers on this silo that the campaign's keys, settings or revocations
+    /// changed.
     /// </summary>
     [Alias("hear-configuration"), Idempotent, OneWay, AlwaysInterleave]
     Task OnConfigurationChangedAsync();
 
-    /// <summary>Returns events from this silo's cache. Another silo calls this when it cannot read the log.</summary>
+    /// <summary>
+    /// Returns scan events from this silo's cache. Another silo calls this method when it cannot read the scan log from
+    /// the database.
+    /// </summary>
     /// <param name="after">The log position after which to start.</param>
     /// <param name="limit">The maximum number of events.</param>
     [Alias("recall"), Idempotent, AlwaysInterleave]

@@ -1,9 +1,13 @@
 namespace Actors.Tallying;
 
-/// <summary>A signalling message that carries a link code (an offer or an answer) from one phone to another.</summary>
-/// <param name="Phone">The recipient in a request, or the sender in a response.</param>
-/// <param name="Code">The link code, which is the text that a phone shows as a QR code for manual pairing.</param>
-/// <param name="Answers">The offer that this code replies to, or null if this code is an offer.</param>
-/// <param name="Reader">The public ID of the sender's reader. Set by the directory.</param>
+/// <summary>A WebRTC signalling message (an offer or an answer) from one phone to another.</summary>
+/// <param name="Phone">
+/// In a request, the ID of the phone to deliver the message to. In a response, the ID of the phone that sent it.
+/// </param>
+/// <param name="Code">
+/// The sender's connection details (link code). For manual pairing, a phone shows the same text as a QR code.
+/// </param>
+/// <param name="Answers">In an answer, the link code of the offer that it replies to. Null in an offer.</param>
+/// <param name="Reader">The public ID of the sender's reader. Set by the peer directory.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.peer-call")]
 public sealed record PeerCall(Guid Phone, string Code, string? Answers = null, Guid? Reader = null);

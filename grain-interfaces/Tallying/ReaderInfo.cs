@@ -6,22 +6,22 @@ namespace Actors.Tallying;
 /// <param name="Campaign">The campaign's slug. An existing reader cannot move to another campaign.</param>
 /// <param name="Name">The name shown to other readers, 1 to 200 characters.</param>
 /// <param name="ReadableMetadata">The metadata keys that the reader may read, at most 64.</param>
-/// <param name="Tally">Whether the reader may record scans. If false, it can only verify certificates.</param>
+/// <param name="Tally">Whether the reader may record scans. If false, the reader can only verify certificates.</param>
 /// <param name="OfflineRoster">Whether the reader may download certificate data in advance for offline use.</param>
 /// <param name="ValidityStart">The inclusive start of the validity period, or null for no limit.</param>
 /// <param name="ValidityEnd">The exclusive end of the validity period, or null for no limit.</param>
 /// <param name="Gate">The name of the reader's gate, 1 to 100 characters, or null.</param>
-/// <param name="Id">The reader's UUID. Set by the grain.</param>
+/// <param name="Id">The reader's UUID, which is also its credential. Set by the grain.</param>
 /// <param name="FollowsCampaign">
 /// Whether the reader inherits its permissions from the campaign's <see cref="DoorSettings"/> instead of using its own.
 /// </param>
 /// <param name="PastDirections">
-/// The reader's earlier directions, oldest first. Set by the grain. Null if the reader was last saved by a version that
-/// did not enforce directions.
+/// The directions that the reader had before its current one, oldest first. Set by the grain. Null if the reader was
+/// last saved before Actors started to enforce directions.
 /// </param>
 /// <param name="CreatedAt">
-/// The creation time, which is the lower bound for corrected scan times. Set by the grain. Null for readers that an
-/// older version created.
+/// When the reader was created. No scan of this reader is dated earlier. Set by the grain. Null for readers that were
+/// created before Actors stored this time.
 /// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.reader-info")]
 public sealed record ReaderInfo(

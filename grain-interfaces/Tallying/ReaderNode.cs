@@ -1,5 +1,9 @@
 namespace Actors.Tallying;
 
-/// <summary>A silo that hosts readers of a campaign, and a few reader grains through which it can be reached.</summary>
+/// <summary>A silo that hosts readers of a campaign.</summary>
+/// <param name="Node">A random ID that identifies the silo until it restarts.</param>
+/// <param name="Readers">
+/// The IDs of up to four reader grains on the silo. Other silos send gossip to these grains.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.reader-node")]
 public sealed record ReaderNode(Guid Node, ImmutableArray<Guid> Readers);

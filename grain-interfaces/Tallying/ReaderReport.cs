@@ -1,8 +1,11 @@
 namespace Actors.Tallying;
 
-/// <summary>A silo's periodic report on the campaign's readers that it hosts.</summary>
+/// <summary>The report that a silo sends periodically to a campaign's reader directory.</summary>
 /// <param name="Node">A random ID that identifies the silo until it restarts.</param>
-/// <param name="Readers">A few reader grains through which the silo can be reached. Empty if it hosts none.</param>
-/// <param name="Contacts">The last contact with each of the silo's readers.</param>
+/// <param name="Readers">
+/// The IDs of up to four reader grains on the silo. Other silos send gossip to these grains. Empty if the silo hosts
+/// none of the campaign's readers.
+/// </param>
+/// <param name="Contacts">When each of the silo's readers was last online.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.reader-report")]
 public sealed record ReaderReport(Guid Node, ImmutableArray<Guid> Readers, ImmutableArray<ReaderContact> Contacts);

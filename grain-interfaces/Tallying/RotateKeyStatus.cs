@@ -7,6 +7,9 @@ public enum RotateKeyStatus
     Rotated,
     UnknownCampaign,
 
-    /// <summary>The campaign already has 16 keys. Dropping one would invalidate the certificates it signed.</summary>
+    /// <summary>
+    /// The campaign already has the maximum of 16 keys. Old keys are never removed, because the certificates that they
+    /// signed would become invalid.
+    /// </summary>
     TooManyKeys,
 }

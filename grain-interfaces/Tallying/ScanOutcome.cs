@@ -4,7 +4,10 @@ namespace Actors.Tallying;
 [GenerateSerializer, Alias("actors.tallying.scan-outcome")]
 public enum ScanOutcome
 {
-    /// <summary>The certificate grain failed or timed out, and the client must retry. Never stored.</summary>
+    /// <summary>
+    /// No decision is known, because the certificate grain failed or timed out. The client must retry. This outcome is
+    /// never stored.
+    /// </summary>
     Unconfirmed = 0,
 
     /// <summary>The scan checked the attendee in.</summary>
@@ -28,8 +31,9 @@ public enum ScanOutcome
     Left = 8,
 
     /// <summary>
-    /// An exit scan for an attendee who was not checked in. In a <see cref="TallyEventType.Refused"/> row, a scan that
-    /// the reader's direction does not allow.
+    /// An exit was scanned for an attendee who was not checked in. In an event of type
+    /// <see cref="TallyEventType.Refused"/>, this value instead means that the reader's direction did not allow the
+    /// scan.
     /// </summary>
     Absent = 9,
 

@@ -3,12 +3,14 @@ namespace Actors.Tallying;
 /// <summary>A batch of scans that a reader page uploads.</summary>
 /// <param name="Events">At most 1,000 scans. The API process splits larger requests.</param>
 /// <param name="ReaderNow">The reader's clock when it sent the request, or null if not reported.</param>
-/// <param name="More">Whether another batch of the same sync follows.</param>
-/// <param name="List">An optional query for events to return with the results.</param>
-/// <param name="Unsent">The number of other scans that the page has yet to upload, or null if not reported.</param>
+/// <param name="More">Whether the upload continues with another batch.</param>
+/// <param name="List">An optional query for the campaign's scan events, which are returned with the results.</param>
+/// <param name="Unsent">
+/// The number of scans that the page has yet to upload after this batch, or null if not reported.
+/// </param>
 /// <param name="Relayed">
-/// Whether another reader's phone relayed the scans. A relayed batch does not update this reader's last contact or last
-/// sync.
+/// Whether another reader's phone uploaded the scans on this reader's behalf. Such a batch does not update this
+/// reader's last sync time.
 /// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.sync-scans")]
 public sealed record SyncScans(

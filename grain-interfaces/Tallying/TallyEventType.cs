@@ -1,13 +1,15 @@
 namespace Actors.Tallying;
 
-/// <summary>The type of an event in the log. The values are stored, so do not renumber them.</summary>
+/// <summary>The type of an event in the scan log. The values are stored, so do not renumber them.</summary>
 [GenerateSerializer, Alias("actors.tallying.event-type")]
 public enum TallyEventType
 {
     /// <summary>An entry scan.</summary>
     Seen = 1,
 
-    /// <summary>A scan that arrived late had an earlier time than the first scan and displaced it.</summary>
+    /// <summary>
+    /// A scan that was uploaded late turned out to be earlier than the visit's first scan, and is now the first scan.
+    /// </summary>
     Reorder = 2,
 
     /// <summary>An exit scan. After a check-out, the next entry scan starts a new visit.</summary>
@@ -17,17 +19,19 @@ public enum TallyEventType
     Undo = 4,
 
     /// <summary>
-    /// A code that the reader page rejected locally as forged, foreign, expired, not yet valid or revoked. Also an
-    /// entry or exit that the reader's direction does not allow.
+    /// A rejected scan. Either the reader page found the QR code to be forged, from another campaign, expired, not yet
+    /// valid or revoked, or the reader's direction does not allow this entry or exit.
     /// </summary>
     Refused = 5,
 
     /// <summary>
-    /// The certificate was revoked. Event lists omit this type, because readers get revocations from
+    /// The certificate was revoked. Lists of scan events omit this type, because readers get revocations from
     /// <see cref="CertificateChanges"/>.
     /// </summary>
     Revoked = 6,
 
-    /// <summary>Marks a conflicting scan as resolved. It does not change the check-in state.</summary>
+    /// <summary>
+    /// Marks a conflict (a certificate admitted twice) as resolved. It does not change the check-in state.
+    /// </summary>
     Resolve = 7,
 }

@@ -6,7 +6,7 @@ public static class WebhookEventTypes
     /// <summary>A certificate was admitted for the first time.</summary>
     public const string FirstEntry = "tally.first_entry";
 
-    /// <summary>Two scans of a certificate conflict.</summary>
+    /// <summary>A certificate was admitted twice, typically because a reader was offline.</summary>
     public const string Conflict = "tally.conflict";
 
     /// <summary>A file was printed.</summary>

@@ -1,7 +1,9 @@
 namespace Actors.Meetings;
 
 /// <summary>A row in the list of meetings.</summary>
-/// <param name="Number">The meeting's ID in console URLs. Unlike the GUID, it does not grant access.</param>
+/// <param name="Number">
+/// The meeting's ID in console URLs. The GUID is not used there, because anyone who knows it can join.
+/// </param>
 /// <param name="Participants">The current number of participants.</param>
 public sealed record ListedMeeting(
     long Number,

@@ -1,15 +1,21 @@
 namespace Actors.Meetings;
 
-// Selects a BigBlueButton server and creates the conference on it. These calls are not interleaved.
+// Selects a BigBlueButton server and creates the conference on it. Only non-interleaved grain calls run this code.
 internal sealed partial class MeetingGrain
 {
     /// <summary>The number of participants assumed for each new conference when estimating load.</summary>
     private const int ParticipantsPerNewConference = 15;
 
-    /// <summary>How long a confirmed conference is cached. Short, because its server can fail at any time.</summary>
+    /// <summary>
+    /// How long a conference is assumed to exist before BigBlueButton is called again. The time is short because the
+    /// BigBlueButton server can fail at any moment.
+    /// </summary>
     private static readonly TimeSpan s_conferenceCacheDuration = TimeSpan.FromSeconds(1);
 
-    /// <summary>How long calls fail fast after all retries failed, so that queued calls do not each wait.</summary>
+    /// <summary>
+    /// How long calls fail immediately after one call has exhausted its retries. Otherwise every queued call would wait
+    /// through the same retries in turn.
+    /// </summary>
     private static readonly TimeSpan s_failFastDuration = TimeSpan.FromSeconds(1);
 
     private static readonly TimeSpan s_retryDelay = TimeSpan.FromMilliseconds(400);
@@ -18,7 +24,10 @@ internal sealed partial class MeetingGrain
     private string? _createTime;
     private long? _unavailableAt;
 
-    /// <summary>Finds or creates the conference, with retries and failover for up to <c>Bbb:Patience</c>.</summary>
+    /// <summary>
+    /// Finds or creates the conference. If the BigBlueButton server is unreachable, retries and fails over to another
+    /// server until the <c>Bbb:Patience</c> timeout.
+    /// </summary>
     private async Task<ConferenceOutcome> EnsureConferenceAsync(StoredMeeting meeting)
     {
         if (
@@ -74,8 +83,9 @@ internal sealed partial class MeetingGrain
     }
 
     /// <summary>
-    /// Returns whether to select a BigBlueButton server again: the current one is gone, or the conference has ended and
-    /// the server is either drained or one of several.
+    /// Returns whether a BigBlueButton server must be selected again. This is always true if the current server was
+    /// removed. Otherwise it is true only after the conference has ended, if the current server has weight 0 or the
+    /// pool has other servers.
     /// </summary>
     private async Task<bool> NeedsNewServerAsync(BbbServerSet pool, StoredMeeting meeting)
     {
@@ -128,8 +138,8 @@ internal sealed partial class MeetingGrain
     }
 
     /// <summary>
-    /// Returns the current BigBlueButton server, unless it has been unreachable for <c>Bbb:MoveAfter</c> and the pool
-    /// has another one. Returns null if no server can be used.
+    /// Chooses the BigBlueButton server for the conference, or returns null if none can be used. Keeps the current
+    /// server unless it has been unreachable for <c>Bbb:MoveAfter</c> and the pool has another one.
     /// </summary>
     private async Task<string?> ChooseServerAsync(BbbServerSet pool, string slug, string current)
     {

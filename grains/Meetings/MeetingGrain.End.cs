@@ -32,7 +32,7 @@ internal sealed partial class MeetingGrain
             return MeetingStatus.Unavailable;
         }
 
-        // Called for its side effect: the poll refreshes this meeting's presence.
+        // The result is not needed. The call triggers a poll, which updates this meeting's participant counts.
         await GrainFactory.GetBbbServerGrain(meeting.Server).HasEndedAsync(Id);
         return MeetingStatus.Done;
     }
@@ -41,10 +41,12 @@ internal sealed partial class MeetingGrain
     {
         if (meeting.Closed is null)
         {
-            // If this request fails partway, the reminder completes the remaining steps.
+            // Register the Orleans reminder first. If this call fails partway, the reminder finishes closing the
+            // meeting.
             await this.RegisterOrUpdateReminder(NotifyReminder, s_retryInterval, s_retryInterval);
 
-            // Revoke the links whose start is in the future, so that invitees receive a calendar cancellation.
+            // If the meeting has not started yet for a link, revoke the link so that its invitee receives a calendar
+            // cancellation.
             var now = time.GetUtcNow();
             var links = _links.Select(link =>
                 link.Revoked is null && GetStart(meeting, link) > now ? link.Revoke(now) : link

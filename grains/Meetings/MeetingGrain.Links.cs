@@ -1,7 +1,8 @@
 namespace Actors.Meetings;
 
-// Manages personal links and their invitations. The links act as an outbox: a pending email is persisted first and then
-// queued by the same request or, after a crash, by a retry or the next reminder. The mail queue deduplicates.
+// Manages personal links and their invitations. The stored links act as an outbox: an email is first saved as pending,
+// and then added to the mail queue. After a crash between the two steps, a retry or the next Orleans reminder queues
+// it. The mail queue ignores duplicates.
 internal sealed partial class MeetingGrain
 {
     /// <summary>How long the same browser can reuse a single-use link, in case the first response was lost.</summary>
@@ -61,7 +62,8 @@ internal sealed partial class MeetingGrain
         );
         await ScheduleReminderAsync(meeting, [.. _links, link]);
 
-        // Revoked links are kept so that visitors get a specific error. At the limit, the oldest one is dropped.
+        // Revoked links are kept so that their holders see "revoked" instead of "unknown link". When the list is full,
+        // drop the oldest revoked link.
         var kept =
             _links.Length < _options.MaxLinks ? _links : _links.Remove(_links.First(old => old.Revoked is not null));
         await StoreAsync(state.State with { Links = [.. kept, link], LastLink = link.Number });
@@ -170,8 +172,8 @@ internal sealed partial class MeetingGrain
         var join = new JoinMeeting(link.Content.Role, command.Key, link.Content.Name);
         var userId = await secrets.DeriveAsync($"link-user-{link.Number}", Id, CancellationToken.None);
 
-        // AdmitAsync stores this after the conference exists and before it returns the URL, so a BigBlueButton failure
-        // does not consume a single-use link.
+        // Do not store the link as used yet. AdmitAsync stores it once the conference exists, so that a BigBlueButton
+        // failure does not use up a single-use link.
         var used = link with
         {
             FirstUsed = link.FirstUsed ?? now,
@@ -241,7 +243,10 @@ internal sealed partial class MeetingGrain
 
     private Task<string> DeriveLinkKeyAsync(StoredLink link) => DeriveLinkKeyAsync(link.Number, link.Created);
 
-    /// <summary>Derives a link's key. The creation time keeps old keys invalid if the meeting is recreated.</summary>
+    /// <summary>
+    /// Derives a link's key. The link's creation time is part of the input. Otherwise old keys would work again if the
+    /// meeting were deleted and recreated.
+    /// </summary>
     private async Task<string> DeriveLinkKeyAsync(int number, DateTimeOffset created)
     {
         var purpose = $"link-{number}-{created.UtcTicks}";

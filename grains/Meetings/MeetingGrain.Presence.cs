@@ -1,9 +1,10 @@
 namespace Actors.Meetings;
 
-// Tracks presence in memory. Only LastTimeRunning is persisted, on a timer, so that callers do not wait for the write.
+// Tracks in memory whether the conference is running and how many people are in it. Only LastTimeRunning is persisted.
+// A timer writes it, so that callers do not wait for the write.
 internal sealed partial class MeetingGrain
 {
-    /// <summary>The age after which the cached presence is reloaded from the BigBlueButton server's grain.</summary>
+    /// <summary>How old the cached participant counts can be before they are reloaded.</summary>
     private static readonly TimeSpan s_presenceMaxAge = TimeSpan.FromMinutes(1);
 
     private static readonly TimeSpan s_refreshTimeout = TimeSpan.FromSeconds(1);
@@ -57,7 +58,9 @@ internal sealed partial class MeetingGrain
         return Task.CompletedTask;
     }
 
-    /// <summary>Reloads a missing or stale presence from the BigBlueButton server's grain, which caches it.</summary>
+    /// <summary>
+    /// Reloads the participant counts from <see cref="IBbbServerGrain"/> if they are missing or stale.
+    /// </summary>
     private async Task RefreshPresenceAsync()
     {
         var isFresh = _presence is { } cached && time.GetUtcNow() - cached.At < s_presenceMaxAge;

@@ -2,7 +2,8 @@ using Actors.Notifications;
 
 namespace Actors.Meetings;
 
-// Sends push reminders to the users of personal links shortly before the meeting, and deletes the expired meeting.
+// Handles the two Orleans reminders. One sends push notifications to participants shortly before the meeting. The other
+// deletes the meeting when its retention period ends.
 internal sealed partial class MeetingGrain
 {
     private const string ExpiryReminder = "expiry";
@@ -10,7 +11,7 @@ internal sealed partial class MeetingGrain
     private const int DefaultDurationMinutes = 60;
     private static readonly TimeSpan s_expiryCheckInterval = TimeSpan.FromDays(1);
 
-    /// <summary>The retry interval for failed reminder work. One minute is Orleans' minimum reminder period.</summary>
+    /// <summary>How soon an Orleans reminder fires again after a failure. Orleans' minimum is one minute.</summary>
     private static readonly TimeSpan s_retryInterval = TimeSpan.FromMinutes(1);
 
     public async Task ReceiveReminder(string reminderName, TickStatus status)
@@ -37,7 +38,10 @@ internal sealed partial class MeetingGrain
         LogExpired(Id);
     }
 
-    /// <summary>Returns the start of the retention period: the closing time, or the last past or planned use.</summary>
+    /// <summary>
+    /// Returns when the retention period starts. For a closed meeting, this is the closing time. Otherwise it is the
+    /// latest of the last update, the planned start, the expiry and the last time the conference ran.
+    /// </summary>
     private DateTimeOffset? GetLastUse(StoredMeeting meeting) =>
         meeting.Closed ?? new[] { meeting.Updated, GetStart(meeting), meeting.Content.NotAfter, LastTimeRunning }.Max();
 
@@ -49,8 +53,10 @@ internal sealed partial class MeetingGrain
         }
     }
 
-    /// <summary>Schedules the Orleans reminder for the next push reminder that is due.</summary>
-    /// <remarks>Call this before storing a new link, so that a crash cannot lose the link's reminder.</remarks>
+    /// <summary>Schedules an Orleans reminder to fire when the next push notification is due.</summary>
+    /// <remarks>
+    /// Call this before storing a new link. Otherwise a crash could leave the link without a reminder.
+    /// </remarks>
     private async Task ScheduleReminderAsync(StoredMeeting meeting, ImmutableArray<StoredLink> links)
     {
         if (links.All(link => link.Content.User is null))
@@ -96,7 +102,8 @@ internal sealed partial class MeetingGrain
 
     private async Task SendReminderAsync(StoredMeeting meeting, StoredLink link, DateTimeOffset now)
     {
-        // The id is stable, so a retry sends no duplicate, and secret, because it gives access to the link.
+        // The message ID is the same on every attempt, so a retry sends no duplicate. It must also be unguessable,
+        // because the message contains the personal link.
         var id =
             "meeting-"
             + await secrets.DeriveAsync($"reminder-{link.Number}-{link.Created.UtcTicks}", Id, CancellationToken.None);
@@ -132,7 +139,9 @@ internal sealed partial class MeetingGrain
         return start > now ? start - _options.RemindBefore : null;
     }
 
-    /// <summary>Returns the later of the meeting's start and the link's opening time, or null without either.</summary>
+    /// <summary>
+    /// Returns the meeting's start, or the link's opening time if that is later. Returns null if neither is set.
+    /// </summary>
     private DateTimeOffset? GetStart(StoredMeeting meeting, StoredLink? link = null)
     {
         var plan = MeetingPlan.Parse(meeting.Content.Metadata, organisation.Value.Zone);

@@ -26,7 +26,9 @@ internal sealed partial class MeetingGrain(
     private readonly MeetingOptions _options = options.Value;
     private readonly Watchers _watchers = new(time, logger);
 
-    /// <summary>The last persisted meeting. Interleaved calls read this copy and never see a pending write.</summary>
+    /// <summary>
+    /// The meeting as it was last saved. Interleaved calls read this copy, so they never see unsaved changes.
+    /// </summary>
     private StoredMeeting? _meeting;
 
     private Guid Id => Guid.Parse(this.GetId());
@@ -108,13 +110,14 @@ internal sealed partial class MeetingGrain(
             return false;
         }
 
-        // The callback is not signed, so it only triggers a poll. The poll decides whether the conference has ended.
+        // BigBlueButton does not sign the callback, so do not trust it. Poll to find out whether the conference has
+        // really ended.
         _conference = null;
         await GrainFactory.GetBbbServerGrain(meeting.Server).ProbeAsync();
         return true;
     }
 
-    /// <summary>Returns a rejection if the current time is outside the join window, otherwise null.</summary>
+    /// <summary>Returns a TooEarly or TooLate outcome if joining is not allowed now, otherwise null.</summary>
     /// <remarks>The meeting's opening time does not apply to agents, or once the conference is running.</remarks>
     private JoinOutcome? CheckWindow(StoredMeeting meeting, MeetingRole role, LinkContent? link)
     {
@@ -136,7 +139,7 @@ internal sealed partial class MeetingGrain(
     }
 
     /// <summary>Ensures that the conference exists and returns the join URL for an authorized participant.</summary>
-    /// <param name="used">The participant's personal link with this use recorded, or null for a shared link.</param>
+    /// <param name="used">The personal link, already updated to count this join. Null for a shared link.</param>
     private async Task<JoinOutcome> AdmitAsync(
         StoredMeeting meeting,
         JoinMeeting command,
@@ -200,7 +203,9 @@ internal sealed partial class MeetingGrain(
             meeting.Closed
         );
 
-    /// <summary>Updates the meeting's row in the list after the state has been written.</summary>
+    /// <summary>
+    /// Updates this meeting's row in <see cref="MeetingList"/>. Call it after saving the grain state.
+    /// </summary>
     /// <remarks>After a crash between the two writes, a retry or the daily reminder repairs the row.</remarks>
     private Task UpdateListAsync() => list.PutAsync([(Id, _meeting!)], organisation.Value.Zone, CancellationToken.None);
 

@@ -14,7 +14,7 @@ public sealed class MeetingList(Tables tables, OrleansDatabase states, SettingSt
 
     private static readonly JsonStateSerializer s_serializer = new();
 
-    /// <summary>Inserts meetings. For an existing row, only records that the meeting was closed.</summary>
+    /// <summary>Inserts meetings. If a meeting already has a row, only its closing time is updated.</summary>
     internal async Task PutAsync(
         IEnumerable<(Guid Id, StoredMeeting Meeting)> meetings,
         TimeZoneInfo zone,
@@ -57,7 +57,7 @@ public sealed class MeetingList(Tables tables, OrleansDatabase states, SettingSt
         );
 
     /// <summary>Returns a page of meetings, newest first by default.</summary>
-    /// <param name="only">The meetings to include, or null for all.</param>
+    /// <param name="only">The GUIDs of the meetings to include, or null to include all meetings.</param>
     /// <param name="from">If set, lists only open meetings that start at or after this time, earliest first.</param>
     public Task<ListPage<ListedMeeting>> ListAsync(
         ListQuery query,
@@ -88,7 +88,10 @@ public sealed class MeetingList(Tables tables, OrleansDatabase states, SettingSt
         );
     }
 
-    /// <summary>Returns the latest email for each link, if the mail queue still has it.</summary>
+    /// <summary>
+    /// Returns the delivery status of the latest email for each personal link of a meeting. Emails that the mail queue
+    /// has already deleted are omitted.
+    /// </summary>
     public async Task<IReadOnlyList<InvitationMail>> ListMailsAsync(Guid meeting, CancellationToken cancellationToken)
     {
         // Mail IDs have the form meeting-{guid}-{link}-{created}-{sequence}>{recipient}. The sequence is not padded,
@@ -111,7 +114,9 @@ public sealed class MeetingList(Tables tables, OrleansDatabase states, SettingSt
     }
 
     /// <summary>Adds the meetings that were created before this table existed. Runs once.</summary>
-    /// <remarks>The rows are copied in code because grain state can be in a different database.</remarks>
+    /// <remarks>
+    /// Grain state can be in a different database, so the meetings cannot be copied with one SQL statement.
+    /// </remarks>
     public async Task BackfillAsync(TimeZoneInfo zone, CancellationToken cancellationToken)
     {
         if (await settings.ReadAsync(BackfilledSetting, cancellationToken) is not null)

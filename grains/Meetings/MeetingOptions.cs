@@ -32,7 +32,10 @@ public sealed partial class MeetingOptions : ISettings
     [Range(typeof(TimeSpan), "00:00:00.1000000", "01:00:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan IdlePollInterval { get; set; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>How long a pooled server can be unreachable before its meetings fail over. Default: 00:00:02.</summary>
+    /// <summary>
+    /// How long a BigBlueButton server can be unreachable before its meetings move to another server in the pool.
+    /// Default: 00:00:02.
+    /// </summary>
     [Range(typeof(TimeSpan), "00:00:00", "01:00:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan MoveAfter { get; set; } = TimeSpan.FromSeconds(2);
 
@@ -45,8 +48,8 @@ public sealed partial class MeetingOptions : ISettings
     public int MaxLinks { get; set; } = 200;
 
     /// <summary>
-    /// How long before a meeting the users of personal links receive a push reminder. 00:00:00 disables reminders.
-    /// Default: 15 minutes.
+    /// How long before a meeting a push reminder is sent to each user who has a personal link. 00:00:00 disables
+    /// reminders. Default: 15 minutes.
     /// </summary>
     [Range(typeof(TimeSpan), "00:00:00", "7.00:00:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan RemindBefore { get; set; } = TimeSpan.FromMinutes(15);
@@ -57,7 +60,10 @@ public sealed partial class MeetingOptions : ISettings
     /// </summary>
     public bool? Demo { get; set; }
 
-    /// <summary>Returns the names of the servers behind a slug, or an empty list if the slug is unknown.</summary>
+    /// <summary>
+    /// Returns the names of the servers in a pool, or of the single server that the slug names. Returns an empty list
+    /// if the slug is unknown.
+    /// </summary>
     public IReadOnlyList<string> GetServerNames(string slug)
     {
         if (Pools.TryGetValue(slug, out var pool))

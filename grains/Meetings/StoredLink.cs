@@ -1,12 +1,17 @@
 namespace Actors.Meetings;
 
-/// <summary>A persisted personal link. Its key is not stored but derived from its number and creation time.</summary>
+/// <summary>
+/// A persisted personal link. The secret key in the link's URL is not stored. It is derived from the link's number and
+/// creation time.
+/// </summary>
 /// <param name="Number">The link's number within the meeting. Numbers start at 1 and are never reused.</param>
 /// <param name="UsedBy">For a single-use link, the hash of the browser that used it. Otherwise null.</param>
 /// <param name="Invited">When an invitation was last requested, or null.</param>
 /// <param name="Sequence">The revision number of the calendar event (RFC 5545, section 3.8.7.4).</param>
 /// <param name="Address">The base URL to use in the invitation, or null.</param>
-/// <param name="Mailed">The last sequence number known to be in the mail queue plus one, or 0 if there is none.</param>
+/// <param name="Mailed">
+/// The <c>Sequence</c> of the last email that was queued, plus one. 0 if no email has been queued.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.stored-link")]
 internal sealed record StoredLink(
     int Number,
@@ -26,7 +31,9 @@ internal sealed record StoredLink(
     /// <summary>Whether the latest invitation or cancellation still has to be queued.</summary>
     public bool HasToNotify => Invited is not null && Mailed <= Sequence;
 
-    /// <summary>Returns a revoked copy. If an invitation was requested, a cancellation becomes pending.</summary>
+    /// <summary>
+    /// Returns a revoked copy of the link. If the link had an invitation, the copy has a pending cancellation email.
+    /// </summary>
     public StoredLink Revoke(DateTimeOffset now) =>
         this with
         {

@@ -1,8 +1,8 @@
 namespace Actors.Notifications;
 
 /// <summary>
-/// The periodic sweep for notifications. It wakes messages and queues that have due work (scheduled, or left over after
-/// a crash), publishes statistics and deletes old rows.
+/// The periodic background job for notifications. It wakes the message and queue grains that have scheduled work or
+/// work interrupted by a crash. It also publishes statistics and deletes old rows.
 /// </summary>
 internal sealed class NotificationCleanUp(
     IGrainFactory grains,
@@ -49,7 +49,7 @@ internal sealed class NotificationCleanUp(
         instruments.SetQueueLengths(await deliveries.ListQueueLengthsAsync(now, SweepBatchSize, cancellationToken));
     }
 
-    /// <summary>Runs the hourly deletion. If it fails, it stays due, so the next sweep retries it.</summary>
+    /// <summary>Deletes old data if an hour has passed since the last successful deletion.</summary>
     private async Task DeleteHourlyAsync(DateTimeOffset now, CancellationToken cancellationToken)
     {
         if (now >= _nextDeletion)
@@ -63,7 +63,8 @@ internal sealed class NotificationCleanUp(
     }
 
     /// <summary>
-    /// Removes devices whose endpoint is registered to several users. The real owner is unknown and must resubscribe.
+    /// Removes devices whose push endpoint is registered to several users. There is no way to know which user owns the
+    /// browser, so all are removed and the owner must subscribe again.
     /// </summary>
     private async Task RemoveSharedDevicesAsync(CancellationToken cancellationToken) =>
         await FanOut.ForEachAsync(
@@ -104,7 +105,8 @@ internal sealed class NotificationCleanUp(
         }
         catch
         {
-            // Retry in the next sweep. If only the response was lost, these entries are counted twice.
+            // Put the entries back, so that the next run retries. If the grain did receive them, they are counted
+            // twice.
             instruments.Statistics.Add(statistics);
             throw;
         }

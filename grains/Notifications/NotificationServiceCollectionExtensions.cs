@@ -5,7 +5,10 @@ namespace Actors.Notifications;
 /// <summary>Registers the notification services.</summary>
 public static class NotificationServiceCollectionExtensions
 {
-    /// <summary>Adds the metrics and the sweep to a silo. The host must add options, storage and the sender.</summary>
+    /// <summary>
+    /// Adds the notification metrics and background job to a silo. The host must also register the options, the storage
+    /// and <see cref="IPushSender"/>.
+    /// </summary>
     internal static IServiceCollection AddNotifications(this IServiceCollection services) =>
         services.AddSingleton<PushInstruments>().AddHostedService<NotificationCleanUp>();
 

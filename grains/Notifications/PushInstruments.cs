@@ -4,8 +4,8 @@ using System.Diagnostics.Metrics;
 namespace Actors.Notifications;
 
 /// <summary>
-/// Push delivery metrics, tagged by push service. Browsers supply the service origins, so only the first
-/// <see cref="MaxOrigins"/> get their own tag value.
+/// Push delivery metrics, tagged by push service. A client can name any host as its push service, so the number of tag
+/// values is limited to <see cref="MaxOrigins"/>. Further services are tagged <c>others</c>.
 /// </summary>
 internal sealed class PushInstruments : IDisposable
 {

@@ -55,11 +55,14 @@ public sealed class PushOptions : ISettings
     /// <summary>The matching VAPID private key: 32 bytes as base64url.</summary>
     public string? PrivateKey { get; set; }
 
-    /// <summary>Whether to allow http and private-address endpoints, for tests and demos. Default: false.</summary>
+    /// <summary>
+    /// Whether to allow push endpoints that use plain HTTP or a private IP address. For tests and demos. Default:
+    /// false.
+    /// </summary>
     public bool AllowPrivateEndpoints { get; set; }
 
     /// <summary>
-    /// Whether to use HTTP/2 with prior knowledge for http endpoints, for tests and benchmarks. Default: false.
+    /// Whether to use HTTP/2 without TLS (h2c) for http:// push endpoints. For tests and benchmarks. Default: false.
     /// </summary>
     public bool Http2Cleartext { get; set; }
 
@@ -67,7 +70,7 @@ public sealed class PushOptions : ISettings
     public bool? Demo { get; set; }
 
     /// <summary>
-    /// Restricts endpoints to these hosts and their subdomains, such as <c>push.apple.com</c>. Default: any public
+    /// Restricts push endpoints to these hosts and their subdomains, such as <c>push.apple.com</c>. Default: any public
     /// host.
     /// </summary>
     [NotSecret]

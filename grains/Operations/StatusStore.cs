@@ -21,8 +21,8 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
         );
 
     /// <summary>
-    /// Counts pending ticket emails. A large mailing takes hours, so they are overdue only if no mailing makes
-    /// progress.
+    /// Counts pending ticket emails. They count as overdue only if no mailing has made progress for 15 minutes, because
+    /// a large mailing normally takes hours.
     /// </summary>
     public Task<QueueInfo> ReadTicketMailAsync(CancellationToken cancellationToken) =>
         ReadQueueAsync(
@@ -34,7 +34,10 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
             cancellationToken
         );
 
-    /// <summary>Counts pending push deliveries. A message whose fan-out is late counts as one overdue item.</summary>
+    /// <summary>
+    /// Counts pending push notification deliveries. A message that is late in being expanded into deliveries counts as
+    /// one overdue item.
+    /// </summary>
     public Task<QueueInfo> ReadPushAsync(CancellationToken cancellationToken) =>
         ReadQueueAsync(
             """
@@ -48,8 +51,8 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
         );
 
     /// <summary>
-    /// Counts pending webhook deliveries, except those of webhooks that staff disabled. A failing webhook retries one
-    /// event at a time, so the retry count is the number of failing webhooks.
+    /// Counts pending webhook deliveries, except for webhooks that staff disabled. <see cref="QueueInfo.Retrying"/> is
+    /// the number of failing webhooks, because each retries only one event at a time.
     /// </summary>
     public Task<QueueInfo> ReadWebhooksAsync(CancellationToken cancellationToken) =>
         ReadQueueAsync(

@@ -1,7 +1,9 @@
 namespace Actors.Permits;
 
-/// <summary>A permit, with its holder's names masked.</summary>
-/// <param name="IsIntroduction">Whether it is an introduction permit, which has no validity dates.</param>
+/// <summary>A granted work permit, as the public validity check shows it. The holder's names are masked.</summary>
+/// <param name="IsIntroduction">
+/// Whether the permit's type is <c>introduction</c>. Such a permit has no validity dates.
+/// </param>
 public sealed record Permit(
     long Number,
     string Key,

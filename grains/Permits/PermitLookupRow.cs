@@ -1,4 +1,4 @@
 namespace Actors.Permits;
 
-/// <summary>A lookup and its position in the log, which serves as the paging cursor.</summary>
+/// <summary>A logged validity check with its sequence number, which is used as the paging cursor.</summary>
 public sealed record PermitLookupRow(long Position, PermitLookup Lookup);

@@ -33,15 +33,15 @@ public sealed class PermitOptions : ISettings
     ]
     public string Prefix { get; set; } = "20190501";
 
-    /// <summary>Whether the job that fetches dossiers for validity checks is scheduled. Default: true.</summary>
+    /// <summary>Whether dossiers are fetched from Kinto on the VALIDITY_CHECK_CRON schedule. Default: true.</summary>
     [ConfigurationKeyName("VALIDITY_CHECK_ENABLE")]
     public bool ChecksEnabled { get; set; } = true;
 
-    /// <summary>When dossiers are fetched. Default: every hour.</summary>
+    /// <summary>When dossiers are fetched from Kinto. Default: every hour.</summary>
     [ConfigurationKeyName("VALIDITY_CHECK_CRON"), NotSecret]
     public string ChecksCron { get; set; } = "0 0 * * * *";
 
-    /// <summary>When expired permits are removed from the validity check. Default: daily at 1:00.</summary>
+    /// <summary>When expired permits are deleted. Their dossiers are kept. Default: daily at 1:00.</summary>
     [ConfigurationKeyName("VALIDITY_CHECK_CLEANER_CRON"), NotSecret]
     public string CleaningCron { get; set; } = "0 0 1 * * *";
 
@@ -95,8 +95,8 @@ public sealed class PermitOptions : ISettings
     public IReadOnlyList<string> Holidays { get; set; } = [];
 
     /// <summary>
-    /// The suffixes of instructors' email addresses. Messages from other addresses count as the applicant's.
-    /// Default: direccte.gouv.fr and dreets.gouv.fr (the offices were renamed in 2021).
+    /// The email domains of instructors. A message from any other address is treated as the applicant's. Default:
+    /// direccte.gouv.fr and dreets.gouv.fr (the offices were renamed in 2021).
     /// </summary>
     [NotSecret]
     public IReadOnlyList<string> StaffDomains { get; set; } = ["direccte.gouv.fr", "dreets.gouv.fr"];
@@ -105,7 +105,7 @@ public sealed class PermitOptions : ISettings
     [NotSecret]
     public IReadOnlyList<string> SystemSenders { get; set; } = ["contact@demarches-simplifiees.fr"];
 
-    /// <summary>How often each silo polls for due dossiers and schedules. Default: 5 seconds.</summary>
+    /// <summary>How often each silo checks for jobs and dossier evaluations that are due. Default: 5 seconds.</summary>
     [Range(typeof(TimeSpan), "00:00:00.1000000", "00:01:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan SweepInterval { get; set; } = TimeSpan.FromSeconds(5);
 

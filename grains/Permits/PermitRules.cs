@@ -4,8 +4,8 @@ namespace Actors.Permits;
 public static class PermitRules
 {
     /// <summary>
-    /// Returns the dossier's permit, or null if the dossier is not accepted or lacks a number, a birth date or valid
-    /// dates.
+    /// Returns the dossier's permit. Returns null unless the dossier is accepted and has a number, a birth date and
+    /// valid permit dates.
     /// </summary>
     internal static Permit? CreatePermit(Dossier dossier)
     {
@@ -40,7 +40,10 @@ public static class PermitRules
     public static bool IsValidOn(this Permit permit, DateOnly day) =>
         permit.IsIntroduction || (permit.Starts <= day && day <= permit.Ends);
 
-    /// <summary>Masks all but the second character and spaces: <c>Jean Paul</c> becomes <c>*e** ****</c>.</summary>
+    /// <summary>
+    /// Replaces each character with an asterisk, except the second character and spaces. <c>Jean Paul</c> becomes
+    /// <c>*e** ****</c>.
+    /// </summary>
     internal static string Mask(string name) =>
         string.Concat(
             name.EnumerateRunes().Select((rune, index) => index == 1 || rune.Value == ' ' ? rune.ToString() : "*")

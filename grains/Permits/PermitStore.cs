@@ -1,12 +1,14 @@
 namespace Actors.Permits;
 
 /// <summary>
-/// Reads and purges the permits used by the public validity check, and logs each lookup. Permits are stored separately
-/// from dossiers and written by <see cref="DossierStore"/>.
+/// Reads and deletes the permits that the public validity check uses, and logs each check. <see cref="DossierStore"/>
+/// writes the permits.
 /// </summary>
 public sealed class PermitStore(Tables tables)
 {
-    /// <summary>Returns the permit with this number, or null. If several match, the highest dossier key wins.</summary>
+    /// <summary>
+    /// Returns the permit with this number, or null. If several match, returns the one with the highest dossier key.
+    /// </summary>
     public ValueTask<Permit?> FindAsync(long number, CancellationToken cancellationToken) =>
         tables.FindAsync(
             "SELECT record FROM permit WHERE number = @number ORDER BY key DESC LIMIT 1",
@@ -33,8 +35,10 @@ public sealed class PermitStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Returns a page of the lookup log, newest first.</summary>
-    /// <param name="before">The exclusive position to continue from, or null for the first page.</param>
+    /// <summary>Returns a page of the log of validity checks, newest first.</summary>
+    /// <param name="before">
+    /// The sequence number of the last row of the previous page, or null for the first page.
+    /// </param>
     public ValueTask<ImmutableArray<PermitLookupRow>> ListLookupsAsync(
         long? number,
         long? before,
@@ -60,8 +64,8 @@ public sealed class PermitStore(Tables tables)
         );
 
     /// <summary>
-    /// Deletes old lookups and returns the number deleted. Positions are almost in time order, so only the first
-    /// <paramref name="limit"/> rows are examined.
+    /// Deletes a batch of old logged checks and returns the number deleted. Only the <paramref name="limit"/> earliest
+    /// inserted rows are examined. This is enough because rows are inserted in nearly chronological order.
     /// </summary>
     internal ValueTask<int> DeleteLookupsAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(

@@ -32,13 +32,13 @@ public sealed class WorkCalendar
     /// can have 23 or 25 hours. Non-working days are skipped if <see cref="PermitOptions.WorkingDays"/> is set.
     /// </summary>
     /// <param name="pauses">The periods that do not count, in chronological order.</param>
-    /// <returns>The deadline, or null if an open-ended pause begins before it.</returns>
+    /// <returns>The deadline, or null if a pause that has not ended yet begins before the deadline.</returns>
     internal DateTimeOffset? GetDeadline(DateTimeOffset start, int days, IEnumerable<Pause> pauses)
     {
         var current = Zone.ToLocalTime(start);
         var remaining = TimeSpan.FromDays(days);
 
-        // The sentinel pause makes the loop also count the time after the last real pause.
+        // Append a dummy pause in the far future, so that the loop also counts the time after the last real pause.
         foreach (var pause in pauses.Append(new Pause(DateTimeOffset.MaxValue, Until: null)))
         {
             var pauseStart = Zone.ToLocalTime(pause.From);

@@ -2,12 +2,14 @@ using Actors.Outbox;
 
 namespace Actors.Printing;
 
-/// <summary>The append-only log of counted prints.</summary>
+/// <summary>
+/// The print log: an append-only table with one row each time a file is printed. Quotas and statistics use it.
+/// </summary>
 public sealed class PrintFacts(Tables tables)
 {
     private const string PeriodSql = "at >= @since AND at < @until";
 
-    /// <summary>Appends a print, idempotently by ID, and queues its webhook event in the same write.</summary>
+    /// <summary>Appends a print and queues its webhook event in the same write. Idempotent by print ID.</summary>
     internal async ValueTask AddAsync(PrintFact fact, CancellationToken cancellationToken)
     {
         WebhookEvent[] events = [PrintWebhookEvents.FromPrint(fact)];
@@ -32,7 +34,10 @@ public sealed class PrintFacts(Tables tables)
         );
     }
 
-    /// <summary>Returns the totals for a period, grouped and ordered by key, with the null key first.</summary>
+    /// <summary>
+    /// Returns the print and sheet totals for a period by day, member or terminal. Groups are ordered by key, with the
+    /// null key first.
+    /// </summary>
     /// <param name="until">The exclusive end of the period.</param>
     /// <param name="limit">The maximum number of groups, 1 to 100,000.</param>
     public async ValueTask<ImmutableArray<PrintSum>> SumAsync(
@@ -44,8 +49,9 @@ public sealed class PrintFacts(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        // SQLite has no time zones. Every UTC offset is a multiple of 15 minutes, so SQL groups by quarter hour and the
-        // quarters are merged into local days below. The day on which daylight saving time ends has 100 of them.
+        // SQLite has no time zones, so the query groups by quarter hour, and the code below merges the groups into
+        // local days. This works because every UTC offset is a multiple of 15 minutes. The longest day, when daylight
+        // saving time ends, has 100 quarter hours.
         const long quarter = 15 * TimeSpan.TicksPerMinute;
         const int maxQuartersPerDay = 100;
         var key = by switch

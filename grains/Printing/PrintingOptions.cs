@@ -2,7 +2,9 @@ using Microsoft.Extensions.Configuration;
 
 namespace Actors.Printing;
 
-/// <summary>Settings for printing. The uppercase keys are compatible with print-api (protocols/print.md).</summary>
+/// <summary>
+/// Settings for printing. The uppercase keys keep their names from the legacy print-api service (protocols/print.md).
+/// </summary>
 public sealed class PrintingOptions : ISettings
 {
     private const string UnambiguousSymbols = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789";
@@ -46,7 +48,9 @@ public sealed class PrintingOptions : ISettings
     [Range(4, 64), ConfigurationKeyName("PIN_LENGTH")]
     public int PinLength { get; set; } = 6;
 
-    /// <summary>The text that precedes the token in a QR code. Default: the URL of the upload page.</summary>
+    /// <summary>
+    /// The text that precedes the QR token in a terminal's QR code. Default: the URL of the upload page.
+    /// </summary>
     [StringLength(1_000), ConfigurationKeyName("QR_TOKEN_PREFIX"), NotSecret]
     public string? QrTokenPrefix { get; set; }
 
@@ -81,7 +85,8 @@ public sealed class PrintingOptions : ISettings
     public string? StaticPath { get; set; }
 
     /// <summary>
-    /// How long a terminal's connection has to respond to a probe before a new one replaces it. Default: 1 second.
+    /// When a terminal connects a second time, how long its old connection has to answer a ping before it is replaced.
+    /// Default: 1 second.
     /// </summary>
     [Range(typeof(TimeSpan), "00:00:00.0500000", "00:01:00")]
     public TimeSpan ProbeTime { get; set; } = TimeSpan.FromSeconds(1);
@@ -106,8 +111,8 @@ public sealed class PrintingOptions : ISettings
     public long MemberBytes { get; set; } = 500L << 20;
 
     /// <summary>
-    /// The maximum number of stored files per IP address, which a whole building may share. Tokens with the
-    /// print.file.send scope are exempt. Default: 2,000.
+    /// The maximum number of stored files per IP address. A whole building may share one IP address. API tokens with
+    /// the print.file.send scope are exempt. Default: 2,000.
     /// </summary>
     [Range(1, 10_000_000)]
     public int AddressFiles { get; set; } = 2_000;
@@ -129,15 +134,15 @@ public sealed class PrintingOptions : ISettings
     public int TerminalPinMisses { get; set; } = 10;
 
     /// <summary>
-    /// The number of wrong PINs from all anonymous callers in ten minutes after which a PIN also requires its owner's
-    /// surname. Default: 8.
+    /// The limit on wrong PINs from all anonymous callers together in ten minutes. Once it is reached, callers must
+    /// send the owner's surname with each PIN. Default: 8.
     /// </summary>
     [Range(1, 1_000_000)]
     public int TotalPinMisses { get; set; } = 8;
 
     /// <summary>
-    /// The number of wrong PINs from all terminals in ten minutes after which any terminal with a wrong PIN is blocked.
-    /// Default: 12.
+    /// The limit on wrong PINs from all terminals together in ten minutes. Once it is reached, a single wrong PIN
+    /// blocks a terminal. Default: 12.
     /// </summary>
     [Range(1, 1_000_000)]
     public int TotalTerminalPinMisses { get; set; } = 12;
@@ -155,8 +160,8 @@ public sealed class PrintingOptions : ISettings
     public string PrinterName { get; set; } = "Counter";
 
     /// <summary>
-    /// The Unix socket path or host:port on which <c>convert.sh --listen</c> runs. Default: none, so each file is
-    /// converted locally in a bubblewrap sandbox.
+    /// The address of the document converter (<c>convert.sh --listen</c>): a Unix socket path or host:port. Default:
+    /// none, so each file is converted locally in a bubblewrap sandbox.
     /// </summary>
     [NotSecret]
     public string? Converter { get; set; }

@@ -5,11 +5,13 @@ public sealed class TallyingOptions : ISettings
 {
     public static string Section => "Tally";
 
-    /// <summary>How far back the event list goes for a reader that has no cursor. Default: 24 hours.</summary>
+    /// <summary>How much scan history a reader receives on its first sync. Default: 24 hours.</summary>
     [Range(typeof(TimeSpan), "00:01:00", "365.00:00:00")]
     public TimeSpan RecentWindow { get; set; } = TimeSpan.FromHours(24);
 
-    /// <summary>How long a phone may link with other phones after its last API request. Default: 12 hours.</summary>
+    /// <summary>
+    /// How long a phone may connect directly to other phones after it last registered with the API. Default: 12 hours.
+    /// </summary>
     [Range(typeof(TimeSpan), "00:01:00", "7.00:00:00")]
     public TimeSpan PassLifetime { get; set; } = TimeSpan.FromHours(12);
 
@@ -19,7 +21,9 @@ public sealed class TallyingOptions : ISettings
     [Range(1, 100_000)]
     public int MetadataReadsPerMinute { get; set; } = 120;
 
-    /// <summary>The maximum number of certificate grains that one sync calls concurrently. Default: 64.</summary>
+    /// <summary>
+    /// The maximum number of certificate grains that are called concurrently for one batch of scans. Default: 64.
+    /// </summary>
     [Range(1, 1_000)]
     public int FanOut { get; set; } = 64;
 
@@ -30,28 +34,34 @@ public sealed class TallyingOptions : ISettings
     [Range(typeof(TimeSpan), "00:00:00.1000000", "00:01:00")]
     public TimeSpan CallTimeout { get; set; } = TimeSpan.FromSeconds(1.5);
 
-    /// <summary>The maximum duration of a sync that consists of several batches. Default: 10 minutes.</summary>
+    /// <summary>
+    /// The maximum duration of an upload that consists of several batches. A later batch starts a new sync. Default: 10
+    /// minutes.
+    /// </summary>
     [Range(typeof(TimeSpan), "00:00:00", "1.00:00:00")]
     public TimeSpan SyncSpan { get; set; } = TimeSpan.FromMinutes(10);
 
     /// <summary>
-    /// The upload delay above which a scan counts as made offline. If such a scan is a duplicate, both readers are
-    /// notified of a conflict. Default: 5 seconds.
+    /// A scan whose upload takes longer than this is treated as an offline scan. If such a scan is a duplicate, both
+    /// readers are notified of a conflict. Default: 5 seconds.
     /// </summary>
     [Range(typeof(TimeSpan), "00:00:00", "01:00:00")]
     public TimeSpan LateAfter { get; set; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>The minimum interval between two event pushes to a reader. Default: 10 milliseconds.</summary>
+    /// <summary>The minimum interval between two pushes of scan events to a reader. Default: 10 milliseconds.</summary>
     [Range(typeof(TimeSpan), "00:00:00.0010000", "00:00:10")]
     public TimeSpan PushInterval { get; set; } = TimeSpan.FromMilliseconds(10);
 
-    /// <summary>The maximum number of events in a push. Above it, readers query for them. Default: 500.</summary>
+    /// <summary>
+    /// The maximum number of scan events in one push. If there are more, readers are told to fetch them instead.
+    /// Default: 500.
+    /// </summary>
     [Range(1, 1_000)]
     public int PushPageSize { get; set; } = 500;
 
     /// <summary>
-    /// The number of events per campaign that a silo caches, to serve lists while the log is unavailable.
-    /// Default: 50,000.
+    /// How many recent scan events a silo caches per campaign, so that it can still list them while the database is
+    /// unavailable. Default: 50,000.
     /// </summary>
     [Range(1, 10_000_000)]
     public int RecentEvents { get; set; } = 50_000;
@@ -60,11 +70,11 @@ public sealed class TallyingOptions : ISettings
     [Range(typeof(TimeSpan), "00:00:00.0100000", "00:01:00")]
     public TimeSpan CounterInterval { get; set; } = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>How often a campaign's counts are stored while they change. Default: 5 seconds.</summary>
+    /// <summary>How often a campaign's statistics are saved while scans are arriving. Default: 5 seconds.</summary>
     [Range(typeof(TimeSpan), "00:00:00.1000000", "01:00:00")]
     public TimeSpan CountsInterval { get; set; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>How long the log keeps events. Default: 365 days.</summary>
+    /// <summary>How long scans are kept in the scan log. Default: 365 days.</summary>
     [Range(typeof(TimeSpan), "1.00:00:00", "36500.00:00:00")]
     public TimeSpan LogRetention { get; set; } = TimeSpan.FromDays(365);
 }

@@ -12,8 +12,8 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
     private const int LeftOutcome = (int)ScanOutcome.Left;
 
     /// <summary>
-    /// The SQL condition for an entry that is not the attendee's first: it was moved from a replaced certificate, or
-    /// the attendee had already checked out with one.
+    /// The SQL condition that detects an earlier check-in with a certificate that has since been replaced. It is true
+    /// if the entry was copied from that certificate, or if the attendee checked out with it.
     /// </summary>
     private static readonly string s_hasEarlierVisitSql = $"""
         EXISTS (SELECT 1 FROM tally_replacement r CROSS JOIN tally_event earlier
@@ -23,9 +23,12 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
             AND (e.related_event IS NOT NULL OR earlier.outcome = {LeftOutcome}))
         """;
 
-    /// <summary>Returns the events of all campaigns after a cursor, in log order, and the next cursor.</summary>
-    /// <param name="end">The last position to read. The log must already have reached it.</param>
-    /// <param name="lateAfter">The upload delay above which a duplicate counts as a conflict.</param>
+    /// <summary>
+    /// Returns the webhook events for the scans of all campaigns after a log position, and the position to continue
+    /// from.
+    /// </summary>
+    /// <param name="end">The last log position to read. It must not be beyond the current end of the log.</param>
+    /// <param name="lateAfter">A duplicate scan whose upload took longer than this counts as a conflict.</param>
     public async Task<(WebhookEvent[] Events, long Cursor)> ReadAsync(
         long after,
         long end,
@@ -79,7 +82,7 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
         }
     }
 
-    /// <summary>Creates the event for a row. Returns null for a re-entry after a check-out.</summary>
+    /// <summary>Creates the webhook event for a scan log row. Returns null for a re-entry after a check-out.</summary>
     private static WebhookEvent? Read(DbDataReader row)
     {
         var recorded = DateTimeOffset.UnixEpoch.AddTicks(row.GetInt64(0) * TimeSpan.TicksPerMicrosecond);
@@ -131,8 +134,8 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
     }
 
     /// <summary>
-    /// Lists the campaigns that have rows after a position. The log is read per campaign because it has no index on the
-    /// position alone.
+    /// Lists the campaigns that have scans after a log position. The scan log must be read one campaign at a time,
+    /// because it has no index on the position alone.
     /// </summary>
     private ValueTask<ImmutableArray<string>> ListCampaignsAsync(long after, CancellationToken cancellationToken) =>
         tables.ListAsync(
@@ -149,7 +152,9 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
             cancellationToken
         );
 
-    /// <summary>A scan in a webhook payload. It has the reader's name, because the UUID is a credential.</summary>
+    /// <summary>
+    /// A scan in a webhook payload. The reader is identified by name, because its UUID is a credential.
+    /// </summary>
     private sealed record PublicScan(Guid Id, string Reader, DateTimeOffset Time)
     {
         public static PublicScan? From(FirstScan? scan) =>

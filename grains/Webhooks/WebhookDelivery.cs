@@ -9,8 +9,8 @@ namespace Actors.Webhooks;
 /// <param name="Attempts">The number of delivery attempts so far.</param>
 /// <param name="AttemptedAt">The time of the last attempt, or null if there was none.</param>
 /// <param name="Answer">
-/// The HTTP status code of the last attempt or, if there was no response, the error: address, connection, tls or
-/// timeout.
+/// The HTTP status code of the last attempt. If there was no response, one of <c>address</c> (host unknown or not
+/// allowed), <c>connection</c>, <c>tls</c> or <c>timeout</c>.
 /// </param>
 public sealed record WebhookDelivery(
     string Id,

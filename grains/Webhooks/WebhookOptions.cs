@@ -8,8 +8,8 @@ public sealed class WebhookOptions : ISettings
     public static string Section => "Webhooks";
 
     /// <summary>
-    /// Host names or IP addresses, as written in webhook URLs, that may be on a private network and may use plain HTTP.
-    /// Default: none.
+    /// The hosts that webhooks may reach on a private network or over plain HTTP. Write each host name or IP address as
+    /// it appears in the webhook's URL. Default: none.
     /// </summary>
     [NotSecret]
     public IReadOnlyList<string> InternalHosts { get; set; } = [];

@@ -95,8 +95,8 @@ public sealed class WebhookQueue(Tables tables)
     }
 
     /// <summary>
-    /// Deletes a batch of expired deliveries. Only the first rows are examined, because rows are inserted roughly in
-    /// time order.
+    /// Deletes a batch of expired deliveries. Only the first <paramref name="limit"/> rows of the table are examined.
+    /// This is enough because rows are inserted roughly in time order.
     /// </summary>
     /// <returns>The number of deleted deliveries.</returns>
     internal ValueTask<int> DeleteAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>

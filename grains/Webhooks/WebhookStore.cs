@@ -8,12 +8,13 @@ public sealed class WebhookStore(Tables tables)
     public const int MaxHooks = 20;
 
     /// <summary>
-    /// The SQL assignments that reset the backoff after a change by staff. The webhook is retried immediately, and the
-    /// new version discards the failure of an attempt that is still in flight.
+    /// The SQL assignments that reset a webhook's backoff after staff change it, so that delivery is retried
+    /// immediately. They also increment the version, so that an attempt still in flight cannot record a failure
+    /// afterwards.
     /// </summary>
     /// <remarks>
-    /// A webhook that was disabled by failures keeps its failure count, and therefore its warning, until staff enable
-    /// or disable it.
+    /// A webhook that was disabled after repeated failures keeps its failure count until staff enable or disable it.
+    /// The console uses that count to show a warning.
     /// </remarks>
     public const string ResetBackoffSql =
         "version = version + 1, failures = CASE WHEN enabled THEN 0 ELSE failures END, retry_at = NULL";
@@ -46,7 +47,9 @@ public sealed class WebhookStore(Tables tables)
             cancellationToken
         ) > 0;
 
-    /// <summary>Updates a webhook. A new subscription to scan events starts at the end of the scan log.</summary>
+    /// <summary>
+    /// Updates a webhook. If the update subscribes it to scans, it receives only future scans.
+    /// </summary>
     public Task<bool> UpdateAsync(Webhook hook, CancellationToken cancellationToken) =>
         ChangeAsync(
             $"""
@@ -92,7 +95,10 @@ public sealed class WebhookStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Deletes a webhook and then its deliveries. Retention removes any that a crash leaves behind.</summary>
+    /// <summary>
+    /// Deletes a webhook and then its deliveries. If a crash leaves deliveries behind, <see cref="WebhookRetention"/>
+    /// removes them later.
+    /// </summary>
     public async Task<bool> DeleteAsync(string id, CancellationToken cancellationToken)
     {
         var deleted = await tables.WriteAsync("DELETE FROM webhook WHERE id = @id", new { id }, cancellationToken);

@@ -5,11 +5,11 @@ using System.Text.Unicode;
 
 namespace Actors;
 
-/// <summary>
-/// Converts incoming text to UTF-8. Valid UTF-8 is always treated as UTF-8, because many clients declare Latin-1
-/// regardless of what they send. Otherwise the declared charset is used. If none is declared, UTF-16 and Windows-1252
-/// are detected.
-/// </summary>
+/// <summary>Converts incoming text to UTF-8.</summary>
+/// <remarks>
+/// Text that is valid UTF-8 is kept as it is, because many clients declare Latin-1 regardless of what they send. Other
+/// text is decoded with the declared charset. If none is declared, this class detects UTF-16 or assumes Windows-1252.
+/// </remarks>
 public sealed partial class Charset(Encoding? declared)
 {
     public const string UnreadableMessage =
@@ -43,8 +43,8 @@ public sealed partial class Charset(Encoding? declared)
     }
 
     /// <summary>
-    /// Returns the body as an ASCII-compatible stream without a byte order mark. The caller splits it into lines or
-    /// fields and converts each with <see cref="TryToUtf8"/>.
+    /// Prepares a body for streaming: removes the byte order mark and converts UTF-16 or UTF-32 to UTF-8. The caller
+    /// then splits the stream into lines or fields, and converts each with <see cref="TryToUtf8"/>.
     /// </summary>
     public async ValueTask<Stream> OpenAsync(Stream body, CancellationToken cancellationToken)
     {
@@ -57,7 +57,7 @@ public sealed partial class Charset(Encoding? declared)
             : Encoding.CreateTranscodingStream(pipe.AsStream(), multiByte, Encoding.UTF8);
     }
 
-    /// <summary>Converts a whole body.</summary>
+    /// <summary>Converts a whole body to UTF-8. Returns false if its encoding cannot be determined reliably.</summary>
     public bool TryRead(ReadOnlySequence<byte> body, out ReadOnlyMemory<byte> utf8)
     {
         var (multiByte, bomLength) = Sniff(body);

@@ -3,8 +3,8 @@ using System.Diagnostics.Metrics;
 namespace Actors;
 
 /// <summary>
-/// Creates counters that report zero before their first event. Prometheus detects no increase in a series that starts
-/// at 1.
+/// Creates counters that report zero before their first increment. Otherwise a series would start at 1, and Prometheus
+/// would miss that first increase.
 /// </summary>
 public static class Counters
 {
@@ -31,7 +31,8 @@ public static class Counters
 
     /// <summary>Increments the counter for an outcome.</summary>
     /// <param name="outcome">
-    /// A constant or an enum member name. Never an id, which would create unbounded series.
+    /// The value of the <c>outcome</c> label: a constant or an enum member name. Do not pass an id, because each
+    /// distinct value creates a time series.
     /// </param>
     public static void Count(this Counter<long> counter, string outcome) => counter.Add(1, Tag(outcome));
 

@@ -10,7 +10,10 @@ namespace Actors;
 /// <param name="limit">The maximum number of concurrent calls.</param>
 public sealed class FanOut(int limit)
 {
-    /// <summary>No more calls start after this many failures. Bad items do not count.</summary>
+    /// <summary>
+    /// The number of failures after which no more calls start. Failures that are caused by an item's own data (see
+    /// <see cref="Failures.IsBadItem"/>) do not count.
+    /// </summary>
     public const int MaxFailures = 100;
 
     private Exception? _firstException;
@@ -50,7 +53,7 @@ public sealed class FanOut(int limit)
             cancellationToken
         );
 
-    /// <summary>Runs the independent steps of a sweep in order. Failures are thrown after the last step.</summary>
+    /// <summary>Runs independent steps in order, even if one fails. Failures are thrown after the last step.</summary>
     public static Task RunStepsAsync(IReadOnlyCollection<Func<Task>> steps, CancellationToken cancellationToken) =>
         ForEachAsync(steps, step => step(), cancellationToken);
 
@@ -97,8 +100,8 @@ public sealed class FanOut(int limit)
     }
 
     /// <summary>
-    /// Runs a call for each item. Failures are collected and thrown by <see cref="Complete"/>, unless they reach
-    /// <see cref="MaxFailures"/>, in which case this method throws.
+    /// Runs a call for each item and collects the failures, which <see cref="Complete"/> throws later. After
+    /// <see cref="MaxFailures"/> failures, this method stops and throws them itself.
     /// </summary>
     public async Task RunAsync<T>(
         IReadOnlyCollection<T> items,

@@ -12,7 +12,7 @@ public static class NameKey
     private const string MarkedCyrillic = "ЁЙЇЎЀЍЃЌ";
     private const string PlainCyrillic = "ЕИІУЕИГК";
 
-    /// <summary>Returns the comparison key of a name. Text without letters or digits is only trimmed.</summary>
+    /// <summary>Returns the comparison key of a name. Text without letters or digits is returned trimmed.</summary>
     public static string From(string text)
     {
         var key = new StringBuilder(text.Length);

@@ -4,7 +4,8 @@ using System.Text.Json.Serialization.Metadata;
 namespace Actors;
 
 /// <summary>
-/// Reads and writes JSON times by the rules of <see cref="Times"/>. Use <see cref="WithTimeZone"/> to set the default time zone.
+/// Reads and writes ISO 8601 times in JSON, using <see cref="Times"/>. A time without an offset is read as UTC, unless
+/// <see cref="WithTimeZone"/> sets another zone.
 /// </summary>
 public sealed class TimeConverter : JsonConverter<DateTimeOffset?>
 {

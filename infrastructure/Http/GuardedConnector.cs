@@ -3,11 +3,11 @@ using System.Net.Sockets;
 
 namespace Actors.Http;
 
-/// <summary>
-/// Connects only to public addresses, to prevent server-side request forgery. It connects to the address that it
-/// validated, which defeats DNS rebinding. An internal host fails like an unknown host, so that callers cannot discover
-/// internal names.
-/// </summary>
+/// <summary>Opens outgoing connections only to public IP addresses, to prevent server-side request forgery.</summary>
+/// <remarks>
+/// The host name is resolved once, and the connection goes to the validated IP address. This defeats DNS rebinding. An
+/// internal host fails with the same error as an unknown host, so that callers cannot discover internal names.
+/// </remarks>
 public sealed class GuardedConnector(INetwork network, bool allowPrivate)
 {
     public async ValueTask<Stream> ConnectAsync(DnsEndPoint endPoint, CancellationToken cancellationToken)

@@ -3,10 +3,10 @@ namespace Actors.Jobs;
 /// <summary>What is wrong with a job. The numbers are stored: never renumber them.</summary>
 public enum JobProblemKind
 {
-    /// <summary>Several consecutive rounds have failed.</summary>
+    /// <summary>Several consecutive runs have failed.</summary>
     Failing = 0,
 
-    /// <summary>The current round has been running for too long.</summary>
+    /// <summary>The current run is taking too long.</summary>
     Stalled = 1,
 
     /// <summary>The job runs, but has skipped items.</summary>

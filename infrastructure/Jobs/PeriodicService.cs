@@ -57,7 +57,8 @@ public abstract partial class PeriodicService(
                 var count = (_failing?.Count ?? 0) + 1;
                 _failing = new(GetType().Name, JobProblemKind.Failing, since, count, exception.GetType().Name);
 
-                // Without early retries, an hourly job would fail for hours before it is reported.
+                // Retry after a minute, because a problem is reported only after three failures. Otherwise a broken
+                // hourly job would go unreported for hours.
                 if (count < FailuresBeforeReport && interval > s_retryDelay)
                 {
                     timer.Period = s_retryDelay;

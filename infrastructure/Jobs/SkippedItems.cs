@@ -3,7 +3,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Actors.Jobs;
 
-/// <summary>Logs the items that the queues of this process had to skip, and counts them for the status page.</summary>
+/// <summary>Logs the invalid items that background jobs skip, and counts them for the status page.</summary>
 public sealed partial class SkippedItems(TimeProvider time, ILogger<SkippedItems>? logger = null)
 {
     private static readonly TimeSpan s_reportFor = TimeSpan.FromDays(1);
@@ -14,7 +14,8 @@ public sealed partial class SkippedItems(TimeProvider time, ILogger<SkippedItems
     public IEnumerable<JobProblem> Problems => _jobs.Values.Where(IsRecent).Select(entry => entry.Problem);
 
     /// <summary>
-    /// Processes an item, and logs and skips it if it is invalid. An outage propagates so that the caller can retry.
+    /// Processes one item of a job. If the item is invalid, it is logged and skipped. An exception caused by an outage
+    /// is rethrown, so that the caller can retry.
     /// </summary>
     /// <param name="item">Identifies the item in the log. It must not contain personal data or secrets.</param>
     public async Task RunOrSkipAsync(string job, string item, Func<Task> process)

@@ -36,7 +36,10 @@ public static class MailAddresses
             ? TryNormalize(new MailParty(parsed.Address, parsed.Name is { Length: > 0 } name ? name : null))
             : null;
 
-    /// <summary>Idempotent: the mail queue normalizes addresses that its callers have parsed already.</summary>
+    /// <summary>
+    /// Returns the party with its domain converted to ASCII, or null if the address is invalid. An address that is
+    /// already normalized stays unchanged, because the mail queue normalizes addresses again.
+    /// </summary>
     private static MailParty? TryNormalize(MailParty party)
     {
         var at = party.Address.LastIndexOf('@');
@@ -50,7 +53,7 @@ public static class MailAddresses
             address.Length <= MaxLength
             && address.All(c => c is > ' ' and < '\x7F' and not ('<' or '>' or '\\' or '"'));
 
-        // MimeKit decodes punycode when it parses, so the encoded forms are compared.
+        // Check that the address parses back to itself. MimeKit decodes punycode, so encode its result again.
         var parsed = isSafe ? TryParseMailbox(address)?.GetAddress(idnEncode: true) : null;
         return address.Equals(parsed, StringComparison.OrdinalIgnoreCase) ? party with { Address = address } : null;
     }
@@ -67,10 +70,12 @@ public static class MailAddresses
         }
     }
 
-    /// <summary>
-    /// With InvariantGlobalization, <see cref="IdnMapping"/> neither folds case nor normalizes, and would encode
-    /// another domain than the intended one. So case is folded here, and characters that need more are refused.
-    /// </summary>
+    /// <summary>Converts a domain to ASCII (punycode), or returns null if that cannot be done safely.</summary>
+    /// <remarks>
+    /// With InvariantGlobalization, <see cref="IdnMapping"/> neither lowercases nor normalizes its input, so it could
+    /// produce the wrong domain. This method lowercases the domain, and rejects characters that need Unicode
+    /// normalization.
+    /// </remarks>
     private static string? TryEncodeDomain(string domain)
     {
         if (!domain.All(c => char.IsAscii(c) || IsCanonicalInDomain(c)))

@@ -1,7 +1,7 @@
 namespace Actors.Mail;
 
 /// <summary>
-/// A calendar event in an email (RFC 6047). It is sent both inline and as an attachment, for mail clients without
+/// A calendar event in an email (RFC 6047). It is sent inline, and again as an attachment for mail clients that have no
 /// calendar support.
 /// </summary>
 /// <param name="Method"><c>PUBLISH</c> or <c>CANCEL</c> (RFC 5546). Must match the METHOD in the text.</param>

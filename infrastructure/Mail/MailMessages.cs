@@ -41,7 +41,7 @@ public static class MailMessages
         var attachments = mail.Attachments.Select(CreateAttachment).ToList();
         if (mail.Calendar is { } calendar)
         {
-            // Calendars ignore the part unless the content type also has the method (RFC 6047, section 2.4).
+            // Calendar apps ignore this part unless its Content-Type has a method parameter (RFC 6047, section 2.4).
             var invitation = new TextPart("calendar") { Text = calendar.Text };
             invitation.ContentType.Parameters.Add("method", calendar.Method);
             alternatives.Add(invitation);

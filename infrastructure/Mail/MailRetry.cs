@@ -3,7 +3,7 @@ namespace Actors.Mail;
 /// <summary>The retry schedule for outgoing mail.</summary>
 internal static class MailRetry
 {
-    /// <summary>Covers about three days. All but the first few retries are an hour apart.</summary>
+    /// <summary>The maximum number of attempts to send an email. They span about three days.</summary>
     public const int MaxTries = 77;
 
     private static readonly TimeSpan s_initialDelay = TimeSpan.FromMinutes(1);

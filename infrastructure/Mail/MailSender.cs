@@ -12,7 +12,8 @@ internal sealed partial class MailSender(
     private const int BatchSize = 10;
     private const int MaxReasonLength = 1_000;
 
-    // The lease is longer than a batch can take, so that no email is claimed twice.
+    // How long claimed emails are reserved for this process. It exceeds the time that a batch can take, so that no
+    // email is claimed twice.
     private static readonly TimeSpan s_leaseDuration = TimeSpan.FromMinutes(30);
     private static readonly TimeSpan s_maxPollInterval = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_retention = TimeSpan.FromDays(30);
@@ -79,7 +80,8 @@ internal sealed partial class MailSender(
             }
             catch (IOException exception)
             {
-                // This email may be the reason why the connection broke, so the next one reconnects.
+                // The connection broke while sending, possibly because of this email. Defer only this email. The next
+                // one opens a new connection.
                 result = new SmtpResult(SmtpVerdict.Later, exception.Message);
             }
 

@@ -99,7 +99,9 @@ public sealed class SmtpSession : IDisposable
         }
     }
 
-    /// <summary>Sends QUIT and disconnects. Emails that were already accepted do not depend on it.</summary>
+    /// <summary>
+    /// Sends QUIT and disconnects. Emails that the mail server has accepted are sent even if this fails.
+    /// </summary>
     public Task QuitAsync(CancellationToken cancellationToken) =>
         _client.DisconnectAsync(quit: true, cancellationToken);
 
@@ -127,7 +129,8 @@ public sealed class SmtpSession : IDisposable
         }
         catch (SmtpCommandException exception)
         {
-            // The mail server rejected the connection itself, so the email must not fail permanently.
+            // The mail server rejected the connection, not the email. Throw an IOException, so that the email is
+            // retried.
             throw new IOException(exception.Message, exception);
         }
     }

@@ -5,7 +5,7 @@ using Fluid;
 
 namespace Actors.Mail;
 
-/// <summary>A parsed Liquid template. Values are never interpreted as markup or as Liquid.</summary>
+/// <summary>A parsed Liquid template. Values inserted into it are never interpreted as HTML or Liquid.</summary>
 public sealed partial class TemplateFile
 {
     private const int MaxBytes = 256 * 1024;
@@ -103,8 +103,8 @@ public sealed partial class TemplateFile
     }
 
     /// <summary>
-    /// Estimates the line of a render error, which has no position, by searching the source for the name that the error
-    /// message quotes.
+    /// Estimates the line on which rendering failed. The error has no line number, so this method searches the template
+    /// for the name that the error message quotes.
     /// </summary>
     private int FindErrorLine(string message)
     {

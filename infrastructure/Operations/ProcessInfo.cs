@@ -7,8 +7,7 @@ namespace Actors.Operations;
 /// <param name="SeenAt">When the heartbeat was created, by the clock of that process.</param>
 /// <param name="FreeBytes">The free space on the disk of the data folder, or null if there is no data folder.</param>
 /// <param name="ClockAheadSeconds">
-/// A lower bound of the clock skew against the shared database. Positive if the process is ahead, negative if it is
-/// behind.
+/// How far the process's clock is at least ahead of the database's clock. Negative if it is behind.
 /// </param>
 public sealed record ProcessInfo(
     string Name,
@@ -30,13 +29,16 @@ public sealed record ProcessInfo(
     /// <summary>The name of the current process.</summary>
     public static string CurrentName { get; } = $"{Environment.MachineName}-{Environment.ProcessId}";
 
-    /// <summary>The problems of the process's queues and periodic jobs, or null if there are none.</summary>
+    /// <summary>The problems of the process's background jobs, or null if there are none.</summary>
     public IReadOnlyList<JobProblem>? JobProblems { get; init; }
 
     /// <summary>Returns whether the process has missed four heartbeats.</summary>
     public bool IsSilentAt(DateTimeOffset now) => now - SeenAt > 4 * HeartbeatInterval;
 
-    /// <summary>Returns whether this process is a restart of another one that has sent no heartbeat since.</summary>
+    /// <summary>
+    /// Returns whether this process is a restart of <paramref name="other"/>. That is the case if both have the same
+    /// role, machine and data folder, and the other has sent no heartbeat since this one started.
+    /// </summary>
     public bool Replaces(ProcessInfo other) =>
         (Role, Machine, DataPath) == (other.Role, other.Machine, other.DataPath)
         && other.SeenAt < StartedAt

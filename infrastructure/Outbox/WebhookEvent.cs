@@ -7,10 +7,10 @@ namespace Actors.Outbox;
 /// credentials.
 /// </summary>
 /// <param name="Id">The <c>webhook-id</c> header. It is deterministic, so that duplicates can be detected.</param>
-/// <param name="At">The time of the event in its database representation. Deliveries are ordered by it.</param>
+/// <param name="At">The time of the event, in ticks since the Unix epoch. Deliveries are ordered by it.</param>
 public sealed record WebhookEvent(string Id, string Type, long At, string Body)
 {
-    /// <summary>The test event, which staff send on demand. It needs no subscription.</summary>
+    /// <summary>The type of the test event that staff can send. A webhook need not subscribe to it.</summary>
     public const string TestType = "webhook.test";
 
     private static readonly JsonSerializerOptions s_json = new(JsonSerializerDefaults.Web)

@@ -4,10 +4,13 @@ namespace Actors.Outbox;
 public static class WebhookOutbox
 {
     /// <summary>
-    /// Returns the SQL that queues events for the subscribed webhooks, ignoring duplicates, or an empty string if there
-    /// are no events. Include it in the transaction that stores the underlying change, and pass the events serialized
-    /// by <see cref="ColumnTypes.Json{T}(T)"/> as <c>@events</c>.
+    /// Returns the SQL that queues events for the subscribed webhooks and ignores duplicates. Returns an empty string
+    /// if there are no events.
     /// </summary>
+    /// <remarks>
+    /// Run the SQL in the transaction that stores the change that caused the events. Serialize the events with
+    /// <see cref="ColumnTypes.Json{T}(T)"/> and pass them as <c>@events</c>.
+    /// </remarks>
     /// <param name="condition">An additional SQL condition for the insert.</param>
     public static string BuildInsertSql(Tables tables, WebhookEvent[]? events, string condition = "1 = 1") =>
         events is null or []

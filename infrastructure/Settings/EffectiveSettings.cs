@@ -86,7 +86,7 @@ public sealed class EffectiveSettings(IConfigurationRoot configuration)
         var atSign = rest.LastIndexOf('@');
         if (atSign > pathEnd)
         {
-            // The '?' or '#' may be part of a password, so no part of the text is safe to show.
+            // A '?' or '#' comes before the '@', so it may be part of a password. Mask the whole URL.
             return Mask;
         }
 

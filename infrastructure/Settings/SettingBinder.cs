@@ -139,8 +139,8 @@ internal static class SettingBinder
     }
 
     /// <summary>
-    /// Rejects values that the binder accepts too readily, such as "5" as five days, "7" as an enum value, or any text
-    /// as a relative URI.
+    /// Returns false for text that the configuration binder converts in a surprising way. For example, the binder reads
+    /// "5" as five days, "7" as an enum value, and any text as a relative URI.
     /// </summary>
     private static bool IsWellFormed(object value, string text) =>
         value switch

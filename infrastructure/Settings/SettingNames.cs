@@ -9,8 +9,8 @@ namespace Actors.Settings;
 public static class SettingNames
 {
     /// <summary>
-    /// Returns an error message for each unknown setting in files, arguments and environment variables. Environment
-    /// variables are checked only within known sections.
+    /// Returns an error message for each unknown setting in files, arguments and environment variables. An environment
+    /// variable is checked only if it starts with a known section name, such as <c>Mail__</c>.
     /// </summary>
     internal static IEnumerable<string> FindUnknown(IConfigurationRoot configuration, SettingsCatalog catalog)
     {
@@ -21,7 +21,7 @@ public static class SettingNames
             {
                 var section = path.Split(':')[0];
 
-                // Other programs share the environment: check MAIL__HOST, but ignore MAIL=/var/mail/x.
+                // The environment also holds other programs' variables. Check MAIL__HOST, but ignore MAIL=/var/mail/x.
                 var shouldCheck =
                     provider is EnvironmentVariablesConfigurationProvider
                         ? path.Contains(':', StringComparison.Ordinal) && catalog.IsSection(section)

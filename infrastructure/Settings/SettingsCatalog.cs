@@ -17,7 +17,9 @@ public sealed class SettingsCatalog
         _entries.SelectMany(entry => entry.Properties.Keys.Select(name => $"{entry.Section}:{name}"));
 
     /// <summary>Adds a configuration section.</summary>
-    /// <param name="validate">Further validation, by a higher layer. It runs only if the section itself is valid.</param>
+    /// <param name="validate">
+    /// Additional validation that the options class cannot do itself. It runs only if the section has no other errors.
+    /// </param>
     public SettingsCatalog Add<T>(Func<T, IEnumerable<string>>? validate = null)
         where T : class, ISettings, new()
     {
@@ -70,7 +72,7 @@ public sealed class SettingsCatalog
                 SettingBinder.Assign(value, property, sections[name], problems);
             }
 
-            // Record the values only after all are bound, because one default can depend on another setting.
+            // Record the effective values only after all are bound, because a default can depend on another setting.
             foreach (var (name, property) in entry.Properties)
             {
                 effective.Add($"{entry.Section}:{name}", value, property, sections[name]);
@@ -137,8 +139,8 @@ public sealed class SettingsCatalog
         _entries.Find(entry => string.Equals(entry.Section, section, StringComparison.OrdinalIgnoreCase));
 
     /// <summary>
-    /// Returns whether a setting is also accepted without its section. This applies to upper-case names such as
-    /// STATIC_PATH, which the deployment scripts of other programs set.
+    /// Returns whether a setting may be given without its section prefix. This is allowed for upper-case names such as
+    /// STATIC_PATH, so that deployment scripts written for other programs keep working.
     /// </summary>
     private static bool IsAllowedWithoutSection(string name) =>
         name.All(character => character is '_' || char.IsAsciiLetterUpper(character));
@@ -147,7 +149,8 @@ public sealed class SettingsCatalog
         property.GetCustomAttribute<AlternativeNamesAttribute>()?.Names ?? [];
 
     /// <summary>
-    /// Returns the section for whichever of a setting's names is configured. Conflicting values are an error.
+    /// Returns the configuration section of a setting, looking under its main name and its alternative names. Reports
+    /// an error if two of the names have different values.
     /// </summary>
     private static IConfigurationSection ResolveSection(
         IConfiguration configuration,

@@ -6,7 +6,8 @@ namespace Actors.Settings;
 
 /// <summary>Finds time zones by IANA id, such as <c>Europe/Paris</c>, on every operating system.</summary>
 /// <remarks>
-/// On Windows, <see cref="TimeZoneInfo"/> maps these ids with ICU, which invariant globalization turns off.
+/// <see cref="TimeZoneInfo"/> alone cannot find these ids on Windows. It needs ICU for that, and this program runs
+/// without ICU (invariant globalization).
 /// </remarks>
 public static class TimeZones
 {
@@ -31,7 +32,7 @@ public static class TimeZones
             return false;
         }
 
-        // The copy keeps the IANA id, which mails and exports show.
+        // Return a copy of the Windows zone that has the IANA id, because emails and exports show the id.
         zone = s_windowsZones.GetOrAdd(id, Rename, windowsZone);
         return true;
     }

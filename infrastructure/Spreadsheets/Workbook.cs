@@ -23,7 +23,7 @@ public static class Workbook
     };
 
     /// <summary>
-    /// The text format. Without it, Excel turns a value such as "=1+1" into a formula when the cell is edited.
+    /// The cell style for text. Without it, Excel turns a value such as "=1+1" into a formula when the cell is edited.
     /// </summary>
     public static Style Text => new() { Format = NumberFormat.Standard(StandardNumberFormat.Text) };
 
@@ -32,7 +32,7 @@ public static class Workbook
 
     /// <summary>
     /// Builds a workbook in memory and then copies it to the output, so that a failure never produces a partial file.
-    /// 100,000 dossiers take about 4 MB.
+    /// The memory cost is small: a workbook of 100,000 dossiers takes about 4 MB.
     /// </summary>
     /// <param name="complete">Post-processes the finished file, for example to add charts.</param>
     public static async Task WriteAsync(
@@ -55,8 +55,8 @@ public static class Workbook
     }
 
     /// <summary>
-    /// Creates a text cell from arbitrary text, truncated to the cell limit. Removes U+FFFE and U+FFFF, the only
-    /// characters invalid in XML that SpreadCheetah does not remove.
+    /// Creates a text cell, truncating the text to Excel's limit. Also removes U+FFFE and U+FFFF, which are invalid in
+    /// XML. SpreadCheetah removes the other invalid characters itself.
     /// </summary>
     public static Cell CreateTextCell(string text, StyleId style) =>
         new(

@@ -1,9 +1,12 @@
 namespace Actors.Storage;
 
-/// <summary>A batch of rows to append. Each row is assigned a position, and positions follow commit order.</summary>
-/// <param name="Head">The counter that assigns the positions.</param>
-/// <param name="Now">The current time as a position. All assigned positions are greater.</param>
-/// <param name="PositionColumn">The name of the column that receives the position.</param>
+/// <summary>
+/// A batch of rows to append to a table. Each row receives a log position, which is a sequence number that follows
+/// commit order.
+/// </summary>
+/// <param name="Head">The counter that assigns the log positions.</param>
+/// <param name="Now">The current time as a log position. All assigned positions are greater.</param>
+/// <param name="PositionColumn">The name of the column that receives the log position.</param>
 /// <param name="Columns">The other columns with their PostgreSQL types, such as <c>surname text, id bigint</c>.</param>
 /// <param name="OnConflict">The <c>ON CONFLICT</c> clause for rows that already exist.</param>
 /// <param name="Values">The column values of each row. An object in a text column is stored as JSON.</param>

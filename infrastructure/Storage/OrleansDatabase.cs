@@ -15,6 +15,6 @@ public class OrleansDatabase(string invariant, DbDataSource source)
 
     public DbDataSource Source => source;
 
-    /// <summary>Runs a provider's write. The write is durable when the returned task completes.</summary>
+    /// <summary>Runs a write of grain state or of a reminder. The write is durable when the task completes.</summary>
     public virtual Task<T> WriteAsync<T>(Func<Task<T>> write) => write();
 }

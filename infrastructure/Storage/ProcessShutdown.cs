@@ -1,10 +1,12 @@
 namespace Actors.Storage;
 
 /// <summary>
-/// Terminates a process that cannot continue, so that its supervisor can restart it. Graceful shutdown gets only two
-/// seconds: without the database, a silo would take a long time to release its grains, and they would be unavailable
-/// until then.
+/// Terminates a process that cannot continue, so that its supervisor (such as systemd) can restart it.
 /// </summary>
+/// <remarks>
+/// The process gets only two seconds to shut down gracefully. A silo that has lost the database would take much longer
+/// to deactivate its grains, and no other silo could host them in the meantime.
+/// </remarks>
 public static class ProcessShutdown
 {
     private static int s_begun;

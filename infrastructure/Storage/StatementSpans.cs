@@ -13,8 +13,8 @@ internal static class StatementSpans
     private static readonly AsyncLocal<ActivityContext[]?> s_callers = new();
 
     /// <summary>
-    /// Sets the parents for statements that the calling async method runs from now on, so that a batched statement
-    /// appears in the trace of every caller in the batch.
+    /// Sets the parent spans of the SQL statements that the calling async method runs next. A statement that serves a
+    /// batch then appears in the trace of every request in that batch.
     /// </summary>
     public static void SetCallers(IEnumerable<Activity?> callers)
     {

@@ -4,12 +4,12 @@ using Actors.Operations;
 
 namespace Actors.Storage;
 
-/// <summary>Registers a database, either SQLite or PostgreSQL, and the stores that belong to no capability.</summary>
+/// <summary>Registers the SQLite or PostgreSQL database and the shared stores, such as tokens and mail.</summary>
 public static class StorageServiceCollectionExtensions
 {
     /// <summary>Registers the embedded SQLite database. It is opened when the first store is resolved.</summary>
     /// <param name="exclusive">
-    /// Whether to lock the data folder. Pass false for CLI commands that run alongside the serving process.
+    /// Whether to lock the data folder. Pass false for CLI commands that run alongside the API process.
     /// </param>
     public static IServiceCollection AddSqliteStorage(
         this IServiceCollection services,

@@ -5,12 +5,13 @@ using Dapper;
 namespace Actors.Storage;
 
 /// <summary>
-/// Runs SQL against the application's tables. The same statements work on SQLite and PostgreSQL. The differences
-/// between the two are the abstract members of this class and the type variables in the scripts in Schema/tables.
+/// Runs SQL against the application's tables. The same statements work on SQLite and PostgreSQL. Where the two
+/// databases differ, use the abstract members of this class, or type variables such as <c>$uuid$</c> in the migration
+/// scripts (Schema/tables).
 /// </summary>
 /// <remarks>
-/// Database errors are thrown as <see cref="IOException"/>. A failed write was rolled back, unless the connection was
-/// lost before the response arrived, in which case its outcome is unknown.
+/// Database errors are thrown as <see cref="IOException"/>. A failed write is normally rolled back. However, if the
+/// connection was lost before the response arrived, the write may have been committed.
 /// </remarks>
 public abstract class Tables(StorageHealth health)
 {
@@ -19,7 +20,7 @@ public abstract class Tables(StorageHealth health)
     /// <summary>Whether the database is shared by a cluster (PostgreSQL) rather than embedded (SQLite).</summary>
     public abstract bool IsShared { get; }
 
-    /// <summary>The instance to use for stores that write large batches sequentially.</summary>
+    /// <summary>The instance to use for large batch writes. On PostgreSQL, it has a dedicated connection.</summary>
     public virtual Tables ForBatches => this;
 
     /// <summary>Why the last write failed, or null while writes succeed.</summary>
@@ -27,7 +28,7 @@ public abstract class Tables(StorageHealth health)
 
     protected StorageHealth Health => health;
 
-    /// <summary>A write statement that needs disk space but leaves the data unchanged.</summary>
+    /// <summary>The SQL that tests whether the database is writable. It needs disk space but changes no data.</summary>
     protected abstract string ProbeSql { get; }
 
     /// <summary>Removes the types from a column list: <c>name text, id bigint</c> becomes <c>name, id</c>.</summary>
@@ -76,8 +77,8 @@ public abstract class Tables(StorageHealth health)
     public abstract string AdvisoryLockSql(int lockId);
 
     /// <summary>
-    /// Reports that rows written by this process are missing because the database was restored from a backup. Always
-    /// throws. On PostgreSQL it also blocks all further reads and writes, and shuts down the process.
+    /// Throws because the database was restored from a backup and has lost rows that this process wrote. On PostgreSQL,
+    /// it also blocks all further reads and writes, and shuts down the process.
     /// </summary>
     public virtual void FailAsReplaced(string reason) => throw new IOException($"The database was replaced: {reason}.");
 

@@ -5,15 +5,18 @@ using Orleans.Storage;
 namespace Actors.Silo.Hosting;
 
 /// <summary>
-/// Retries grain calls from an API process that failed because a silo joined or left, if the method is marked
-/// <see cref="IdempotentAttribute"/>. Even during a graceful shutdown, Orleans rejects some calls to migrating grains
-/// and drops responses that were routed through the stopping silo's gateway.
+/// Retries an API process's grain calls that failed because a silo joined or left. Only methods marked with
+/// <see cref="IdempotentAttribute"/> are retried.
 /// </summary>
+/// <remarks>
+/// Calls can fail even when a silo shuts down gracefully. Orleans rejects some calls to migrating grains, and drops
+/// responses that were routed through the stopping silo's gateway.
+/// </remarks>
 internal sealed class CallRetry(SiloLossMonitor losses, IServiceProvider services) : IOutgoingGrainCallFilter
 {
     /// <summary>
-    /// The total timeout for a call, including retries. It is shorter than the pages' request timeout, so that they
-    /// receive the error.
+    /// The total timeout for a call, including retries. It is shorter than the web pages' HTTP timeout, so that a page
+    /// receives an error response before it gives up.
     /// </summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
 

@@ -27,12 +27,13 @@ internal sealed class ClusterCertificate : IDisposable
     public TlsOptions Tls { get; }
 
     /// <summary>
-    /// Creates the TLS options for both ends of silo-to-silo connections. The client sends the target's generation as
-    /// the TLS server name, and a newer silo at the same address rejects the handshake.
+    /// Creates the TLS options for both ends of silo-to-silo connections. They reject a connection that was meant for
+    /// an earlier run (generation) of a silo at the same address.
     /// </summary>
     /// <remarks>
-    /// Without this check, Orleans would use one connection for both generations and close it ten seconds after the old
-    /// silo is declared dead. Calls in flight would then hang for 30 seconds.
+    /// The connecting silo sends the target's generation as the TLS server name, and the target compares it with its
+    /// own. Without this check, Orleans would use one connection for both generations and close it ten seconds after
+    /// the old silo is declared dead. Calls in flight would then hang for 30 seconds.
     /// </remarks>
     public TlsOptions CreateSiloTlsOptions(SiloAddress self, Func<ClusterMembershipSnapshot> members)
     {
@@ -73,8 +74,8 @@ internal sealed class ClusterCertificate : IDisposable
         };
 
     /// <summary>
-    /// Loads a PEM file. The process presents the first certificate, using the file's private key, and trusts all of
-    /// them, which allows certificate rotation.
+    /// Loads the certificates in a PEM file. The first one, with the file's private key, identifies this process. All
+    /// of them are trusted, so that a certificate can be rotated.
     /// </summary>
     private static X509Certificate2Collection FromFile(string file)
     {

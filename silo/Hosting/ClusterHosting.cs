@@ -35,8 +35,9 @@ internal static partial class ClusterHosting
     {
         if (options.Kubernetes)
         {
-            // Call this first, so that the ids set below override ORLEANS_SERVICE_ID and ORLEANS_CLUSTER_ID. Stored
-            // state is keyed by the service id.
+            // Call this first, because it takes the service id and cluster id from ORLEANS_SERVICE_ID and
+            // ORLEANS_CLUSTER_ID. The ids set below must override them, because stored state is keyed by the service
+            // id.
             silo.UseKubernetesHosting();
         }
 
@@ -115,7 +116,8 @@ internal static partial class ClusterHosting
             services.GetRequiredService<SiloLossMonitor>()
         );
         client.Configure<ClientMessagingOptions>(messaging => messaging.ResponseTimeout = CallRetry.Timeout);
-        // Let the API process listen, and report that it is not ready, while the client waits for a silo.
+        // Start hosted services concurrently. The API process can then listen, and report that it is not ready, while
+        // the Orleans client is still waiting for a silo.
         client.Services.Configure<HostOptions>(host => host.ServicesStartConcurrently = true);
         if (redis is not null)
         {
@@ -157,8 +159,9 @@ internal static partial class ClusterHosting
     }
 
     /// <summary>
-    /// Fails with a clear message if the clock has moved backwards. A silo's generation is its start time in seconds,
-    /// and Orleans aborts a silo without explanation if its endpoint has already had a later generation.
+    /// Fails startup with a clear message if the clock has moved backwards since a silo last started at this endpoint.
+    /// Otherwise Orleans would abort the silo without explanation, because it uses the start time as the silo's
+    /// generation number.
     /// </summary>
     private static async Task CheckClockAsync(IServiceProvider services, CancellationToken cancellationToken)
     {
@@ -211,11 +214,12 @@ internal static partial class ClusterHosting
         });
         services.Configure<SiloMessagingOptions>(messaging =>
         {
-            // If the response to a grain directory lookup is lost, all callers of that grain wait for this timeout.
+            // Shorten this timeout. If the response to a grain directory lookup is lost, all callers of that grain wait
+            // until it expires.
             messaging.SystemResponseTimeout = TimeSpan.FromSeconds(5);
-            // Until a silo drops a disconnected client (after one to two minutes by default), it holds back every
-            // response for that client, even for calls that arrived through other silos. The client reconnects only
-            // when it has something to send to that silo.
+            // Drop a disconnected client quickly (the default is one to two minutes). Until then, the silo holds back
+            // every response for that client, even for calls that arrived through other silos. The client does not
+            // reconnect until it has something to send to this silo.
             messaging.ClientDropTimeout = TimeSpan.FromSeconds(1);
         });
     }

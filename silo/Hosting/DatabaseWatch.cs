@@ -25,7 +25,7 @@ internal sealed partial class DatabaseWatch(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        // The silo has just joined the cluster. Start counting now, because startup may have exceeded the timeout.
+        // Start the outage timer now. Otherwise a slow startup would count as time without the database.
         Volatile.Write(ref _lastSuccessAt, TimeProvider.System.GetTimestamp());
         using var timer = new PeriodicTimer(s_interval, TimeProvider.System);
         while (await timer.WaitForNextTickAsync(stoppingToken))
@@ -47,7 +47,8 @@ internal sealed partial class DatabaseWatch(
     }
 
     /// <summary>
-    /// Pings the database through the membership pool. The other pools can be blocked by a lock on every silo in turn.
+    /// Pings the database through the connection pool for cluster membership. The other pools can be exhausted by
+    /// queries that wait for a lock, which would stop one healthy silo after another.
     /// </summary>
     private async Task<bool> PingAsync(CancellationToken cancellationToken)
     {

@@ -49,7 +49,8 @@ internal sealed class InternalListener(RequestDelegate handler) : IHttpApplicati
         }
         catch (Exception exception) when (exception is IOException or SocketException)
         {
-            // Omit the inner exception, or the API's startup error handling would blame --urls.
+            // Omit the inner exception. Otherwise CommandRunner would find the socket error in it and wrongly tell the
+            // operator to change --urls.
 #pragma warning disable MA0054
             throw new IOException($"{exception.Message.TrimEnd('.')}: choose another {setting}.");
 #pragma warning restore MA0054

@@ -69,7 +69,8 @@ public sealed partial class ProcessHeartbeat(
 
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        // Count only the skew outside the request's time span, so that a slow response is not mistaken for clock skew.
+        // Measure the clock skew. The database read its clock between "before" and "after", so only a time outside that
+        // range counts as skew. Otherwise a slow response would look like skew.
         var before = Time.GetUtcNow();
         var database = await store.ReadClockAsync(cancellationToken);
         var after = Time.GetUtcNow();
@@ -88,7 +89,7 @@ public sealed partial class ProcessHeartbeat(
 
     private List<JobProblem>? FindJobProblems()
     {
-        // Resolved here because this class is one of the hosted services.
+        // Resolve the hosted services here. Constructor injection would be circular, because this class is one of them.
         var jobs = container.GetServices<IHostedService>().OfType<PeriodicService>();
         var problems = jobs.Select(job => job.CurrentProblem).OfType<JobProblem>().Concat(skipped.Problems).ToList();
         return problems.Count > 0 ? problems : null;
@@ -97,7 +98,8 @@ public sealed partial class ProcessHeartbeat(
     private async Task DeregisterAsync(CancellationToken cancellationToken)
     {
         await base.StopAsync(cancellationToken);
-        // Keep the row after a failure, so that the status page reports the process as missing.
+        // Delete the heartbeat row only after a clean exit. After a failure, the status page should report the process
+        // as missing.
         if (ExecuteTask is not null && Environment.ExitCode == Exit.Done)
         {
             await store.DeleteAsync(ProcessInfo.CurrentName, cancellationToken);

@@ -3,8 +3,8 @@ using Microsoft.AspNetCore.Http;
 namespace Actors.Silo.Hosting;
 
 /// <summary>
-/// Serves /healthz and /readyz for a silo. It runs outside the host, so that the liveness probe also succeeds while
-/// startup waits for the database and while the silo hands off its grains during shutdown.
+/// Serves /healthz and /readyz for a silo. It is not a hosted service, so /healthz also succeeds while the host is
+/// starting or stopping. Startup may wait for the database, and shutdown hands grains over to other silos.
 /// </summary>
 internal sealed class SiloHealth(IServiceProvider services)
 {

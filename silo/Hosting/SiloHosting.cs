@@ -25,8 +25,8 @@ public static class SiloHosting
         bool exclusive
     )
     {
-        // SQLite and fsync block their thread during disk writes, so extra threads keep the CPUs busy. On two cores,
-        // this gives 20% more prints and 10% more scans per second than two threads.
+        // Raise the thread pool's minimum, because SQLite and fsync block their thread during disk writes. On two
+        // cores, this gives 20% more prints and 10% more scans per second than the default of two threads.
         ThreadPool.GetMinThreads(out var workers, out var completions);
         ThreadPool.SetMinThreads(Math.Max(workers, Math.Max(MinThreads, 2 * Environment.ProcessorCount)), completions);
         return string.IsNullOrWhiteSpace(connectionString)
@@ -35,11 +35,11 @@ public static class SiloHosting
     }
 
     /// <summary>
-    /// Gives an API process access to grains: through a private in-process silo on SQLite, or as a cluster client if
-    /// <c>ConnectionStrings:Actors</c> is set.
+    /// Registers the storage, the mail queue and Orleans for an API process. If <c>ConnectionStrings:Actors</c> is set,
+    /// the process is a client of a cluster. Otherwise it hosts its own silo on SQLite.
     /// </summary>
     /// <param name="isServing">
-    /// True if the process serves requests, false for a CLI command that runs alongside it.
+    /// True if the process serves requests. False for a CLI command, which must not lock the data folder.
     /// </param>
     public static void AddGrains(this IHostApplicationBuilder builder, bool isServing)
     {

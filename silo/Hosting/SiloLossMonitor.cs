@@ -1,12 +1,12 @@
 namespace Actors.Silo.Hosting;
 
 /// <summary>
-/// Fails a client's in-flight grain calls when a silo is lost. Orleans does this for calls between silos, but lets a
-/// client's calls wait for the full response timeout.
+/// Fails an API process's in-flight grain calls when a silo is lost. Orleans does this for calls between silos, but
+/// would let calls from a client wait for the full response timeout.
 /// </summary>
 /// <remarks>
-/// A client does not know which silo is handling a call. All in-flight calls therefore get a short grace period, after
-/// which they fail and <see cref="CallRetry"/> retries them.
+/// A client does not know which silo is handling a call. All in-flight calls therefore get a short grace period to
+/// complete. The remaining calls then fail, and <see cref="CallRetry"/> retries the idempotent ones.
 /// </remarks>
 public sealed class SiloLossMonitor : IOutgoingGrainCallFilter, IClusterConnectionStatusObserver, IDisposable
 {
@@ -26,8 +26,8 @@ public sealed class SiloLossMonitor : IOutgoingGrainCallFilter, IClusterConnecti
     public bool HasSilos => Volatile.Read(ref _silos).Count > 0;
 
     /// <summary>
-    /// Registers a callback for when grains may have moved to other silos, so that in-memory subscriptions can be
-    /// renewed. The callback must not block.
+    /// Registers a callback that runs when a silo joins or leaves. Grains may then move and lose their in-memory
+    /// subscriptions, which the callback can renew. The callback must not block.
     /// </summary>
     public void OnChanged(Action handler)
     {
@@ -92,8 +92,8 @@ public sealed class SiloLossMonitor : IOutgoingGrainCallFilter, IClusterConnecti
     public void Dispose() => _inFlight.Dispose();
 
     /// <summary>
-    /// Invokes the handlers twice. The second time covers renewals that failed while grains were still moving, which
-    /// would otherwise wait for their next scheduled attempt.
+    /// Invokes the handlers, and invokes them again a second later. The first time, a handler may fail to renew its
+    /// subscriptions because grains are still moving between silos.
     /// </summary>
     private async Task NotifyAsync(bool isLoss)
     {

@@ -46,7 +46,10 @@ internal sealed class LineFormatter(TimeProvider time) : ConsoleFormatter(Format
         textWriter.WriteLine(line.ReplaceLineEndings(" "));
     }
 
-    /// <summary>Returns true for errors, except outages reported by Orleans or Polly.</summary>
+    /// <summary>
+    /// Returns whether to print the exception's stack trace. It is printed for errors, except for outages that Orleans
+    /// or Polly report.
+    /// </summary>
     private static bool NeedsStack<TState>(in LogEntry<TState> entry) =>
         entry.LogLevel >= LogLevel.Error
         && !(
@@ -83,9 +86,7 @@ internal sealed class LineFormatter(TimeProvider time) : ConsoleFormatter(Format
             _ => "fatal",
         };
 
-    /// <summary>
-    /// Summarizes an exception chain, root cause last. It is kept short because an outage logs a line per failed call.
-    /// </summary>
+    /// <summary>Summarizes an exception and its inner exceptions on one line, with the root cause last.</summary>
     private static string SummarizeException(Exception exception)
     {
         var reasons = new List<string>();

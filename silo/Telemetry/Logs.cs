@@ -7,24 +7,25 @@ namespace Actors.Silo.Telemetry;
 /// <summary>Configures console logging.</summary>
 public static class Logs
 {
-    // These have the lowest priority, so any configuration file, environment variable or argument overrides them.
+    // The default logging settings. Any configuration file, environment variable or argument overrides them.
     private static readonly Dictionary<string, string?> s_defaults = new(StringComparer.Ordinal)
     {
         ["Logging:LogLevel:Microsoft"] = "Warning",
         ["Logging:LogLevel:Orleans"] = "Warning",
         ["Logging:LogLevel:Polly"] = "Warning",
-        // Orleans logs the ring range changes of this grain service under the service's category.
+        // Suppress the routine "ring range changed" messages that Orleans logs under this grain service's category.
         ["Logging:LogLevel:Actors.Silo.Hosting.DatabaseWitness"] = "Warning",
-        // The caller receives these errors. During a database outage, each failed call would be logged several times.
+        // Suppress grain and storage errors, because the caller already receives them. Otherwise a database outage
+        // would log each failed call several times.
         ["Logging:LogLevel:Orleans.Grain"] = "Critical",
         ["Logging:LogLevel:Orleans.Storage"] = "Critical",
         [$"Logging:LogLevel:{typeof(OutageAwareGrainStorage).FullName}"] = "Critical",
-        // Warns at every startup that server GC is disabled, which is intentional.
+        // Suppress the startup warning that server GC is disabled. It is disabled on purpose.
         ["Logging:LogLevel:Orleans.Runtime.Silo"] = "Error",
-        // Its first check reports a false stall, because it measures from the machine's boot time.
+        // Suppress the false stall that the watchdog reports on its first check, which measures from machine boot.
         ["Logging:LogLevel:Orleans.Runtime.Watchdog"] = "Error",
         ["Logging:LogLevel:Actors.Api.Auth.TokenAuthenticationHandler"] = "Warning",
-        // Would duplicate rejected requests, which are already in the response and in the request log.
+        // Suppress warnings about rejected requests, which the response and the request log already report.
         ["Logging:LogLevel:Microsoft.AspNetCore.Diagnostics"] = "Error",
         ["Logging:Console:FormatterName"] = LineFormatter.FormatterName,
     };
@@ -54,8 +55,8 @@ public static class Logs
             ));
         }
 
-        // The framework's request log prints full URLs, which contain secret UUIDs. At any level other than None, it
-        // also allocates an Activity for every request.
+        // Turn off ASP.NET Core's request log, because it prints full URLs, which contain secret UUIDs. At any level
+        // other than None, it would also allocate an Activity for every request.
         builder.Logging.AddFilter("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None);
     }
 }

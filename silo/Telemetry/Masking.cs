@@ -6,8 +6,9 @@ namespace Actors.Silo.Telemetry;
 public static partial class Masking
 {
     /// <summary>
-    /// Truncates each UUID to its first 8 digits, which is enough to identify it but not to use it. Pins and codes are
-    /// recognized by their prefix and removed entirely, because they are too short to truncate.
+    /// Masks the secrets in a text. A UUID is truncated to its first 8 digits, which is enough to identify it but not
+    /// to use it. PINs and codes are too short to truncate, so they are removed. They are recognized by the text before
+    /// them, such as <c>/file/</c>.
     /// </summary>
     public static string MaskSecrets(string text)
     {

@@ -58,8 +58,9 @@ public static class OpenTelemetryExport
             )
             .WithMetrics(metrics =>
                 metrics
-                    // Limit label cardinality. System.Net.Http is omitted because its labels are user-supplied host
-                    // names. Most Orleans metrics are dropped because each silo restart adds a label value.
+                    // Keep the number of time series bounded. The System.Net.Http meter is omitted, because its labels
+                    // are user-supplied host names. Most Orleans metrics are dropped, because each silo restart adds a
+                    // label value.
                     .AddMeter("Microsoft.AspNetCore.*", "System.Runtime", "Microsoft.Orleans", "Actors.*")
                     .AddView(instrument =>
                         instrument is { Meter.Name: "Microsoft.Orleans", Name: not "orleans-catalog-activations" }
@@ -69,7 +70,7 @@ public static class OpenTelemetryExport
             );
         builder.Services.AddHostedService(services =>
         {
-            // Create the provider first, or the initial zero of each counter is lost.
+            // Create the MeterProvider before the counters. Otherwise their initial zero would not be exported.
             services.GetRequiredService<MeterProvider>();
             Array.ForEach(s_instruments, type => services.GetService(type));
             return ActivatorUtilities.CreateInstance<ProcessMetrics>(services);

@@ -6,7 +6,8 @@ using Microsoft.AspNetCore.Builder;
 namespace Actors.Silo.Telemetry;
 
 /// <summary>
-/// Publishes the process gauges and serves /metrics on <c>Prometheus:Listen</c>, separately from the public address.
+/// Publishes gauges for this process's clock and free disk space. Also serves /metrics on the address in
+/// <c>Prometheus:Listen</c>, which is separate from the API's public address.
 /// </summary>
 internal sealed class ProcessMetrics(
     IServiceProvider services,
@@ -18,7 +19,10 @@ internal sealed class ProcessMetrics(
 {
     private IDisposable? _listener;
 
-    /// <summary>Starts before the other hosted services, which may wait a long time for a silo.</summary>
+    /// <summary>
+    /// Creates the gauges and starts serving /metrics. This runs before the other hosted services start, because they
+    /// may wait a long time for a silo.
+    /// </summary>
     public async Task StartingAsync(CancellationToken cancellationToken)
     {
         var meter = meters.Create("Actors.Process");

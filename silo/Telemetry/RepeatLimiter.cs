@@ -3,8 +3,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Actors.Silo.Telemetry;
 
 /// <summary>
-/// Limits each kind of warning or error to three log entries per minute. During an outage, every call fails with the
-/// same error.
+/// Limits each kind of warning or error to three log entries per minute. Otherwise an outage would flood the log,
+/// because every call fails with the same error.
 /// </summary>
 internal sealed class RepeatLimiter(TimeProvider time)
 {
@@ -18,11 +18,12 @@ internal sealed class RepeatLimiter(TimeProvider time)
     > _seen = [];
 
     /// <summary>Returns whether the entry should be written.</summary>
-    /// <param name="note">Text to append to the entry about suppressed entries, or empty.</param>
+    /// <param name="note">A suffix for the entry, such as " (5 similar entries were suppressed)", or empty.</param>
     public bool ShouldWrite<TState>(in LogEntry<TState> entry, out string note)
     {
         note = "";
-        // Never suppress audit events that could not be stored, because this log is their only record.
+        // Never suppress AuditTrail's entries. They hold audit events that could not be stored, and may be the only
+        // record of them.
         if (
             entry.LogLevel is not (LogLevel.Warning or LogLevel.Error)
             || entry.Category is "Actors.Api.Auth.AuditTrail"

@@ -37,13 +37,15 @@ internal sealed class RequestSampler(double ratio) : Sampler
             return false;
         }
 
-        // Children can be counted only if the parent is the current activity in this process.
+        // Child spans are counted on the parent's Activity object. If that is not the current activity, for example
+        // because it is in another process, sample without counting.
         if (Activity.Current is not { } local || local.SpanId != parent.SpanId)
         {
             return true;
         }
 
-        // A background loop started by a request, such as gossip, inherits its span and may outlive it by hours.
+        // Ignore children of a finished span. A background loop that a request started inherits the request's span, and
+        // may run for hours afterwards.
         if (local.IsStopped)
         {
             return false;

@@ -19,8 +19,8 @@ internal static class Tracing
         services.Any(service => service.ServiceType == typeof(TracerProvider));
 
     /// <summary>
-    /// Removes the inherited trace parent. Otherwise an unsampled call would forward its caller's parent, and later
-    /// calls would reappear in that trace.
+    /// Removes the inherited <c>traceparent</c> from an outgoing grain call. Otherwise a call that is not sampled would
+    /// pass it on, and downstream calls would be attached to the original caller's trace.
     /// </summary>
     private static Task ClearTraceParentAsync(IOutgoingGrainCallContext context)
     {

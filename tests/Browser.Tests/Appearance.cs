@@ -5,7 +5,9 @@ namespace Actors.Browser.Tests;
 /// <summary>Accessibility and layout checks that apply to every page.</summary>
 internal static class Appearance
 {
-    /// <summary>Runs axe. In dark mode it checks only the colour rules, because nothing else differs.</summary>
+    /// <summary>
+    /// Runs the axe accessibility checker. In dark mode it checks only the colour rules, because nothing else differs.
+    /// </summary>
     private const string RunAxe = """
         async isDark => (await axe.run({ resultTypes: ['violations'], iframes: false, ...isDark && { runOnly: ['cat.color'], rules: { 'color-contrast-enhanced': { enabled: false } } } }))
             .violations.flatMap(rule => rule.nodes.map(node => `${rule.id}: ${node.html}`))
@@ -30,7 +32,8 @@ internal static class Appearance
         foreach (var scheme in (ColorScheme[])[ColorScheme.Dark, ColorScheme.Light])
         {
             await page.EmulateMediaAsync(new() { ColorScheme = scheme, ReducedMotion = ReducedMotion.Reduce });
-            // Dark mode has the same layout, so it is resized only for screenshots.
+            // In dark mode, try the screen sizes only when saving screenshots, because the layout is the same as in
+            // light mode.
             foreach (var (width, height) in folder is null && scheme is ColorScheme.Dark ? [] : s_screens)
             {
                 await page.SetViewportSizeAsync(width, height);

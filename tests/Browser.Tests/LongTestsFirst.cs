@@ -2,13 +2,13 @@ using Actors.Browser.Tests;
 using Xunit.Sdk;
 using Xunit.v3;
 
-// A browser test often waits for a timer of the page, so one test per core would leave the cores idle.
+// Run more tests in parallel than there are cores, because browser tests spend much of their time waiting.
 [assembly: CollectionBehavior(MaxParallelThreads = 5)]
 [assembly: TestCollectionOrderer(typeof(LongTestsFirst))]
 
 namespace Actors.Browser.Tests;
 
-/// <summary>Starts the longest classes first, so that the run does not end with one of them alone.</summary>
+/// <summary>Starts the slowest test classes first, so that the run does not end waiting for a single class.</summary>
 public sealed class LongTestsFirst : ITestCollectionOrderer
 {
     private static readonly string[] s_longest =

@@ -1,8 +1,8 @@
 namespace Actors.Browser.Tests;
 
 /// <summary>
-/// A running wall clock that starts at the beginning of the current rate-limit window. Midnight is a window boundary
-/// too, so a test that is shorter than a window crosses neither. Timers run in real time.
+/// A running clock that starts at the beginning of the current rate-limit window. A test that is shorter than a window
+/// therefore never crosses into the next window or the next day. Timers run in real time.
 /// </summary>
 internal sealed class ServerClock : TimeProvider
 {

@@ -5,8 +5,9 @@ using Actors.Browser.Tests;
 namespace Actors.Browser.Tests;
 
 /// <summary>
-/// One API with default settings for the tests that only work in a campaign of their own. All browsers connect from
-/// the same address, so a test that sends a wrong token, PIN or link needs its own server from <see cref="TestApi"/>.
+/// One API with default settings, shared by the tests that only change their own campaign. A test that sends a wrong
+/// token, PIN or link needs its own API from <see cref="TestApi"/>, because all browsers share one IP address and
+/// therefore one rate limit.
 /// </summary>
 public sealed class SharedServer : IAsyncLifetime
 {

@@ -3,8 +3,8 @@ using System.Reflection;
 namespace Actors.Grains.Tests;
 
 /// <summary>
-/// Values that cross a grain boundary are not copied, so they must be immutable: records of scalars, strings and
-/// ImmutableArray. Grain state must round-trip through JSON.
+/// Tests that grain arguments and results are immutable, because Orleans does not copy them here. Only records of
+/// scalars, strings and ImmutableArray are allowed. Also tests that grain state round-trips through JSON.
 /// </summary>
 public sealed class BoundaryTests
 {
@@ -167,7 +167,8 @@ public sealed class BoundaryTests
         return null;
     }
 
-    // The Orleans JSON serializer omits default values and appends to existing collections.
+    // Returns why a type would not round-trip, or null. The Orleans JSON serializer omits default values, and appends
+    // to collections that already have items.
     private static string? FindSerializationProblem(Type type, string path, HashSet<Type> seen)
     {
         if (Nullable.GetUnderlyingType(type) is { } inner)

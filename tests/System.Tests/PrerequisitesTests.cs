@@ -2,7 +2,9 @@ namespace Actors.SystemTests;
 
 public sealed class PrerequisitesTests
 {
-    /// <summary>A prerequisite without a row would count as met on every machine.</summary>
+    /// <summary>
+    /// Every prerequisite needs a row in tests/prerequisites.txt. Without one, it would count as installed everywhere.
+    /// </summary>
     [Fact]
     public void PrerequisitesFile_EveryPrerequisite_HasAProbe()
     {

@@ -4,7 +4,7 @@ namespace Actors.SystemKit;
 public static class Prerequisites
 {
     /// <summary>
-    /// xUnit reports a test as skipped if its exception's message starts with this (Xunit.v3.DynamicSkipToken).
+    /// The prefix of an exception message that makes xUnit report the test as skipped (Xunit.v3.DynamicSkipToken).
     /// </summary>
     private const string SkipToken = "$XunitDynamicSkip$";
 
@@ -22,8 +22,9 @@ public static class Prerequisites
     ];
 
     /// <summary>
-    /// Call this from a test, its class's constructor or its <c>InitializeAsync</c>. xUnit reports an exception from a
-    /// fixture as a failure, so a fixture checks <see cref="AreMet"/> and calls this when a test uses it.
+    /// Skips the test if a prerequisite is missing, or fails it in CI. Call this from a test, or from its class's
+    /// constructor or <c>InitializeAsync</c>. xUnit reports a skip in a fixture's setup as a failure, so fixtures check
+    /// <see cref="AreMet"/> there and call this only when a test uses them.
     /// </summary>
     public static void Require(params Prerequisite[] prerequisites)
     {

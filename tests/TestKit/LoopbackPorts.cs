@@ -11,7 +11,8 @@ namespace Actors.TestKit;
 /// </remarks>
 public static class LoopbackPorts
 {
-    // Below the ephemeral ports of every system, and below those that Orleans.TestingHost probes (from 22,300).
+    // The range lies below the ephemeral ports of every operating system, and below the ports that Orleans.TestingHost
+    // uses (from 22,300).
     private const int Lowest = 12_000;
     private const int Blocks = 100;
     private const int BlockSize = 100;
@@ -32,7 +33,8 @@ public static class LoopbackPorts
                 }
 
                 var port = s_unused.Dequeue();
-                // The probe does not listen: a child process that starts now would briefly inherit the listener.
+                // Check that the port is free by binding without listening. A child process that starts at this moment
+                // would briefly inherit a listening socket.
                 using var probe = TryBind(port, listen: false);
                 if (probe is not null)
                 {

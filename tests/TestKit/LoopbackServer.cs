@@ -5,7 +5,9 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.TestKit;
 
-/// <summary>Kestrel for test doubles. Unlike the default host, it reads no settings and watches no files.</summary>
+/// <summary>
+/// Creates minimal Kestrel hosts for fake servers. Unlike the default host, they read no settings and watch no files.
+/// </summary>
 public static class LoopbackServer
 {
     /// <param name="port">0 for any free port. <see cref="WebApplication.Urls"/> has the address after startup.</param>
@@ -18,7 +20,7 @@ public static class LoopbackServer
             .UseKestrelHttpsConfiguration()
             .ConfigureKestrel(kestrel =>
             {
-                // On a busy machine these limits would abort connections.
+                // Disable the minimum data rates, which would abort connections on a busy machine.
                 kestrel.Limits.MinRequestBodyDataRate = null;
                 kestrel.Limits.MinResponseDataRate = null;
                 kestrel.Listen(IPAddress.Loopback, port, listen => configure?.Invoke(listen));

@@ -17,7 +17,7 @@ public static class Node
                 RedirectStandardInput = true,
                 RedirectStandardOutput = true,
                 RedirectStandardError = true,
-                // The default on Windows is the console's code page.
+                // Set UTF-8 explicitly, because the default on Windows is the console's code page.
                 StandardInputEncoding = s_utf8,
                 StandardOutputEncoding = s_utf8,
                 StandardErrorEncoding = s_utf8,

@@ -5,7 +5,9 @@ namespace Actors.TestKit;
 /// <summary>Waits for background work that gives no signal.</summary>
 public static class Poll
 {
-    /// <summary>Long enough for a slow and busy machine. Only a failing test waits this long.</summary>
+    /// <summary>
+    /// The maximum wait. It is long enough for a slow, busy machine, and only a failing test reaches it.
+    /// </summary>
     public static TimeSpan Timeout { get; } = TimeSpan.FromMinutes(2);
 
     /// <exception cref="TimeoutException">The condition is still false after <see cref="Timeout"/>.</exception>

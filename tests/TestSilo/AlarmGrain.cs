@@ -12,7 +12,7 @@ public sealed class AlarmGrain([PersistentState("alarm")] IPersistentState<Alarm
 {
     private const string Reminder = "alarm";
 
-    /// <summary>The reminder period, which determines how soon a missed tick is caught up.</summary>
+    /// <summary>The reminder period. After a missed tick, the alarm rings at most this much later.</summary>
     public static readonly TimeSpan Period = TimeSpan.FromSeconds(5);
 
     public async Task SetAsync(TimeSpan dueTime)

@@ -30,7 +30,9 @@ public sealed class VitestTests
         Assert.True(status is "passed", $"Vitest reports this test as '{status}'. {failure}");
     }
 
-    /// <summary>Detects failures outside any test: a crash, an unhandled error or a file that does not load.</summary>
+    /// <summary>
+    /// Detects failures outside any test: a crash, an unhandled error or a test file that does not load.
+    /// </summary>
     [Fact]
     public async Task Vitest_WholeSuite_RunsTestsAndExitsWithoutError()
     {

@@ -1,13 +1,19 @@
 namespace Actors.Api.Auth;
 
 /// <summary>
-/// Counts repeated audit events by kind, so that a flood takes bounded memory and few rows.
-/// Each kind has its own allowance, so a flood of one kind cannot hide an event of another.
+/// Rate-limits audit rows, so that a flood of similar events takes bounded memory and few rows. Events above the limit
+/// are only counted, and each count is later written as one summary row.
 /// </summary>
-/// <param name="allowance">
-/// The number of events of one kind that are written per period. The first event of each source is written regardless.
+/// <remarks>
+/// Events are of the same <i>kind</i> if they differ only in details such as the path. Each kind has its own limit, so
+/// a flood of one kind cannot hide another. The first event from each <i>source</i> (an IP address and the record that
+/// it accessed) is written even above the limit, for up to 20 sources per kind.
+/// </remarks>
+/// <param name="allowance">How many events of one kind are written in each summary period.</param>
+/// <param name="maxKinds">
+/// How many kinds are tracked separately. Events of further kinds are counted together, grouped only by their status
+/// code.
 /// </param>
-/// <param name="maxKinds">The number of kinds to track. Further kinds are counted together, by outcome.</param>
 internal sealed class AuditSummaries(int allowance, int maxKinds)
 {
     private const int MaxSources = 20;
@@ -17,7 +23,7 @@ internal sealed class AuditSummaries(int allowance, int maxKinds)
 
     /// <summary>Returns true if the caller must write the event. Otherwise it has been counted for a summary.</summary>
     /// <param name="kind">The event without the parts that vary, such as its path.</param>
-    /// <param name="subject">The record that was accessed, or empty. With the address it forms the source.</param>
+    /// <param name="subject">The id of the record that was accessed, or empty.</param>
     /// <param name="canWrite">False to always count the event instead of writing it.</param>
     public bool Admit(AuditEvent kind, string subject, bool canWrite, DateTimeOffset now)
     {
@@ -44,7 +50,7 @@ internal sealed class AuditSummaries(int allowance, int maxKinds)
         }
     }
 
-    /// <summary>Closes the periods that began before the given time and returns their summaries.</summary>
+    /// <summary>Ends the counting periods that began before the given time, and returns their summary rows.</summary>
     public List<AuditEvent> Take(DateTimeOffset startedBefore, DateTimeOffset now)
     {
         var summaries = new List<AuditEvent>();
@@ -52,7 +58,8 @@ internal sealed class AuditSummaries(int allowance, int maxKinds)
         {
             foreach (var (kind, period) in _periods.Where(entry => entry.Value.Start < startedBefore).ToList())
             {
-                // Sources that repeat stay known, so that a page that keeps polling adds one row in each period.
+                // Carry the counted sources over to the next period, so that their next event is not written as a first
+                // one. A page that keeps polling then adds only one row per period.
                 var next = new Period(now);
                 foreach (var (source, repeats) in period.Sources.Where(entry => entry.Value is not null))
                 {
@@ -105,7 +112,9 @@ internal sealed class AuditSummaries(int allowance, int maxKinds)
 
         public int Written { get; set; }
 
-        /// <summary>The events of each source that were only counted; null if there are none.</summary>
+        /// <summary>
+        /// For each source, the events that were counted instead of written, or null if there are none.
+        /// </summary>
         public Dictionary<Source, Repeats?> Sources { get; } = [];
     }
 }

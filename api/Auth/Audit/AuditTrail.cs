@@ -4,16 +4,21 @@ using Actors.Silo.Telemetry;
 namespace Actors.Api.Auth;
 
 /// <summary>
-/// Writes the audit log and deletes old events. Each administrative action gets its own row. Rejected requests and
-/// routine access are summarized when they repeat.
+/// Writes the audit log and deletes old events. Each administrative action gets its own row. Repeated rejections and
+/// repeated reads of personal data are counted and written as summary rows.
 /// </summary>
 internal sealed class AuditTrail(AuditLog store, AuditOptions options, TimeProvider time, ILogger<AuditTrail> logger)
     : PeriodicService(TimeSpan.FromSeconds(2), time, logger)
 {
-    /// <summary>At this backlog size, rejected requests and routine access are counted instead of written.</summary>
+    /// <summary>
+    /// The number of unwritten events at which rejections and data reads are only counted, to spare the database.
+    /// </summary>
     private const int RoutineBacklog = 1_000;
 
-    /// <summary>At this backlog size, administrative actions are counted too, and copied to the process log.</summary>
+    /// <summary>
+    /// The number of unwritten events at which administrative actions are also only counted. Their details then go to
+    /// the process log.
+    /// </summary>
     private const int MaxBacklog = 20_000;
 
     private static readonly TimeSpan s_summaryPeriod = TimeSpan.FromMinutes(1);
@@ -29,8 +34,8 @@ internal sealed class AuditTrail(AuditLog store, AuditOptions options, TimeProvi
     private volatile bool _isStopped;
 
     /// <summary>
-    /// Checks the caller's scope and runs an administrative action. The caller, the address and the outcome are logged
-    /// before the method returns.
+    /// Checks the caller's scope, runs an administrative action, and writes the caller, IP address and outcome to the
+    /// audit log before it returns.
     /// </summary>
     /// <param name="about">The target of the action, such as the id of a terminal.</param>
     /// <param name="describe">Describes the resource that the action created; null if it creates none.</param>
@@ -103,7 +108,8 @@ internal sealed class AuditTrail(AuditLog store, AuditOptions options, TimeProvi
             : operation();
 
     /// <summary>
-    /// Like <see cref="DoRoutineAsync"/>, but an API client's first call is logged and its later calls are counted.
+    /// Like <see cref="DoAsync"/>, for high-volume operations that must leave a trace. An API client's first successful
+    /// call is logged, and its later calls are counted in a summary row.
     /// </summary>
     /// <param name="collection">The key that the calls are counted by, such as the slug of a campaign.</param>
     public async Task<T> DoCountedAsync<T>(
@@ -160,7 +166,10 @@ internal sealed class AuditTrail(AuditLog store, AuditOptions options, TimeProvi
         );
     }
 
-    /// <summary>Records the outcome of a request. A flood of rejections is summarized by caller and route.</summary>
+    /// <summary>
+    /// Records the outcome of a request. Repeated rejections for the same caller and route are counted in a summary
+    /// row.
+    /// </summary>
     public Task AddAsync(Caller caller, int outcome, string about = "")
     {
         var auditEvent = CreateEvent(caller, outcome, about);
@@ -207,7 +216,10 @@ internal sealed class AuditTrail(AuditLog store, AuditOptions options, TimeProvi
         return Task.CompletedTask;
     }
 
-    /// <summary>Records an invalid credential or a wrong guess. A flood is summarized by Who, What, Outcome.</summary>
+    /// <summary>
+    /// Records an invalid credential or a wrong guess. Repeats with the same caller, action and outcome are counted in
+    /// a summary row.
+    /// </summary>
     public Task AddFailedAttemptAsync(AuditEvent auditEvent) =>
         AddOrCountAsync(_failedAttempts, auditEvent, auditEvent with { About = "" });
 
@@ -216,7 +228,8 @@ internal sealed class AuditTrail(AuditLog store, AuditOptions options, TimeProvi
         _isStopped = true;
         await base.StopAsync(cancellationToken);
 
-        // The writer has its own timeout: the host's may have been used up by open connections.
+        // Ignore the host's cancellation token, because closing connections may already have used up the shutdown
+        // timeout. The writer has its own timeout.
         await Task.WhenAll(_writer.RetryAsync(), WriteSummariesAsync(startedBefore: DateTimeOffset.MaxValue));
     }
 
@@ -241,7 +254,10 @@ internal sealed class AuditTrail(AuditLog store, AuditOptions options, TimeProvi
         }
     }
 
-    /// <summary>Substitutes the name of the service method for the HTTP method and route of a console action.</summary>
+    /// <summary>
+    /// For a console action, returns a caller that is logged with the service method's name instead of an HTTP method
+    /// and route. Other callers are returned unchanged.
+    /// </summary>
     private static Caller WithAction(Caller caller, string action)
     {
         var name = action.Replace("Async", "", StringComparison.Ordinal);

@@ -5,7 +5,10 @@ namespace Actors.Api.Auth;
 /// <summary>Writes audit events to the database, and keeps failed writes in memory until a retry succeeds.</summary>
 internal sealed partial class AuditWriter(AuditLog store, TimeProvider time, ILogger logger)
 {
-    /// <summary>The maximum length of a column value. It fits a token with the longest name and every scope.</summary>
+    /// <summary>
+    /// The maximum length of a column value. It is enough to describe a token that has the longest name and every
+    /// scope.
+    /// </summary>
     private const int MaxLength = 800;
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(2);
 
@@ -25,7 +28,10 @@ internal sealed partial class AuditWriter(AuditLog store, TimeProvider time, ILo
         return text.Length > MaxLength ? $"{valid}…" : valid;
     }
 
-    /// <summary>Returns when the event is durable, or after a failure or a timeout. It never throws.</summary>
+    /// <summary>
+    /// Writes an event, and waits at most two seconds for it to be stored. Never throws: a failed write is queued for a
+    /// retry.
+    /// </summary>
     public async Task WriteAsync(AuditEvent auditEvent)
     {
         Interlocked.Increment(ref _backlog);
@@ -37,7 +43,8 @@ internal sealed partial class AuditWriter(AuditLog store, TimeProvider time, ILo
             auditEvent.Outcome
         );
 
-        // A row is timestamped when it is written, so a retried event carries its original time in the text.
+        // A row gets the time at which it is written. Add the event's real time to the text, in case it is written
+        // later by a retry.
         var forRetry = clean with { About = $"{clean.About} (occurred {time.GetUtcNow():u})".TrimStart() };
         if (!await WaitAsync(TryWriteAsync(clean, forRetry)))
         {

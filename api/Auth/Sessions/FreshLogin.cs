@@ -4,24 +4,33 @@ using Microsoft.IdentityModel.JsonWebTokens;
 namespace Actors.Api.Auth;
 
 /// <summary>
-/// Verifies that the user really logged in at the provider for this sign-in. <c>prompt=login</c> alone proves
-/// nothing, because the browser can remove it from the URL. Every sign-in is checked, so no cookie has to remember
-/// a sign-out or an idle timeout.
+/// Verifies that the user authenticated again at the identity provider for this sign-in, and that the provider did not
+/// reuse an earlier login.
 /// </summary>
+/// <remarks>
+/// Sending <c>prompt=login</c> is not enough, because a user can remove it from the URL. Every sign-in is verified, so
+/// there is no need to remember whether the previous session was signed out or timed out.
+/// </remarks>
 internal sealed class FreshLogin(SessionStore store, TimeProvider time)
 {
     private const string ChallengedAtKey = "challenged-at";
 
-    /// <summary>Covers the rounding of <c>iat</c> and <c>auth_time</c> to seconds.</summary>
+    /// <summary>The allowance for rounding, because <c>iat</c> and <c>auth_time</c> are whole seconds.</summary>
     private const int ToleranceSeconds = 2;
 
     private const int MaxDurationSeconds = 15 * 60;
 
-    /// <summary>Puts the start time into the <c>state</c> parameter, which is encrypted and authenticated.</summary>
+    /// <summary>
+    /// Records when the sign-in started. The time travels in the OpenID Connect <c>state</c> parameter, which is
+    /// encrypted and authenticated.
+    /// </summary>
     public void Begin(AuthenticationProperties properties) =>
         properties.Items[ChallengedAtKey] = $"{time.GetUtcNow().ToUnixTimeSeconds()}";
 
-    /// <summary>Checks the ID token, which the handler has validated, and marks its login as used.</summary>
+    /// <summary>
+    /// Checks that the ID token comes from a new login, and records that login so that it cannot be reused. The OpenID
+    /// Connect handler must have validated the token.
+    /// </summary>
     /// <exception cref="AuthenticationFailureException">The login is not provably new.</exception>
     public async Task<ProviderLogin> VerifyAsync(
         string subject,
@@ -44,14 +53,16 @@ internal sealed class FreshLogin(SessionStore store, TimeProvider time)
             throw new AuthenticationFailureException("The sign-in was started too long ago.");
         }
 
-        // Each duration is measured on a single clock, so clock skew relative to the provider does not matter.
+        // The login must not be older than this sign-in. Its age is measured on the provider's clock and the sign-in's
+        // duration on this process's clock, so skew between the two does not matter.
         var loginAge = idToken.GetPayloadValue<long>("iat") - authTime;
         if (loginAge > duration + ToleranceSeconds)
         {
             throw new AuthenticationFailureException("The provider reused an earlier login (auth_time is too old).");
         }
 
-        // The age check misses a sign-in that was started before the previous user logged in and finished afterwards.
+        // Accept each login only once. Otherwise an attacker could start a sign-in, wait for a user to log in on the
+        // same browser, and then finish the sign-in with that login, which would pass the age check.
         if (!await store.TryUseLoginAsync(subject, authTime, cancellationToken))
         {
             throw new AuthenticationFailureException("The provider reused a login that was already used here.");

@@ -29,9 +29,9 @@ internal static class OpenIdConnect
                 oidc.SignedOutCallbackPath = PathString.Empty;
                 oidc.RequireHttpsMetadata = !provider.Authority.IsLoopback;
                 oidc.BackchannelTimeout = TimeSpan.FromSeconds(15);
-                // Counter computers are shared, so the provider must prompt for credentials on every sign-in.
+                // Staff share computers, so the provider must prompt for credentials on every sign-in.
                 oidc.Prompt = "login";
-                // max_age obliges the provider to send auth_time, which FreshLogin checks.
+                // max_age obliges the provider to send auth_time, which FreshLoginVerifier checks.
                 oidc.MaxAge = TimeSpan.Zero;
                 oidc.SaveTokens = true;
                 oidc.MapInboundClaims = false;

@@ -97,7 +97,8 @@ internal sealed class ProviderLogout(
                 // Supplies the issuer and the signing keys, and reloads the keys after a rotation.
                 ConfigurationManager = (BaseConfigurationManager)Handler.ConfigurationManager!,
                 ValidAudience = provider.ClientId,
-                // exp became mandatory only with the errata of 2023. It is validated when present.
+                // The exp claim is optional, because the specification required it only from 2023 on. It is still
+                // validated when present.
                 RequireExpirationTime = false,
             }
         );

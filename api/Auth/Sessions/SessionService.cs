@@ -21,15 +21,18 @@ internal sealed partial class SessionService(
     public const string BaseUrlClaim = "site";
     private static readonly TimeSpan s_lifetime = TimeSpan.FromHours(12);
 
-    /// <summary>An open page records activity at most this often: once a minute by default.</summary>
+    /// <summary>
+    /// The minimum interval at which an open console page records user activity. It is one minute by default.
+    /// </summary>
     public TimeSpan ActivityInterval => options.IdleTimeout / 30;
 
     public static string? GetSessionId(ClaimsPrincipal user) => user.FindFirst(ClaimTypes.Sid)?.Value;
 
     /// <summary>Returns the user of the session cookie, or null.</summary>
     /// <remarks>
-    /// The cookie is accepted for the console and for API reads by its pages, such as downloads and images. To prevent
-    /// CSRF, it is never accepted for API writes, nor for cross-site requests other than a link to a console page.
+    /// The cookie is accepted for console pages, and for the GET requests that they send to the API, such as downloads
+    /// and images. To prevent CSRF, it is never accepted for other API requests. The only cross-site request that may
+    /// use it is a link to a console page.
     /// </remarks>
     public async ValueTask<ClaimsPrincipal?> AuthenticateAsync(HttpContext http)
     {
@@ -57,7 +60,8 @@ internal sealed partial class SessionService(
             return null;
         }
 
-        // Only navigation counts as activity. Images, reconnection probes and WebSockets need no user action.
+        // Only page navigation restarts the idle timeout. A browser also loads images and reconnects WebSockets while
+        // the user is away.
         if (SmallPage.IsNavigation(http))
         {
             await RecordActivityAsync(session.Id);
@@ -87,13 +91,17 @@ internal sealed partial class SessionService(
         }
     }
 
-    /// <summary>Detects a cross-site request. Public:Url is accepted too, in case a proxy rewrites the host.</summary>
+    /// <summary>
+    /// Returns whether another site caused the request. A request whose origin is Public:Url is never cross-site,
+    /// because a proxy may have rewritten its Host header.
+    /// </summary>
     public bool IsCrossSite(HttpRequest request) =>
         BasicPassword.IsCrossSite(request) && request.Headers.Origin != address.GetBaseUrl(request);
 
     public async Task SignInAsync(HttpContext http, Caller caller, ProviderLogin? login = null)
     {
-        // Delete the session that the new cookie replaces. Other tabs may still use it, and a sign-out would miss them.
+        // Delete the browser's previous session. Otherwise other open tabs could keep using it after a sign-out, which
+        // ends only the new session.
         if (
             http.Request.Cookies[GetCookieName(http.Request)] is { } old
             && await store.FindAsync([.. TokenSecret.Hash(old)], http.RequestAborted) is { } replaced
@@ -118,7 +126,7 @@ internal sealed partial class SessionService(
         http.Response.Cookies.Append(GetCookieName(http.Request), secret, Cookie(http.Request));
     }
 
-    /// <summary>Ends the request's session and returns the ID token that opened it, if there is one.</summary>
+    /// <summary>Ends the request's session. Returns its OpenID Connect ID token, or null if it has none.</summary>
     public async Task<string?> SignOutAsync(HttpContext http)
     {
         if (GetSessionId(http.User) is not { } id)
@@ -144,11 +152,17 @@ internal sealed partial class SessionService(
             await store.DeleteAsync(id, cancellationToken) ? true : throw new ProblemException(Problem.NotFound)
         );
 
-    /// <summary>Returns true for HTTPS, also if a proxy that is not listed in Proxy:Known terminates TLS.</summary>
+    /// <summary>
+    /// Returns whether the browser uses HTTPS. This also detects TLS that ends at a proxy that is not listed in
+    /// Proxy:Known, provided that Public:Url is an https URL for this host.
+    /// </summary>
     private bool IsSecure(HttpRequest request) =>
         request.IsHttps || address.GetBaseUrl(request) == $"https://{request.Host}";
 
-    /// <summary>The prefix keeps sibling hosts and plain HTTP from setting the cookie (RFC 6265bis, 4.1.3).</summary>
+    /// <summary>
+    /// Returns the name of the session cookie. Over HTTPS it has the <c>__Host-</c> prefix, so that sibling hosts and
+    /// plain HTTP cannot set the cookie (RFC 6265bis, 4.1.3).
+    /// </summary>
     private string GetCookieName(HttpRequest request) => IsSecure(request) ? "__Host-actors-session" : "actors-session";
 
     private CookieOptions Cookie(HttpRequest request) =>

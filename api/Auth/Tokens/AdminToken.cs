@@ -9,7 +9,7 @@ internal sealed class AdminToken(TokenService tokens, DataOptions data, AdminOpt
     public const string Name = "admin";
     private const string FileName = "admin-token";
 
-    /// <summary>Deletes the token file after a restore if the restored database does not contain its token.</summary>
+    /// <summary>Deletes the admin-token file if its token is not in the database. Call it after a restore.</summary>
     public static async Task DeleteStaleFileAsync(DataOptions data, TokenStore store)
     {
         var path = Path.Combine(data.FullPath, FileName);

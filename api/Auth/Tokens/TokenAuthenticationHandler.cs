@@ -22,12 +22,15 @@ internal sealed class TokenAuthenticationHandler(
     public const string SchemeName = "Bearer";
     public const string HubPrefix = "/hubs";
 
-    // Clients of print-api send the scheme "token", or no scheme at all.
+    // Clients written for the legacy print-api service send the scheme "token", or no scheme at all.
     private static readonly string[] s_schemes = ["Bearer ", "token "];
 
     private bool IsConsole => Context.GetEndpoint()?.Metadata.GetMetadata<RequiresSession>() is not null;
 
-    /// <summary>Returns the request's unverified API token, or null if there is none or it is a user token.</summary>
+    /// <summary>
+    /// Returns the API token in the request, without verifying it. Returns null if there is none, or if the request has
+    /// a notification recipient's user token instead.
+    /// </summary>
     public static string? ReadSecret(HttpRequest request) =>
         Read(request) is { } secret && !secret.StartsWith(UserTokens.Prefix, StringComparison.Ordinal) ? secret : null;
 
@@ -77,7 +80,8 @@ internal sealed class TokenAuthenticationHandler(
             && !Request.Headers.Authorization.ToString().StartsWith("Bearer", StringComparison.OrdinalIgnoreCase)
         )
         {
-            // Our pages send a Bearer header themselves and must not trigger the browser's password dialog.
+            // Offer Basic only if the request had no Bearer header. Actors' own pages send one, and must not trigger
+            // the browser's password dialog.
             Response.Headers.Append("WWW-Authenticate", "Basic realm=\"actors\", charset=\"UTF-8\"");
         }
 

@@ -1,6 +1,6 @@
 namespace Actors.Api.Auth;
 
-/// <summary>The creator of a new credential and the limit on its lifetime.</summary>
+/// <summary>Who is creating a token or session, and the latest time at which it may expire.</summary>
 /// <param name="CreatedBy">The creator's display text; null if unknown.</param>
 /// <param name="NotAfter">The latest allowed expiry; null for no limit.</param>
 internal sealed record TokenOrigin(string? CreatedBy, DateTimeOffset? NotAfter = null)

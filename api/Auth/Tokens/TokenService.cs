@@ -102,11 +102,14 @@ internal sealed class TokenService(
             static created => Describe(created.Token)
         );
 
-    /// <summary>Returns the origin for a new credential, which must not outlive the caller's own token.</summary>
+    /// <summary>
+    /// Returns the creator and the latest expiry for a token or session that the caller creates. It must not outlive
+    /// the caller's own token.
+    /// </summary>
     public async ValueTask<TokenOrigin> GetOriginAsync(Caller caller, CancellationToken cancellationToken) =>
         new($"{caller.Name} ({caller.Id})", await store.FindExpiryAsync(caller.Id, cancellationToken));
 
-    /// <summary>Creates a token that expires at the latest time that its origin allows.</summary>
+    /// <summary>Creates a token that expires at <see cref="TokenOrigin.NotAfter"/>, or never if that is null.</summary>
     public async ValueTask<(ApiToken Token, string Secret)> CreateAsync(
         string name,
         IEnumerable<string> scopes,
@@ -135,7 +138,7 @@ internal sealed class TokenService(
             cancellationToken
         );
 
-    /// <summary>Stores the secret from the Admin:Token setting as an admin token, unless it is stored.</summary>
+    /// <summary>Stores the secret from the Admin:Token setting as an admin token, if it is not stored yet.</summary>
     public async ValueTask EnsureAdminAsync(string secret, CancellationToken cancellationToken) =>
         await store.InsertAsync(
             BuildToken(AdminToken.Name, [Scopes.Admin], secret, new("Admin:Token")),

@@ -4,7 +4,8 @@ using Actors.Silo.Telemetry;
 namespace Actors.Api.Auth;
 
 /// <summary>
-/// Tracks the last use of each token. Uses are buffered and saved every ten seconds, so requests do not wait for it.
+/// Tracks the last use of each token. Uses are kept in memory and saved every ten seconds, so that requests do not wait
+/// for a database write.
 /// </summary>
 internal sealed class TokenUses(TokenStore store, TimeProvider time, ILogger<TokenUses> logger)
     : PeriodicService(TimeSpan.FromSeconds(10), time, logger)

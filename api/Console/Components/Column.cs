@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Components.Rendering;
 
 namespace Actors.Api.StaffConsole.Components;
 
-/// <summary>A column of a DataTable. Its class may be <c>number</c> or <c>buttons</c>.</summary>
+/// <summary>A column of a DataTable. Give it the CSS class <c>number</c> or <c>buttons</c> for such content.</summary>
 public sealed class Column<TRow> : TemplateColumn<TRow>
 {
     /// <summary>The <see cref="ListQuery.Sort"/> of this column; null if the list cannot be sorted by it.</summary>

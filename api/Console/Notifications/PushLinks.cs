@@ -1,6 +1,9 @@
 namespace Actors.Api.StaffConsole.Notifications;
 
-/// <summary>Builds the URLs of notification pages. Ids go in the query, as they may contain slashes and dots.</summary>
+/// <summary>
+/// Builds the URLs of the console's notification pages. User and group ids go in the query string, because they may
+/// contain slashes and dots.
+/// </summary>
 internal static class PushLinks
 {
     public static string Message(string reference) => $"/console/notifications/messages/{reference}";

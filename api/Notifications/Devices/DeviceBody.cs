@@ -3,15 +3,22 @@ namespace Actors.Api.Notifications;
 /// <summary>A browser that is subscribed to the user's notifications.</summary>
 /// <param name="Name">The name that the user gave the device, or null.</param>
 /// <param name="Label">The browser and operating system, such as <c>Firefox, Linux</c>.</param>
-/// <param name="Origin">The origin of the device's push service.</param>
+/// <param name="Origin">The origin (scheme and host) of the device's push service.</param>
 /// <param name="EndpointHash">
-/// The first 16 hexadecimal digits of the endpoint's SHA-256 hash. A page uses it to identify its own device.
+/// The first 16 hexadecimal digits of the SHA-256 hash of the subscription's endpoint URL. A page uses it to recognize
+/// its own device in the list.
 /// </param>
 /// <param name="LastSuccess">When the push service last accepted a message for the device, or null.</param>
-/// <param name="Strikes">The number of rejected deliveries, or 0 if a later delivery succeeded.</param>
-/// <param name="LastStatus">The HTTP status of the last rejection, or null if there is none to report.</param>
+/// <param name="Strikes">
+/// The number of deliveries that the push service rejected. 0 if a delivery has succeeded since.
+/// </param>
+/// <param name="LastStatus">
+/// The HTTP status of the last rejection. Null if there was none or a delivery has succeeded since.
+/// </param>
 /// <param name="On">Whether the device receives notifications.</param>
-/// <param name="MutedOrigins">The portal services that are muted on this device.</param>
+/// <param name="MutedOrigins">
+/// The senders muted on this device, each identified by the <c>origin</c> of its notifications.
+/// </param>
 /// <param name="Quiet">The hours in which only urgent notifications are delivered, or null.</param>
 internal sealed record DeviceBody(
     string Id,

@@ -75,7 +75,7 @@ internal static class DeviceEndpoints
             .MapPatch("{id}", ChangeAsync)
             .WithExample(ChangeExample)
             .WithName("changeDevice")
-            .WithSummary("Updates a device's name, on/off state, muted origins or quiet hours.")
+            .WithSummary("Updates a device's name, on/off state, muted senders or quiet hours.")
             .Produces<DeviceBody>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         devices
@@ -103,13 +103,13 @@ internal static class DeviceEndpoints
         preferences
             .MapGet("", GetPreferencesAsync)
             .WithName("getPreferences")
-            .WithSummary("Returns the muted origins and quiet hours that apply to all of the user's devices.")
+            .WithSummary("Returns the muted senders and quiet hours that apply to all of the user's devices.")
             .Produces<PreferencesBody>();
         preferences
             .MapPut("", SetPreferencesAsync)
             .WithExample("""{"mutedOrigins":["library"],"quiet":null}""")
             .WithName("setPreferences")
-            .WithSummary("Sets the muted origins and quiet hours for all devices. Urgent notifications bypass both.")
+            .WithSummary("Sets the muted senders and quiet hours for all devices. Urgent notifications bypass both.")
             .Produces<PreferencesBody>();
     }
 
@@ -136,7 +136,7 @@ internal static class DeviceEndpoints
             return PushProblems.EndpointTaken.ToResult();
         }
 
-        // A device token can renew only its own device, so it overrides the Replaces property.
+        // A caller with a device token may renew only that device, so ignore body.Replaces for such a caller.
         var device = await grains
             .GetCurrentUserGrain(http)
             .SubscribeDeviceAsync(
@@ -147,7 +147,8 @@ internal static class DeviceEndpoints
                 )
             );
 
-        // Remove former owners here and not in the grain, because two user grains calling each other could deadlock.
+        // Remove this browser from the users who registered it earlier. The user grain cannot do this itself, because
+        // two user grains calling each other could deadlock.
         var formerOwners = await deliveries.ListFormerOwnersAsync(subscription.Endpoint, CancellationToken.None);
         foreach (var (user, former) in formerOwners)
         {

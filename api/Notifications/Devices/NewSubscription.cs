@@ -45,7 +45,10 @@ public sealed record NewSubscription(
             ExpirationTime is { } time ? DateTimeOffset.FromUnixTimeMilliseconds((long)time) : null
         );
 
-    /// <summary>Decodes base64url (sent by browsers) or base64 (sent by some libraries). Empty if invalid.</summary>
+    /// <summary>
+    /// Decodes a key from base64url, which browsers send, or base64, which some libraries send. Returns an empty array
+    /// if the text is invalid.
+    /// </summary>
     private static byte[] DecodeKey(string text)
     {
         var url = text.TrimEnd('=').Replace('+', '-').Replace('/', '_');

@@ -6,7 +6,10 @@ namespace Actors.Api.Notifications;
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
 public class PreferenceChange : IValidatableObject
 {
-    /// <summary>The portal services to mute: at most 50 names of 1 to 64 characters.</summary>
+    /// <summary>
+    /// The senders to mute, each identified by the <c>origin</c> of its notifications. At most 50 names of 1 to 64
+    /// characters.
+    /// </summary>
     [MaxLength(50)]
     public IReadOnlyList<string>? MutedOrigins
     {

@@ -2,7 +2,7 @@ namespace Actors.Api.Notifications;
 
 /// <summary>A newly subscribed device and its token.</summary>
 /// <param name="Token">
-/// Lets the service worker renew the subscription and acknowledge or dismiss notifications while no page is open. It is
-/// valid until the device is removed.
+/// The device token. The browser's service worker uses it to renew the subscription and to mark notifications while no
+/// page is open. It is valid until the device is removed.
 /// </param>
 internal sealed record SubscribedBody(DeviceBody Device, string Token);

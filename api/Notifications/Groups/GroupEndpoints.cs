@@ -54,7 +54,8 @@ internal static class GroupEndpoints
             return CountAsync(notifications.RemoveFromGroupAsync(caller, Ids.FromRoute(http), members));
         }
 
-        // Only a missing body clears the group. A JSON null also binds to null, but is rejected.
+        // A request without a body removes all members. A body of JSON null also binds to null, so reject it instead of
+        // emptying the group.
         var hasBody = http.Request.ContentLength is not (null or 0) || http.Request.Headers.TransferEncoding.Count > 0;
         if (hasBody)
         {

@@ -3,10 +3,13 @@ namespace Actors.Api.Notifications;
 /// <summary>The delivery of a notification to one device.</summary>
 /// <param name="Device">The device id.</param>
 /// <param name="State">
-/// <c>pending</c>, <c>retrying</c>, <c>sent</c>, <c>failed</c>, <c>expired</c> or <c>gone</c>.
+/// <c>pending</c>, <c>retrying</c>, <c>sent</c>, <c>failed</c>, <c>expired</c> or <c>gone</c> (the device was
+/// unsubscribed, removed or switched off).
 /// </param>
 /// <param name="Attempts">The number of delivery attempts.</param>
-/// <param name="LastStatus">The last attempt's HTTP status: 0 without a response, null before any attempt.</param>
+/// <param name="LastStatus">
+/// The HTTP status of the last attempt. 0 if the push service did not respond, and null if there has been no attempt.
+/// </param>
 /// <param name="Shown">When the device confirmed that it displayed the notification, or null.</param>
 internal sealed record DeliveryBody(
     string Device,

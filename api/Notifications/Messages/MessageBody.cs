@@ -2,7 +2,7 @@ namespace Actors.Api.Notifications;
 
 /// <summary>The delivery progress of a message or of one of its notifications.</summary>
 /// <param name="Id">The requested message or notification id.</param>
-/// <param name="Origin">The portal service that sent the message.</param>
+/// <param name="Origin">The sender's name, such as <c>library</c>.</param>
 /// <param name="Url">The URL that a click opens, or null.</param>
 /// <param name="User">The id of the single recipient, or null.</param>
 /// <param name="Group">The id of the recipient group, or null.</param>
@@ -10,7 +10,10 @@ namespace Actors.Api.Notifications;
 /// <param name="Told">The number of recipients notified so far.</param>
 /// <param name="Done">Whether all recipients have been processed. Deliveries can still be pending.</param>
 /// <param name="Counts">The number of the message's deliveries in each state.</param>
-/// <param name="Deliveries">The notification's deliveries. Empty for the id of a message to a list or group.</param>
+/// <param name="Deliveries">
+/// The deliveries to each of the recipient's devices. For a message to a list or group, this is empty unless one
+/// recipient's notification ID was requested.
+/// </param>
 internal sealed record MessageBody(
     string Id,
     string Origin,

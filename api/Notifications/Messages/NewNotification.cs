@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Actors.Api.Notifications;
 
 /// <summary>A message to send. Exactly one of <c>user</c>, <c>users</c> and <c>group</c> must be set.</summary>
-/// <param name="Origin">The portal service that sends the message. Users can mute an origin.</param>
+/// <param name="Origin">The sender's name, such as <c>library</c>. Users can mute a sender by this name.</param>
 /// <param name="Summary">The title.</param>
 /// <param name="Body">The text, or null.</param>
 /// <param name="Id">The message id, which makes the request idempotent. If null, an id is generated.</param>
@@ -122,7 +122,9 @@ public sealed record NewNotification(
 }
 
 /// <summary>A button on a notification.</summary>
-/// <param name="Action"><c>ack</c>, <c>forget</c>, or a custom name. A custom action opens the URL.</param>
+/// <param name="Action">
+/// <c>ack</c> marks the notification as read, and <c>forget</c> dismisses it. Any other name opens the URL.
+/// </param>
 /// <param name="Url">The URL that a custom action opens, or null.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
 public sealed record NewAction(

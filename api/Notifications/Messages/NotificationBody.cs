@@ -1,12 +1,15 @@
 namespace Actors.Api.Notifications;
 
 /// <summary>A notification in a user's list.</summary>
-/// <param name="Origin">The portal service that sent the notification.</param>
+/// <param name="Origin">The sender's name, such as <c>library</c>.</param>
 /// <param name="Url">The URL that a click opens, or null.</param>
 /// <param name="Icon">The URL of an icon, or null.</param>
 /// <param name="Image">The URL of a large image, or null.</param>
 /// <param name="Locale">The language of the texts, or null.</param>
-/// <param name="Actions">The buttons: <c>ack</c>, <c>forget</c>, or a custom action that opens its URL.</param>
+/// <param name="Actions">
+/// The buttons. <c>ack</c> marks the notification as read, <c>forget</c> dismisses it, and any other action opens its
+/// URL.
+/// </param>
 /// <param name="Urgency"><c>very-low</c>, <c>low</c>, <c>normal</c> or <c>high</c>.</param>
 /// <param name="ValidFrom">The time that the notification was scheduled for, or null.</param>
 /// <param name="ValidTo">When the notification expires, or null.</param>

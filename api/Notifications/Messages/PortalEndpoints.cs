@@ -15,7 +15,9 @@ internal static class PortalEndpoints
     private const int MaxListedIds = 1_000;
     private const int MaxIdempotencyKeyLength = 256;
 
-    /// <summary>The body size limit, which fits 100,000 user ids of maximum length plus the content.</summary>
+    /// <summary>
+    /// The maximum request body size. It allows for 100,000 user IDs of maximum length plus the message content.
+    /// </summary>
     internal const int MaxBytes = 20 << 20;
 
     public static void MapPortal(this IEndpointRouteBuilder app)
@@ -89,7 +91,10 @@ internal static class PortalEndpoints
 }
 
 /// <summary>A message that was accepted for delivery.</summary>
-/// <param name="Ids">The notification ids, in recipient order. Present only for a list of up to 1,000 users.</param>
+/// <param name="Ids">
+/// The ID of each recipient's notification, in the order of <c>users</c>. Present only if <c>users</c> has at most
+/// 1,000 entries.
+/// </param>
 internal sealed record SentBody(
     string Id,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<string>? Ids

@@ -19,7 +19,7 @@ internal static class PushHistoryEndpoints
                 ) => history.ListMessagesAsync(caller, query, cancellationToken)
             )
             .WithName("listPushMessages")
-            .WithSummary("Lists the messages of all senders, newest first. Can be sorted by created or summary.");
+            .WithSummary("Lists the messages of all senders, newest first. Sort by `created` or `summary`.");
         routes
             .MapGet(
                 "messages/{reference}",
@@ -27,7 +27,7 @@ internal static class PushHistoryEndpoints
                     history.GetMessageAsync(caller, reference, cancellationToken)
             )
             .WithName("getPushMessage")
-            .WithSummary("Returns a message with its numbers of sent, pending and undelivered deliveries.")
+            .WithSummary("Returns a message and counts its deliveries to devices: sent, waiting and undelivered.")
             .ProducesProblem(StatusCodes.Status404NotFound);
         routes
             .MapGet(
@@ -60,7 +60,7 @@ internal static class PushHistoryEndpoints
                 history.GetUserAsync(caller, Ids.FromRoute(http), http.RequestAborted)
             )
             .WithName("getPushUser")
-            .WithSummary("Returns a user's devices, muted origins, quiet hours, groups and scheduled messages.");
+            .WithSummary("Returns a user's devices, muted senders, quiet hours, groups and scheduled messages.");
         routes
             .MapGet(
                 "users/{id}/messages",
@@ -88,6 +88,6 @@ internal static class PushHistoryEndpoints
                     history.ListMembersAsync(caller, Ids.FromRoute(http), query, http.RequestAborted)
             )
             .WithName("listPushGroupMembers")
-            .WithSummary("Searches the members of a group. Can be sorted by user or added.");
+            .WithSummary("Searches the members of a group. Sort by `user` or `added`.");
     }
 }

@@ -29,9 +29,12 @@ internal sealed class FileBody : OptionsBody
     } = UnknownSource;
 
     /// <summary>
-    /// Returns the first run of letters, digits and underscores after the last dot, or null if there is none. The
-    /// result is used in a file name on disk, so a non-ASCII or overlong extension is replaced with <c>pdf</c>.
+    /// Returns a file name's extension: the first run of letters, digits and underscores after the last dot. Returns
+    /// null if there is none.
     /// </summary>
+    /// <remarks>
+    /// The result is used in a file name on disk, so a non-ASCII or overlong extension is replaced with <c>pdf</c>.
+    /// </remarks>
     public static string? GetExtension(string name)
     {
         var word = string.Concat(

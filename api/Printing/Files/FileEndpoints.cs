@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.Printing;
 
-/// <summary>The print-api routes that register, upload, download and print files.</summary>
+/// <summary>The legacy API routes that register, upload, download and print files.</summary>
 internal static class FileEndpoints
 {
     private const int MaxBodyBytes = 64 << 10;
@@ -20,14 +20,14 @@ internal static class FileEndpoints
         print
             .MapGet("/static/{filename}", DownloadAsync)
             .WithName("getContent")
-            .WithSummary("Downloads a stored PDF. A download with a terminal's token marks the file as taken.")
+            .WithSummary("Downloads a stored PDF. A queued file counts as printed when a legacy terminal gets it.")
             .Produces(StatusCodes.Status200OK, contentType: "application/pdf");
         var pins = print
             .MapGroup("/file/{pin}")
             .AddEndpointFilter<PinGuessFilter>()
             .ProducesProblem(StatusCodes.Status404NotFound)
             .ProducesProblem(StatusCodes.Status429TooManyRequests);
-        // The handler enforces the size limit itself, so that the error response follows print-api's contract.
+        // The handler enforces the size limit itself, so that the error response has the legacy API's format.
         pins.MapPost("", UploadEndpoint.UploadAsync)
             .WithName("uploadFile")
             .WithSummary("Uploads the file's content. The content cannot be replaced afterwards.")
@@ -37,7 +37,7 @@ internal static class FileEndpoints
             .WithExample(response: PrintExamples.FileResponse);
         pins.MapGet("", GetAsync)
             .WithName("getFile")
-            .WithSummary("Returns the file's stored name and options. With a terminal's token, this counts as a print.")
+            .WithSummary("Returns the file's stored name and options. A request from a terminal counts as a print.")
             .ProducesProblem(StatusCodes.Status415UnsupportedMediaType)
             .WithExample(response: PrintExamples.Found);
         pins.MapPatch("", ChangeAsync)
@@ -47,7 +47,10 @@ internal static class FileEndpoints
             .WithExample(PrintExamples.Options, PrintExamples.FileResponse);
         pins.MapDelete("", DeleteAsync)
             .WithName("deleteFile")
-            .WithSummary("Deletes the file and frees its PIN. Requires the owner's credentials or print.file.send.")
+            .WithSummary(
+                "Deletes the file and frees its PIN. "
+                    + "Requires the owner's surname and number, or an API token with the print.file.send scope."
+            )
             .ProducesProblem(StatusCodes.Status403Forbidden)
             .WithExample(response: PrintExamples.Done);
     }
@@ -64,7 +67,7 @@ internal static class FileEndpoints
         print.MapGet("/qr", TerminalSocketMiddleware.Refuse).ExcludeFromDescription();
     }
 
-    /// <summary>Returns print-api's success response, <c>{"status":"ok"}</c>.</summary>
+    /// <summary>Returns the legacy API's success response, <c>{"status":"ok"}</c>.</summary>
     public static IResult OkResponse() => SnakeJson.ToResult(new { Status = "ok" });
 
     public static IResult FileResponse(PrintFileInfo file) => SnakeJson.ToResult(new { file.Pin, file.Options });
@@ -171,7 +174,7 @@ internal static class FileEndpoints
         return OkResponse();
     }
 
-    /// <summary>Streams a stored PDF. No token is required, because the stored name cannot be guessed.</summary>
+    /// <summary>Streams a stored PDF. No API token is required, because the stored name cannot be guessed.</summary>
     private static async Task<IResult> DownloadAsync(
         HttpContext http,
         IFileStore store,
@@ -203,8 +206,9 @@ internal static class FileEndpoints
             left -= count;
             if (left == 0 && TerminalNames.GetTerminalId(http.User) is { } terminal)
             {
-                // A terminal prints any complete download, so notify its grain before sending the last chunk. If that
-                // chunk is lost, the PIN still works. In the opposite order, a failure would print the file twice.
+                // A terminal prints every complete download, so record the download before sending the last chunk.
+                // Otherwise a failure to record it would cause the job to be resent and printed twice. If the last
+                // chunk is lost instead, the user can print again with the same PIN.
                 await Retry.ExecuteAsync(
                     async _ =>
                     {

@@ -42,6 +42,8 @@ internal class OptionsBody : IValidatableObject
         };
 
     /// <summary>The print options as sent, before validation.</summary>
-    /// <param name="Copies">A decimal, because print-api also accepts 2.0 and "2".</param>
+    /// <param name="Copies">
+    /// The number of copies. It is a decimal because the legacy API also accepts 2.0 and "2".
+    /// </param>
     internal sealed record Values(string? Pages = null, decimal? Copies = null, JsonElement? TwoSided = null);
 }

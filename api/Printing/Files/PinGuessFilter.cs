@@ -23,7 +23,7 @@ internal sealed class PinGuessFilter(PinLimiter limiter, RecentPins recent, IGra
         {
             { Wait: { } wait } => http.TooManyAttempts(wait, guess.Problem),
             { Value: true } => await next(context),
-            // For GET, print-api uses the "file(s) not found" message.
+            // For compatibility with the legacy API, GET returns the "file(s) not found" message.
             _ when HttpMethods.IsGet(http.Request.Method) => PrintProblems.FilesMissing(1).ToResult(),
             _ => PrintProblems.PinUnknown(PinLimiter.IsWellFormed(pin) ? pin : "").ToResult(),
         };

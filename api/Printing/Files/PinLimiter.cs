@@ -1,9 +1,10 @@
 namespace Actors.Api.Printing;
 
-/// <summary>
-/// Rate-limits PIN guesses. PINs are short and an attacker may have many addresses, so there is a global limit for
-/// untrusted clients as well as a limit per client. Above the global limit, a PIN also requires its owner's surname.
-/// </summary>
+/// <summary>Rate-limits PIN guesses, both per client and globally.</summary>
+/// <remarks>
+/// The global limit exists because PINs are short and an attacker may have many IP addresses. Once it is reached,
+/// untrusted clients must send the owner's surname with each PIN.
+/// </remarks>
 internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, IOptions<PrintingOptions> options)
 {
     private const int MaxPinLength = 64;
@@ -12,7 +13,7 @@ internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, I
     public static bool IsWellFormed(string pin) =>
         pin.Length is > 0 and <= MaxPinLength && pin.All(char.IsAsciiLetterOrDigit);
 
-    /// <summary>Identifies the client to rate-limit: a terminal, another token or a network address.</summary>
+    /// <summary>Identifies the client to rate-limit: a terminal, another API token or an IP address.</summary>
     public (GuessKind Kind, Requester Asker) GetClient(HttpContext http)
     {
         if (TerminalNames.GetTerminalId(http.User) is { } terminal)
@@ -32,9 +33,13 @@ internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, I
     public (GuessKind Kind, Requester Asker) GetTerminalClient(string terminal) =>
         (GuessKind.TerminalPins, new Requester("terminal " + terminal, options.Value.TerminalPinMisses));
 
-    /// <summary>Runs an attempt unless the client is rate-limited, and counts the attempt if it fails.</summary>
+    /// <summary>
+    /// Runs a PIN lookup unless the client is rate-limited. A failed lookup counts towards the limits.
+    /// </summary>
     /// <param name="surname">The surname sent with the PIN, or null.</param>
-    /// <param name="attempt">Runs the attempt. Receives the surname that the owner must have, or null for any.</param>
+    /// <param name="attempt">
+    /// Looks up the PIN. Its argument is the surname that the file's owner must have, or null if none is required.
+    /// </param>
     public async Task<GuessResult<T>> AttemptAsync<T>(
         (GuessKind Kind, Requester Asker) limitedClient,
         string? surname,
@@ -55,7 +60,7 @@ internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, I
         var isGlobalLimitReached = globalFailures.Value >= globalLimit;
         if (isGlobalLimitReached && isTerminal)
         {
-            // Terminals cannot send a surname, so allow only those that have had no failed attempt.
+            // Terminals cannot send a surname. Instead, block every terminal that has had a recent wrong PIN.
             asker = asker with { Limit = 1 };
         }
         else if (isGlobalLimitReached && string.IsNullOrWhiteSpace(surname))

@@ -1,14 +1,15 @@
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// A cache of recently valid PINs, which do not count as guesses. The owner's page requests a file once more after it
-/// has expired, and those requests would otherwise add up to block users who share a network address.
+/// A cache of PINs that were recently valid. A request for one of them does not count as a wrong guess.
 /// </summary>
+/// <remarks>
+/// The print page requests each file once more after the file has expired. Without this cache, those requests would
+/// trigger the rate limit for all users who share an IP address.
+/// </remarks>
 internal sealed class RecentPins
 {
-    /// <summary>
-    /// The size of each of the two generations. The cache keeps at least this many of the latest PINs.
-    /// </summary>
+    /// <summary>The capacity of each of the two sets. When the newer set is full, it replaces the older one.</summary>
     public const int GenerationSize = 10_000;
 
     private readonly Lock _lock = new();

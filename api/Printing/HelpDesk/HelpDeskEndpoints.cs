@@ -16,7 +16,7 @@ internal static class HelpDeskEndpoints
             .ProducesProblem(StatusCodes.Status400BadRequest)
             .WithSummary(
                 "Searches files by surname or file name. PINs are not returned. "
-                    + "Filters by stage (waiting, printed or failed) and sorts by at, owner or sheets."
+                    + "Filters by `stage` (waiting, printed or failed). Sorts by `at` (time), `owner` or `sheets`."
             );
         var file = desk.MapGroup("files/{fileId}").ProducesProblem(StatusCodes.Status404NotFound);
         file.MapPost("pin", ShowPinAsync)
@@ -26,12 +26,12 @@ internal static class HelpDeskEndpoints
             .WithName("cancelJob")
             .Produces(StatusCodes.Status204NoContent)
             .WithSummary(
-                "Cancels the file's whole job, even if the terminal has received it. Its sheets are not charged."
+                "Cancels the job that contains this file, even if the terminal has received it. No sheets are charged."
             );
         file.MapPut("refunds/{printId}", RefundAsync)
             .WithName("refundPrint")
             .Produces(StatusCodes.Status204NoContent)
-            .WithSummary("Refunds a print to its owner's quota for the current month. Idempotent.");
+            .WithSummary("Adds a print's sheets back to the owner's quota for the current month. Idempotent.");
         file.MapDelete("", RemoveAsync)
             .WithName("removeFile")
             .WithSummary("Deletes the file and frees its PIN.")

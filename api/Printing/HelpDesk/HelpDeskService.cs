@@ -2,10 +2,10 @@ using System.Runtime.CompilerServices;
 
 namespace Actors.Api.Printing;
 
-/// <summary>
-/// The operations with which staff help members at a terminal. They require a separate scope, because a PIN gives
-/// access to the file's content.
-/// </summary>
+/// <summary>The help desk operations, with which staff search and manage members' files.</summary>
+/// <remarks>
+/// They have their own scope because they can reveal a PIN, which gives access to the file's content.
+/// </remarks>
 internal sealed class HelpDeskService(
     IGrainFactory grains,
     PrintFileList list,

@@ -6,10 +6,12 @@ using System.Threading.RateLimiting;
 
 namespace Actors.Api.Printing;
 
-/// <summary>
-/// Converts files to PDF with convert.sh, either in a new bubblewrap sandbox for each file or in the service at
-/// Print:Converter. Each sender's files are converted one at a time. The output is as untrusted as an upload.
-/// </summary>
+/// <summary>Converts photos and office documents to PDF with convert.sh.</summary>
+/// <remarks>
+/// The script runs in a new bubblewrap sandbox for each file, or in the service at <c>Print:Converter</c> if that is
+/// set. Each sender's files are converted one at a time. The resulting PDF is untrusted and must be validated like an
+/// upload.
+/// </remarks>
 internal sealed partial class DocumentConverter(
     IOptions<PrintingOptions> options,
     TimeProvider time,
@@ -22,7 +24,9 @@ internal sealed partial class DocumentConverter(
     private const int MaxLengthDigits = 12;
     private const int BufferBytes = 64 << 10;
 
-    /// <summary>Includes the time spent in the queue. The script itself limits a conversion to 45 seconds.</summary>
+    /// <summary>
+    /// The timeout for a conversion, including the time spent in the queue. convert.sh itself stops after 45 seconds.
+    /// </summary>
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan s_formatsMaxAge = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_firstListTimeout = TimeSpan.FromSeconds(2);
@@ -42,8 +46,10 @@ internal sealed partial class DocumentConverter(
     private long _refreshStartedAt;
     private volatile string[]? _formats;
 
-    /// <summary>Returns the formats that can be printed, and the programs that would add more.</summary>
-    /// <remarks>Waits up to two seconds for the converter until it has responded once, then uses the cache.</remarks>
+    /// <summary>Returns the formats that can be printed, and the programs to install to support more formats.</summary>
+    /// <remarks>
+    /// The result is cached. While the cache is empty, a call waits up to two seconds for the converter.
+    /// </remarks>
     public async Task<PrintableFormats> DescribeAsync()
     {
         await RefreshFormatsAsync()
@@ -102,7 +108,9 @@ internal sealed partial class DocumentConverter(
         return false;
     }
 
-    /// <summary>Replaces a spool file with its PDF, or empties it if the PDF exceeds the maximum file size.</summary>
+    /// <summary>
+    /// Converts a spool file to PDF in place. If the PDF exceeds the maximum file size, the spool file is left empty.
+    /// </summary>
     /// <returns>The length of the PDF in bytes, or 0 if the file could not be converted within the limits.</returns>
     /// <exception cref="TimeoutException">The sender's queue is full, or the timeout has elapsed.</exception>
     /// <exception cref="IOException">The converter is unavailable.</exception>
@@ -151,7 +159,9 @@ internal sealed partial class DocumentConverter(
         _senderLimiter.Dispose();
     }
 
-    /// <summary>Sends the request line and the file, then overwrites the file with the response body.</summary>
+    /// <summary>
+    /// Sends the request line and the file to the converter, then overwrites the file with the response body.
+    /// </summary>
     /// <returns>
     /// The length of the response body. The body is not read if it exceeds <paramref name="maxBytes"/>.
     /// </returns>
@@ -231,7 +241,8 @@ internal sealed partial class DocumentConverter(
         }
         catch (Exception exception) when (exception is IOException or OperationCanceledException)
         {
-            // Conversion is optional unless Print:Converter is set. /readyz reports what is missing.
+            // Without Print:Converter, conversion is optional, so log only at debug level. /readyz reports what is
+            // missing.
             LogConverterUnavailable(options.Value.Converter is null ? LogLevel.Debug : LogLevel.Warning, exception);
         }
     }
@@ -269,7 +280,8 @@ internal sealed partial class DocumentConverter(
                 RedirectStandardOutput = true,
                 RedirectStandardError = true,
             };
-            // The sandbox can read the environment of its first process, bubblewrap, so pass no secrets to it.
+            // Clear the environment, which may contain secrets. Code inside the sandbox can read the environment of the
+            // bubblewrap process.
             start.Environment.Clear();
             start.Environment["PATH"] = "/usr/bin:/bin";
             using var sandbox = Process.Start(start)!;

@@ -9,7 +9,7 @@ internal static class DocumentFormats
     public const string Pdf = "pdf";
     public const string Text = "txt";
 
-    /// <summary>A capability rather than a format: convert.sh lists it if it can convert a PDF to grayscale.</summary>
+    /// <summary>The entry that convert.sh adds to its list of formats if it can convert a PDF to grayscale.</summary>
     public const string Gray = "gray";
 
     /// <summary>PDF viewers search this many leading bytes for the PDF header.</summary>
@@ -49,7 +49,7 @@ internal static class DocumentFormats
     }
 
     /// <summary>Rewrites a text file as UTF-8. Returns false if the file is not text.</summary>
-    /// <remarks>Falls back from Western encodings to Cyrillic, the other script that the print pages support.</remarks>
+    /// <remarks>Tries Unicode and Western encodings first, then Windows-1251 for Russian text.</remarks>
     public static async Task<bool> TryConvertToUtf8Async(SpoolFile spool, CancellationToken cancellationToken)
     {
         var bytes = new ReadOnlySequence<byte>(await File.ReadAllBytesAsync(spool.Path, cancellationToken));
@@ -114,15 +114,15 @@ internal static class DocumentFormats
         }
     }
 
-    /// <summary>
-    /// A file stream that allows 2 MiB of reads in total, from any position. ZipArchive loads the whole central
-    /// directory into memory, and this limits it to about 20,000 entries.
-    /// </summary>
+    /// <summary>A file stream that throws after 2 MiB have been read in total.</summary>
+    /// <remarks>
+    /// ZipArchive loads an archive's whole central directory into memory. The limit caps it at about 20,000 entries.
+    /// </remarks>
     private sealed class ReadLimitedFileStream(string path) : FileStream(path, FileMode.Open, FileAccess.Read)
     {
         private long _remainingBytes = 2 << 20;
 
-        // In a class derived from FileStream, the span overload also calls this method.
+        // In a class derived from FileStream, the span overload calls this method, so it needs no override.
         public override int Read(byte[] buffer, int offset, int count)
         {
             _remainingBytes -= count;

@@ -13,12 +13,15 @@ internal sealed class FileIntake(
 )
 {
     /// <summary>
-    /// Raster input may exceed the maximum file size by this factor, because its PDF is much smaller.
+    /// Raster documents from print dialogs may be this many times the maximum file size, because they shrink when
+    /// converted to PDF.
     /// </summary>
     public const int RasterSizeFactor = 4;
     private const int MaxPinAttempts = 64;
 
-    /// <summary>The length of the random part of a stored name, which makes the name impossible to guess.</summary>
+    /// <summary>
+    /// The number of random characters in the name of a stored PDF. They make its download URL unguessable.
+    /// </summary>
     private const int RandomNameLength = 128;
 
     /// <inheritdoc cref="UploadSpool.Create"/>
@@ -26,7 +29,7 @@ internal sealed class FileIntake(
         spools.Create(file, owner, address, origin);
 
     /// <summary>Reserves a random, unused PIN for a new file.</summary>
-    /// <param name="address">The network address to charge. See <see cref="UploadQuota.GetAddress"/>.</param>
+    /// <param name="address">The uploader's IP address, from <see cref="UploadQuota.GetAddress"/>.</param>
     public async Task<IntakeResult> ReserveAsync(
         ReservePrintFile command,
         string? address,
@@ -57,8 +60,8 @@ internal sealed class FileIntake(
         return IntakeResult.Rejected(PrintProblems.NoPinFree);
     }
 
-    /// <summary>Validates and stores the uploaded content of a reserved file.</summary>
-    /// <param name="conversion">How to convert the content, or null to accept only PDF, as print-api does.</param>
+    /// <summary>Validates and stores the uploaded content of a file that already has a PIN.</summary>
+    /// <param name="conversion">How to convert the content, or null to accept only PDF, as the legacy API does.</param>
     public async Task<IntakeResult> AcceptAsync(
         PrintFileInfo file,
         SpoolFile spool,
@@ -191,7 +194,8 @@ internal sealed class FileIntake(
             );
         }
 
-        // Check the PDF first, because Ghostscript turns a damaged or password-protected one into blank pages.
+        // Validate a PDF before converting it to grayscale. Ghostscript would turn a damaged or password-protected PDF
+        // into blank pages.
         if (
             format is DocumentFormats.Pdf
             && await checkers.CountPagesAsync(spool.Path, sender, cancellationToken) is { Pages: null }

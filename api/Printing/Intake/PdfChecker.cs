@@ -9,12 +9,15 @@ internal sealed class PdfChecker(Process process) : IDisposable
     private const string HeapLimit = "0x10000000";
     private const int MaxErrorLength = 1_000;
 
-    /// <summary>The wall-clock limit, which bounds an upload's wait even when the machine is overloaded.</summary>
+    /// <summary>
+    /// The maximum elapsed time for a check. Unlike the CPU time limit, it also bounds the wait when the machine is
+    /// overloaded.
+    /// </summary>
     private static readonly TimeSpan s_responseTimeout = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(250);
 
     /// <summary>
-    /// The environment variables passed to the worker. An allowlist, because a secret can have any name.
+    /// The only environment variables passed to the worker. Any other variable could contain a secret.
     /// </summary>
     private static readonly string[] s_environment =
     [
@@ -51,7 +54,8 @@ internal sealed class PdfChecker(Process process) : IDisposable
 
     public static PdfChecker Start()
     {
-        // The worker is this same program. Reuse its executable if it has one, because .NET may not be installed.
+        // The worker is this same program. If the API process runs from a native executable, start that, because the
+        // dotnet command may not be installed.
         var program = Path.Combine(AppContext.BaseDirectory, "Actors.Api.dll");
         var host = Path.GetFileNameWithoutExtension(Environment.ProcessPath) is "dotnet"
             ? Environment.ProcessPath!
@@ -97,7 +101,8 @@ internal sealed class PdfChecker(Process process) : IDisposable
             await Task.WhenAny(responseTask, Task.Delay(s_pollInterval, time, CancellationToken.None)) != responseTask
         )
         {
-            // Only checked between polls: finishing a quick check is cheaper than starting a new process.
+            // Check for cancellation only once per poll. Cancelling kills the worker, and letting a quick check finish
+            // is cheaper than starting a new process.
             cancellationToken.ThrowIfCancellationRequested();
             if (CpuTime - initialCpuTime > cpuTimeLimit)
             {

@@ -11,10 +11,12 @@ internal sealed partial class PdfCheckerPool(TimeProvider time, ILogger<PdfCheck
 {
     private const int MaxWorkers = 4;
 
-    /// <summary>The maximum number of queued files per sender.</summary>
     private const int MaxQueuedPerSender = 100;
 
-    /// <summary>Measured in CPU time, so that a busy machine does not cause valid files to be rejected.</summary>
+    /// <summary>
+    /// The time limit for checking one file. It is CPU time rather than elapsed time, so that a busy machine does not
+    /// reject valid files.
+    /// </summary>
     private static readonly TimeSpan s_cpuTimePerFile = TimeSpan.FromSeconds(5);
 
     private readonly SemaphoreSlim _slots = new(MaxWorkers);

@@ -49,9 +49,13 @@ internal sealed class PdfPages(Structure document)
     }
 
     /// <summary>
-    /// Returns whether at least one non-blank page is readable, or all pages are. PDF parsers repair a lot: a file
-    /// that was corrupted by a text encoding conversion still has all its objects, but its page contents are lost.
+    /// Returns whether the page contents can be read: at least one non-blank page is readable, or no page is
+    /// unreadable.
     /// </summary>
+    /// <remarks>
+    /// Opening the PDF is not a sufficient check. A file that was corrupted by a text encoding conversion still opens,
+    /// but its page contents are lost.
+    /// </remarks>
     public bool AreReadable() =>
         _contents.Exists(page => !IsBlank(page) && IsReadable(page)) || _contents.TrueForAll(IsReadable);
 
@@ -70,7 +74,8 @@ internal sealed class PdfPages(Structure document)
 
         try
         {
-            // Viewers check the header (RFC 1950) but not the trailing checksum, which some programs get wrong.
+            // Like PDF viewers, check the zlib header (RFC 1950) but not the trailing checksum, which some programs
+            // write incorrectly.
             using var compressed = new MemoryStream(stream.Data[ZLibHeaderLength..].ToArray(), writable: false);
             using var plain = new DeflateStream(compressed, CompressionMode.Decompress);
             _ = plain.ReadAtLeast(s_scratchBuffer, s_scratchBuffer.Length, throwOnEndOfStream: false);
@@ -83,7 +88,8 @@ internal sealed class PdfPages(Structure document)
     }
 
     /// <summary>
-    /// Checks the declared page count. Poppler rejects a count of zero or above the number of objects.
+    /// Returns whether the page count that the PDF declares is plausible. The Poppler PDF library rejects a count that
+    /// is zero or exceeds the number of objects in the file.
     /// </summary>
     private bool HasValidCount(IToken root) =>
         root is not DictionaryToken tree

@@ -4,8 +4,8 @@ using UglyToad.PdfPig;
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// The child process of <see cref="PdfChecker"/>, which isolates the API process from malicious PDFs. It reads one
-/// path per line and writes one line for each: the page count, "truncated" or "refused".
+/// The child process that parses PDFs for <see cref="PdfChecker"/>, so that a malicious PDF cannot harm the API
+/// process. It reads one file path per line, and responds with one line: the page count, "truncated" or "refused".
 /// </summary>
 internal static partial class PdfWorker
 {
@@ -49,10 +49,11 @@ internal static partial class PdfWorker
         }
     }
 
-    /// <summary>
-    /// Returns whether the last object has no trailer after it. Linearized and incrementally updated files have an
-    /// earlier trailer, so they open even when truncated. Complete files may end with any amount of padding.
-    /// </summary>
+    /// <summary>Returns whether the end of the PDF is missing, that is, no trailer follows the last object.</summary>
+    /// <remarks>
+    /// Linearized and incrementally updated PDFs also have an earlier trailer, so they open even when truncated. The
+    /// search goes back as far as necessary, because a complete PDF may end with any amount of padding.
+    /// </remarks>
     private static bool IsTruncated(FileStream file)
     {
         for (var length = 1024L; ; length *= 4)

@@ -1,9 +1,10 @@
 namespace Actors.Api.Printing;
 
-/// <summary>
-/// The temporary file of one upload. Every byte is counted against the quotas of its member and its network address
-/// before it is written. The count is a row in the database, so the quotas hold across API processes.
-/// </summary>
+/// <summary>The temporary file of one upload.</summary>
+/// <remarks>
+/// Bytes count against the storage quotas of the member and the IP address before they are written. The usage is stored
+/// in the database, so the quotas apply across API processes.
+/// </remarks>
 internal sealed class SpoolFile(
     string path,
     StorageUsageEntry quotaEntry,
@@ -16,10 +17,13 @@ internal sealed class SpoolFile(
 {
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
 
-    /// <summary>How long a superseded upload still counts if its process does not remove it.</summary>
+    /// <summary>
+    /// How long an upload that was replaced by a retry still counts against the quotas, unless its API process removes
+    /// it sooner.
+    /// </summary>
     private static readonly TimeSpan s_grace = TimeSpan.FromSeconds(5);
 
-    /// <summary>Bytes reserved ahead, to avoid a database write for every buffer.</summary>
+    /// <summary>The extra bytes reserved with each quota update, to avoid a database write for every buffer.</summary>
     private readonly long _headroom = Math.Min(1 << 20, Math.Min(options.MemberBytes, options.AddressBytes) / 16);
     private readonly CancellationTokenSource _stopWatching = new();
     private Task? _watching;
@@ -36,7 +40,7 @@ internal sealed class SpoolFile(
     /// <remarks>Writes throw <see cref="ProblemException"/> when a quota is exceeded.</remarks>
     public Stream Open() => new CountedStream(this);
 
-    /// <summary>Replaces the reservation with the final length, counted until the print file expires.</summary>
+    /// <summary>Records the file's final size against the quotas until <paramref name="expiry"/>.</summary>
     public async Task CountUntilAsync(DateTimeOffset expiry)
     {
         await StopWatchingAsync();
@@ -87,7 +91,8 @@ internal sealed class SpoolFile(
                 throw new ProblemException(PrintProblems.StorageQuotaExceeded);
             }
 
-            // A broken connection can go unnoticed for minutes, and must not lock out its own retry.
+            // The quota may be held by an earlier attempt at this upload, whose broken connection can go unnoticed for
+            // minutes. Expire such attempts and try again.
             hasEarlierAttempts = await kept.SupersedeAsync(quotaEntry, s_grace, cancellationToken);
             if (hasEarlierAttempts)
             {
@@ -107,7 +112,10 @@ internal sealed class SpoolFile(
         return _reserved >= length;
     }
 
-    /// <summary>Polls the database, because the retry may have reached another API process.</summary>
+    /// <summary>
+    /// Aborts this upload once a retry by the client has replaced it. Polls the database, because the retry may have
+    /// reached another API process.
+    /// </summary>
     private async Task AbortWhenSupersededAsync(CancellationToken cancellationToken)
     {
         while (true)

@@ -5,7 +5,7 @@ namespace Actors.Api.Printing;
 /// </summary>
 internal static class UploadEndpoint
 {
-    /// <summary>Handles print-api's upload route, which receives a PDF in a multipart body.</summary>
+    /// <summary>Handles the legacy API's upload route, which receives a PDF in a multipart body.</summary>
     public static Task<IResult> UploadAsync(
         HttpContext http,
         IGrainFactory grains,
@@ -48,6 +48,7 @@ internal static class UploadEndpoint
             }
         });
 
+    /// <summary>Receives, validates and stores the content of the file with this PIN.</summary>
     /// <param name="receive">Writes the body to the spool file. Returns an error response, or null on success.</param>
     private static async Task<IResult> AcceptAsync(
         HttpContext http,

@@ -1,6 +1,8 @@
 namespace Actors.Api.Printing;
 
-/// <summary>Identifies the retries of an upload.</summary>
-/// <param name="Key">An upload that exceeds a quota supersedes the earlier unfinished ones with the same key.</param>
-/// <param name="Abort">Ends the request when the upload is superseded.</param>
+/// <summary>
+/// Links an upload to its retries, so that a retry can abort an earlier attempt that still holds quota.
+/// </summary>
+/// <param name="Key">A value that is the same for an upload and all its retries.</param>
+/// <param name="Abort">Aborts this upload's request when a retry replaces it.</param>
 internal sealed record UploadOrigin(string Key, Action Abort);

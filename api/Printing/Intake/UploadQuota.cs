@@ -1,14 +1,20 @@
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// Limits the number of stored files per member and per network address. <see cref="SpoolFile"/> limits the bytes.
-/// A PIN without content counts only briefly, so that failed uploads or an impersonator cannot lock a member out.
+/// Limits the number of stored files per member and per IP address. <see cref="SpoolFile"/> limits the bytes.
 /// </summary>
+/// <remarks>
+/// A file that is registered but never uploaded counts for only 15 minutes. Otherwise failed uploads or an impersonator
+/// could use up a member's quota.
+/// </remarks>
 internal sealed class UploadQuota(StorageUsageStore kept, IOptions<PrintingOptions> options, TimeProvider time)
 {
     private static readonly TimeSpan s_reservationLifetime = TimeSpan.FromMinutes(15);
 
-    /// <summary>Returns the network address to charge, or null for a client that uploads on behalf of users.</summary>
+    /// <summary>
+    /// Returns the IP address whose storage quota the upload counts against. Returns null for an API client that
+    /// uploads on behalf of users, which is exempt.
+    /// </summary>
     public static string? GetAddress(HttpContext http) =>
         Caller.HasScope(http.User, Scopes.PrintFileSend)
             ? null
@@ -34,7 +40,8 @@ internal sealed class UploadQuota(StorageUsageStore kept, IOptions<PrintingOptio
     public ValueTask ReleaseAsync(Guid file) => kept.RemoveAsync(file, CancellationToken.None);
 
     /// <summary>
-    /// Records a file and returns the new totals, or null if there is no member or address to charge.
+    /// Records a file's storage usage and returns the new totals. Returns null if there is neither an owner nor an IP
+    /// address.
     /// </summary>
     private async ValueTask<StorageUsage?> RecordAsync(
         string? address,

@@ -50,7 +50,8 @@ internal static class UploadReader
 
         var reader = new MultipartReader(boundary.Value!, http.Request.Body)
         {
-            // This limit is for the skipped sections. It is higher, so that an oversized file gets its own error.
+            // This limit only bounds the sections that are skipped. It exceeds the maximum file size, so that CopyAsync
+            // detects an oversized file first and the client gets the "too large" error.
             BodyLengthLimit = options.MaxSize + (2 * BufferBytes),
         };
         long? received = null;
@@ -135,7 +136,10 @@ internal static class UploadReader
         return length;
     }
 
-    /// <summary>Reports a failed read as invalid data, because any other IOException is treated as an outage.</summary>
+    /// <summary>
+    /// Runs a read of the request body, and converts an <see cref="IOException"/> to an
+    /// <see cref="InvalidDataException"/>. Otherwise a broken upload would be reported as a service outage.
+    /// </summary>
     /// <exception cref="InvalidDataException">The body is malformed or incomplete.</exception>
     private static async Task<T> ReadFromClientAsync<T>(Func<Task<T>> read)
     {

@@ -1,6 +1,6 @@
 namespace Actors.Api.Printing;
 
-/// <summary>The folder of unfinished uploads, and the disk budget that they share in this process.</summary>
+/// <summary>Creates the temporary files for uploads, and limits their total size in this API process.</summary>
 internal sealed class UploadSpool(
     IFileStore store,
     StorageUsageStore kept,
@@ -8,17 +8,21 @@ internal sealed class UploadSpool(
     TimeProvider time
 )
 {
-    /// <summary>Longer than receiving and converting may take. After a crash, an upload counts for this long.</summary>
+    /// <summary>
+    /// How long an unfinished upload counts against the quotas if its API process crashes. This must exceed the longest
+    /// time that receiving and converting a file can take.
+    /// </summary>
     private static readonly TimeSpan s_lifetime = TimeSpan.FromMinutes(30);
 
     /// <summary>
-    /// One network address may use a quarter of the budget, because a small gzip body can fill a file.
+    /// The disk space for unfinished uploads. One IP address may use only a quarter of it, because small gzip requests
+    /// can expand into large files.
     /// </summary>
     private readonly SharedBudget _budget = new(options.Value.SpoolBytes, options.Value.SpoolBytes / 4);
 
-    /// <summary>Creates the file for one upload. It reserves nothing until it is written to.</summary>
+    /// <summary>Creates the temporary file for one upload. Quota is reserved only as the file is written.</summary>
     /// <param name="file">The id of the print file that the upload becomes.</param>
-    /// <param name="address">See <see cref="UploadQuota.GetAddress"/>.</param>
+    /// <param name="address">The uploader's IP address, from <see cref="UploadQuota.GetAddress"/>.</param>
     public SpoolFile Create(Guid file, PrintOwner? owner, string? address, UploadOrigin origin)
     {
         var id = Guid.NewGuid();
@@ -35,6 +39,7 @@ internal sealed class UploadSpool(
         return new SpoolFile(path, quotaEntry, origin.Abort, this, kept, options.Value, time);
     }
 
+    /// <summary>Reserves disk space for an unfinished upload.</summary>
     /// <exception cref="IOException">The budget is used up. The request may be retried.</exception>
     public void Acquire(string? address, long bytes)
     {

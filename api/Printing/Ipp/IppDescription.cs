@@ -14,7 +14,10 @@ internal static class IppDescription
     private const int QualityNormal = 4;
     private const int FinishingsNone = 3;
 
-    /// <summary>The origin of up-time values. It is fixed, so that all API processes report the same values.</summary>
+    /// <summary>
+    /// The time from which IPP up-time values are measured. It is fixed, so that all API processes report the same
+    /// values.
+    /// </summary>
     private static readonly DateTimeOffset s_epoch = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
     private static readonly byte[] s_dpi300 = [0, 0, 1, 44, 0, 0, 1, 44, 3];
     private static readonly string[] s_margins =
@@ -99,7 +102,7 @@ internal static class IppDescription
             new(IppTag.Uri, "printer-icons", $"{site}/icons/icon-192.png", $"{site}/icons/icon-512.png"),
             new(Octets, "printer-supply", "type=toner;maxcapacity=100;level=-2;colorantname=black;"),
             new(Text, "printer-supply-description", "Toner"),
-            // The printer is always idle, because each document is processed within its request.
+            // Always report the printer as idle. It has no queue: each document is processed during its request.
             new(IppTag.Enum, "printer-state", PrinterStateIdle),
             new(Keyword, "printer-state-reasons", "none"),
             new(IppTag.Boolean, "printer-is-accepting-jobs", true),

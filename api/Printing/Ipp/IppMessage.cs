@@ -14,8 +14,10 @@ internal sealed record IppMessage(
     public const string ContentType = "application/ipp";
     private const int MaxBytes = 64 << 10;
 
-    /// <summary>Reads a message and leaves the stream at the first byte of the document.</summary>
-    /// <remarks>The members of collections are skipped, because none of them affects the print.</remarks>
+    /// <summary>Reads an IPP message, and leaves the stream at the start of the document that follows it.</summary>
+    /// <remarks>
+    /// The members of collection attributes are skipped, because no supported print option uses them.
+    /// </remarks>
     /// <exception cref="InvalidDataException">The message is malformed or too long.</exception>
     /// <exception cref="EndOfStreamException">The message is incomplete.</exception>
     public static async Task<IppMessage> ReadAsync(Stream body, CancellationToken cancellationToken)

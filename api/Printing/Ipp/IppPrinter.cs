@@ -2,11 +2,11 @@ using System.IO.Compression;
 
 namespace Actors.Api.Printing;
 
-/// <summary>
-/// Serves personal printers over IPP Everywhere (RFC 8011, PWG 5100.14). The key in the printer's URI is the only
-/// credential, and gives access only to that printer's jobs. A job is completed once its document is stored as a print
-/// file. Responses never contain the PIN.
-/// </summary>
+/// <summary>Serves personal printers over IPP Everywhere (RFC 8011, PWG 5100.14).</summary>
+/// <remarks>
+/// The key in the printer's URI is the only credential, and gives access only to that printer's jobs. A job is
+/// completed once its document is stored as a print file. Responses never contain the PIN.
+/// </remarks>
 internal sealed partial class IppPrinter(
     PrinterService printers,
     PrinterStore store,
@@ -97,7 +97,7 @@ internal sealed partial class IppPrinter(
         }
         catch (Exception exception) when (Outages.IsOutage(exception) && !http.RequestAborted.IsCancellationRequested)
         {
-            // Clients retry automatically after this status.
+            // IPP clients retry automatically after a Busy status.
             LogBusy(exception);
             status = Status.Busy;
         }
@@ -280,7 +280,8 @@ internal sealed partial class IppPrinter(
                 break;
             case Operation.SendDocument when job.State is not PrinterJobState.Completed:
                 return Status.NotPossible;
-            // A client may close its job by sending an empty last document.
+            // A client may close a completed job by sending an empty last document. Reject only a second document that
+            // has content.
             case Operation.SendDocument
                 when await context.Http.Request.Body.ReadAsync(new byte[1], context.Http.RequestAborted) > 0:
                 return Status.MultipleDocumentsNotSupported;
@@ -336,7 +337,7 @@ internal sealed partial class IppPrinter(
             : null;
         try
         {
-            // A client retries with a new job, so the key is the printer.
+            // An IPP client creates a new job when it retries, so identify retries by printer instead of by job.
             var origin = new UploadOrigin($"printer {context.Printer.Id}", context.Http.Abort);
             return await printers.ReceiveAsync(
                 context.Printer,

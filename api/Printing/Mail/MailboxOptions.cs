@@ -9,7 +9,9 @@ internal sealed class MailboxOptions : ISettings
     [NotSecret]
     public string? Host { get; set; }
 
-    /// <summary>The IMAP port. 993 uses implicit TLS, others STARTTLS (no TLS on localhost). Default: 993.</summary>
+    /// <summary>
+    /// The IMAP port. Port 993 uses implicit TLS. Other ports use STARTTLS, or no TLS on localhost. Default: 993.
+    /// </summary>
     [Range(1, 65535, ErrorMessage = "{0} must be a port, {1} to {2}")]
     public int Port { get; set; } = 993;
 
@@ -23,11 +25,16 @@ internal sealed class MailboxOptions : ISettings
     /// <summary>The IMAP password. Default: none.</summary>
     public string? Password { get; set; }
 
-    /// <summary>The provider's name in Authentication-Results headers, such as mx.google.com. Default: none.</summary>
+    /// <summary>
+    /// The name that the mail provider writes in Authentication-Results headers, such as mx.google.com. Default: none.
+    /// </summary>
     [NotSecret]
     public string? AuthServId { get; set; }
 
-    /// <summary>Why the provider's header is trusted: AboveReceived or AlwaysAdded. Default: none.</summary>
+    /// <summary>
+    /// How to tell the mail provider's Authentication-Results header from a forged one: AboveReceived or AlwaysAdded.
+    /// Default: none.
+    /// </summary>
     public MailboxTrust? Trust { get; set; }
 
     /// <summary>How often the mailbox is polled. Default: 00:00:20.</summary>

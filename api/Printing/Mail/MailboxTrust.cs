@@ -1,14 +1,20 @@
 namespace Actors.Api.Printing;
 
-/// <summary>Why the topmost Authentication-Results header can be attributed to the mailbox's provider.</summary>
+/// <summary>
+/// How to tell that the topmost Authentication-Results header comes from the mail provider and was not forged by the
+/// sender.
+/// </summary>
 internal enum MailboxTrust
 {
     /// <summary>
-    /// It must be above the topmost Received header. Every mail server prepends a Received header (RFC 5321, 4.4),
-    /// so a sender cannot write there.
+    /// The header is trusted only if it is above the topmost Received header. A sender cannot write there, because
+    /// every mail server prepends a Received header (RFC 5321, 4.4).
     /// </summary>
     AboveReceived,
 
-    /// <summary>The operator has verified that the provider adds its own header to every message.</summary>
+    /// <summary>
+    /// The header is trusted in any position, because the operator has verified that the provider adds one to every
+    /// message.
+    /// </summary>
     AlwaysAdded,
 }

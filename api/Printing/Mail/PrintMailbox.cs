@@ -6,11 +6,11 @@ using MimeKit;
 
 namespace Actors.Api.Printing;
 
-/// <summary>
-/// Polls the mailbox, stores members' attachments as print files, and replies with their PINs. A member's message is
-/// deleted once the reply is queued. Processing is idempotent, so a retry creates no second file or reply. All other
-/// messages are marked as read and get no reply.
-/// </summary>
+/// <summary>Polls the mailbox, stores members' attachments as print files, and replies with the PINs.</summary>
+/// <remarks>
+/// A member's message is deleted once the reply is queued. All other messages are marked as read and get no reply.
+/// Processing is idempotent, so a retry creates no second file or reply.
+/// </remarks>
 internal sealed partial class PrintMailbox(
     MailboxOptions mailbox,
     PrinterService printers,
@@ -30,18 +30,29 @@ internal sealed partial class PrintMailbox(
     private const int LogoBytes = 100_000;
     private const int TimeoutMilliseconds = 60_000;
 
-    /// <summary>Must exceed the time needed for one attachment, because the lease is renewed between them.</summary>
+    /// <summary>
+    /// The duration of the lease that lets only one API process read the mailbox. It is renewed between attachments, so
+    /// it must exceed the time needed to process one.
+    /// </summary>
     private static readonly TimeSpan s_leaseDuration = TimeSpan.FromMinutes(5);
 
-    /// <summary>How long a message is retried after outages before it is set aside.</summary>
+    /// <summary>
+    /// How long a message is retried after transient failures. After that, it is flagged and marked as read.
+    /// </summary>
     private static readonly TimeSpan s_retryPeriod = TimeSpan.FromHours(6);
 
     private readonly Dictionary<UniqueId, FailedMail> _failed = [];
 
-    /// <summary>The time spent on each member's attachments in this round. A member's turn is one interval.</summary>
+    /// <summary>
+    /// The time spent on each member's attachments during the current poll. Once it reaches <c>Mailbox:Interval</c>,
+    /// the member's remaining attachments wait for a later poll, so that other members are not held up.
+    /// </summary>
     private readonly Dictionary<long, TimeSpan> _timeByMember = [];
 
-    /// <summary>Messages left unread because their sender's turn was over. They resume where they stopped.</summary>
+    /// <summary>
+    /// The messages left unread because their sender used up the time allowed per poll. A later poll continues with
+    /// their remaining attachments.
+    /// </summary>
     private readonly HashSet<UniqueId> _deferred = [];
 
     private enum MailOutcome
@@ -72,7 +83,7 @@ internal sealed partial class PrintMailbox(
         _timeByMember.Clear();
         _deferred.IntersectWith(unread);
 
-        // New messages come first, then deferred ones, then those that failed least often.
+        // Process new messages first, then deferred ones, then failed ones with the fewest attempts first.
         var queue = unread
             .OrderBy(id => _failed.GetValueOrDefault(id)?.Attempts ?? 0)
             .ThenBy(_deferred.Contains)
@@ -85,7 +96,7 @@ internal sealed partial class PrintMailbox(
             var exception = await ProcessAsync(client, id, cancellationToken);
             lastFailure = exception ?? lastFailure;
             processed += _deferred.Contains(id) ? 0 : 1;
-            // A retry can take minutes to fail again, so only one may delay the next round.
+            // Stop after the first failed retry. Each one can take minutes to fail, which would delay new messages.
             if (!client.IsConnected || (isRetry && exception is not null))
             {
                 break;
@@ -237,7 +248,7 @@ internal sealed partial class PrintMailbox(
             await using var content = part.Content!.Open();
             if (!job.HasEnded && job.Pin is null)
             {
-                // Only one process reads the mailbox, so an earlier attempt has ended and there is nothing to abort.
+                // Only one API process reads the mailbox, so there is never a running earlier attempt to abort.
                 var origin = new UploadOrigin($"file {job.File}", Abort: static () => { });
                 var started = Time.GetTimestamp();
                 job = await printers.ReceiveAsync(

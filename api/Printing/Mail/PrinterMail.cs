@@ -3,5 +3,5 @@ namespace Actors.Api.Printing;
 /// <summary>A personal printer's settings for printing by email.</summary>
 /// <param name="To">The mailbox to which documents are sent.</param>
 /// <param name="From">The confirmed sender address, or null.</param>
-/// <param name="Pending">The address whose confirmation code is still valid, or null.</param>
+/// <param name="Pending">The sender address that is awaiting confirmation, or null.</param>
 public sealed record PrinterMail(string To, string? From, string? Pending);

@@ -3,8 +3,8 @@ using MimeKit;
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// Binds an email address to a personal printer. The only way is a code that is mailed to the address and typed on
-/// the printer's page, which proves that one person controls both.
+/// Confirms the email address from which a member sends documents to a personal printer. A code is mailed to the
+/// address and must be typed on the print page. This proves that the same person controls the address and the printer.
 /// </summary>
 internal sealed class PrinterMailService(
     PrinterStore printers,
@@ -16,12 +16,14 @@ internal sealed class PrinterMailService(
 {
     private const int CodeLength = 8;
 
-    /// <summary>Normalizes an address for storage and comparison: lower case, with the domain in Unicode.</summary>
+    /// <summary>
+    /// Normalizes an email address for storage and comparison: lower case, with the domain in Unicode.
+    /// </summary>
     /// <returns>Null when the text is not an email address.</returns>
     public static string? Normalize(string address)
     {
         var lower = address.ToLowerInvariant();
-        // The original is checked too, because lower-casing turns some other characters into ASCII letters.
+        // Validate the original too, because lower-casing turns some non-ASCII characters into ASCII letters.
         if (!MailAddresses.IsValid(address) || !MailAddresses.IsValid(lower))
         {
             return null;
@@ -41,8 +43,10 @@ internal sealed class PrinterMailService(
         return new(mailbox.Address!, printer.Mail, await codes.FindPendingAsync(printer.Id, cancellationToken));
     }
 
-    /// <summary>Mails a code. Existing bindings do not change.</summary>
-    /// <param name="caller">The network address of the request.</param>
+    /// <summary>
+    /// Mails a confirmation code to an email address. The printer keeps its current address until the code is entered.
+    /// </summary>
+    /// <param name="caller">The IP address of the request.</param>
     /// <returns>Null on success.</returns>
     public async Task<Problem?> SendCodeAsync(
         PersonalPrinter printer,
@@ -71,7 +75,10 @@ internal sealed class PrinterMailService(
         return null;
     }
 
-    /// <summary>Binds the address to which the code was mailed, and removes it from any other printer.</summary>
+    /// <summary>
+    /// Checks a confirmation code. If it is correct, assigns the confirmed email address to this printer and removes it
+    /// from any other printer.
+    /// </summary>
     public async Task<bool> ConfirmAsync(PersonalPrinter printer, string code, CancellationToken cancellationToken)
     {
         var digits = string.Concat(code.Where(char.IsAsciiDigit));
@@ -84,8 +91,10 @@ internal sealed class PrinterMailService(
         return true;
     }
 
-    /// <summary>Creates the confirmation email, which contains no text from the request.</summary>
-    /// <remarks>The code is kept out of the subject, because auto-replies quote the subject.</remarks>
+    /// <summary>Creates the email with the confirmation code. It contains no text supplied by the requester.</summary>
+    /// <remarks>
+    /// The code is not in the subject, because an auto-reply would quote the subject and disclose it.
+    /// </remarks>
     private OutgoingMail CreateCodeMail(string recipient, string code, string language)
     {
         var minutes = (int)MailCodeStore.Lifetime.TotalMinutes;

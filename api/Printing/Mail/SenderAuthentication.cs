@@ -3,10 +3,15 @@ using MimeKit.Cryptography;
 
 namespace Actors.Api.Printing;
 
-/// <summary>Determines the sender of an email from the provider's Authentication-Results header (RFC 8601).</summary>
+/// <summary>
+/// Verifies an email's sender with the Authentication-Results header that the mail provider adds (RFC 8601).
+/// </summary>
 internal static class SenderAuthentication
 {
-    /// <summary>Returns the results that the provider added, or null. Only the topmost header is considered.</summary>
+    /// <summary>
+    /// Parses the topmost Authentication-Results header. Returns null if it is missing or might not come from the mail
+    /// provider.
+    /// </summary>
     public static AuthenticationResults? GetProviderResults(HeaderList headers, MailboxOptions mailbox)
     {
         var position = headers.IndexOf(HeaderId.AuthenticationResults);
@@ -15,7 +20,7 @@ internal static class SenderAuthentication
             return null;
         }
 
-        // The name in the header is not sufficient proof: it is public, and a sender can copy it.
+        // Check the header's position too. The provider's name alone proves nothing, because a sender can copy it.
         var isAboveReceived = position < headers.IndexOf(HeaderId.Received);
         if (!isAboveReceived && mailbox.Trust is not MailboxTrust.AlwaysAdded)
         {
@@ -42,7 +47,7 @@ internal static class SenderAuthentication
             return null;
         }
 
-        // Whole addresses are normalized, so that Unicode and punycode domains compare as equal.
+        // Normalize both addresses, so that the Unicode and punycode forms of a domain compare as equal.
         var sender = PrinterMailService.Normalize(from.Address);
         var authenticated = PrinterMailService.Normalize($"{from.LocalPart}@{domain}");
         return sender == authenticated ? sender : null;
@@ -62,13 +67,14 @@ internal static class SenderAuthentication
             return null;
         }
 
-        // Unlike the parser for lists, this one does not skip a second address that is malformed.
+        // Parse the header as a single address. The address list parser would silently skip a malformed second address.
         return MailboxAddress.TryParse(header.RawValue, out var from) ? from : null;
     }
 
     /// <summary>Returns the domain that passed DMARC, or null.</summary>
     /// <remarks>
-    /// A second result or domain is rejected: it means that the sender injected text into the header.
+    /// Returns null if there are several DMARC results or domains, which means that the sender injected text into the
+    /// header.
     /// </remarks>
     private static string? GetPassedDomain(AuthenticationResults results)
     {

@@ -1,6 +1,6 @@
 namespace Actors.Api.Printing;
 
-/// <summary>A member to add, with at least one of the two numbers.</summary>
+/// <summary>A member to add. A union number, a student number or both are required.</summary>
 public sealed record AddMember(
     [property: Required, StringLength(MemberEndpoints.MaxTextLength)] string Surname,
     [property: StringLength(MemberEndpoints.MaxTextLength)] string? UnionNumber = null,

@@ -52,13 +52,13 @@ internal static class MemberEndpoints
             .RequireScope(Scopes.PrintUserUpdate)
             .WithName("searchMembers")
             .WithSummary(
-                "Searches members by surname or number and returns their quotas. Sorts by surname or unionNumber."
+                "Searches members by surname or number and returns their quotas. Sorts by `surname` or `unionNumber`."
             )
             .ProducesProblem(StatusCodes.Status400BadRequest);
         api.MapPost("/members", AddAsync)
             .RequireScope(Scopes.PrintUserCreate)
             .WithName("addMember")
-            .WithSummary("Adds a member. Fails if one of the numbers is already in use.")
+            .WithSummary("Adds a member. Fails if the union or student number is already in use.")
             .Produces<MemberQuota>(StatusCodes.Status201Created)
             .ProducesValidationProblem()
             .ProducesProblem(StatusCodes.Status409Conflict);
@@ -86,7 +86,7 @@ internal static class MemberEndpoints
             .MapPost("grants", GrantAsync)
             .RequireScope(Scopes.PrintUserUpdate)
             .WithName("grantSheets")
-            .WithSummary("Adds or deducts sheets for the current month. The member must have a limit.")
+            .WithSummary("Adds sheets to this month's quota, or deducts them. The member must have a monthly limit.")
             .Produces(StatusCodes.Status204NoContent)
             .ProducesValidationProblem()
             .ProducesProblem(StatusCodes.Status409Conflict);
@@ -132,7 +132,8 @@ internal static class MemberEndpoints
         var found = guess.Value;
         if (v == "1")
         {
-            // The Telegram bot treats any JSON object as true, whatever the status, so errors also return a boolean.
+            // With v=1, the response is a bare boolean, even when rate-limited. The legacy Telegram bot ignores the
+            // status code and would treat a JSON error object as true.
             http.SetRetryAfter(guess.Wait);
             return SnakeJson.ToResult(
                 found is not null,
@@ -254,7 +255,9 @@ internal static class MemberEndpoints
         text?.Replace("\0", "", StringComparison.Ordinal).Trim().ToUpperInvariant();
 
     /// <summary>Normalizes a member number, and replaces Unicode spaces and dashes with their ASCII forms.</summary>
-    /// <remarks>The indexes ignore only the ASCII forms, but spreadsheets group digits with other spaces.</remarks>
+    /// <remarks>
+    /// Spreadsheets group digits with Unicode spaces, but the database lookup ignores only ASCII spaces and dashes.
+    /// </remarks>
     public static string? NormalizeNumber(string? text) =>
         text is null ? null : string.Concat(Normalize(text).Select(NormalizeSeparator));
 

@@ -125,7 +125,10 @@ internal sealed class MemberImport(PrintService print, MemberDirectory directory
         return null;
     }
 
-    /// <summary>Fills in the stored number of existing members when the file has no column for that number.</summary>
+    /// <summary>
+    /// Keeps existing members' student numbers when the spreadsheet has only union numbers, and vice versa. Otherwise
+    /// the import would erase the numbers that it has no column for.
+    /// </summary>
     private async Task<ImmutableArray<NewMember>> FillMissingNumbersAsync(
         ImmutableArray<NewMember> members,
         bool hasUnion

@@ -11,7 +11,7 @@ internal sealed class MemberLookup(MemberDirectory members, GuessLimiter limiter
     /// <summary>Returns the member, if any, or the time that a rate-limited caller must wait.</summary>
     public Task<GuessResult<PrintOwner?>> FindAsync(HttpContext http, string surname, string number)
     {
-        // Count all spellings of a surname together.
+        // Normalize the surname, so that all its spellings share one rate limit.
         surname = NameKey.From(MemberEndpoints.Normalize(surname));
         number = MemberEndpoints.Normalize(number);
         return limiter.EvaluateAsync(

@@ -1,10 +1,12 @@
 namespace Actors.Api.Printing;
 
-/// <summary>A member and the member's quota for the current month in Public:TimeZone.</summary>
+/// <summary>A member with the sheet quota and usage for the current month. Months follow Public:TimeZone.</summary>
 /// <param name="MonthlySheets">The effective monthly limit, or null if there is none.</param>
 /// <param name="Granted">The sheets granted or refunded, minus the sheets deducted.</param>
 /// <param name="Held">The sheets reserved for unfinished jobs.</param>
-/// <param name="Left">The remaining sheets, or null without a limit. Negative if usage exceeds a lowered limit.</param>
+/// <param name="Left">
+/// The remaining sheets, or null if there is no limit. Negative if the limit was lowered below the usage.
+/// </param>
 public sealed record MemberQuota(
     long Id,
     string Surname,

@@ -5,8 +5,8 @@ using Microsoft.AspNetCore.Mvc;
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// The routes of personal printers. The member's page authenticates with the printer's secret, and IPP clients with
-/// its key.
+/// The routes of personal printers. The print page authenticates with the printer's secret. IPP clients authenticate
+/// with a key derived from that secret (see <see cref="PrinterService"/>).
 /// </summary>
 internal static class PrinterEndpoints
 {
@@ -14,7 +14,7 @@ internal static class PrinterEndpoints
     {
         api.MapPost("/printers", CreateAsync)
             .WithName("createPrinter")
-            .WithSummary("Creates a personal printer for a member. The secret is returned only once.")
+            .WithSummary("Creates a personal printer for a member. The printer's secret is returned only once.")
             .Produces<PrinterSecret>(StatusCodes.Status201Created)
             .ProducesValidationProblem()
             .ProducesProblem(StatusCodes.Status403Forbidden)
@@ -28,7 +28,7 @@ internal static class PrinterEndpoints
         printer
             .MapGet("qr.svg", GetQrCodeAsync)
             .WithName("getPrinterCode")
-            .WithSummary("Returns a QR code that opens the member's page on another device.")
+            .WithSummary("Returns a QR code that opens this personal printer's page on another device.")
             .Produces(StatusCodes.Status200OK, contentType: "image/svg+xml");
         printer
             .MapGet("printer.mobileconfig", GetProfileAsync)
@@ -42,14 +42,20 @@ internal static class PrinterEndpoints
         printer
             .MapPost("mail/codes", SendMailCodeAsync)
             .WithName("sendPrinterMailCode")
-            .WithSummary("Mails a confirmation code to an address. The code is valid for 15 minutes and five attempts.")
+            .WithSummary(
+                "Sends a confirmation code to an email address. "
+                    + "The code expires after 15 minutes or five wrong attempts."
+            )
             .Produces(StatusCodes.Status202Accepted)
             .ProducesValidationProblem()
             .ProducesProblem(StatusCodes.Status429TooManyRequests);
         printer
             .MapPut("mail", ConfirmMailAsync)
             .WithName("confirmPrinterMail")
-            .WithSummary("Binds the address that received the code to this printer, for printing by email.")
+            .WithSummary(
+                "Confirms an email address with the code that was mailed to it. "
+                    + "The address can then send documents to this printer."
+            )
             .Produces(StatusCodes.Status204NoContent)
             .ProducesValidationProblem();
         printer
@@ -152,7 +158,9 @@ internal static class PrinterEndpoints
         );
     }
 
-    /// <summary>Returns an AirPrint configuration profile, because iOS has no field for a printer's address.</summary>
+    /// <summary>
+    /// Returns an AirPrint configuration profile. iOS has no setting to add a printer by its address.
+    /// </summary>
     /// <remarks>See https://developer.apple.com/documentation/devicemanagement/airprint.</remarks>
     private static async Task<IResult> GetProfileAsync(
         string secret,

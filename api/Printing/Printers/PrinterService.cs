@@ -3,11 +3,12 @@ using Actors.Api.Notifications;
 
 namespace Actors.Api.Printing;
 
-/// <summary>
-/// Manages personal printers. A member's surname and number are not secret, so they can create a printer but cannot
-/// open an existing one. The printer's <em>secret</em> stays on the member's page and reveals the PINs. The
-/// <em>key</em> in its IPP address is a hash of the secret, and can submit documents but not read PINs.
-/// </summary>
+/// <summary>Creates personal printers and receives their documents.</summary>
+/// <remarks>
+/// A printer has two credentials. Its <em>secret</em> is kept by the member's print page and gives access to the PINs.
+/// Its <em>key</em> is a hash of the secret, is part of the IPP address, and cannot be used to read PINs. A member's
+/// surname and number are easy to learn, so they can create a new printer but cannot open an existing one.
+/// </remarks>
 internal sealed class PrinterService(
     PrinterStore store,
     MemberDirectory members,
@@ -21,7 +22,7 @@ internal sealed class PrinterService(
 {
     public const string Path = "/ipp/print";
 
-    /// <summary>With an alphabet of 32 symbols, a key has 100 bits.</summary>
+    /// <summary>The length of the key in a printer's IPP address. 20 characters of 5 bits each give 100 bits.</summary>
     public const int KeyLength = 20;
     private const int SecretLength = KeyLength + 6;
     private const int MessageIdLength = 32;
@@ -29,8 +30,8 @@ internal sealed class PrinterService(
     private const string Symbols = "abcdefghijkmnpqrstuvwxyz23456789";
 
     /// <summary>
-    /// Allows two concurrent documents per printer. A limit per member would let an impersonator's printer block the
-    /// member's own printers.
+    /// Limits each printer to two concurrent uploads. The limit is not per member, because an impersonator could then
+    /// create a printer and block the member's real ones.
     /// </summary>
     private readonly PartitionedRateLimiter<string> _uploadLimiter = PartitionedRateLimiter.Create<string, string>(
         printer =>
@@ -69,8 +70,8 @@ internal sealed class PrinterService(
     public async Task<OwnedPrinter?> FindByKeyAsync(string key, CancellationToken cancellationToken) =>
         await WithOwnerAsync(await store.FindAsync(Hash(key), cancellationToken), cancellationToken);
 
-    /// <summary>Returns the printer to which an email address is bound, or null.</summary>
-    /// <param name="mail">The sender's normalized and authenticated address.</param>
+    /// <summary>Returns the printer that has this confirmed email address, or null.</summary>
+    /// <param name="mail">The sender's email address, normalized and authenticated.</param>
     public async Task<OwnedPrinter?> FindByMailAsync(string mail, CancellationToken cancellationToken) =>
         await WithOwnerAsync(await store.FindByMailAsync(mail, cancellationToken), cancellationToken);
 
@@ -83,7 +84,7 @@ internal sealed class PrinterService(
 
     /// <summary>Stores a job's document as a print file, finishes the job and notifies the member.</summary>
     /// <remarks>If this method throws, the job's state is unchanged.</remarks>
-    /// <param name="address">The network address to charge, or null for email.</param>
+    /// <param name="address">The sender's IP address, for the storage quota. Null for email.</param>
     public async Task<PrinterJob> ReceiveAsync(
         OwnedPrinter printer,
         PrinterJob job,
@@ -176,10 +177,12 @@ internal sealed class PrinterService(
             ValidFrom: null,
             time.GetUtcNow().AddHours(options.Value.StorageTime)
         );
-        // The id must be unguessable, because any client that may send notifications can also read them by id.
+        // The message ID must be unguessable, because the message contains the PIN. Any API client that may send
+        // notifications can also read them by ID.
         var message = grains.GetMessageGrain(RandomNumberGenerator.GetString(Symbols, MessageIdLength));
         Task sending = message.SendAsync(new([.. job.File.ToByteArray()], content, printer.User, [], Group: null));
-        // Ignore failures. The file is stored and the page shows its PIN, so the client must not retry the job.
+        // Ignore a failed notification. The file is stored and the print page shows its PIN, whereas an error would
+        // make the client send the document again.
         await sending.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 }

@@ -1,6 +1,6 @@
 namespace Actors.Api.Printing;
 
-/// <summary>A kiosk page's session over SignalR. It always acknowledges jobs, and SignalR detects timeouts.</summary>
+/// <summary>A kiosk's session over SignalR. Kiosks always acknowledge jobs and report their progress.</summary>
 internal sealed class KioskSession(
     string terminal,
     ITerminalGrain grain,

@@ -3,9 +3,12 @@ using System.Net.WebSockets;
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// A WebSocket transport stream that records when data last arrived and can send pings. <see cref="WebSocket"/> does
-/// not expose ping and pong frames, so any data received after a ping counts as the response (RFC 6455, 5.5.2).
+/// The transport stream under a terminal's WebSocket. It can send pings, and records when data last arrived.
 /// </summary>
+/// <remarks>
+/// <see cref="WebSocket"/> does not expose ping and pong frames (RFC 6455, 5.5.2), so any data received after a ping
+/// counts as the response.
+/// </remarks>
 internal sealed class LastSeenStream(Stream inner, TimeProvider time) : ReadStream
 {
     // An empty ping frame. Frames from the server side are not masked.
@@ -47,7 +50,10 @@ internal sealed class LastSeenStream(Stream inner, TimeProvider time) : ReadStre
         return count;
     }
 
-    /// <summary>Serializes writes. WebSocket writes each frame in one call, so a ping cannot split a frame.</summary>
+    /// <summary>
+    /// Writes under a lock shared with pings. <see cref="WebSocket"/> writes each frame in one call, so a ping never
+    /// lands in the middle of a frame.
+    /// </summary>
     public override async ValueTask WriteAsync(
         ReadOnlyMemory<byte> buffer,
         CancellationToken cancellationToken = default

@@ -3,8 +3,8 @@ using System.Buffers.Text;
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// The routes that give a kiosk its token without typing it there. The kiosk shows a code, staff confirm the code, and
-/// the kiosk then retrieves the token with a secret that only it knows.
+/// The routes that pair a kiosk, so that staff do not have to type an API token into it. The kiosk shows a pairing
+/// code, and staff confirm that code. The kiosk then retrieves its API token with a secret that only it knows.
 /// </summary>
 internal static class PairingEndpoints
 {
@@ -13,24 +13,26 @@ internal static class PairingEndpoints
     private const int SecretBytes = 32;
     private const int MaxIdLength = 64;
 
-    /// <summary>Omits characters that are easily confused, such as 0 and O, or 1, I and L.</summary>
+    /// <summary>
+    /// The alphabet for pairing codes. It omits easily confused characters, such as 0, O, 1, I and L.
+    /// </summary>
     private const string CodeSymbols = "23456789ABCDEFGHJKMNPQRSTVWXYZ";
 
     public static void MapPairings(this IEndpointRouteBuilder api)
     {
         api.MapPost("/pairings", OpenAsync)
             .WithName("openPairing")
-            .WithSummary("Starts a pairing. Returns a code for the kiosk to show and a secret id to poll with.")
+            .WithSummary("Starts pairing a kiosk. Returns a pairing code to display and a secret ID for polling.")
             .Produces<OpenedPairing>(StatusCodes.Status201Created)
             .ProducesProblem(StatusCodes.Status429TooManyRequests);
         api.MapGet("/pairings/{id}", ClaimAsync)
             .WithName("claimPairing")
-            .WithSummary("Polls a pairing. After staff confirm the code, returns the terminal's token, only once.")
+            .WithSummary("Returns a pairing's state. The first response after confirmation has the kiosk's API token.")
             .Produces<PairingBody>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         api.MapPost("/terminals/pair", ConfirmAsync)
             .WithName("confirmPairing")
-            .WithSummary("Confirms a pairing code, which registers the kiosk that shows it as a terminal.")
+            .WithSummary("Registers a kiosk as a terminal, given the pairing code on its screen.")
             .RequireScope(Scopes.PrintTerminalService)
             .Produces<ConfirmedPairing>(StatusCodes.Status202Accepted)
             .ProducesProblem(StatusCodes.Status404NotFound)
@@ -44,7 +46,7 @@ internal static class PairingEndpoints
         IOptions<PrintingOptions> options
     )
     {
-        // Each code activates a grain, so every request counts towards the rate limit.
+        // Each new pairing activates a grain, so count even successful requests towards the rate limit.
         if (await http.CountFailedAttemptAsync(GuessKind.Pairings) is { } wait)
         {
             return http.TooManyAttempts(wait);
@@ -111,7 +113,7 @@ public sealed record OpenedPairing(string Id, string Code, DateTimeOffset Expire
 
 /// <summary>The state of a pairing.</summary>
 /// <param name="State">Either waiting or confirmed.</param>
-/// <param name="Token">The terminal's token, which is returned only once. Null while waiting.</param>
+/// <param name="Token">The terminal's API token, which is returned only once. Null while waiting.</param>
 /// <param name="Terminal">The terminal's id. Null while waiting.</param>
 /// <param name="Name">The terminal's name. Null while waiting.</param>
 public sealed record PairingBody(string State, string? Token, string? Terminal, string? Name);
@@ -124,5 +126,5 @@ public sealed record ConfirmPairing(
     [property: Required, StringLength(TokenService.MaxNameLength, MinimumLength = 1)] string Name
 );
 
-/// <summary>A confirmed pairing. The kiosk receives its token the next time it polls.</summary>
+/// <summary>A confirmed pairing. The kiosk receives its API token the next time it polls.</summary>
 public sealed record ConfirmedPairing(string Name);

@@ -1,6 +1,6 @@
 namespace Actors.Api.Printing;
 
-/// <summary>Builds and resolves the QR codes of terminals, and exchanges them for longer-lived claims.</summary>
+/// <summary>Finds the terminal for a scanned QR token, and exchanges QR tokens for longer-lived claims.</summary>
 internal sealed class TerminalCodes(
     IGrainFactory grains,
     GuessLimiter limiter,
@@ -17,8 +17,11 @@ internal sealed class TerminalCodes(
     public string GetPrefix(HttpRequest request) =>
         options.Value.QrTokenPrefix ?? address.GetBaseUrl(request) + PageLink;
 
-    /// <summary>Resolves a QR token or claim to its terminal. An unknown one counts as a failed attempt.</summary>
-    /// <param name="respond">Produces the response from the terminal's id and the token without its prefix.</param>
+    /// <summary>
+    /// Finds the terminal for a QR token or claim, and calls <paramref name="respond"/>. An unknown QR token counts
+    /// towards the caller's rate limit.
+    /// </summary>
+    /// <param name="respond">Produces the response from the terminal's ID and the QR token without its prefix.</param>
     public async Task<IResult> WithTerminalAsync(
         HttpContext http,
         string text,
@@ -26,9 +29,10 @@ internal sealed class TerminalCodes(
     )
     {
         var token = ParseToken(text);
-        // Legitimate users often scan an expired code, so QR tokens have a separate rate limit from PINs.
+        // Users often scan an expired QR code. Count these failures separately, so that they do not use up the PIN
+        // attempts.
         var asker = limiter.GetRequester(http, GuessKind.QrTokens);
-        // Run both lookups concurrently to reduce the delay before printing.
+        // Check the rate limit and look up the terminal concurrently, to reduce the delay before printing.
         var blocked = limiter.GetRetryAfterAsync(GuessKind.QrTokens, asker, http.RequestAborted).AsTask();
         var found = token is null ? Task.FromResult<string?>(null) : grains.GetQrTokenGrain(token).FindAsync();
         await Task.WhenAll(blocked, found);
@@ -63,10 +67,10 @@ internal sealed class TerminalCodes(
                 : PrintProblems.UnknownQr.ToResult();
         });
 
-    /// <summary>Returns the token without its prefix, or null if the text is not a well-formed token.</summary>
+    /// <summary>Extracts the QR token from the scanned text. Returns null if it is not well formed.</summary>
     private string? ParseToken(string text)
     {
-        // Accept any host in the link, because the terminal and the phone may use different host names.
+        // Accept any host in the scanned URL, because the terminal and the user's phone may use different host names.
         var token =
             options.Value.QrTokenPrefix is { Length: > 0 } prefix && text.StartsWith(prefix, StringComparison.Ordinal)
                 ? text[prefix.Length..]

@@ -5,9 +5,12 @@ using System.Net.WebSockets;
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// Tracks the terminals connected to this API process. Orleans holds observers weakly, so this class keeps them alive.
-/// It renews their subscriptions periodically and when cluster membership changes, which can move grains.
+/// Tracks the terminals connected to this API process, and renews each connection with its terminal grain.
 /// </summary>
+/// <remarks>
+/// Renewal runs periodically, and also when cluster membership changes, because grains may then have moved. This class
+/// also keeps the sessions from being garbage collected, because Orleans holds observers by weak reference.
+/// </remarks>
 internal sealed partial class TerminalConnections(
     IGrainFactory grains,
     SubscriptionRenewer renewals,
@@ -17,7 +20,10 @@ internal sealed partial class TerminalConnections(
     ILogger<TerminalConnections> logger
 ) : BackgroundService
 {
-    /// <summary>The timeout for a silent terminal. It is long, because terminals do not read while printing.</summary>
+    /// <summary>
+    /// How long a terminal may send nothing before its connection is closed. The timeout is long, because a terminal
+    /// does not answer pings while it is printing.
+    /// </summary>
     private static readonly TimeSpan s_silenceTimeout = TimeSpan.FromMinutes(3);
 
     /// <summary>A terminal is pinged after it has been silent for this long.</summary>
@@ -25,7 +31,9 @@ internal sealed partial class TerminalConnections(
 
     private readonly ConcurrentDictionary<Guid, TerminalSession> _sessions = new();
 
-    /// <summary>Returns whether an exception is an expected disconnect: a close by either side, or an outage.</summary>
+    /// <summary>
+    /// Returns whether an exception means that the connection was closed by either side or lost in an outage.
+    /// </summary>
     public static bool IsDisconnect(Exception exception) =>
         exception is WebSocketException or OperationCanceledException or ObjectDisposedException
         || Outages.IsOutage(exception);
@@ -59,7 +67,8 @@ internal sealed partial class TerminalConnections(
             await session.OnPushAsync(new TokenPush(outcome.Token));
             if (session.Abilities != known)
             {
-                // The terminal's hello arrived during the call, possibly before the grain knew this connection.
+                // The terminal announced its capabilities during ConnectAsync. The grain ignores that message until it
+                // knows the connection, so send the capabilities again.
                 await session.Grain.HelloAsync(session.Id, session.Abilities);
             }
 
@@ -83,7 +92,7 @@ internal sealed partial class TerminalConnections(
         }
         catch (Exception exception) when (Outages.IsOutage(exception))
         {
-            // The grain drops the connection when it is no longer renewed.
+            // The grain drops the connection anyway when its lease expires.
             LogConnectionUpdateFailed(exception, session.Terminal);
         }
 
@@ -132,7 +141,7 @@ internal sealed partial class TerminalConnections(
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            // The next renewal retries.
+            // Keep the connection open. The next periodic renewal tries again.
             LogConnectionUpdateFailed(exception, session.Terminal);
         }
     }

@@ -11,7 +11,7 @@ internal static class TerminalEndpoints
         terminals
             .MapPost("", CreateAsync)
             .WithName("createTerminal")
-            .WithSummary("Creates a terminal. Its token is returned only in this response.")
+            .WithSummary("Creates a terminal. Its API token is returned only in this response.")
             .Produces<CreatedTerminal>(StatusCodes.Status201Created)
             .ProducesValidationProblem();
         terminals
@@ -42,7 +42,7 @@ internal static class TerminalEndpoints
         terminals
             .MapDelete("{id}", RemoveAsync)
             .WithName("removeTerminal")
-            .WithSummary("Cancels a terminal's jobs and revokes its token.")
+            .WithSummary("Cancels a terminal's jobs and revokes its API token.")
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status404NotFound);
         terminals
@@ -55,7 +55,7 @@ internal static class TerminalEndpoints
             .ProducesValidationProblem();
     }
 
-    /// <summary>Maps print-api's command routes, which identify a terminal by its token.</summary>
+    /// <summary>Maps the legacy API's update and reboot routes, which identify a terminal by its API token.</summary>
     public static void MapAdmin(this IEndpointRouteBuilder print)
     {
         Map("update", TerminalCommand.Update, "Tells a terminal to check for software updates.");
@@ -168,7 +168,7 @@ public sealed record NewTerminal(
 );
 
 /// <summary>A newly created terminal.</summary>
-/// <param name="Token">The secret with which the terminal authenticates. It is returned only once.</param>
+/// <param name="Token">The terminal's API token. It is returned only once.</param>
 public sealed record CreatedTerminal(string Id, string Token, string Name);
 
 /// <summary>The list of terminals.</summary>

@@ -3,14 +3,17 @@ using System.Security.Claims;
 
 namespace Actors.Api.Printing;
 
-/// <summary>Identifies terminal tokens, and caches terminal names to avoid listing all tokens per request.</summary>
+/// <summary>Determines which API tokens belong to terminals, and looks up terminal names.</summary>
+/// <remarks>Names are cached, because loading them requires listing all API tokens.</remarks>
 internal sealed class TerminalNames(TokenService tokens, TimeProvider time)
 {
     private static readonly TimeSpan s_cacheLifetime = TimeSpan.FromSeconds(30);
 
     private volatile Tuple<FrozenDictionary<string, string>, DateTimeOffset>? _cache;
 
-    /// <summary>Returns whether the scopes are a terminal's. An admin token never counts as a terminal.</summary>
+    /// <summary>
+    /// Returns whether an API token with these scopes belongs to a terminal. An admin token never does.
+    /// </summary>
     public static bool IsTerminal(ImmutableArray<string> scopes) =>
         scopes.Contains(Scopes.PrintQrTaskGet) && !scopes.Contains(Scopes.Admin);
 

@@ -1,13 +1,13 @@
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// One connection of a terminal to this API process. It observes the terminal's grain, deduplicates the pushed items
-/// and sends them in order.
+/// One connection of a terminal to this API process. It receives jobs and commands from the terminal grain,
+/// deduplicates them and sends them to the terminal in order.
 /// </summary>
 internal abstract class TerminalSession(string terminal, ITerminalGrain grain, TerminalAbilities abilities)
     : IPushObserver
 {
-    /// <summary>The number of recent items remembered for deduplication.</summary>
+    /// <summary>The number of recent jobs and commands remembered for deduplication.</summary>
     private const int MaxRecentItems = 1_000;
 
     // The states of the send loop. Woken means that new work has arrived since the loop last checked.
@@ -53,7 +53,8 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
 
     /// <summary>Records the capabilities from the terminal's hello message.</summary>
     /// <returns>
-    /// The jobs already sent without an id. Commands are excluded, because the send loop reports them.
+    /// The IDs of the jobs that were already sent in the legacy format. Commands are left out, because they are
+    /// reported to the grain as soon as they are sent.
     /// </returns>
     public ImmutableArray<Guid> ApplyHello(TerminalAbilities abilities)
     {
@@ -84,10 +85,12 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
         return Task.CompletedTask;
     }
 
-    /// <summary>Sends each argument that is not null to the terminal.</summary>
-    /// <param name="token">A new QR token to show.</param>
-    /// <param name="withId">Whether to include the item's id, so that the terminal can acknowledge it.</param>
-    /// <param name="cancelled">The id of an already sent job that must no longer be printed.</param>
+    /// <summary>
+    /// Sends the terminal a new QR token, a job or command, and a cancellation, skipping any that are null.
+    /// </summary>
+    /// <param name="token">A new QR token to display.</param>
+    /// <param name="withId">Whether to include the item's ID, so that the terminal can acknowledge it.</param>
+    /// <param name="cancelled">The ID of a job that was already sent and must no longer be printed.</param>
     protected abstract Task SendAsync(QrToken? token, TerminalItem? item, bool withId, Guid? cancelled);
 
     /// <summary>Pings the terminal and waits for a response.</summary>
@@ -98,7 +101,7 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
         lock (_lock)
         {
             var token = (push as TokenPush)?.Token ?? (push as ItemsPush)?.Token;
-            // Pushes can arrive out of order, so ignore a token that is older than the current one.
+            // Pushes can arrive out of order, so ignore a QR token that is older than the current one.
             if (token is not null && token.ShownUntil >= _shownUntil)
             {
                 _token = token;
@@ -108,7 +111,7 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
             switch (push)
             {
                 case ItemsPush { Items: var items }:
-                    // The grain pushes an item repeatedly until the terminal has taken it, so deduplicate.
+                    // The grain resends each item until the terminal confirms receipt, so skip the items already seen.
                     var added = items.ExceptBy(_recentItems.Select(known => known.Id), item => item.Id).ToList();
                     _waiting.AddRange(added);
                     _recentItems = [.. _recentItems.Concat(added).TakeLast(MaxRecentItems)];
@@ -126,7 +129,10 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
     }
 
     /// <summary>Starts the send loop unless it is already running.</summary>
-    /// <remarks>The loop runs on demand: terminals idle for days, and a waiting loop would cost 1 KB each.</remarks>
+    /// <remarks>
+    /// The loop runs only while there are messages to send. Terminals are idle for days, and a waiting loop would cost
+    /// 1 KB per terminal.
+    /// </remarks>
     private void Wake()
     {
         if (Interlocked.Exchange(ref _sending, Woken) is Idle)
@@ -151,7 +157,7 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
         }
         catch (Exception exception)
         {
-            // The exception is logged when the connection closes. The loop never restarts.
+            // TerminalConnections.CloseAsync logs the exception. The send loop does not restart after a failure.
             Failure = exception;
             End();
         }
@@ -161,7 +167,7 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
     {
         lock (_lock)
         {
-            // Every message includes a QR token, so nothing is sent until the first token has arrived.
+            // Every message includes a QR token, so send nothing until the grain has supplied the first one.
             if (_shownUntil == default || (_token is null && _waiting.Count == 0 && _cancelled.Count == 0))
             {
                 return null;

@@ -4,7 +4,7 @@ using System.Net.WebSockets;
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// A terminal session over print-api's WebSocket, with one JSON message per frame (protocols/print.md).
+/// A terminal session over the legacy WebSocket protocol, with one JSON message per frame (protocols/print.md).
 /// </summary>
 internal sealed class TerminalSocket : TerminalSession, IDisposable
 {
@@ -62,7 +62,7 @@ internal sealed class TerminalSocket : TerminalSession, IDisposable
         _end.Dispose();
     }
 
-    /// <summary>Sends an error and closes the connection. A print-api terminal then exits without retrying.</summary>
+    /// <summary>Sends an error and closes the connection. A legacy terminal then exits without reconnecting.</summary>
     public async Task RefuseAsync(string error)
     {
         await SendAsync(new { Error = error });
@@ -133,7 +133,8 @@ internal sealed class TerminalSocket : TerminalSession, IDisposable
     {
         if (token is null && item is null)
         {
-            // This protocol has no cancellation message. The grain rejects the ack of a cancelled job instead.
+            // This protocol has no cancellation message. Instead, the grain rejects the terminal's acknowledgement of a
+            // cancelled job.
             return;
         }
 
@@ -144,7 +145,7 @@ internal sealed class TerminalSocket : TerminalSession, IDisposable
             frame["id"] = item.Id.ToString("N");
         }
 
-        // A command without an id is never acknowledged, so check that the terminal is alive before sending it.
+        // A command without an ID is never acknowledged or resent, so ping the terminal before sending it.
         var isPlainCommand = item is { Command: not null } && !withId;
         if (item is { Command: { } command })
         {

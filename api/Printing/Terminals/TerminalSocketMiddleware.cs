@@ -2,10 +2,11 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace Actors.Api.Printing;
 
-/// <summary>
-/// Accepts the WebSockets of print-api terminals (RFC 6455, section 4.2) at the start of the pipeline. A connection
-/// lasts for days, and would otherwise keep the state of every middleware that it passed through in memory.
-/// </summary>
+/// <summary>Accepts WebSocket connections from terminals (RFC 6455, section 4.2).</summary>
+/// <remarks>
+/// This middleware runs at the start of the pipeline. A connection lasts for days, and would otherwise keep the state
+/// of every earlier middleware in memory.
+/// </remarks>
 internal sealed partial class TerminalSocketMiddleware(
     RequestDelegate next,
     TokenService tokens,
@@ -39,7 +40,10 @@ internal sealed partial class TerminalSocketMiddleware(
         return next(http);
     }
 
-    /// <summary>Rejects a request that reached the endpoint, and so was not a valid WebSocket handshake.</summary>
+    /// <summary>
+    /// Rejects a GET /qr request that is not a WebSocket handshake. Valid handshakes never reach the endpoint, because
+    /// this middleware handles them.
+    /// </summary>
     public static IResult Refuse(HttpContext http)
     {
         http.Response.Headers.Upgrade = "websocket";
@@ -97,7 +101,7 @@ internal sealed partial class TerminalSocketMiddleware(
             static socket => ((TerminalSocket)socket!).End(),
             socket
         );
-        // Start reading before registering, because liveness checks depend on received data.
+        // Start reading before registering with the grain. Otherwise the terminal's replies to pings would go unread.
         var receiving = socket.ReceiveAsync(message => HandleAsync(socket, message));
         var id = socket.Id.ToString();
         open.Add(id, new TokenCredential(socket.Terminal), socket.End);

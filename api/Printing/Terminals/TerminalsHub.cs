@@ -52,7 +52,9 @@ internal sealed class TerminalsHub(
     public override Task OnDisconnectedAsync(Exception? exception) => connections.CloseAsync(Page);
 
     /// <summary>Acknowledges a job before the kiosk prints it.</summary>
-    /// <returns>False if the job must not be printed, because it was cancelled or another connection has it.</returns>
+    /// <returns>
+    /// False if the kiosk must not print the job, because the job was cancelled or this connection was replaced.
+    /// </returns>
     public Task<bool> Acknowledge(Guid id) => Page.Grain.AcknowledgeAsync(Page.Id, id);
 
     /// <summary>Reports the progress of a job: <c>{id,state,sheet,of,reason}</c>.</summary>
@@ -64,7 +66,9 @@ internal sealed class TerminalsHub(
                 "A report must be {id,state,sheet,of,reason}, where state is printing, stopped, done or failed."
             );
 
-    /// <summary>Queues a file on this kiosk by PIN. The job is then delivered like any other.</summary>
+    /// <summary>
+    /// Queues the file whose PIN was typed at this kiosk. The kiosk then receives it as a normal job.
+    /// </summary>
     public async Task<PrintedJob> Print(string pin)
     {
         var result = await limiter.AttemptAsync(

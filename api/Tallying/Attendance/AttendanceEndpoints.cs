@@ -28,7 +28,8 @@ internal static class AttendanceEndpoints
             .WithName("listCertificates")
             .WithSummary("Searches the campaign's attendees.")
             .WithDescription(
-                "The status filter is expected, came, inside, left or revoked. Sort by name, status or firstEntry."
+                "`status` is one of `expected` (never checked in), `came` (checked in at least once), `inside`, "
+                    + "`left` or `revoked`. Sort by `name`, `status` or `firstEntry`."
             );
         read.MapGet(
                 "certificates/{uuid}/scans",
@@ -54,7 +55,7 @@ internal static class AttendanceEndpoints
                 ) => people.ListOpenConflictsAsync(caller, slug, query, http.RequestAborted)
             )
             .WithName("listOpenConflicts")
-            .WithSummary("Lists unresolved conflicts, newest first.");
+            .WithSummary("Lists unresolved conflicts (certificates admitted twice), newest first.");
         read.MapGet("metadata-names", (Caller caller, AttendanceService people, string slug, HttpContext http) =>
                 people.ListMetadataNamesAsync(caller, slug, http.RequestAborted)
             )
@@ -64,17 +65,19 @@ internal static class AttendanceEndpoints
                 people.GetAttendanceAsync(caller, slug, http.RequestAborted)
             )
             .WithName("getAttendance")
-            .WithSummary("Returns attendance totals and the first entries in 15-minute intervals.");
+            .WithSummary("Returns attendance totals and the number of first-time check-ins per 15 minutes.");
         read.MapGet("attendance.csv", ExportCsvAsync)
             .Produces(StatusCodes.Status200OK, contentType: "text/csv")
             .WithName("exportAttendanceCsv")
             .WithSummary("Exports the attendance list as CSV.")
-            .WithDescription("The language is en (comma-separated, the default) or fr (semicolon-separated).");
+            .WithDescription(
+                "`language` is `en` (the default) or `fr`. The French file uses semicolons instead of commas."
+            );
         read.MapGet("attendance.xlsx", ExportWorkbookAsync)
             .Produces(StatusCodes.Status200OK, contentType: Workbook.ContentType)
             .WithName("exportAttendanceXlsx")
             .WithSummary("Exports the attendance list as an Excel workbook.")
-            .WithDescription("The language is en (the default) or fr.");
+            .WithDescription("`language` is `en` (the default) or `fr`.");
 
         var write = campaign.MapGroup("certificates/{uuid}").RequireScope(Scopes.TallyWrite);
         write

@@ -1,6 +1,8 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>Staff operations on a campaign's attendees: search, counts, undoing scans and replacing codes.</summary>
+/// <summary>
+/// Staff operations on a campaign's attendees: searching, counting, undoing scans and replacing lost certificates.
+/// </summary>
 internal sealed class AttendanceService(
     IGrainFactory grains,
     AttendanceStore store,
@@ -244,12 +246,12 @@ internal sealed class AttendanceService(
     }
 
     /// <summary>
-    /// Moves an active check-in from a replaced certificate to the current one. The attendee is still counted once,
-    /// can check out with the new code, and cannot use it to admit a second person.
+    /// Moves an attendee's check-in from a replaced certificate to its replacement, if the attendee is inside. The
+    /// attendee can then check out with the new QR code, and cannot use it to admit a second person.
     /// </summary>
     private async Task MoveCheckInAsync(string slug, string uuid)
     {
-        // Undoing a scan that displaced another makes the displaced scan the first again, so repeat.
+        // The old certificate can have several entry scans. Undoing one can make another the check-in, so repeat.
         for (var step = 0; step <= VisitState.MaxDisplacements; step++)
         {
             var person = await FindAsync(slug, uuid, CancellationToken.None);
@@ -278,8 +280,8 @@ internal sealed class AttendanceService(
     }
 
     /// <summary>
-    /// Records an undo event with the original scan's time and gate, so that the same counters are decremented.
-    /// Readers receive the event from the log.
+    /// Records an undo of a scan. The undo has the scan's time and gate, so that it decrements the counters that the
+    /// scan incremented. Readers learn of the undo when their silo polls the scan log.
     /// </summary>
     private Task<ScanResponse> UndoAsync(Guid certificate, Scan scan) =>
         grains

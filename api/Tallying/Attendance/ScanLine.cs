@@ -3,7 +3,8 @@ namespace Actors.Api.Tallying;
 /// <summary>One event in an attendee's scan history.</summary>
 /// <param name="CertificateId">The attendee's current certificate, or an earlier one that it replaced.</param>
 /// <param name="Type">
-/// One of seen, exit, undo, resolve, refused, revoked or moved (an entry transferred to a replacement certificate).
+/// <c>seen</c> (an entry scan), <c>exit</c>, <c>undo</c>, <c>resolve</c>, <c>refused</c>, <c>revoked</c> or
+/// <c>moved</c> (an entry transferred to a replacement certificate).
 /// </param>
 /// <param name="ReaderName">The name of the reader, or an empty string for a staff action.</param>
 /// <param name="CanUndo">Whether this is the latest entry or exit that has not been undone.</param>

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>Endpoints for campaigns and their signing keys, event logs and conflicts.</summary>
+/// <summary>Endpoints for campaigns and their signing keys, scan logs and conflicts.</summary>
 internal static class CampaignEndpoints
 {
     private const int DefaultLimit = 500;
@@ -21,7 +21,8 @@ internal static class CampaignEndpoints
             .ProducesProblem(StatusCodes.Status400BadRequest)
             .WithTags("Campaigns")
             .WithName("listCampaigns")
-            .WithSummary("Lists campaigns, newest first. Sort by name or createdAt.");
+            .WithSummary("Lists campaigns, newest first.")
+            .WithDescription("Sort by `name` or `createdAt`.");
         app.MapPost("/api/campaigns", CreateAsync)
             .RequireScope(Scopes.TallyAdmin)
             .WithTags("Campaigns")
@@ -79,7 +80,7 @@ internal static class CampaignEndpoints
             .MapPost("conflicts/{eventId}/resolve", ResolveAsync)
             .RequireScope(Scopes.TallyWrite)
             .WithName("resolveConflict")
-            .WithSummary("Marks a conflict as resolved for all readers.")
+            .WithSummary("Marks a conflict (a certificate admitted twice) as resolved for all readers.")
             .Produces<ConflictView>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         campaigns

@@ -1,15 +1,19 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>An event in a campaign's log.</summary>
+/// <summary>An event in a campaign's scan log, such as an entry, an exit or an undo.</summary>
 /// <param name="ReaderId">
-/// The reader that first submitted the event: its UUID if the token has the tally.write scope, otherwise its public ID.
+/// The reader that first uploaded the event. This is the reader's UUID if the caller's token has the tally.write scope,
+/// and its public ID otherwise.
 /// </param>
 /// <param name="ReaderName">The reader's name when the event was received.</param>
 /// <param name="Time">The scan time corrected for clock skew. It determines which scan was first.</param>
 /// <param name="ReaderTime">The scan time according to the reader's clock.</param>
-/// <param name="Type">One of seen, exit, undo, resolve, refused or reorder.</param>
+/// <param name="Type">
+/// <c>seen</c> (an entry scan), <c>exit</c>, <c>undo</c>, <c>resolve</c> (a conflict was resolved), <c>refused</c> or
+/// <c>reorder</c> (an earlier scan was uploaded late and became the first scan).
+/// </param>
 /// <param name="Outcome">The outcome decided when the event was received. It never changes.</param>
-/// <param name="Offset">The server clock minus the reader clock when the event was sent, in seconds.</param>
+/// <param name="Offset">How far the reader's clock was behind when the event was uploaded, in seconds.</param>
 /// <param name="RelatedEventId">
 /// For a reorder, the scan that is no longer the first. For an undo or a resolve, the event that it applies to.
 /// </param>

@@ -5,7 +5,7 @@ namespace Actors.Api.Tallying;
 /// <param name="Capacity">The maximum occupancy, or 0 to remove it. It is displayed but not enforced.</param>
 /// <param name="Gates">The gate names that the console offers when configuring a reader.</param>
 /// <param name="ReadableMetadata">The only metadata keys that readers may read.</param>
-/// <param name="OfflineRoster">Whether readers may download certificate data before scanning.</param>
+/// <param name="OfflineRoster">Whether readers may download certificate data in advance for offline use.</param>
 public sealed record SaveCampaign(
     [property:
         Required,

@@ -21,8 +21,9 @@ internal static class StatisticsEndpoints
             .WithName("campaignStatisticsCsv")
             .WithSummary("Exports scan statistics as CSV, in 15-minute intervals.")
             .WithDescription(
-                "The columns are start (UTC), seen, entries, exits, refused and inside. "
-                    + "The file has at most 672 rows, which is one week of intervals."
+                "The columns are `start` (UTC), `seen` (entry scans, whatever their outcome), `entries` "
+                    + "(check-ins), `exits` (check-outs), `refused` (rejected scans) and `inside` (occupancy at the "
+                    + "end of the interval). The file has at most 672 rows, which is one week of intervals."
             )
             .Produces(StatusCodes.Status200OK, contentType: "text/csv")
             .ProducesProblem(StatusCodes.Status404NotFound);
@@ -82,17 +83,22 @@ internal static class StatisticsEndpoints
 }
 
 /// <summary>The scan statistics of a campaign.</summary>
-/// <param name="Cursor">The log position of the last event included in the counts.</param>
-/// <param name="Certificates">The number of certificates that were checked in at least once.</param>
-/// <param name="Reordered">How many times a late upload of an earlier scan displaced a first scan.</param>
+/// <param name="Cursor">The scan log position of the last scan included in the counts.</param>
+/// <param name="Seen">The number of entry scans, whatever their outcome.</param>
+/// <param name="Certificates">
+/// The number of scans that checked an attendee in. A re-entry after a check-out counts again.
+/// </param>
+/// <param name="Reordered">
+/// How many times a scan that was uploaded late turned out to be earlier than a visit's first scan.
+/// </param>
 /// <param name="Outcomes">The number of scans by outcome name.</param>
 /// <param name="Readers">The counts by reader, for at most 1,000 readers.</param>
-/// <param name="Hours">The counts by the hour in which scans were received, for the last 168 active hours.</param>
+/// <param name="Hours">The hourly counts, by upload time. Only the last 168 hours that had a scan are included.</param>
 /// <param name="Inside">The number of certificates that are currently checked in.</param>
 /// <param name="Entries">The number of entries, excluding undone ones.</param>
 /// <param name="Exits">The number of exits, excluding undone ones.</param>
 /// <param name="Capacity">The maximum occupancy, or null if none is set.</param>
-/// <param name="Quarters">The counts in 15-minute intervals of corrected scan time, at most 672 intervals.</param>
+/// <param name="Quarters">The counts in 15-minute intervals, by scan time. At most 672 intervals are included.</param>
 public sealed record StatisticsResponse(
     string Cursor,
     long Seen,
@@ -112,7 +118,8 @@ public sealed record StatisticsResponse(
 /// <summary>The scan counts of one reader.</summary>
 /// <param name="ReaderId">The reader's UUID if the token has the tally.write scope, otherwise its public ID.</param>
 /// <param name="ReaderName">The reader's name at the time of its last scan.</param>
-/// <param name="First">The number of its scans with the outcome "first".</param>
+/// <param name="Seen">The number of entry scans, whatever their outcome.</param>
+/// <param name="First">The number of scans that checked an attendee in.</param>
 public sealed record ReaderStatistics(
     Guid ReaderId,
     string ReaderName,

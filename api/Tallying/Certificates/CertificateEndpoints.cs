@@ -1,6 +1,9 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>The Passerelle-compatible certificate endpoints.</summary>
+/// <summary>
+/// The certificate endpoints under <c>/qrcode</c>. They are compatible with the QR code connector of Passerelle, a
+/// third-party integration platform.
+/// </summary>
 internal static class CertificateEndpoints
 {
     public static void MapCertificates(this IEndpointRouteBuilder app)
@@ -25,7 +28,7 @@ internal static class CertificateEndpoints
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("saveCertificate")
             .WithSummary("Creates or updates the certificate with this UUID.")
-            .WithDescription("Previously issued QR codes remain valid, but readers mark them as outdated.");
+            .WithDescription("After an update, earlier QR codes remain valid, but readers mark them as outdated.");
         staff
             .MapGet("get-certificate/{uuid}", GetAsync)
             .WithExample(response: Examples.Certificate)
@@ -39,8 +42,9 @@ internal static class CertificateEndpoints
             .WithName("getQrCode")
             .WithSummary("Returns a certificate's QR code as an image.")
             .WithDescription(
-                "The image is PNG, or SVG with format=svg. With label=1, the short code is printed below it. "
-                    + "Requires the key from the certificate's qrcode_url, or a token with the tally.write scope."
+                "The image is PNG, or SVG with `format=svg`. With `label=1`, the short code is printed below the "
+                    + "QR code. The request needs either the `key` parameter from the certificate's `qrcode_url`, or a "
+                    + "token with the `tally.write` scope."
             );
     }
 
@@ -64,8 +68,8 @@ internal static class CertificateEndpoints
     }
 
     /// <summary>
-    /// Returns the QR code image. Readers know every UUID in their campaign, so a UUID alone grants nothing and does
-    /// not reveal whether the certificate exists.
+    /// Returns the QR code image. The request needs the certificate's access key or a token, because every reader knows
+    /// the UUIDs. Without either, the response does not reveal whether the certificate exists.
     /// </summary>
     private static async Task<IResult> QrCodeAsync(
         HttpContext http,

@@ -9,7 +9,10 @@ internal static class CertificateResponses
 
     public static char CursorKind(bool withData) => withData ? 'c' : CursorWithoutData;
 
-    /// <summary>Builds a page of the change feed. Data is included only for readers with an offline roster.</summary>
+    /// <summary>
+    /// Builds a page of the feed of changed certificates. The certificates' data is included only if the reader may
+    /// download it for offline use.
+    /// </summary>
     public static object ToChangesPage(CertificateChanges changes, bool withData) =>
         new
         {
@@ -36,7 +39,7 @@ internal static class CertificateResponses
             certificate.Version,
         };
 
-    /// <summary>Builds the staff view of a certificate, with the Passerelle property names.</summary>
+    /// <summary>Builds the response of the <c>get-certificate</c> endpoint, which includes the metadata.</summary>
     public static object ForStaff(CertificateInfo certificate, CertificateLink link) =>
         new
         {

@@ -2,7 +2,9 @@ using System.Text.Json.Serialization;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>The base of request bodies that have a validity period. It accepts snake case and camel case.</summary>
+/// <summary>
+/// The base class of request bodies that have a validity period. Property names can be in snake case or camel case.
+/// </summary>
 internal abstract class ValidityBody : IValidatableObject
 {
     [JsonConverter(typeof(TimeConverter)), AlternativeNames("validityStart")]

@@ -15,27 +15,33 @@ internal static class CodeEndpoints
             .Produces(StatusCodes.Status200OK, contentType: "application/pdf")
             .WithName("printCodes")
             .WithSummary("Returns a PDF of badges or labels, each with a QR code, name and short code.")
-            .WithDescription("A part has at most 2,000 labels. The Total-Parts header gives the number of parts.");
+            .WithDescription(
+                "A PDF has at most 2,000 labels, so a large campaign is split into parts. Select one with "
+                    + "`part`. The `Total-Parts` response header gives the number of parts."
+            );
         campaign
             .MapGet("mailing", (Caller caller, CodeService codes, string slug, CancellationToken cancellationToken) =>
                 codes.GetMailingAsync(caller, slug, cancellationToken)
             )
             .WithName("getMailing")
-            .WithSummary("Returns the progress of emailing the codes.");
+            .WithSummary("Returns the progress of emailing QR codes to the attendees.");
         campaign
             .MapPost("mailing", (Caller caller, CodeService codes, string slug, SendCodes body) =>
                 codes.SendCodesAsync(caller, slug, body)
             )
             .WithName("sendCodes")
-            .WithSummary("Emails each attendee's code to the address in the 'email' metadata.")
-            .WithDescription("Codes already sent to the same address are skipped, so the request is safe to retry.")
+            .WithSummary("Emails each attendee's QR code to the address in their `email` metadata.")
+            .WithDescription(
+                "QR codes that were already sent to the same address are skipped, so the request is safe to retry."
+            )
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
             .MapDelete("mailing", (Caller caller, CodeService codes, string slug) =>
                 codes.StopMailingAsync(caller, slug)
             )
             .WithName("stopMailing")
-            .WithSummary("Cancels the emails that have not been sent yet. Call sendCodes to queue them again.");
+            .WithSummary("Cancels the QR code emails that have not been sent yet.")
+            .WithDescription("Call `sendCodes` to queue them again.");
         campaign
             .MapGet(
                 "mails",
@@ -49,13 +55,14 @@ internal static class CodeEndpoints
                 ) => codes.ListMailsAsync(caller, slug, query, failed ?? false, cancellationToken)
             )
             .WithName("listCodeMails")
-            .WithSummary("Lists each attendee's latest email, or only failed emails. Sort by name or state.");
+            .WithSummary("Lists the latest QR code email of each attendee.")
+            .WithDescription("With `failed=true`, lists only the emails that failed. Sort by `name` or `state`.");
         campaign
             .MapPost("mails/{uuid}", (Caller caller, CodeService codes, string slug, Guid uuid, ResendCode body) =>
                 codes.ResendCodeAsync(caller, slug, uuid, body)
             )
             .WithName("resendCode")
-            .WithSummary("Resends one attendee's code, optionally to a corrected address.")
+            .WithSummary("Emails one attendee's QR code again, optionally to a corrected address.")
             .ProducesProblem(StatusCodes.Status409Conflict);
     }
 

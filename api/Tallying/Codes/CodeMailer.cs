@@ -1,8 +1,8 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>
-/// Moves pending code emails into the mail queue in small batches, so that a large campaign does not delay other
-/// email. It runs in every API process. The queue deduplicates by ID.
+/// Moves requested QR code emails into the mail queue in small batches, so that a large campaign does not delay other
+/// email. Every API process runs this service, which is safe because the queue deduplicates by ID.
 /// </summary>
 internal sealed class CodeMailer(
     CodeMailStore mails,
@@ -48,7 +48,8 @@ internal sealed class CodeMailer(
         var id = queueId.Split('>')[0];
         if (queueId != $"{id}>{recipient.Address.ToLowerInvariant()}")
         {
-            // The pending email would never match its row in the mail queue and would stay pending forever.
+            // The mail queue would give this email a different ID than the one stored in the outbox. The outbox could
+            // then never find its delivery state, and it would stay pending forever.
             throw new FormatException("An earlier version encoded this address differently. Send the email again.");
         }
 

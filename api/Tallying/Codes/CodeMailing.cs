@@ -1,6 +1,6 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>The status of emailing a campaign's codes.</summary>
+/// <summary>The progress of emailing QR codes to a campaign's attendees.</summary>
 /// <param name="HasMailServer">Whether Mail:Host is set.</param>
 /// <param name="IsPaused">Whether sending is paused because Mail:Enabled is false.</param>
 /// <param name="Subject">The subject of the latest mailing, or null if there has been none.</param>

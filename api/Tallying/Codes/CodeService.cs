@@ -32,8 +32,8 @@ internal sealed class CodeService(
     }
 
     /// <summary>
-    /// Renders the codes of non-revoked certificates, sorted by name. Large campaigns are split into several PDFs.
-    /// Returns the requested part and the total number of parts.
+    /// Renders the QR codes of unrevoked certificates as a PDF, sorted by name. A large campaign is split into several
+    /// PDFs, called parts. Returns the requested part and the total number of parts.
     /// </summary>
     public Task<(byte[] Pdf, int Parts)> PrintCodesAsync(
         Caller caller,
@@ -105,7 +105,7 @@ internal sealed class CodeService(
     }
 
     /// <summary>
-    /// Queues an email for every attendee whose code has not been sent to their current address. The operation is
+    /// Queues an email for every attendee whose QR code has not been sent to their current address. The operation is
     /// idempotent and continues if the caller disconnects.
     /// </summary>
     public Task<MailCountResponse> SendCodesAsync(Caller caller, string slug, SendCodes request) =>
@@ -143,7 +143,7 @@ internal sealed class CodeService(
             return new MailCountResponse(await mails.StopAsync(slug, CancellationToken.None));
         });
 
-    /// <summary>Resends one attendee's code, unless an email to the same address is still pending.</summary>
+    /// <summary>Resends one attendee's QR code, unless an email to the same address is still pending.</summary>
     public Task<MailCountResponse> ResendCodeAsync(Caller caller, string slug, Guid uuid, ResendCode request) =>
         audit.DoAsync(caller, Scopes.TallyWrite, $"{uuid}", async () =>
         {

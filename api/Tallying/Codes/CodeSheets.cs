@@ -158,7 +158,7 @@ internal static class CodeSheets
         }
     }
 
-    /// <summary>Transliterates characters that the font lacks. It covers Latin, Greek and Cyrillic.</summary>
+    /// <summary>Transliterates the characters that the font lacks. The font covers Latin, Greek and Cyrillic.</summary>
     private static string ToPrintable(string text, XFont font) =>
         string.Concat(
             ColumnText

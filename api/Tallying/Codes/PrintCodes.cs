@@ -1,6 +1,6 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>Selects the codes to print.</summary>
+/// <summary>The request to print QR codes as badges or labels.</summary>
 /// <param name="Certificate">If set, only this certificate is printed.</param>
 /// <param name="Since">If set, only certificates created or changed since this time are printed.</param>
 /// <param name="Skip">The number of labels to leave blank on a partly used first sheet.</param>

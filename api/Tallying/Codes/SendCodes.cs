@@ -1,8 +1,9 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>
-/// The email template. The placeholders <c>{name}</c> and <c>{nom}</c> are replaced with the attendee's name. The
-/// short code and link are appended to the text, and the QR code is attached.
+/// The request to email QR codes to a campaign's attendees. In the subject and text, <c>{name}</c> and <c>{nom}</c> are
+/// replaced with the attendee's name. The short code and a link to the QR code are appended to the text, and the QR
+/// code is attached.
 /// </summary>
 /// <param name="RetryFailed">Whether to resend emails that failed.</param>
 public sealed record SendCodes(

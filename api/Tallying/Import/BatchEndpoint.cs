@@ -7,7 +7,7 @@ internal static class BatchEndpoint
 {
     private const int MaxBytes = 256 << 20;
 
-    /// <summary>Long enough to save 100,000 certificates, while still ending stalled requests.</summary>
+    /// <summary>The request timeout. It is long enough to save 100,000 certificates.</summary>
     private static readonly TimeSpan s_timeout = BodyTimeouts.MaxTimeout;
 
     public static void MapBatch(this IEndpointRouteBuilder app) =>
@@ -21,7 +21,9 @@ internal static class BatchEndpoint
             .WithTags("Certificates")
             .WithName("createCertificates")
             .WithSummary("Creates up to 100,000 certificates from a JSON array, newline-delimited JSON or CSV.")
-            .WithDescription("Rows that include a uuid are idempotent, so they can be retried safely.")
+            .WithDescription(
+                "A row that includes a `uuid` creates or updates that certificate, so it is safe to send again."
+            )
             .Produces<BatchReport>()
             .ProducesProblem(StatusCodes.Status404NotFound);
 

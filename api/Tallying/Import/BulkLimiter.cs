@@ -3,8 +3,8 @@ using System.Threading.RateLimiting;
 namespace Actors.Api.Tallying;
 
 /// <summary>
-/// Limits the concurrency of imports, previews and PDF exports, which load a whole campaign into memory. It allows
-/// three operations, or one maximum-size file plus one small operation.
+/// Limits the concurrency of imports, previews and PDF exports, which load a whole campaign into memory. The budget is
+/// 160,000 rows, and each operation counts as at least 50,000. At most three operations therefore run concurrently.
 /// </summary>
 internal sealed class BulkLimiter : IDisposable
 {

@@ -215,8 +215,9 @@ internal sealed class PeopleImport(
             MatchBy(group, eligible.Where(candidate => !hasEmail || candidate.Key.Email.Length == 0), key => key.Name);
         }
 
-        // The UUID is derived from the row, so concurrent imports create the same certificate. It also finds a
-        // certificate whose email address was corrected after an earlier import of this row.
+        // Give each unmatched row a UUID derived from its identity, so that concurrent imports create the same
+        // certificate. If an earlier import created that certificate, reuse it, even if staff have since changed its
+        // email address.
         var byId = known.ToDictionary(holder => holder.Id);
         foreach (var row in rows.Where(IsUnmatched))
         {
@@ -240,7 +241,8 @@ internal sealed class PeopleImport(
                 .GroupBy(candidate => keySelector(candidate.Key), candidate => candidate.Holder)
                 .ToDictionary(group => group.Key, group => new Queue<Holder>(group));
 
-            // A key is ambiguous if it fits rows with different email addresses, or several valid certificates.
+            // A match is ambiguous if several valid certificates have the same key, or if rows with different email
+            // addresses do.
             var sharedByRows = rows.Where(row => row is { Existing: null, IsCancelled: false })
                 .Select(row => (Key: keySelector(row.Key), row.Key.Email))
                 .Where(pair => available.ContainsKey(pair.Key))

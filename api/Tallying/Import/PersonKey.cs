@@ -3,7 +3,9 @@ namespace Actors.Api.Tallying;
 /// <summary>The normalised fields used to match an attendee during an import. Unknown fields are empty.</summary>
 internal sealed record PersonKey(string Reference, string Email, string Name)
 {
-    /// <summary>The ticket number if there is one, otherwise the email address and name.</summary>
+    /// <summary>
+    /// The text that identifies the attendee: the ticket number if there is one, otherwise the email address and name.
+    /// </summary>
     public string Identity => Reference.Length > 0 ? Reference : $"{Email}\n{Name}";
 
     /// <summary>Creates a key. Leading zeros of a ticket number are ignored, because spreadsheets drop them.</summary>

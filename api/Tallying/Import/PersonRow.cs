@@ -107,7 +107,7 @@ internal sealed class PersonRow
         var last = table.GetCell(row, s_name);
         var reference = table.GetCell(row, s_reference);
 
-        // Some files have a first name column in addition to a full name column.
+        // Some files have both a first name column and a full name column. Do not repeat the first name then.
         var isFullName = last != first && table.Rows.Take(NameSampleRows).Prepend(row).All(HasFullName);
         var name = isFullName ? last : $"{first} {last}".Trim();
         var attendeeEmail = table.GetCell(row, s_email);
@@ -157,8 +157,8 @@ internal sealed class PersonRow
     public Guid Id { get; set; }
 
     /// <summary>
-    /// Builds the certificate to save. Existing fields without a column in the file are kept. An empty cell does not
-    /// clear an existing email address or ticket number.
+    /// Builds the certificate to save. If the attendee already has one, the fields that are not in the file are kept.
+    /// An empty cell does not clear an existing email address or ticket number.
     /// </summary>
     public CertificateBody ToBody()
     {
@@ -201,7 +201,7 @@ internal sealed class PersonRow
     {
         var cell = table.GetCell(row, s_status);
 
-        // pretix exports cancelled, expired and refunded as single letters.
+        // The pretix ticket shop exports the statuses cancelled, expired and refunded as single letters.
         if (cell is "c" or "e" or "r")
         {
             return true;

@@ -1,6 +1,9 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>A credential, signed with a campaign's pass key, that authorises a phone to scan as a reader.</summary>
+/// <summary>
+/// A peer pass: the credential with which a phone proves to other phones that it scans for a reader of the campaign.
+/// The API issues and signs it.
+/// </summary>
 /// <param name="Kind">Distinguishes a pass from other payloads signed with the same key.</param>
 /// <param name="Reader">The reader's public ID.</param>
 /// <param name="Name">The reader's name.</param>
@@ -8,7 +11,9 @@ namespace Actors.Api.Tallying;
 /// <param name="Issued">The issue time, in seconds since the Unix epoch.</param>
 /// <param name="Expires">The expiry time, in seconds since the Unix epoch.</param>
 /// <param name="Direction">The reader's direction when the pass was issued. Other phones enforce it.</param>
-/// <param name="NotBefore">When the reader was created, if known. Other phones count no scan as earlier.</param>
+/// <param name="NotBefore">
+/// When the reader was created, if known. Other phones treat a scan with an earlier time as made at this time.
+/// </param>
 internal sealed record Pass(
     string Kind,
     Guid Phone,
@@ -24,8 +29,8 @@ internal sealed record Pass(
     public const string PassKind = "pass";
 
     /// <summary>
-    /// Verifies and parses a pass. Returns null if the payload is not a pass signed with the key. An expired pass is
-    /// returned, because it still authenticates the scans made before it expired.
+    /// Verifies and parses a peer pass. Returns null if the payload is not a pass or is not signed with the key. Expiry
+    /// is not checked, because an expired pass still authenticates the scans that were made before it expired.
     /// </summary>
     public static Pass? Read(SignedPayload? signed, ECDsa key)
     {
@@ -39,7 +44,8 @@ internal sealed record Pass(
     }
 
     /// <summary>
-    /// Returns the scans that have a valid signature and predate their pass's expiry, each with its reader's public ID.
+    /// Verifies relayed scans and returns the valid ones, each with its reader's public ID. A scan is valid if it is
+    /// signed with the key in one of the passes and was made before that pass expired.
     /// </summary>
     public static List<(Guid Reader, ScanReport Scan)> ReadScans(
         IEnumerable<Pass> passes,
@@ -67,7 +73,10 @@ internal sealed record Pass(
         return verified;
     }
 
-    /// <summary>Parses a signed scan: a sync event plus the properties <c>kind</c> and <c>phone</c>.</summary>
+    /// <summary>
+    /// Parses the text of a signed scan. It has the same JSON as a scan in a sync request, plus the properties
+    /// <c>kind</c> and <c>phone</c>.
+    /// </summary>
     private static (Guid Phone, ScanReport Scan)? ReadScan(string text)
     {
         try

@@ -1,8 +1,8 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>The request with which a phone registers for peer-to-peer links.</summary>
+/// <summary>The request with which a phone registers for direct connections to other phones.</summary>
 /// <param name="Key">The phone's P-256 public key, as a base64 SubjectPublicKeyInfo.</param>
-/// <param name="Calls">The link codes to deliver to other phones.</param>
+/// <param name="Calls">The WebRTC signalling messages to deliver to other phones.</param>
 internal sealed record PeerBody(
     [property: StringLength(200)] string Key,
     [property: MaxLength(32)] PeerCall?[]? Calls = null

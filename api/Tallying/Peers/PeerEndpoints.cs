@@ -15,7 +15,11 @@ internal static class PeerEndpoints
             .WithMetadata(new RequestSizeLimitAttribute(MaxReportBytes))
             .WithExample(Examples.PeerReport, Examples.PeerResponse)
             .WithName("readerPeers")
-            .WithSummary("Issues a pass to a phone, lists other online phones and exchanges link codes with them.");
+            .WithSummary("Registers a phone for direct connections to the campaign's other phones.")
+            .WithDescription(
+                "Returns a signed credential (`pass`) that the phone shows to other phones, and the phones that "
+                    + "are online. WebRTC signalling messages are exchanged in `calls`."
+            );
         pages
             .MapPost("/pointage/relay", RelayAsync)
             .WithMetadata(new RequestSizeLimitAttribute(MaxRelayBytes))

@@ -1,6 +1,9 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>Supports links between phones (ADR 36): signs passes, forwards link codes, accepts relayed scans.</summary>
+/// <summary>
+/// Supports direct connections between phones (ADR 36). It issues peer passes, forwards WebRTC signalling messages, and
+/// accepts scans that one phone uploads on behalf of another.
+/// </summary>
 internal sealed class PeerService(
     IGrainFactory grains,
     CertificateSecrets secrets,
@@ -12,7 +15,7 @@ internal sealed class PeerService(
 {
     private const int MaxCodeLength = 600;
 
-    /// <summary>Returns the reader if it is currently valid and has tallying enabled, otherwise the error.</summary>
+    /// <summary>Returns the reader if it is currently valid and may record scans, otherwise the error.</summary>
     public async Task<(ReaderInfo? Reader, Problem? Problem)> OpenAsync(HttpContext http, string? uuid)
     {
         var (reader, problem) = await grains.OpenReaderAsync(uuid, time);
@@ -24,7 +27,7 @@ internal sealed class PeerService(
         return reader is { Tally: false } ? (null, TallyProblems.ReaderNotTallying) : (reader, problem);
     }
 
-    /// <summary>Registers a phone in the peer directory and issues its pass.</summary>
+    /// <summary>Registers a phone in the peer directory and issues its peer pass.</summary>
     /// <exception cref="ProblemException">The public key or a call is not valid.</exception>
     public async Task<PeerResponse> ReportAsync(ReaderInfo reader, PeerBody body, string network)
     {
@@ -32,7 +35,8 @@ internal sealed class PeerService(
             ?? throw new ProblemException(Problem.Invalid, "'key' must be a base64-encoded P-256 public key.");
         ImmutableArray<PeerCall> calls = [.. (body.Calls ?? []).Select(ValidateCall)];
 
-        // The phone ID includes the reader, so presenting another phone's public key does not yield its ID.
+        // Derive the phone ID from the reader as well as the public key. Otherwise a phone could take the ID of another
+        // reader's phone by presenting that phone's public key.
         var readerId = ReaderRules.GetPublicId(reader.Id);
         var phone = HashedUuid.Create(Encoding.UTF8.GetBytes($"phone:{readerId}:{body.Key}"));
         var news = await grains
@@ -68,8 +72,9 @@ internal sealed class PeerService(
     }
 
     /// <summary>
-    /// Verifies and records relayed scans. Returns the outcomes by event ID, with "reader_ended" for a scan whose
-    /// reader can no longer tally. Scans that fail verification are omitted and do not affect the others.
+    /// Verifies and records the scans that a phone uploads on behalf of other phones. Returns the outcomes by event ID.
+    /// The outcome is <c>reader_ended</c> if the scan's reader may no longer record scans. Scans that fail verification
+    /// are omitted and do not affect the others.
     /// </summary>
     public async Task<Dictionary<Guid, string>> RelayAsync(
         ReaderInfo carrier,
@@ -93,7 +98,8 @@ internal sealed class PeerService(
         var unconfirmedCertificates = new HashSet<Guid>();
         foreach (var batch in CreateBatches(verified))
         {
-            // Skip a certificate's later scans, so that an exit is never processed before its unconfirmed entry.
+            // Once a scan of a certificate is unconfirmed, skip that certificate's later scans. Otherwise an exit could
+            // be processed before its entry.
             var request = new SyncRequest(
                 [.. batch.Where(scan => !unconfirmedCertificates.Contains(scan.CertificateId))],
                 After: 0,
@@ -145,8 +151,9 @@ internal sealed class PeerService(
     }
 
     /// <summary>
-    /// Groups scans into batches of one reader each, preserving the order of each certificate's scans. A scan moves
-    /// to the next round when the certificate's previous scan was made by a different reader.
+    /// Groups scans into batches that each belong to one reader, keeping each certificate's scans in time order. The
+    /// batches are sent in numbered rounds. If a different reader made the certificate's previous scan, a scan goes
+    /// into the round after that one.
     /// </summary>
     private static IEnumerable<IGrouping<(int Round, Guid Reader), ScanReport>> CreateBatches(
         IEnumerable<(Guid Reader, ScanReport Scan)> scans

@@ -1,7 +1,9 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>Signed scans that a phone received from other phones.</summary>
-/// <param name="Passes">The passes of the phones that signed the scans.</param>
+/// <summary>The request that uploads signed scans that a phone received from other phones.</summary>
+/// <param name="Passes">
+/// The peer passes of the phones that made the scans. Each pass has the public key that verifies its phone's scans.
+/// </param>
 internal sealed record RelayBody(
     [property: MaxLength(500)] SignedPayload?[] Passes,
     [property: MaxLength(500)] SignedPayload?[] Scans

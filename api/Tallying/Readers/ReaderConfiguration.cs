@@ -1,8 +1,8 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>
-/// Builds the configuration that a reader page needs offline. Readers without tallying also need it, to verify
-/// certificates.
+/// Builds the configuration that a reader page needs to work offline: the reader's settings and the campaign's public
+/// keys.
 /// </summary>
 internal static class ReaderConfiguration
 {

@@ -60,7 +60,11 @@ internal static class ReaderEndpoints
             .RequireScope(Scopes.TallyRead)
             .ProducesProblem(StatusCodes.Status400BadRequest)
             .WithName("listReaders")
-            .WithSummary("Lists readers with their last contact and unsent scans. Sort by name, lastSeen or scans.");
+            .WithSummary("Lists a campaign's readers.")
+            .WithDescription(
+                "Each item says when the reader was last online and how many scans it has yet to upload. Sort by "
+                    + "`name`, `lastSeen` or `scans`."
+            );
         campaign
             .MapPost("readers", (Caller caller, ReaderService readers, string slug, ReaderSettings body, Guid? uuid) =>
                 readers.AddReaderAsync(caller, slug, body, uuid)
@@ -69,8 +73,8 @@ internal static class ReaderEndpoints
             .ProducesValidationProblem()
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("addReader")
-            .WithSummary("Creates a reader that inherits the campaign's visibility settings.")
-            .WithDescription("Pass a random uuid to make the request idempotent.");
+            .WithSummary("Creates a reader. The campaign's settings determine which attendee data it can see.")
+            .WithDescription("To make the request idempotent, generate a random UUID and pass it as `uuid`.");
         var one = campaign.MapGroup("readers/{readerId}").RequireScope(Scopes.TallyWrite);
         one.MapPut("", (Caller caller, ReaderService readers, string slug, string readerId, ReaderSettings body) =>
                 readers.UpdateReaderAsync(caller, slug, readerId, body)
@@ -97,7 +101,8 @@ internal static class ReaderEndpoints
                 readers.ReplaceReaderAsync(caller, slug, readerId)
             )
             .WithName("replaceReader")
-            .WithSummary("Expires a lost reader and returns a replacement with the same settings.");
+            .WithSummary("Replaces a reader whose phone or URL was lost.")
+            .WithDescription("The old reader expires immediately. The new reader has the same settings and a new URL.");
     }
 
     private static async Task<IResult> SaveAsync(

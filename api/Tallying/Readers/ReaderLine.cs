@@ -2,9 +2,12 @@ namespace Actors.Api.Tallying;
 
 /// <summary>An item in the list of readers.</summary>
 /// <param name="ReaderId">The reader's public ID, which is not a credential.</param>
-/// <param name="Status">One of unused, online, offline, early, ended or verifying (tallying is disabled).</param>
+/// <param name="Status">
+/// <c>unused</c>, <c>online</c>, <c>offline</c>, <c>early</c> (not valid yet), <c>ended</c> (expired) or
+/// <c>verifying</c> (may verify certificates but not record scans).
+/// </param>
 /// <param name="Unsent">The number of scans queued on the device at its last contact, or null if unknown.</param>
-/// <param name="Entries">The number of its scans that admitted an attendee.</param>
+/// <param name="Entries">The number of this reader's scans that checked an attendee in.</param>
 public sealed record ReaderLine(
     Guid ReaderId,
     string Name,

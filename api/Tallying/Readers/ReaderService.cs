@@ -15,7 +15,9 @@ internal sealed class ReaderService(
     TimeProvider time
 )
 {
-    /// <summary>How long a reader is shown as online after a contact. An open page syncs every 30 seconds.</summary>
+    /// <summary>
+    /// How long a reader is shown as online after its last request. An open page syncs every 30 seconds.
+    /// </summary>
     private static readonly TimeSpan s_onlineThreshold = TimeSpan.FromSeconds(45);
 
     /// <summary>Lists the readers by name, with expired readers last.</summary>
@@ -37,8 +39,12 @@ internal sealed class ReaderService(
         );
     }
 
-    /// <summary>Creates a tallying reader that inherits the campaign's visibility settings.</summary>
-    /// <param name="uuid">A random UUID that makes the call idempotent, or null to generate one.</param>
+    /// <summary>
+    /// Creates a reader that can record scans. The campaign's settings determine which attendee data it can see.
+    /// </summary>
+    /// <param name="uuid">
+    /// The UUID for the new reader, or null to generate one. Passing a random UUID makes the call idempotent.
+    /// </param>
     public Task<ReaderLink> AddReaderAsync(Caller caller, string slug, ReaderSettings settings, Guid? uuid) =>
         audit.DoAsync(
             caller,
@@ -67,7 +73,7 @@ internal sealed class ReaderService(
             Describe
         );
 
-    /// <summary>Returns a reader's link. The call is audited because the link is a credential.</summary>
+    /// <summary>Returns the URL that opens a reader. The call is audited because the URL is a credential.</summary>
     public Task<ReaderLink> GetReaderLinkAsync(Caller caller, string slug, string readerId) =>
         WithReaderAsync(caller, slug, readerId, reader => Task.FromResult(ToLink(caller, reader)));
 
@@ -82,8 +88,8 @@ internal sealed class ReaderService(
         WithReaderAsync(caller, slug, readerId, reader => SaveAsync(caller, AsReopened(reader)));
 
     /// <summary>
-    /// Expires a reader and creates a replacement with the same settings. A retry returns the same replacement,
-    /// unless that has also expired.
+    /// Expires a reader and creates a replacement with the same settings. A retry returns the same replacement, unless
+    /// the replacement has expired too.
     /// </summary>
     public Task<ReaderLink> ReplaceReaderAsync(Caller caller, string slug, string readerId) =>
         WithReaderAsync(caller, slug, readerId, async reader =>
@@ -133,7 +139,9 @@ internal sealed class ReaderService(
     private ReaderInfo AsReopened(ReaderInfo reader) => HasEnded(reader) ? reader with { ValidityEnd = null } : reader;
 
     /// <summary>Looks up a reader and runs an audited operation on it.</summary>
-    /// <param name="readerId">The reader's public ID or its UUID. Events and statistics can return either.</param>
+    /// <param name="readerId">
+    /// The reader's public ID or its UUID. Both are accepted because API responses can contain either.
+    /// </param>
     private Task<ReaderLink> WithReaderAsync(
         Caller caller,
         string slug,

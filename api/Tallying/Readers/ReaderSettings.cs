@@ -1,7 +1,7 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>The editable settings of a reader.</summary>
-/// <param name="Direction">One of entry (the default), exit or both.</param>
+/// <param name="Direction"><c>entry</c> (the default), <c>exit</c> or <c>both</c>.</param>
 public sealed record ReaderSettings(
     [property:
         Required,

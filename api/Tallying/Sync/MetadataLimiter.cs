@@ -1,12 +1,14 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>
-/// Rate-limits metadata reads to stop a reader from downloading all metadata. Every reader knows all certificate
-/// UUIDs and can fabricate scans, so neither proves that a ticket was shown. Only the rate reveals a bulk download.
+/// Rate-limits metadata reads, so that a reader cannot download the metadata of all attendees. Requiring a scan first
+/// would not help, because a reader knows all certificate UUIDs and can fabricate scans.
 /// </summary>
 internal static class MetadataLimiter
 {
-    /// <summary>Counts a read against the reader's quota, and audits it if it is over the quota.</summary>
+    /// <summary>
+    /// Counts a metadata read against the reader's quota. A read over the quota is written to the audit log.
+    /// </summary>
     /// <returns>The 429 response, or null if the read is allowed.</returns>
     public static async Task<IResult?> LimitMetadataReadAsync(
         this HttpContext http,

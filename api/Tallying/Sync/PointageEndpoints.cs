@@ -24,7 +24,7 @@ internal static class PointageEndpoints
             .WithMetadata(new RequestSizeLimitAttribute(RequestBodies.MaxSyncBytes))
             .WithExample(Examples.Sync, Examples.SyncResponse)
             .WithName("synchronise")
-            .WithSummary("Uploads scans and returns the events of all the campaign's readers after a cursor.");
+            .WithSummary("Uploads a reader's scans and returns the campaign's new scan events.");
         pages
             .MapPost("/qrcode/{campaign}/tally/{reader}", (HttpContext http, TallySync sync, string reader) =>
                 SyncAsync(http, sync, reader)
@@ -32,7 +32,7 @@ internal static class PointageEndpoints
             .WithMetadata(new RequestSizeLimitAttribute(RequestBodies.MaxSyncBytes))
             .WithExample(Examples.Sync, Examples.SyncResponse)
             .WithName("tally")
-            .WithSummary("Passerelle-compatible alias of POST /pointage/.");
+            .WithSummary("Uploads scans like `POST /pointage/`, at the URL that Passerelle's QR code connector uses.");
         pages
             .MapGet("/pointage/configuration", GetConfigurationAsync)
             .WithExample(response: Examples.Configuration)
@@ -47,19 +47,20 @@ internal static class PointageEndpoints
             .MapGet("/pointage/readers", ListReaderContactsAsync)
             .WithExample(response: Examples.Readers)
             .WithName("readerContacts")
-            .WithSummary("Returns the last contact time of each of the campaign's readers.");
+            .WithSummary("Returns when each of the campaign's readers was last online.");
         pages
             .MapGet("/pointage/code/{code}", FindByCodeAsync)
             .WithExample(response: Examples.Found)
             .WithName("readerCode")
-            .WithSummary("Looks up a certificate by its short code.");
+            .WithSummary("Looks up a certificate by the short code printed under its QR code.");
         pages
             .MapGet("/qrcode/{campaign}/read-metadata/{reader}", GetMetadataAsync)
             .WithExample(response: Examples.Metadata)
             .WithName("readMetadata")
             .WithSummary("Returns the certificate metadata that this reader is allowed to read.")
             .WithDescription(
-                "Returns 429 when a reader requests more than Tally:MetadataReadsPerMinute distinct certificates."
+                "Returns 429 if the reader requests too many different certificates in one minute. The setting "
+                    + "`Tally:MetadataReadsPerMinute` sets the limit."
             );
         pages.MapPeers();
     }
@@ -110,7 +111,8 @@ internal static class PointageEndpoints
                 return Problem.Invalid.ToResult("'cursor' must be a value returned by this endpoint.");
             }
 
-            // If the offline roster was enabled since the last request, restart the feed to send all the data.
+            // The cursor records whether earlier pages included the certificates' data. If they did not and the reader
+            // may now download it, restart from the beginning.
             var withData = (await RestrictAsync(grains, reader)).OfflineRoster;
             var changes = await grains
                 .GetCampaignGrain(reader.Campaign)

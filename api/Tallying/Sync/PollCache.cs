@@ -17,7 +17,9 @@ internal sealed class PollCache : IDisposable
     private readonly MemoryCache _cache = new(new MemoryCacheOptions { SizeLimit = 1_000 });
 
     /// <summary>Returns the cached result or runs the query. Check the caller's scope before calling this.</summary>
-    /// <param name="key">With <typeparamref name="T"/>, the cache key. It must cover all inputs of the query.</param>
+    /// <param name="key">
+    /// The cache key, to which <typeparamref name="T"/> is added. It must include all inputs of the query.
+    /// </param>
     public Task<T> ReadAsync<T>(
         Caller caller,
         object key,

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>Converts grain pushes into hub messages for one reader's pages (protocols/hubs.md).</summary>
+/// <summary>Converts the pushes from a reader grain into SignalR messages for the reader's pages.</summary>
 internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvider time) : IPushWriter
 {
     private static readonly TimeSpan s_retryDelay = TimeSpan.FromMilliseconds(500);
@@ -33,8 +33,8 @@ internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvid
         };
 
     /// <summary>
-    /// Serialises an events push. Pushes must not advance the client's cursor, so the cursor is empty. A client that
-    /// uses it anyway restarts from the beginning and misses nothing.
+    /// Serialises a push of scan events. The cursor is left empty, because pushes can skip events and must not advance
+    /// the client's cursor. If a client does use the empty cursor, it only receives events again.
     /// </summary>
     private static SerializedHubMessage SerializeEvents(EventsPush push) => HubRecords.Invocation("Events", json =>
         {
@@ -61,7 +61,7 @@ internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvid
             try
             {
                 var (opened, _) = await grains.OpenReaderAsync(reader.ToString(), time);
-                // If the reader is no longer valid, trigger a sync. The sync is rejected and the page closes.
+                // If the reader is no longer valid, tell the page to sync. The rejected sync makes the page close.
                 var configuration = opened is null
                     ? s_missed
                     : HubRecords.Call("Configuration", await ReaderConfiguration.CreateAsync(opened, grains, time));

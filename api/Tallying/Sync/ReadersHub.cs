@@ -3,8 +3,8 @@ using Microsoft.AspNetCore.Http.Features;
 namespace Actors.Api.Tallying;
 
 /// <summary>
-/// The SignalR hub for online reader pages. It accepts scans and pushes other readers' events. It stores no state
-/// of its own: the grains and the event log are the source of truth.
+/// The SignalR hub for online reader pages. It accepts scans and pushes the scans of other readers. It stores no state
+/// of its own: the grains and the scan log are the source of truth.
 /// </summary>
 internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactory grains, TimeProvider time)
     : Microsoft.AspNetCore.SignalR.Hub

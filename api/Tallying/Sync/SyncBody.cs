@@ -36,7 +36,9 @@ internal static class SyncBody
         [NotNullWhen(false)] out string? error
     ) => TryRead(body, Read, out request, out error);
 
-    /// <summary>Parses a body that contains a single scan and requests no events.</summary>
+    /// <summary>
+    /// Parses a body that contains a single scan. The resulting request does not ask for other scan events.
+    /// </summary>
     public static bool TryParseScan(
         JsonElement body,
         [NotNullWhen(true)] out SyncRequest? request,
@@ -117,7 +119,10 @@ internal static class SyncBody
         throw new FormatException($"'limit' must be between 1 and {SyncRequest.MaxLimit}.");
     }
 
-    /// <summary>Reads <c>unsent</c>. It is informational, so an invalid value must not fail the request.</summary>
+    /// <summary>
+    /// Reads the number of scans still queued on the phone. The number is only informational, so an invalid value is
+    /// ignored.
+    /// </summary>
     private static int? ReadUnsent(JsonElement body)
     {
         if (GetOptionalProperty(body, "unsent") is not { ValueKind: JsonValueKind.Number } value)
@@ -230,7 +235,7 @@ internal static class SyncBody
             return certificate;
         }
 
-        // A forged code has no certificate.
+        // A refused scan may omit the certificate, because a forged QR code does not identify one.
         if (type == TallyEventType.Refused && GetOptionalProperty(item, "certificate") is null)
         {
             return Guid.Empty;

@@ -123,8 +123,8 @@ internal static class SyncResponseWriter
     }
 
     /// <summary>
-    /// Writes the <c>first</c> property, if the certificate has a first scan. The default property names are those of
-    /// hub messages. Sync responses use different ones.
+    /// Writes the <c>first</c> property, if the certificate has a first scan. Hub messages and sync responses name two
+    /// of its fields differently, so these names are parameters. The defaults are for hub messages.
     /// </summary>
     public static void WriteFirst(
         Utf8JsonWriter json,

@@ -8,12 +8,15 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
     private const int MaxScansPerCall = 1_000;
 
     /// <summary>
-    /// The limit per certificate in one grain call. A certificate's scans are committed sequentially, and 1,000
-    /// commits on a slow disk would exceed the timeout.
+    /// The maximum number of scans of the same certificate in one batch. Such scans are committed one after another, so
+    /// a full batch of them would exceed the timeout on a slow disk.
     /// </summary>
     private const int MaxScansPerCertificate = 100;
 
-    /// <summary>Includes retries. It is shorter than the page's timeout, so the page receives the error.</summary>
+    /// <summary>
+    /// The timeout for one batch, including retries. It is shorter than the reader page's timeout, so that the page
+    /// receives the error response.
+    /// </summary>
     private static readonly TimeSpan s_syncTimeout = TimeSpan.FromSeconds(10);
 
     private static readonly MemoryCacheEntryOptions s_authorization = new()
@@ -113,8 +116,8 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
     }
 
     /// <summary>
-    /// Sends one batch to the reader grain and retries once if a scan is unconfirmed. On a newly started silo, the
-    /// first scans can take longer than the reader grain waits for the certificate grains.
+    /// Sends one batch to the reader grain, and retries once if a scan is unconfirmed. This is common on a silo that
+    /// has just started, where the first calls to certificate grains can time out.
     /// </summary>
     private async Task<SyncOutcome> SyncAsync(
         IReaderGrain reader,

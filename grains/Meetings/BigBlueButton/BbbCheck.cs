@@ -122,7 +122,10 @@ public sealed class BbbCheck(BbbHttp http, BbbServers servers, IOptions<MeetingO
         );
     }
 
-    /// <summary>Returns the setting's full name, or the fallback text for a server added at run time.</summary>
+    /// <summary>
+    /// Returns the name to use for a setting in a suggested fix, such as <c>Bbb:Servers:main:Url</c>. A server that was
+    /// added at run time has no such setting, so <paramref name="fallback"/> is returned instead.
+    /// </summary>
     private string DescribeSetting(ServerCheck check, string key, string fallback) =>
         options.Value.Servers.ContainsKey(check.Name) ? $"Bbb:Servers:{check.Name}:{key}" : fallback;
 

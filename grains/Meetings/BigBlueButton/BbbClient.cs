@@ -78,7 +78,10 @@ public sealed class BbbClient(BbbHttp http, BbbServers servers) : IBbbApi
         return [.. secrets.OrderBy(secret => secret != accepted)];
     }
 
-    /// <summary>Calls the API, and retries with the other secret after a checksum error.</summary>
+    /// <summary>
+    /// Calls the BigBlueButton API. If the checksum is rejected and the server has two secrets (current and previous),
+    /// retries with the other one.
+    /// </summary>
     private async Task<BbbResponse> CallAsync(
         string name,
         string call,

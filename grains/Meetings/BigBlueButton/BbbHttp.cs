@@ -65,8 +65,9 @@ public sealed class BbbHttp(IOptions<MeetingOptions> options, TimeProvider time)
     }
 
     /// <summary>
-    /// Reports a permanent redirect or a change of scheme as a configuration error. Throws for any other redirect, such
-    /// as one to a maintenance page, because it may be transient.
+    /// Converts a redirect to an error, because redirects are never followed. A permanent redirect or a change of
+    /// scheme means that the configured URL is wrong, so a failed response is returned. Any other redirect, such as to
+    /// a maintenance page, may be transient and throws <see cref="IOException"/>.
     /// </summary>
     private static BbbResponse HandleRedirect(HttpStatusCode status, Uri address, Uri target)
     {

@@ -72,8 +72,8 @@ internal sealed record BbbResponse(
     }
 
     /// <summary>
-    /// Rejects deeply nested XML before it is loaded. Loading is quadratic in the depth: 300 kB of opening tags takes
-    /// 20 seconds.
+    /// Rejects deeply nested XML before it is loaded. The load time grows with the square of the depth, so 300 kB of
+    /// opening tags would take 20 seconds.
     /// </summary>
     private static void CheckDepth(Stream body)
     {

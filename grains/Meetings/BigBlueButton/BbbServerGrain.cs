@@ -12,7 +12,9 @@ internal sealed partial class BbbServerGrain(
 {
     private const int NotifyBatchSize = 16;
 
-    /// <summary>How long fast polling continues after a meeting was queried or a conference was created.</summary>
+    /// <summary>
+    /// How long polling stays at <c>Bbb:PollInterval</c> after a meeting is queried or a conference is created.
+    /// </summary>
     private static readonly TimeSpan s_activePollingDuration = TimeSpan.FromMinutes(2);
 
     /// <summary>How long a new conference counts as extra load while its participants arrive.</summary>
@@ -24,7 +26,10 @@ internal sealed partial class BbbServerGrain(
     private readonly MeetingOptions _options = options.Value;
     private readonly List<DateTimeOffset> _placements = [];
 
-    /// <summary>The presence last delivered to each meeting. The next poll retries failed notifications.</summary>
+    /// <summary>
+    /// The participant counts that each meeting grain last received. A failed notification is not recorded here, so the
+    /// next poll retries it.
+    /// </summary>
     private readonly Dictionary<Guid, MeetingPresence> _notified = [];
 
     private Dictionary<Guid, MeetingPresence> _presenceByMeeting = [];
@@ -210,7 +215,10 @@ internal sealed partial class BbbServerGrain(
         await NotifyAsync(polledAt);
     }
 
-    /// <summary>Notifies, in batches, the meetings whose presence has changed or whose conference has ended.</summary>
+    /// <summary>
+    /// Notifies each meeting grain whose participant counts changed or whose conference ended. The calls are made in
+    /// batches.
+    /// </summary>
     private async Task NotifyAsync(DateTimeOffset polledAt)
     {
         var changed = _presenceByMeeting.Where(current =>

@@ -17,7 +17,10 @@ public sealed class BbbServerOptions
     /// <summary>The checksum algorithm: sha1, sha256, sha384 or sha512. Default: sha256.</summary>
     public BbbAlgorithm Algorithm { get; set; } = BbbAlgorithm.Sha256;
 
-    /// <summary>The relative capacity within a pool. A server with 0 gets no new conferences. Default: 1.</summary>
+    /// <summary>
+    /// The server's capacity relative to the others in its pool. A server with weight 0 gets no new conferences.
+    /// Default: 1.
+    /// </summary>
     [Range(0.0, 1_000.0)]
     public double Weight { get; set; } = 1;
 }

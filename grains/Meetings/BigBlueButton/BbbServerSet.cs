@@ -1,6 +1,9 @@
 namespace Actors.Meetings;
 
-/// <summary>A snapshot of the BigBlueButton servers. A configured server hides an added one of the same name.</summary>
+/// <summary>
+/// A snapshot of all BigBlueButton servers: those in the settings and those added at run time. If two have the same
+/// name, the one in the settings is used.
+/// </summary>
 public sealed class BbbServerSet
 {
     private readonly MeetingOptions _settings;
@@ -18,7 +21,10 @@ public sealed class BbbServerSet
 
     public IReadOnlyDictionary<string, AddedBbbServer> Added { get; }
 
-    /// <summary>Returns the names of the servers behind a slug, or an empty list if the slug is unknown.</summary>
+    /// <summary>
+    /// Returns the names of the servers in a pool, or of the single server that the slug names. Returns an empty list
+    /// if the slug is unknown.
+    /// </summary>
     public IReadOnlyList<string> GetServerNames(string slug) =>
         [
             .. _settings.GetServerNames(slug),

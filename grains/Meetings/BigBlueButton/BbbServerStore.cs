@@ -11,7 +11,10 @@ public sealed class BbbServerStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Adds a server idempotently. Returns false if the name is taken by one with different values.</summary>
+    /// <summary>
+    /// Adds a server, or does nothing if an identical one exists. Returns false if a different server has the same
+    /// name.
+    /// </summary>
     public Task<bool> AddAsync(AddedBbbServer server, CancellationToken cancellationToken) =>
         WriteAsync(
             """

@@ -7,7 +7,10 @@ public sealed class BbbServers(BbbServerStore store, IOptions<MeetingOptions> op
 
     private volatile BbbServerSet? _cached;
 
-    /// <summary>Gets the set that this process last read, or only the configured servers before any read.</summary>
+    /// <summary>
+    /// Gets the servers that this process last read. Before the first read, only the servers in the settings are
+    /// included.
+    /// </summary>
     public BbbServerSet Cached => _cached ?? new(options.Value, []);
 
     /// <summary>Reads the added servers from the database and updates the cache.</summary>

@@ -1,6 +1,9 @@
 namespace Actors.Meetings;
 
-/// <summary>Builds the parameters of BigBlueButton calls. Reserved parameters override the caller's.</summary>
+/// <summary>
+/// Builds the parameters of BigBlueButton's <c>create</c> and <c>join</c> calls. The parameters that Actors sets itself
+/// override those supplied by the API client.
+/// </summary>
 internal static class ConferenceCalls
 {
     /// <summary>The longest name that BigBlueButton accepts.</summary>
@@ -18,7 +21,7 @@ internal static class ConferenceCalls
         [
             new("name", Truncate(content.Name)),
             new("meetingID", meeting.ToString("D")),
-            // Both passwords must be sent and stable, or BigBlueButton rejects a repeated create
+            // Always send the same two passwords. Otherwise BigBlueButton rejects a repeated create call
             // (protocols/facts.md, 1.3).
             new("attendeePW", attendee),
             new("moderatorPW", moderator),

@@ -5,7 +5,9 @@ namespace Actors.Meetings;
 /// <summary>The result of testing a BigBlueButton server.</summary>
 /// <param name="Problem">A description of the failure, or null if the test passed.</param>
 /// <param name="Remedy">The suggested fix, or null if the test passed.</param>
-/// <param name="Version">The BigBlueButton version, or else the API version. Null if neither is reported.</param>
+/// <param name="Version">
+/// The BigBlueButton version if the server reports it, otherwise its API version, otherwise null.
+/// </param>
 /// <param name="Milliseconds">The latency of the first request, or null if it failed.</param>
 /// <param name="ClockSkewSeconds">The BigBlueButton server's time minus this host's time, or null if unknown.</param>
 /// <param name="Secret">

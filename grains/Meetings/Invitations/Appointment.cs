@@ -7,8 +7,8 @@ using Calendar = Ical.Net.Calendar;
 namespace Actors.Meetings;
 
 /// <summary>
-/// Builds the iCalendar attachment of an invitation. It uses PUBLISH rather than REQUEST (RFC 5546, sections 3.2.1 and
-/// 3.2.2), because REQUEST solicits replies to the organizer's mailbox, which is not monitored.
+/// Builds the iCalendar attachment of an invitation. The attachment uses the PUBLISH method. With REQUEST, calendar
+/// apps would reply to the organizer's mailbox, which is not monitored (RFC 5546, sections 3.2.1 and 3.2.2).
 /// </summary>
 internal static class Appointment
 {
@@ -65,7 +65,10 @@ internal static class Appointment
         return new MailCalendar(method, new CalendarSerializer().SerializeToString(calendar)!);
     }
 
-    /// <summary>Returns the planned start and end, falling back to the join window. Null without a start.</summary>
+    /// <summary>
+    /// Returns the start and end of the calendar event, or null if the start is unknown. Uses the planned times from
+    /// the meeting's metadata, or else the period in which joining is allowed.
+    /// </summary>
     public static (DateTimeOffset Start, DateTimeOffset End)? GetTimeRange(Invitation invitation, TimeZoneInfo zone)
     {
         var plan = MeetingPlan.Parse(invitation.Content.Metadata, zone);

@@ -18,7 +18,10 @@ public sealed class InvitationTexts
     /// <summary>Gets the calendar location for a meeting that specifies no place.</summary>
     public string Video => _isFrench ? "Visioconférence" : "Video conference";
 
-    /// <summary>Returns the texts for a locale. Times use the given zone, because the recipient's is unknown.</summary>
+    /// <summary>
+    /// Returns the texts for a locale. Times are shown in <paramref name="zone"/>, because the recipient's time zone is
+    /// unknown.
+    /// </summary>
     public static InvitationTexts For(string locale, TimeZoneInfo zone) => new(locale != "en", zone);
 
     internal string Subject(Invitation invitation)

@@ -3,14 +3,17 @@ namespace Actors.Meetings;
 /// <summary>Queues invitation and cancellation emails for personal links.</summary>
 internal sealed class Invitations(MailQueue mails, MailOptions mail, IOptions<PublicOptions> organisation)
 {
-    /// <summary>Durably queues an invitation or cancellation. Idempotent for each link and sequence number.</summary>
+    /// <summary>
+    /// Adds an invitation or cancellation email to the mail queue. Queuing the same one again has no effect.
+    /// </summary>
     /// <exception cref="ArgumentException">An email address is invalid.</exception>
     public ValueTask SendAsync(Invitation invitation, CancellationToken cancellationToken)
     {
         var texts = InvitationTexts.For(invitation.Person.Locale, organisation.Value.Zone);
         var organizer = mail.From is null ? null : MailAddresses.Parse(mail.From);
 
-        // The mail queue deduplicates by ID. Including the sequence number drops retries but lets updates through.
+        // The mail queue ignores duplicate IDs. A retry has the same sequence number and is ignored. A resend or
+        // cancellation has a new number and is sent.
         var created = invitation.Created.ToUnixTimeSeconds();
         var id = $"meeting-{invitation.Meeting:N}-{invitation.Link}-{created}-{invitation.Sequence}";
         var recipient = MailAddresses.Parse(invitation.Person.Email!) with { Name = invitation.Person.Name };

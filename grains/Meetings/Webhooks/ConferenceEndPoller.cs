@@ -1,6 +1,9 @@
 namespace Actors.Meetings;
 
-/// <summary>Polls the tracked conferences to detect those that ended while no grain was watching them.</summary>
+/// <summary>
+/// Periodically checks whether the conferences recorded as running have ended. This ensures that the
+/// <c>meeting.ended</c> webhook is sent even if the grains missed the end.
+/// </summary>
 internal sealed class ConferenceEndPoller(
     IGrainFactory grains,
     MeetingEvents events,

@@ -5,8 +5,8 @@ using Actors.Webhooks;
 namespace Actors.Meetings;
 
 /// <summary>
-/// Queues a webhook event when a conference ends. Running conferences are tracked in a table, because grains keep that
-/// information only in memory.
+/// Queues a <c>meeting.ended</c> webhook event when a conference ends. Running conferences are recorded in a table,
+/// because grains track them only in memory and would forget them after a restart.
 /// </summary>
 internal sealed class MeetingEvents(Tables tables)
 {
@@ -52,7 +52,7 @@ internal sealed class MeetingEvents(Tables tables)
         }
     }
 
-    /// <summary>Queues the event and stops tracking the conference if it has ended.</summary>
+    /// <summary>If the conference has ended, queues its <c>meeting.ended</c> event and deletes its row.</summary>
     /// <param name="presence">The conference's status, or null if the BigBlueButton server has not responded.</param>
     public async Task EndIfOverAsync(StartedConference conference, MeetingPresence? presence)
     {

@@ -3,8 +3,12 @@ namespace Actors.Notifications;
 /// <summary>Explains why a notification did or did not arrive.</summary>
 internal static class DeliveryOutcomes
 {
-    /// <summary>Returns the outcome for each device, or a single placeholder entry if there are no devices.</summary>
-    /// <param name="devices">The device snapshots, or null if an earlier version created the notification.</param>
+    /// <summary>
+    /// Returns the outcome of a notification on each device. If there are no devices, returns one entry that says so.
+    /// </summary>
+    /// <param name="devices">
+    /// The user's devices when the notification was created. Null for old notifications that did not record them.
+    /// </param>
     /// <param name="readAt">When the user acknowledged or dismissed the notification, or null.</param>
     public static IReadOnlyList<DeviceFate> Explain(
         IReadOnlyList<NotifiedDevice>? devices,

@@ -3,10 +3,13 @@ namespace Actors.Notifications;
 /// <summary>Decides which of a user's devices receive a notification, and when.</summary>
 internal static class DeliveryPlan
 {
-    /// <summary>A message with a shorter TTL, including 0, is still retried for this long.</summary>
+    /// <summary>The minimum time for which a delivery is retried, even if the message's TTL is shorter.</summary>
     private const int MinRetrySeconds = 60;
 
-    /// <summary>Creates a delivery for each device that is switched on and has not muted the origin.</summary>
+    /// <summary>
+    /// Creates a delivery for each device that is switched on. Devices that have muted the sender are skipped unless
+    /// the message is urgent.
+    /// </summary>
     public static ImmutableArray<NewDelivery> CreateDeliveries(
         string user,
         UserState state,
@@ -42,7 +45,8 @@ internal static class DeliveryPlan
     }
 
     /// <summary>
-    /// Returns why a plan skips or defers each device. The result is stored, because the preferences can change later.
+    /// Returns a snapshot of the devices, with the reason if a device was skipped or its delivery was deferred. The
+    /// reason is stored because it cannot be worked out again after the user's preferences change.
     /// </summary>
     public static List<NotifiedDevice> Explain(List<StoredDevice> devices, ImmutableArray<NewDelivery> plan) =>
         devices.ConvertAll(device => new NotifiedDevice(
@@ -55,7 +59,7 @@ internal static class DeliveryPlan
             }
         ));
 
-    /// <summary>Creates a test delivery to one device, ignoring muted origins and quiet hours.</summary>
+    /// <summary>Creates a test delivery to one device, ignoring muted senders and quiet hours.</summary>
     public static NewDelivery CreateTestDelivery(
         string user,
         StoredDevice device,

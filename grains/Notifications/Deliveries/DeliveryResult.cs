@@ -1,7 +1,9 @@
 namespace Actors.Notifications;
 
 /// <summary>The new state of a delivery after it was attempted or has expired.</summary>
-/// <param name="IsAttempt">Whether it counts as an attempt. If not, attempts and last status are unchanged.</param>
+/// <param name="IsAttempt">
+/// Whether to count this result as an attempt. If false, the stored attempt count and last status stay unchanged.
+/// </param>
 /// <param name="Status">The HTTP status, or 0 if there was no response.</param>
 /// <param name="Due">When to retry, if the state is <see cref="DeliveryState.Retrying"/>.</param>
 internal sealed record DeliveryResult(

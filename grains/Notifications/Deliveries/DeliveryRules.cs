@@ -20,8 +20,8 @@ internal static class DeliveryRules
     }
 
     /// <summary>
-    /// Returns whether a device tolerates silent pushes, which display nothing. Safari cancels the subscription after
-    /// three of them, and Firefox after about sixteen.
+    /// Returns whether a device can safely receive pushes that display nothing. Safari cancels the subscription after
+    /// three such pushes, and Firefox after about sixteen.
     /// </summary>
     /// <param name="label">The browser and operating system, such as <c>Firefox, Linux</c>.</param>
     public static bool AllowsSilentPush(string endpoint, string label) =>
@@ -29,8 +29,8 @@ internal static class DeliveryRules
         && new Uri(endpoint).Host.Split('.') is not [.., "apple" or "mozilla", "com"];
 
     /// <summary>
-    /// Returns the delay before a retry: exponential backoff, scaled by a jitter of 50 to 100 % so that deliveries that
-    /// failed together are not retried together.
+    /// Returns the delay before a retry, using exponential backoff with jitter. The jitter scales the delay to between
+    /// 50 and 100 %, so that deliveries that failed together are not retried together.
     /// </summary>
     /// <param name="attempts">The number of attempts so far, at least 1.</param>
     /// <param name="random">A random number between 0 and 1.</param>

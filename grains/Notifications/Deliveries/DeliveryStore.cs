@@ -68,7 +68,9 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         );
 
     /// <summary>Returns the queues that have due deliveries.</summary>
-    /// <remarks>The query is an index skip scan, so its cost does not depend on the length of the queues.</remarks>
+    /// <remarks>
+    /// The recursive query jumps from one queue to the next in the index, so long queues do not slow it down.
+    /// </remarks>
     internal ValueTask<ImmutableArray<PushQueueKey>> ListDueQueuesAsync(
         DateTimeOffset now,
         int limit,
@@ -141,7 +143,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         );
     }
 
-    /// <summary>Returns the deliveries of a notification, excluding removals, ordered by device id.</summary>
+    /// <summary>Returns the deliveries that display a notification, ordered by device ID.</summary>
     public ValueTask<ImmutableArray<DeliveryInfo>> ListAsync(
         string notification,
         int limit,
@@ -169,7 +171,10 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
             row.TimeOrNull(7)
         );
 
-    /// <summary>Counts a message's deliveries by state, excluding removals. Omits states without deliveries.</summary>
+    /// <summary>
+    /// Counts a message's deliveries by state. Deliveries that remove a notification are not counted, and states with a
+    /// count of 0 are omitted.
+    /// </summary>
     internal ValueTask<ImmutableArray<DeliveryCount>> CountAsync(string message, CancellationToken cancellationToken) =>
         tables.ListAsync(
             """
@@ -221,7 +226,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Makes a device the owner of an endpoint.</summary>
+    /// <summary>Registers a device as the current owner of a push endpoint URL.</summary>
     internal async ValueTask ClaimEndpointAsync(
         string user,
         string device,
@@ -245,7 +250,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
     internal async ValueTask ReleaseEndpointAsync(string user, string device, CancellationToken cancellationToken) =>
         await tables.WriteAsync(DeleteSubscriber, new { user, device }, cancellationToken);
 
-    /// <summary>Returns the user who most recently claimed an endpoint, or null.</summary>
+    /// <summary>Returns the user who most recently registered a push endpoint URL, or null.</summary>
     public ValueTask<string?> FindOwnerAsync(string endpoint, CancellationToken cancellationToken) =>
         tables.FindAsync(
             "SELECT user_id FROM push_subscriber WHERE endpoint = @endpoint ORDER BY place DESC LIMIT 1",
@@ -254,7 +259,9 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Returns the devices that claimed an endpoint before its current owner and still hold it.</summary>
+    /// <summary>
+    /// Returns the devices that are still registered with a push endpoint URL, except the most recent one.
+    /// </summary>
     public ValueTask<ImmutableArray<(string User, string Device)>> ListFormerOwnersAsync(
         string endpoint,
         CancellationToken cancellationToken
@@ -269,7 +276,10 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Returns up to 1,000 devices whose endpoint several users share, as earlier versions allowed.</summary>
+    /// <summary>
+    /// Returns up to 1,000 devices whose push endpoint is registered to more than one user. Earlier versions of Actors
+    /// allowed this.
+    /// </summary>
     internal ValueTask<ImmutableArray<(string User, string Device, string Endpoint)>> ListSharedDevicesAsync(
         CancellationToken cancellationToken
     ) =>
@@ -340,7 +350,8 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         ) == 1;
 
     /// <summary>
-    /// Returns the backlog of each push service. A delivery deferred by quiet hours counts only from their end.
+    /// Returns the number of waiting deliveries for each push service. A delivery deferred by quiet hours is not
+    /// counted until the quiet hours end.
     /// </summary>
     public ValueTask<ImmutableArray<QueueLength>> ListQueueLengthsAsync(
         DateTimeOffset now,
@@ -359,7 +370,10 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         );
 
     /// <summary>Deletes a batch of deliveries queued before a time, and returns how many were deleted.</summary>
-    /// <remarks>Only the first rows are examined, because insertion order is nearly chronological.</remarks>
+    /// <remarks>
+    /// Only the <paramref name="limit"/> earliest inserted rows are checked. This is enough because rows are inserted
+    /// in nearly chronological order.
+    /// </remarks>
     internal ValueTask<int> DeleteAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(
             """

@@ -3,7 +3,7 @@ using Actors.Webhooks;
 
 namespace Actors.Notifications;
 
-/// <summary>Creates the webhook events of notifications.</summary>
+/// <summary>Creates the webhook events that report failed deliveries.</summary>
 internal static class DeliveryWebhookEvents
 {
     /// <summary>Creates an event for each notification delivery that failed permanently.</summary>
@@ -24,7 +24,8 @@ internal static class DeliveryWebhookEvents
         DateTimeOffset now
     )
     {
-        // Omit the ID of a meeting reminder, because it gives access to the personal join link in the reminder.
+        // Omit the message ID of a meeting reminder. The ID could be used to look up the message, which contains a
+        // personal join link.
         var isReminder = notification.Length == 40 && notification.StartsWith("meeting-", StringComparison.Ordinal);
         var message = isReminder ? null : NotificationIds.GetMessageId(notification);
         var data = new

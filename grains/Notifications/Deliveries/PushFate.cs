@@ -3,7 +3,7 @@ namespace Actors.Notifications;
 /// <summary>The outcome of a notification on one device. The values are persisted: do not renumber.</summary>
 public enum PushFate
 {
-    /// <summary>The delivery records are too old to determine the outcome.</summary>
+    /// <summary>The outcome cannot be determined, because the delivery records are too old.</summary>
     Unknown = 0,
     NoDevice = 1,
     DeviceOff = 2,

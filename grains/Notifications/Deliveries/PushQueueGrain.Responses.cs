@@ -34,7 +34,8 @@ internal sealed partial class PushQueueGrain
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            // An internal error counts as a failed attempt, so the delivery backs off, expires and blocks no others.
+            // Count an unexpected exception as a failed attempt. The delivery then backs off and eventually expires,
+            // instead of blocking the queue.
             LogFault(exception, due.Delivery.Notification);
             HandleResponse(due, new PushResponse(PushAnswerKind.Retry, Status: 0, Detail: exception.GetType().Name));
         }
@@ -134,8 +135,8 @@ internal sealed partial class PushQueueGrain
     }
 
     /// <summary>
-    /// Reports an ended subscription or a rejection to the user grain. The call is not awaited: if it is lost, the next
-    /// delivery to the device fails in the same way and reports it again.
+    /// Notifies the user grain that a subscription has ended or a delivery was rejected. The call is not awaited. If it
+    /// is lost, the next delivery to the device fails in the same way and repeats it.
     /// </summary>
     private void NotifyUserGrain(NewDelivery delivery, PushResponse response)
     {
@@ -143,7 +144,7 @@ internal sealed partial class PushQueueGrain
         switch (response.Kind)
         {
             case PushAnswerKind.Gone:
-                // Pass the endpoint, so that a subscription that was renewed in the meantime is kept.
+                // Pass the endpoint, so that the user grain keeps the device if it has since subscribed with a new one.
                 user.ExpireDeviceAsync(delivery.Device, delivery.Target.Endpoint).Ignore();
                 break;
             case PushAnswerKind.Refused or PushAnswerKind.Wrong or PushAnswerKind.Forbidden:

@@ -3,7 +3,8 @@ namespace Actors.Notifications;
 /// <inheritdoc cref="IPushQueueGrain"/>
 /// <remarks>
 /// The delivery table is the only durable state. After a crash, the next activation resends the deliveries that were in
-/// flight. They have the same topic, so the user sees each notification only once.
+/// flight. A resent push has the same Topic header as the original and replaces it, so the user sees the notification
+/// only once.
 /// </remarks>
 internal sealed partial class PushQueueGrain(
     DeliveryStore deliveries,
@@ -16,7 +17,10 @@ internal sealed partial class PushQueueGrain(
 {
     private const int ReadAhead = 256;
 
-    /// <summary>Extra in-flight slots for direct messages, so that they do not wait behind bulk messages.</summary>
+    /// <summary>
+    /// How many extra concurrent requests are allowed for messages to a single user, so that these do not wait behind
+    /// bulk messages.
+    /// </summary>
     private const int ReservedDirectSlots = 8;
 
     private static readonly TimeSpan s_maxTimerDelay = TimeSpan.FromHours(1);
@@ -48,7 +52,10 @@ internal sealed partial class PushQueueGrain(
         return Task.CompletedTask;
     }
 
-    /// <summary>Waits until in-flight results are stored, so that the next activation does not resend them.</summary>
+    /// <summary>
+    /// Waits until the requests in flight have finished and their results are stored. Otherwise the next activation
+    /// would send them again.
+    /// </summary>
     public override async Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken)
     {
         _isStopping = true;
@@ -100,7 +107,7 @@ internal sealed partial class PushQueueGrain(
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            // The database is unavailable. Retry later: deliveries without a stored result may be sent again.
+            // The database is unavailable, so retry later. A delivery whose result was not stored may be sent twice.
             LogInterrupted(exception, Key.Origin, Key.Part);
             ClearBuffer();
             SchedulePump(_options.SweepInterval);
@@ -108,8 +115,8 @@ internal sealed partial class PushQueueGrain(
     }
 
     /// <summary>
-    /// Runs one iteration of the pump: stores results, loads due deliveries, fills the free in-flight slots and waits
-    /// for a response or a wake-up.
+    /// Runs one iteration of the send loop. It stores finished results, loads due deliveries, starts as many requests
+    /// as allowed, and waits for a response or a <see cref="WakeAsync"/> call.
     /// </summary>
     /// <returns>False if the queue is idle, paused or stopping.</returns>
     private async Task<bool> PumpOnceAsync()
@@ -155,7 +162,10 @@ internal sealed partial class PushQueueGrain(
         return true;
     }
 
-    /// <summary>Fills the read-ahead buffer. New direct deliveries go to the front, ahead of bulk deliveries.</summary>
+    /// <summary>
+    /// Loads due deliveries from the database into the buffer. Deliveries of single-user messages go ahead of bulk
+    /// ones.
+    /// </summary>
     private async Task FillAsync()
     {
         if (_isWoken)
@@ -171,7 +181,10 @@ internal sealed partial class PushQueueGrain(
         }
     }
 
-    /// <summary>Buffers due deliveries up to a priority, skipping those that are already tracked.</summary>
+    /// <summary>
+    /// Adds due deliveries of this priority or a more urgent one to the buffer. Skips those that are already buffered
+    /// or being sent.
+    /// </summary>
     /// <returns>The number of deliveries added.</returns>
     private async Task<int> ReadAsync(DeliveryPriority priority, bool atFront)
     {

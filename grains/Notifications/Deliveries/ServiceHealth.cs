@@ -1,8 +1,8 @@
 namespace Actors.Notifications;
 
 /// <summary>
-/// A circuit breaker for one push service. While the service is down, the queue probes it with one delivery at a time
-/// and with exponential backoff, so that the other deliveries do not accumulate failed attempts.
+/// A circuit breaker for one push service. While the service is down, the queue sends one delivery at a time, with
+/// exponential backoff. Otherwise every waiting delivery would accumulate failed attempts.
 /// </summary>
 internal sealed class ServiceHealth
 {
@@ -28,7 +28,7 @@ internal sealed class ServiceHealth
         _downUntil = default;
     }
 
-    /// <summary>Records a response, and returns true if it changed the service's state to down.</summary>
+    /// <summary>Records a response. Returns true if the push service has just been marked as down.</summary>
     public bool Record(PushResponse response, DateTimeOffset now)
     {
         if (response.Kind is not PushAnswerKind.Retry)

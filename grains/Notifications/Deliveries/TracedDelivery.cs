@@ -1,4 +1,4 @@
 namespace Actors.Notifications;
 
-/// <summary>A delivery with its push service and its deadlines.</summary>
+/// <summary>A delivery with its push service, due time and expiry, as read for the staff history.</summary>
 internal sealed record TracedDelivery(DeliveryInfo Info, string Service, DateTimeOffset Due, DateTimeOffset Expires);

@@ -1,7 +1,11 @@
 namespace Actors.Notifications;
 
-/// <summary>A message as shown to staff, without its id and URL.</summary>
-/// <param name="Reference">The first 24 hexadecimal digits of the SHA-256 hash of the message id.</param>
+/// <summary>
+/// A message as shown to staff. The ID and URL are omitted, because they can give access to a personal link.
+/// </summary>
+/// <param name="Reference">
+/// Identifies the message in staff URLs. It is the first 24 hexadecimal digits of the SHA-256 hash of the message ID.
+/// </param>
 /// <param name="Due">When the message is or was due to be sent.</param>
 /// <param name="Total">The number of recipients, or 0 for a message to a group.</param>
 /// <param name="Told">The number of recipients notified so far.</param>

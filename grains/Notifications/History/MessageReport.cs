@@ -1,4 +1,4 @@
 namespace Actors.Notifications;
 
-/// <summary>A message with the number of its sent, pending and undelivered deliveries (one per device).</summary>
+/// <summary>A message with counts of its deliveries to devices: sent, waiting and undelivered.</summary>
 public sealed record MessageReport(ListedMessage Message, long Sent, long Waiting, long Undelivered);

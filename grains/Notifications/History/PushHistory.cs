@@ -3,9 +3,9 @@ using System.Data.Common;
 namespace Actors.Notifications;
 
 /// <summary>
-/// Queries the messages of all senders for staff. A message's URL can be personal (a meeting reminder, for example),
-/// and any sender can look up the URL by message id. The results therefore omit both and use a reference, which is a
-/// hash of the id.
+/// Lets staff query the messages of all senders. A message can contain a personal URL, such as a meeting link, and any
+/// sender who knows the message ID can read that URL. Results therefore omit the URL and identify each message by a
+/// hash of its ID, called the reference.
 /// </summary>
 public sealed class PushHistory(Tables tables)
 {
@@ -47,7 +47,9 @@ public sealed class PushHistory(Tables tables)
     }
 
     /// <summary>Lists the recipients of a message with the outcome on each of their devices.</summary>
-    /// <param name="undelivered">Whether to list only unread notifications that no push service accepted.</param>
+    /// <param name="undelivered">
+    /// Whether to list only recipients who have not read the message and for whom no push was sent successfully.
+    /// </param>
     public Task<ListPage<PushReceipt>> ListRecipientsAsync(
         string reference,
         bool undelivered,
@@ -203,7 +205,10 @@ public sealed class PushHistory(Tables tables)
         ));
     }
 
-    /// <summary>Adds the reference and search key to messages that an earlier version stored without them.</summary>
+    /// <summary>
+    /// Fills in the <c>reference</c> and <c>search_key</c> columns of messages that were stored before those columns
+    /// existed.
+    /// </summary>
     private async Task BackfillAsync(CancellationToken cancellationToken)
     {
         while (true)
@@ -243,7 +248,8 @@ public sealed class PushHistory(Tables tables)
     private static ListedMessage ReadMessage(DbDataReader row)
     {
         var content = ContentCodec.Decode(row.Bytes(1));
-        // Hide the body of personal printer notifications, because it contains a PIN that gives access to the file.
+        // Hide the body of messages to internal recipients. It contains a print PIN, which gives access to the file to
+        // print.
         var body = PrivateUsers.IsPrivate(row.TextOrNull(4)) ? "" : content.Body;
         return new(
             GetReference(row.GetString(0)),

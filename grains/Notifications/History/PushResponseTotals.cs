@@ -3,7 +3,10 @@ namespace Actors.Notifications;
 /// <summary>Merges push response statistics.</summary>
 internal static class PushResponseTotals
 {
-    /// <summary>Returns one total per service, hour and status, omitting hours that started before a time.</summary>
+    /// <summary>
+    /// Sums the entries by push service, hour and HTTP status. Hours that started before <paramref name="since"/> are
+    /// omitted.
+    /// </summary>
     public static ImmutableArray<PushResponseStats> Aggregate(
         IEnumerable<PushResponseStats> entries,
         DateTimeOffset since

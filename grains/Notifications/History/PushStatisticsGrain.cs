@@ -6,7 +6,7 @@ internal sealed class PushStatisticsGrain(
     TimeProvider time
 ) : Grain, IPushStatisticsGrain
 {
-    /// <summary>24 full hours plus the current hour.</summary>
+    /// <summary>How long statistics are kept: 24 full hours plus the current hour.</summary>
     private static readonly TimeSpan s_retention = TimeSpan.FromHours(25);
 
     private ImmutableArray<PushResponseStats> Totals => state.State.Answers.IsDefault ? [] : state.State.Answers;

@@ -85,7 +85,9 @@ internal sealed partial class MessageGrain(
         }
     }
 
-    /// <summary>Starts the fan-out on a timer, so that the call returns immediately.</summary>
+    /// <summary>
+    /// Starts notifying the recipients. The work runs on a timer, so that the calling request does not wait for it.
+    /// </summary>
     private void StartFanOut(StoredMessage message)
     {
         if (_isFanningOut || message.Progress.IsDone || message.Due > time.GetUtcNow())
@@ -123,7 +125,7 @@ internal sealed partial class MessageGrain(
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            // The sweep wakes the grain again, and the fan-out retries this batch.
+            // NotificationCleanUp wakes this grain on its next run, which retries the batch.
             LogInterrupted(exception, Id);
         }
         finally

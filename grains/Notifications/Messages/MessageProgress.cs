@@ -1,6 +1,8 @@
 namespace Actors.Notifications;
 
-/// <summary>The progress of a message's fan-out.</summary>
-/// <param name="Notified">The number of recipients processed so far. This is the cursor into a recipient list.</param>
-/// <param name="Last">The id of the last recipient processed. This is the cursor into a group.</param>
+/// <summary>How far a message has got in notifying its recipients.</summary>
+/// <param name="Notified">
+/// The number of recipients processed so far. A message to a list of users resumes at this index.
+/// </param>
+/// <param name="Last">The ID of the last recipient processed. A message to a group resumes after this ID.</param>
 internal sealed record MessageProgress(int Notified, string? Last, bool IsDone);

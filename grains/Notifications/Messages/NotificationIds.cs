@@ -1,6 +1,9 @@
 namespace Actors.Notifications;
 
-/// <summary>Derives notification ids from message ids, so that a repeated fan-out produces the same ids.</summary>
+/// <summary>
+/// Derives notification IDs from message IDs. The IDs are deterministic, so notifying a recipient twice creates no
+/// duplicate.
+/// </summary>
 public static class NotificationIds
 {
     /// <summary>Returns the notification id for one recipient of a message to a list or a group.</summary>

@@ -1,9 +1,14 @@
 namespace Actors.Notifications;
 
 /// <summary>A row of the <c>push_message</c> table.</summary>
-/// <param name="Fingerprint">A hash of the content and recipients. Distinguishes a retry from a reused id.</param>
+/// <param name="Fingerprint">
+/// A hash of the content and recipients. If the message ID already exists, the hash shows whether a request is a retry
+/// or a different message.
+/// </param>
 /// <param name="Total">The number of recipients, or 0 for a message to a group.</param>
-/// <param name="SearchKey">Written for <see cref="PushHistory"/>. Not populated when the row is read.</param>
+/// <param name="SearchKey">
+/// The normalized title and sender, which <see cref="PushHistory"/> searches. Empty when this record is read back.
+/// </param>
 internal sealed record StoredMessage(
     string Id,
     ImmutableArray<byte> Fingerprint,

@@ -2,7 +2,10 @@ using System.Buffers.Text;
 
 namespace Actors.Notifications;
 
-/// <summary>Operations on a user's device list, which is bounded, unique by endpoint and sorted oldest first.</summary>
+/// <summary>
+/// Operations on a user's device list. The list has a maximum length, is sorted oldest first, and has at most one
+/// device per push endpoint.
+/// </summary>
 internal static class Devices
 {
     /// <summary>Adds or renews a subscription.</summary>
@@ -41,7 +44,8 @@ internal static class Devices
             ? [.. devices, subscribed]
             : devices.Select(device => device.Id == known.Id ? subscribed : device).ToImmutableArray();
 
-        // If another tab has already registered the new endpoint, the device named by Replaces is now obsolete.
+        // The new endpoint may already belong to a device, for example if another browser tab registered it first. In
+        // that case, remove the device that the command was meant to replace.
         var replaced =
             same is not null && command.Replaces is not null && command.Replaces != same.Id
                 ? all.Where(device => device.Id == command.Replaces).ToImmutableArray()
@@ -94,7 +98,10 @@ internal static class Devices
     public static string GetOrigin(PushSubscription subscription) =>
         new Uri(subscription.Endpoint).GetLeftPart(UriPartial.Authority);
 
-    /// <summary>Returns a hash that lets a page identify its own device without seeing the other endpoints.</summary>
+    /// <summary>
+    /// Hashes a push endpoint URL. A page can recognize its own device by the hash, so the API never has to reveal the
+    /// endpoints of the user's other devices.
+    /// </summary>
     public static string HashEndpoint(string endpoint) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(endpoint)).AsSpan(0, 8));
 

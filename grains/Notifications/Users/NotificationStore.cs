@@ -100,8 +100,14 @@ internal sealed class NotificationStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Raises a notification's mark, cancels its pending deliveries and queues the removals.</summary>
-    /// <remarks>The mark is updated last, because the other statements check whether it is about to change.</remarks>
+    /// <summary>
+    /// Marks a notification as read or dismissed, cancels its pending deliveries, and queues the pushes that remove it
+    /// from other devices.
+    /// </summary>
+    /// <remarks>
+    /// The UPDATE of the mark must come last, because the earlier statements run only if the stored mark is lower than
+    /// the new one.
+    /// </remarks>
     /// <returns>The previous mark, or null if the notification does not exist.</returns>
     public async ValueTask<NotificationMark?> MarkAsync(
         string user,
@@ -137,7 +143,10 @@ internal sealed class NotificationStore(Tables tables)
     }
 
     /// <summary>Deletes a batch of notifications created before a time, and returns how many were deleted.</summary>
-    /// <remarks>Only the first rows are examined, because insertion order is nearly chronological.</remarks>
+    /// <remarks>
+    /// Only the <paramref name="limit"/> earliest inserted rows are checked. This is enough because rows are inserted
+    /// in nearly chronological order.
+    /// </remarks>
     public ValueTask<int> DeleteAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(
             """

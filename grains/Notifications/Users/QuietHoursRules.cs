@@ -3,7 +3,10 @@ namespace Actors.Notifications;
 /// <summary>Evaluates quiet hours in their time zone.</summary>
 internal static class QuietHoursRules
 {
-    /// <summary>Returns the end of the quiet hours that contain a time, or that time if it is outside them.</summary>
+    /// <summary>
+    /// Returns when the current quiet hours end. Returns <paramref name="time"/> unchanged if it is outside quiet
+    /// hours.
+    /// </summary>
     public static DateTimeOffset GetEnd(QuietHours? quiet, DateTimeOffset time)
     {
         if (quiet is null || quiet.From == quiet.To || !TimeZones.TryFind(quiet.TimeZone, out var zone))

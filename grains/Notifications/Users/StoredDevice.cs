@@ -19,6 +19,6 @@ internal sealed record StoredDevice(
     DateTimeOffset? LastStrike
 )
 {
-    /// <summary>The portal services that are muted on this device.</summary>
+    /// <summary>The senders that are muted on this device.</summary>
     public ImmutableArray<string> MutedOrigins => Preferences?.MutedOrigins ?? [];
 }

@@ -1,8 +1,11 @@
 namespace Actors.Notifications;
 
 /// <summary>A notification in a user's list.</summary>
-/// <param name="Id">The message id, followed for a bulk message by a dot and a hash of the user id.</param>
-/// <param name="Devices">Written for <see cref="PushHistory"/>. Not populated when the row is read.</param>
+/// <param name="Id">The message ID. For a message to a list or group: <c>{message ID}.{hash of user ID}</c>.</param>
+/// <param name="Devices">
+/// The user's devices when the notification was created. Stored for <see cref="PushHistory"/>, and null when this
+/// record is read back.
+/// </param>
 internal sealed record StoredNotification(
     string User,
     string Id,

@@ -16,7 +16,8 @@ internal sealed partial class UserGrain
             time.GetUtcNow()
         );
 
-        // Redirect pending deliveries before storing the device, so that a crash in between loses nothing.
+        // Point pending deliveries at the new subscription before saving the device. In the other order, a crash
+        // between the two steps would leave them addressed to the old subscription.
         await deliveries.RedirectAsync(
             User,
             subscribed.Id,
@@ -92,7 +93,7 @@ internal sealed partial class UserGrain
     {
         if (Find(device) is not { } known)
         {
-            // An earlier removal may have been interrupted before its cleanup.
+            // The device is already removed, but a crash may have interrupted its cleanup.
             await CleanUpAsync(device);
         }
         else if (known.Subscription.Endpoint == endpoint)

@@ -50,7 +50,8 @@ internal sealed partial class UserGrain(
             );
         }
 
-        // Return the queues for a duplicate too, because the first call may have failed before they were woken.
+        // Return the queue keys even if the notification already existed. The first attempt may have failed before its
+        // caller woke the queues.
         return GetQueueKeys(plan);
     }
 
@@ -143,7 +144,7 @@ internal sealed partial class UserGrain(
     private ValueTask<int> CountUnreadAsync() =>
         notifications.CountUnreadAsync(User, time.GetUtcNow(), MaxUnreadCount, CancellationToken.None);
 
-    /// <summary>Sends a push and the unread count to open pages. Skips the count query if no page is open.</summary>
+    /// <summary>Sends an update and the new unread count to the user's open pages, if there are any.</summary>
     private async Task NotifyConnectionsAsync(Push push)
     {
         if (_watchers.Any)

@@ -11,7 +11,7 @@ internal sealed record UserState
     [Id(1)]
     public PushPreferences? Preferences { get; set; }
 
-    /// <summary>The ids of the most recent devices whose subscriptions the push service ended.</summary>
+    /// <summary>The IDs of recently removed devices whose subscriptions had expired.</summary>
     [Id(2)]
     public List<string>? Expired { get; set; }
 }

@@ -3,7 +3,10 @@ using Actors.Http;
 
 namespace Actors.Notifications;
 
-/// <summary>Validates subscription endpoints by <see cref="EndpointRules"/> and Push:AllowedHosts.</summary>
+/// <summary>
+/// Checks whether Actors may send to a push endpoint URL. The URL must satisfy <see cref="EndpointRules"/> and
+/// <c>Push:AllowedHosts</c>.
+/// </summary>
 public sealed class PushEndpointRules(IOptions<PushOptions> settings)
 {
     private readonly PushOptions _settings = settings.Value;

@@ -7,8 +7,8 @@ namespace Actors.Notifications;
 /// <param name="TtlSeconds">How long the push service may store the message, in seconds (0 or more).</param>
 /// <param name="Urgency"><c>very-low</c>, <c>low</c>, <c>normal</c> or <c>high</c>. Null means normal.</param>
 /// <param name="Topic">
-/// The message replaces an undelivered one with the same topic. At most 32 characters from A-Z, a-z, 0-9, - and _, or
-/// null for no topic.
+/// A key that makes this message replace an undelivered one with the same key, or null. At most 32 characters from A-Z,
+/// a-z, 0-9, - and _.
 /// </param>
 public sealed record PushMessage(
     Uri Endpoint,

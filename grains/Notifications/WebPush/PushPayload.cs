@@ -6,10 +6,16 @@ namespace Actors.Notifications;
 /// <summary>Builds the JSON payloads that the service worker receives (protocols/push.md).</summary>
 internal static class PushPayload
 {
-    /// <summary>The largest payload that bridges to older Android devices deliver (facts.md, section 3.1).</summary>
+    /// <summary>
+    /// The maximum payload size. Push services cannot forward larger payloads to older Android devices (facts.md,
+    /// section 3.1).
+    /// </summary>
     public const int MaxBytes = 2_700;
 
-    /// <summary>Payloads are padded to a multiple of this size, because encryption does not hide the length.</summary>
+    /// <summary>
+    /// Payloads are padded to a multiple of this size. Otherwise the encrypted message would reveal the length of its
+    /// text.
+    /// </summary>
     private const int PaddingBlockSize = 256;
 
     private const string Ellipsis = "…";
@@ -97,8 +103,9 @@ internal static class PushPayload
     private static byte[] Write(object payload) => JsonSerializer.SerializeToUtf8Bytes(payload, s_options);
 
     /// <summary>
-    /// Removes one character for every six excess bytes, because a character takes at most six bytes in JSON. Never
-    /// splits a surrogate pair.
+    /// Shortens a text by one character for every six excess bytes. A character takes at most six bytes in JSON, so
+    /// this removes little more than necessary, and the caller repeats it until the payload fits. Never splits a
+    /// surrogate pair.
     /// </summary>
     private static string Truncate(string text, int excessBytes)
     {

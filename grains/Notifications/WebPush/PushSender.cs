@@ -12,7 +12,10 @@ namespace Actors.Notifications;
 /// <inheritdoc cref="IPushSender"/>
 public sealed class PushSender : IPushSender, IDisposable
 {
-    /// <summary>A body is limited to 4,096 bytes (RFC 8291, section 4), of which encryption uses 103.</summary>
+    /// <summary>
+    /// The maximum plaintext size in bytes. A request body is limited to 4,096 bytes, and encryption adds 103 (RFC
+    /// 8291, section 4).
+    /// </summary>
     private const int MaxPayload = 3_993;
 
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(10);
@@ -29,7 +32,10 @@ public sealed class PushSender : IPushSender, IDisposable
     private readonly VapidTokenCache _tokens;
     private VapidAuthentication? _authentication;
 
-    /// <param name="rules">Checked on every send, because they may have changed since the device subscribed.</param>
+    /// <param name="rules">
+    /// The rules for allowed endpoints. They are checked on every send, because the settings may have changed since the
+    /// device subscribed.
+    /// </param>
     /// <param name="trust">The certificate chain policy, or null to use the system trust store.</param>
     public PushSender(
         VapidKeys keys,
@@ -190,8 +196,8 @@ public sealed class PushSender : IPushSender, IDisposable
     }
 
     /// <summary>
-    /// Adds what the Web Push library lacks: includes the port in the token's audience, requests HTTP/2, and discards
-    /// the response body without reading it.
+    /// Adjusts the Web Push library's requests. It includes the port in the VAPID token's audience, requests HTTP/2,
+    /// and discards the response body without reading it.
     /// </summary>
     private sealed class RequestHandler(PushSender sender, HttpMessageHandler next) : DelegatingHandler(next)
     {
@@ -205,7 +211,8 @@ public sealed class PushSender : IPushSender, IDisposable
                 "vapid",
                 sender._authentication!.GetVapidSchemeAuthenticationHeaderValueParameter(GetOrigin(endpoint))
             );
-            // HTTP/2 is negotiated only over TLS, so cleartext HTTP/2 must be requested exactly.
+            // Without TLS, the HTTP version cannot be negotiated. RequestVersionExact is then the only way to get
+            // HTTP/2.
             request.Version = HttpVersion.Version20;
             request.VersionPolicy =
                 sender._settings.Http2Cleartext && endpoint.Scheme == Uri.UriSchemeHttp

@@ -3,14 +3,16 @@ using System.Buffers.Text;
 namespace Actors.Notifications;
 
 /// <summary>
-/// Computes the Topic header (RFC 8030, section 5.4). Every delivery has one, so that the push service deduplicates a
-/// message that is resent after a crash, and so that a removal replaces a notification that is still undelivered.
+/// Computes the Topic header (RFC 8030, section 5.4). A push service replaces an undelivered message with a newer one
+/// that has the same topic. Every delivery has a topic, so a push that is resent after a crash replaces the original
+/// instead of duplicating it.
 /// </summary>
 internal static class Topics
 {
     /// <summary>
-    /// Derives the topic from the sender's topic or else from the notification id. A removal never uses the sender's
-    /// topic, because it could replace a different notification.
+    /// Returns the Topic header for a delivery. It is derived from the topic that the sender chose or, without one,
+    /// from the notification ID. A push that removes a notification never uses the sender's topic, because it could
+    /// then replace a newer notification with that topic.
     /// </summary>
     public static string Create(NewDelivery delivery, NotificationContent content) =>
         (delivery.Kind, content.Topic) switch
@@ -21,8 +23,8 @@ internal static class Topics
         };
 
     /// <summary>
-    /// Hashes to 24 bytes, which encode to the maximum topic length of 32 characters. Apple rejects topics that are not
-    /// valid base64url, such as those with 4n+1 characters.
+    /// Hashes a text to 32 base64url characters, the maximum length of a topic. Apple rejects topics that are not valid
+    /// base64url, so the text cannot be sent as it is.
     /// </summary>
     private static string Hash(string text) =>
         Base64Url.EncodeToString(SHA256.HashData(Encoding.UTF8.GetBytes(text)).AsSpan(0, 24));

@@ -3,7 +3,9 @@ namespace Actors.Notifications;
 /// <summary>The contact address that push services can use to reach the operator (RFC 8292, section 2.1).</summary>
 internal static class VapidSubject
 {
-    /// <summary>The placeholder used when no subject is configured. Apple rejects it. Others do not check.</summary>
+    /// <summary>
+    /// The subject that is sent when none is configured. Apple's push service rejects it, but the others accept it.
+    /// </summary>
     public const string Placeholder = "mailto:nobody@actors.invalid";
 
     // Reserved domains that never resolve on the public internet (RFC 2606, RFC 6761, RFC 6762, RFC 9476).

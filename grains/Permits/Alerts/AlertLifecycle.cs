@@ -5,14 +5,16 @@ internal static class AlertLifecycle
 {
     private const int MaxInstructorsLength = 1_000;
 
-    /// <summary>How long after the decision an alert email may still be sent.</summary>
+    /// <summary>How long after a dossier is decided an alert email may still be sent.</summary>
     private static readonly TimeSpan s_mailWindow = TimeSpan.FromDays(2);
 
     /// <summary>The alerts that are emailed to the applicant. All of them concern invalid permit dates.</summary>
     public static ImmutableArray<AlertCode> MailedCodes { get; } =
     [AlertCode.StartMissing, AlertCode.EndMissing, AlertCode.EndBeforeStart, AlertCode.TooLong];
 
-    /// <summary>Returns the alerts, ordered by code, after opening those that apply and closing the others.</summary>
+    /// <summary>
+    /// Opens the alerts in <paramref name="activeCodes"/> and closes the others. Returns all alerts, ordered by code.
+    /// </summary>
     public static ImmutableArray<PermitAlert> Update(
         ImmutableArray<PermitAlert> alerts,
         Dossier dossier,
@@ -37,7 +39,7 @@ internal static class AlertLifecycle
                 .OrderBy(alert => alert.Code),
         ];
 
-    /// <summary>Returns whether the decision is recent enough for an alert email to be sent.</summary>
+    /// <summary>Returns whether the dossier was decided recently enough for an alert email to be sent.</summary>
     public static bool IsWithinMailWindow(DateTimeOffset? processedAt, DateTimeOffset now) =>
         processedAt is not { } decided || now - decided <= s_mailWindow;
 

@@ -9,7 +9,7 @@ internal sealed class AlertRules(WorkCalendar calendar, IOptions<PermitOptions> 
     private const int MaxPermitMonths = 12;
     private readonly PermitOptions _options = options.Value;
 
-    /// <summary>Returns the alerts that apply now, and the time at which a deadline will raise another one.</summary>
+    /// <summary>Returns the alerts that apply now, and the next deadline at which another alert will apply.</summary>
     public AlertEvaluation Evaluate(Dossier dossier, DateTimeOffset now) =>
         dossier.State switch
         {
@@ -42,7 +42,8 @@ internal sealed class AlertRules(WorkCalendar calendar, IOptions<PermitOptions> 
             (AlertCode.StartMissing, dossier.Starts is null),
             (AlertCode.EndMissing, dossier.Ends is null),
             (AlertCode.EndBeforeStart, dossier.Ends < dossier.Starts),
-            // AddMonths treats 29 February to 28 February of the next year as twelve months.
+            // AddMonths rounds down to the end of the month, so a permit that starts on 29 February may last until 28
+            // February of the next year.
             (AlertCode.TooLong, dossier.Ends > dossier.Starts?.AddMonths(MaxPermitMonths)),
         }
             .Where(rule => rule.Applies && !dossier.IsIntroduction)
@@ -69,8 +70,8 @@ internal sealed class AlertRules(WorkCalendar calendar, IOptions<PermitOptions> 
     }
 
     /// <summary>
-    /// Returns the periods spent waiting for the applicant to reply to an instructor. They do not count towards the
-    /// deadline.
+    /// Returns the periods in which an instructor was waiting for the applicant to reply. These periods do not count
+    /// towards the processing deadline.
     /// </summary>
     private static IEnumerable<Pause> GetPauses(DateTimeOffset start, ImmutableArray<DossierMessages> messages)
     {
@@ -87,5 +88,5 @@ internal sealed class AlertRules(WorkCalendar calendar, IOptions<PermitOptions> 
 
 /// <summary>The result of evaluating the alert rules.</summary>
 /// <param name="Codes">The alerts that apply now.</param>
-/// <param name="NextDeadline">When a deadline will raise another alert, or null if none is pending.</param>
+/// <param name="NextDeadline">When the dossier becomes overdue, or null if it has no upcoming deadline.</param>
 internal sealed record AlertEvaluation(ImmutableArray<AlertCode> Codes, DateTimeOffset? NextDeadline);

@@ -1,7 +1,7 @@
 namespace Actors.Permits;
 
 /// <summary>The filter for searching alerts. A null member matches all alerts.</summary>
-/// <param name="Snoozed">True for open alerts that are currently snoozed, false for all others.</param>
+/// <param name="Snoozed">True to match only open alerts that are currently snoozed. False to exclude them.</param>
 public sealed record AlertSearch(
     string? Group = null,
     AlertCode? Code = null,

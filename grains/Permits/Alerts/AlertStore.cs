@@ -21,7 +21,7 @@ public sealed class AlertStore(Tables tables)
             + (filter.Group is null ? "" : " AND group_id = @Group")
             + (filter.Code is null ? "" : " AND code = @Code")
             + (filter.Mail is null ? "" : " AND mail = @Mail");
-        // Open and closed alerts have separate indexes in this order, so listing both needs a UNION ALL.
+        // Open and closed alerts are indexed separately. Listing both with UNION ALL lets each half use its index.
         var listed = filter.IsOpen switch
         {
             true => $"{rows} AND NOT closed",
@@ -86,7 +86,10 @@ public sealed class AlertStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Backfills the columns <c>handled</c> and <c>snoozed_until</c> in rows that predate them.</summary>
+    /// <summary>
+    /// Fills in the <c>handled</c> and <c>snoozed_until</c> columns of alerts that were stored before those columns
+    /// existed.
+    /// </summary>
     internal async Task BackfillAsync(CancellationToken cancellationToken)
     {
         const string Unfilled = "SELECT record FROM permit_alert WHERE handled IS NULL LIMIT @PageSize";

@@ -3,10 +3,10 @@ using Actors.Webhooks;
 
 namespace Actors.Permits;
 
-/// <summary>Creates the webhook events of permits.</summary>
+/// <summary>Creates the webhook events that report newly opened alerts.</summary>
 internal static class AlertWebhookEvents
 {
-    /// <summary>Creates an event for each alert that a change to a dossier opened.</summary>
+    /// <summary>Compares two versions of a dossier and creates an event for each newly opened alert.</summary>
     public static WebhookEvent[] FromAlerts(StoredDossier? before, StoredDossier after)
     {
         return [.. after.Alerts.Where(alert => alert.ClosedAt is null && !WasOpen(alert.Code)).Select(FromAlert)];

@@ -9,7 +9,8 @@ internal static class DossierCodec
     private static readonly JsonSerializerOptions s_options = new(JsonSerializerDefaults.Web)
     {
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingDefault,
-        // This JSON is never embedded in HTML. Without escaping, an accented letter takes two bytes instead of six.
+        // Relaxed escaping is safe because this JSON is never embedded in HTML. It stores an accented letter in two
+        // bytes instead of six.
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 

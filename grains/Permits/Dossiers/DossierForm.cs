@@ -1,8 +1,8 @@
 namespace Actors.Permits;
 
 /// <summary>
-/// Looks up form fields by normalized label (see <see cref="NameKey"/>). If a label is repeated, the first non-empty
-/// value wins.
+/// Looks up the fields of an application form by label. Labels are normalized with <see cref="NameKey"/>. If a label
+/// occurs twice, the first non-empty value is used.
 /// </summary>
 internal sealed class DossierForm
 {
@@ -40,7 +40,8 @@ internal sealed class DossierForm
             && zone.ToLocalTime(time.Value) is { TimeOfDay.Ticks: 0 } midnight
         )
         {
-            // JavaScript serializes local midnight in UTC, which falls on the previous day.
+            // The value is local midnight, which JavaScript serializes as a UTC time on the previous day. Use the local
+            // date.
             return DateOnly.FromDateTime(midnight);
         }
 

@@ -60,7 +60,7 @@ internal sealed partial class DossierGrain(
 
         if (isBulk)
         {
-            // A bulk import can activate a million grains that are not needed again soon.
+            // Free the memory now. A bulk import can activate a million grains that are not needed again soon.
             DeactivateOnIdle();
         }
 
@@ -77,8 +77,8 @@ internal sealed partial class DossierGrain(
                 await RevokeAsync(certificate);
             }
 
-            // If another activation has issued a certificate in the meantime, keep the dossier and revoke that one
-            // first.
+            // Delete the dossier only if its certificate is still the one that was just revoked. If a duplicate
+            // activation has issued a new one, the loop runs again and revokes that too.
             await ChangeAsync(current => current.Certificate == old.Certificate ? null : current);
         }
 
@@ -100,7 +100,7 @@ internal sealed partial class DossierGrain(
         var isChanged = !ReferenceEquals(before, _dossier);
         await SyncCertificateAsync();
 
-        // A sweep activates many grains, and few of them are needed afterwards.
+        // Free the memory now. The alerts job evaluates every dossier, and few of the grains are needed afterwards.
         DeactivateOnIdle();
         return isChanged;
     }
@@ -123,7 +123,7 @@ internal sealed partial class DossierGrain(
     {
         if (_dossier is { } stored && FindAlert(code) is { Mail: AlertMail.ToSend, ClosedAt: null } alert)
         {
-            // The mail id is deterministic, so the queue deduplicates a retry after a crash.
+            // If a crash causes this to run twice, the email has the same ID, so the mail queue ignores the duplicate.
             var isSent =
                 AlertLifecycle.IsWithinMailWindow(alert.ProcessedAt, time.GetUtcNow())
                 && await mails.SendAlertAsync(stored.Record, alert, CancellationToken.None);
@@ -156,7 +156,8 @@ internal sealed partial class DossierGrain(
                 await RevokeAsync(certificate);
             }
 
-            // Store the id before creating the certificate, so that it can still be revoked after a crash in between.
+            // Store the certificate's ID before creating the certificate. Otherwise a crash between the two steps would
+            // leave a certificate that this grain cannot revoke.
             certificate = new DossierCertificate(Guid.NewGuid(), campaign, IsStale: false);
             await ChangeAsync(old => old with { Certificate = certificate });
         }
@@ -169,7 +170,7 @@ internal sealed partial class DossierGrain(
 
         await ChangeAsync(old => old with { Certificate = null });
 
-        // If staff revoked the certificate directly, issue a new one.
+        // Revoked means that staff revoked the certificate outside this grain. Issue a new one.
         return status is SaveCertificateStatus.Revoked
             ? await IssueAsync(campaign)
             : new(IssueStatus.UnknownCampaign, Certificate: null);
@@ -215,7 +216,8 @@ internal sealed partial class DossierGrain(
     }
 
     /// <summary>
-    /// Updates a stale certificate, or revokes it if the permit is no longer valid. A failure schedules a retry.
+    /// Updates the permit's certificate after the dossier has changed, or revokes it if the permit is no longer valid.
+    /// If this fails, a retry is scheduled.
     /// </summary>
     private async Task SyncCertificateAsync()
     {
@@ -279,7 +281,7 @@ internal sealed partial class DossierGrain(
         var findings = rules.Evaluate(stored.Record, now);
         var alerts = AlertLifecycle.Update(stored.Alerts, stored.Record, findings.Codes, now);
 
-        // Keep the dossier due while its certificate is stale, so that the scheduler retries the update.
+        // If the certificate still needs updating, keep an evaluation scheduled. That evaluation retries the update.
         var nextLook = stored.Certificate is { IsStale: true } ? stored.NextLook ?? now : findings.NextDeadline;
         return nextLook == stored.NextLook && alerts.SequenceEqual(stored.Alerts)
             ? stored
@@ -312,7 +314,7 @@ internal sealed partial class DossierGrain(
     /// Applies a change with optimistic concurrency. After a write conflict, reloads the dossier and retries.
     /// </summary>
     /// <param name="change">
-    /// Returns the new state, the same instance to skip the write, or null to delete the dossier.
+    /// A function that returns the new state. It returns its argument to skip the write, or null to delete the dossier.
     /// </param>
     private async Task StoreAsync(Func<StoredDossier?, StoredDossier?> change)
     {

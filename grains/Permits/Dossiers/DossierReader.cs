@@ -1,8 +1,9 @@
 namespace Actors.Permits;
 
 /// <summary>
-/// Parses a dossier in the format of ds-aggregator's Kinto bucket. Missing, mistyped and invalid values are recorded
-/// in <see cref="Dossier.Faults"/>. A JSON object is rejected only if it has no valid key.
+/// Parses a dossier from a Kinto record, in the format that the ds-aggregator service writes. Missing and invalid
+/// values are recorded in <see cref="Dossier.Faults"/>. A JSON object is rejected only if it has no valid
+/// <c>ds_key</c>.
 /// </summary>
 public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<PublicOptions> organisation)
 {
@@ -167,7 +168,9 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
             .Where(check => check.IsMissing)
             .Select(check => check.Fault);
 
-    /// <summary>Parses the comments and merges consecutive messages from the same side.</summary>
+    /// <summary>
+    /// Parses the messages between the applicant and instructors, merging consecutive messages from the same side.
+    /// </summary>
     private ImmutableArray<DossierMessages> ReadMessages(SourceValue comments)
     {
         var messages = new List<(DateTimeOffset At, bool IsFromStaff)>();

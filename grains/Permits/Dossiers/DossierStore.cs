@@ -22,8 +22,8 @@ public sealed class DossierStore(Tables tables)
         $"UPDATE permit_case SET ({Columns}) = ({Values}) WHERE key = @key AND version = @Version - 1";
 
     /// <summary>
-    /// True only if this write stored the dossier row. It guards the dependent statements, so that they do nothing
-    /// after a version conflict.
+    /// A SQL condition that is true only if this transaction wrote the dossier row. The statements for alerts, the
+    /// permit and webhooks include it, so that they do nothing after a version conflict.
     /// </summary>
     private const string WasWritten = "EXISTS (SELECT 1 FROM permit_case WHERE key = @key AND etag = @etag)";
     private const string InsertPermitSql = $"""
@@ -138,7 +138,8 @@ public sealed class DossierStore(Tables tables)
     }
 
     /// <summary>
-    /// Deletes a dossier, its alerts and its permit. Returns false if the given version is not stored.
+    /// Deletes a dossier, its alerts and its permit. Returns false if the stored version is not
+    /// <paramref name="version"/>.
     /// </summary>
     internal async ValueTask<bool> DeleteAsync(string key, long version, CancellationToken cancellationToken)
     {
@@ -171,7 +172,7 @@ public sealed class DossierStore(Tables tables)
         );
 
     /// <summary>
-    /// Returns the key of the dossier with this Kinto record id, or null. If several match, the lowest key wins.
+    /// Returns the key of the dossier that has this Kinto record ID, or null. If several match, returns the lowest key.
     /// </summary>
     internal ValueTask<string?> FindKeyBySourceIdAsync(string sourceId, CancellationToken cancellationToken) =>
         tables.FindAsync(
@@ -198,7 +199,8 @@ public sealed class DossierStore(Tables tables)
         KeysetPaging.ReadAsync<string>(last => ListKeysAsync(last, KeyPageSize, cancellationToken));
 
     /// <summary>
-    /// Returns the dossiers decided in a period that excludes its end, ordered by decision time and key.
+    /// Returns the dossiers decided from <paramref name="from"/> (inclusive) to <paramref name="until"/> (exclusive),
+    /// ordered by decision time and key.
     /// </summary>
     /// <param name="group">A department id, or null for all departments.</param>
     internal ValueTask<ImmutableArray<ProcessedDossier>> ListProcessedAsync(
@@ -256,7 +258,9 @@ public sealed class DossierStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Searches the dossiers that have missing or invalid data by key and department.</summary>
+    /// <summary>
+    /// Searches the dossiers that have missing or invalid data. The search text matches key and department.
+    /// </summary>
     public Task<ListPage<FaultyDossier>> SearchFaultyAsync(ListQuery query, CancellationToken cancellationToken) =>
         tables.PageAsync(
             new(FaultyColumns, "permit_case", "key")

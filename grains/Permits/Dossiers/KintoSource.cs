@@ -5,8 +5,8 @@ using System.Net.Http.Headers;
 namespace Actors.Permits;
 
 /// <summary>
-/// Synchronizes dossiers from a Kinto bucket, if one is configured. It pages through the records and tombstones
-/// modified since the last run, and honours Kinto's <c>Backoff</c> and <c>Retry-After</c> headers.
+/// Synchronizes dossiers from Kinto, if it is configured. Each run fetches the records that were modified or deleted
+/// since the previous run. Kinto's <c>Backoff</c> and <c>Retry-After</c> headers are honoured.
 /// </summary>
 internal sealed partial class KintoSource(
     DossierReader reader,
@@ -24,13 +24,15 @@ internal sealed partial class KintoSource(
     private const int MaxAttempts = 5;
 
     /// <summary>
-    /// How far each run overlaps the previous one, because a change can become visible after a later one.
+    /// How far before the previous run each run starts fetching. Changes can become visible in Kinto out of order, so
+    /// without this overlap some would be missed.
     /// </summary>
     private static readonly TimeSpan s_overlap = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan s_baseRetryDelay = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// The longest delay within a run. A longer <c>Retry-After</c> fails the run, and the schedule retries it.
+    /// The longest time that a run waits between requests. If <c>Retry-After</c> is longer, the run fails and the
+    /// schedule retries it later.
     /// </summary>
     private static readonly TimeSpan s_maxDelay = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_requestTimeout = TimeSpan.FromMinutes(1);
@@ -48,7 +50,10 @@ internal sealed partial class KintoSource(
         Timeout = Timeout.InfiniteTimeSpan,
     };
 
-    /// <summary>The collection's ETag at the last complete synchronization, used for a conditional request.</summary>
+    /// <summary>
+    /// The ETag from the last complete synchronization. It is sent as <c>If-None-Match</c>, so that Kinto can respond
+    /// with 304 if nothing has changed.
+    /// </summary>
     private string? _etag;
 
     public void Dispose() => _http.Dispose();
@@ -70,8 +75,8 @@ internal sealed partial class KintoSource(
             cancellationToken
         );
 
-        // A deleted record may have a duplicate under another id that an earlier run skipped as outdated. Fetch it
-        // again.
+        // Kinto can hold several records for one dossier, and an earlier run may have skipped the older ones. Before
+        // deleting a dossier, fetch its remaining records so that one of them can replace the deleted record.
         foreach (var ids in run.Deleted.Chunk(KeysPerRequest).ToList())
         {
             var keys = await Task.WhenAll(
@@ -140,8 +145,8 @@ internal sealed partial class KintoSource(
             );
             await foreach (var element in JsonArrayStreamReader.ReadAsync(body, MaxRecordBytes, cancellationToken))
             {
-                // Parse a record even if it cannot be decoded. Staff then see the invalid text as a fault of the
-                // dossier.
+                // If the record's encoding is invalid, parse the raw bytes anyway. The unreadable values are then
+                // reported to staff as faults of the dossier.
                 if (Read(charset.TryToUtf8(element, out var text) ? text : element, run) is { } record)
                 {
                     records.Add(record);
@@ -153,7 +158,7 @@ internal sealed partial class KintoSource(
             throw new IOException("La réponse de Kinto s'interrompt ; la tâche réessaiera.", exception);
         }
 
-        // If a page has several records for one dossier, the newest wins.
+        // If a page has several records for one dossier, keep only the newest.
         Dossier[] latest =
         [
             .. records
@@ -183,8 +188,8 @@ internal sealed partial class KintoSource(
     }
 
     /// <summary>
-    /// Applies the tombstones. This runs after all pages are saved, so that a dossier that was recreated under a new id
-    /// no longer matches its old id and keeps its alerts.
+    /// Deletes the dossiers whose Kinto records were deleted. Call this after saving all pages. A dossier that was
+    /// recreated under a new record ID then no longer matches the deleted ID, so it is kept with its alerts.
     /// </summary>
     private Task<long> DeleteAsync(SyncRun run, CancellationToken cancellationToken) =>
         FanOut.CountAsync(
@@ -211,8 +216,8 @@ internal sealed partial class KintoSource(
         var dossier = grains.GetDossierGrain(key);
         if (run.Outdated.TryGetValue(key, out var older) && !run.Deleted.Contains(older.SourceId ?? ""))
         {
-            // Fall back to the older duplicate. It needs the deleted record's timestamp, or it would be ignored as
-            // outdated.
+            // Kinto still has an older record for this dossier, so save that instead of deleting the dossier. Give it
+            // the stored timestamp. Otherwise the grain would ignore it as outdated.
             var current = await dossier.GetAsync();
             return await SaveAsync(older with { UpdatedAt = current?.Record.UpdatedAt }, run);
         }
@@ -221,8 +226,8 @@ internal sealed partial class KintoSource(
     }
 
     /// <summary>
-    /// Parses a record. Returns null for a tombstone, which is collected for the end of the run, and for an invalid
-    /// record, which is logged and skipped.
+    /// Parses a Kinto record. Returns null if the record is invalid or is a deletion marker (tombstone). Invalid
+    /// records are logged. Deletions are added to <paramref name="run"/> and applied at the end.
     /// </summary>
     private Dossier? Read(ReadOnlyMemory<byte> element, SyncRun run)
     {
@@ -369,6 +374,9 @@ internal sealed partial class KintoSource(
 
     /// <summary>The state that a synchronization collects in order to apply deletions at the end.</summary>
     /// <param name="Deleted">The ids of the deleted Kinto records.</param>
-    /// <param name="Outdated">Older duplicates, by dossier key, that can replace a deleted record.</param>
+    /// <param name="Outdated">
+    /// The records that were ignored because a newer one was stored, by dossier key. Such a record is used if the newer
+    /// one turns out to be deleted.
+    /// </param>
     private sealed record SyncRun(HashSet<string> Deleted, ConcurrentDictionary<string, Dossier> Outdated);
 }

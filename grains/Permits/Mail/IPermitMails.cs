@@ -1,13 +1,13 @@
 namespace Actors.Permits;
 
 /// <summary>
-/// Queues the emails of the permit back office. Each email has a deterministic id, so the mail queue deduplicates
-/// retries. An email is stored durably when the call returns.
+/// Queues the emails about permits: alerts, monthly reports and the weekly dashboard. An email is stored durably when
+/// the call returns. Repeating a call does not send the email twice.
 /// </summary>
 public interface IPermitMails
 {
-    /// <summary>Notifies the applicant of a problem with the permit, with the instructors in copy.</summary>
-    /// <returns>False if the alert is not one that is emailed, or there is no valid recipient.</returns>
+    /// <summary>Emails the applicant about a problem with the permit, with the instructors in Cc.</summary>
+    /// <returns>False if this kind of alert has no email, or if there is no valid recipient.</returns>
     ValueTask<bool> SendAlertAsync(Dossier dossier, PermitAlert alert, CancellationToken cancellationToken);
 
     /// <summary>Sends a monthly report as an Excel attachment.</summary>

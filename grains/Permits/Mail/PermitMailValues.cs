@@ -4,7 +4,8 @@ namespace Actors.Permits;
 internal static class PermitMailValues
 {
     /// <summary>
-    /// The number of days after its start date from which a permit that is too long should be renewed.
+    /// How many days after its start a permit can be renewed. The email for a permit that exceeds 12 months shows this
+    /// date.
     /// </summary>
     private const int RenewalDays = 330;
 

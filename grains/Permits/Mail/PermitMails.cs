@@ -87,8 +87,8 @@ internal sealed class PermitMails(MailQueue mails, MailTemplates templates, IOpt
     private static string GetTemplateName(AlertCode code) => $"alert-{(int)code}";
 
     /// <summary>
-    /// Parses and deduplicates addresses. They are unvalidated user input, so invalid ones are dropped rather than
-    /// failing the email for all recipients.
+    /// Parses email addresses and removes duplicates. Invalid addresses are dropped, so that one applicant's or
+    /// instructor's typo does not block the email for the other recipients.
     /// </summary>
     private static ImmutableArray<MailParty> ParseRecipients(IEnumerable<string?> addresses) =>
         [

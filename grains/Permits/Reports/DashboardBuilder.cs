@@ -6,7 +6,8 @@ public sealed class DashboardBuilder(DossierStore dossiers, AlertStore alerts, W
     private const int Days = 7;
 
     /// <summary>
-    /// Returns the decisions of the seven days before <paramref name="day"/>, and the current backlog.
+    /// Builds the dashboard. It covers the dossiers decided in the seven days before <paramref name="day"/>, and those
+    /// that are pending now.
     /// </summary>
     public async Task<Dashboard> BuildForWeekBeforeAsync(DateOnly day, CancellationToken cancellationToken)
     {

@@ -15,8 +15,8 @@ internal sealed class ReportGrain(
 ) : Grain, IReportGrain
 {
     /// <summary>
-    /// The minimum duration, including the first and last day, of a permit that is reported as longer than three
-    /// months. The value comes from the legacy back office.
+    /// The number of days from which a permit is reported as "over three months", counting its first and last day. The
+    /// value comes from the legacy back office.
     /// </summary>
     private const int MinLongPermitDays = 91;
 
@@ -63,7 +63,8 @@ internal sealed class ReportGrain(
             return null;
         }
 
-        // The mail id includes the revision, so the queue deduplicates a retry after a crash between the two writes.
+        // After a crash between queuing the email and marking the report, a retry queues the email again. The mail
+        // queue ignores the duplicate, because each revision has a fixed mail ID.
         if (stored.MailedAt is null && await mails.SendReportAsync(stored, CancellationToken.None))
         {
             stored = stored with { MailedAt = time.GetUtcNow() };
@@ -87,7 +88,7 @@ internal sealed class ReportGrain(
         new(
             [.. dossiers.Select(dossier => dossier.Key)],
             [
-                // Group the spellings of a nationality under the most frequent one.
+                // Count different spellings of a nationality together, and show the most frequent spelling.
                 .. dossiers
                     .Select(dossier => dossier.Nationality ?? "")
                     .Order(StringComparer.Ordinal)

@@ -30,8 +30,8 @@ public sealed class PermitJobs(
     public const string AlertMails = "alert-mails";
 
     /// <summary>
-    /// The job that computes and emails the reports of every month that ended since its last run, and always of the
-    /// previous month.
+    /// The job that computes and emails the monthly reports. It covers the previous month, and any earlier months that
+    /// ended since its last successful run.
     /// </summary>
     public const string Reports = "monthly-reports";
 
@@ -123,8 +123,8 @@ public sealed class PermitJobs(
     {
         await source.SyncAsync(since, cancellationToken);
 
-        // Catch up from the month of the last run, which had not ended at that time. Always include the previous month,
-        // because its dossiers may have been corrected.
+        // Start with the month of the last run, because that month had not ended and was not reported. Always include
+        // the previous month, because its dossiers may have been corrected.
         var previous = current.AddMonths(-1);
         var oldest = current.AddMonths(-MaxCatchUpMonths);
         var from = since is { } lastRun ? calendar.GetMonth(lastRun) : previous;
@@ -145,8 +145,11 @@ public sealed class PermitJobs(
             ? await ComputeReportsAsync(calendar.GetMonth(first), current, isMailed: false, cancellationToken)
             : 0;
 
-    /// <summary>Computes the reports of all departments for each month in a range that excludes its end.</summary>
-    /// <returns>The number of reports emailed or, if emailing is off, computed.</returns>
+    /// <summary>
+    /// Computes the reports of all departments for each month from <paramref name="from"/> (inclusive) to
+    /// <paramref name="until"/> (exclusive).
+    /// </summary>
+    /// <returns>The number of reports emailed. If the reports are not to be emailed, the number computed.</returns>
     private async Task<long> ComputeReportsAsync(
         DateOnly from,
         DateOnly until,

@@ -34,7 +34,8 @@ internal sealed class PermitScheduler(
 
     private async Task EvaluateDueDossiersAsync(CancellationToken cancellationToken)
     {
-        // Failed dossiers stay due and are retried in the next round. Continue only after a full batch has changed.
+        // Fetch another batch only if a full batch was evaluated and every dossier in it changed. Unchanged dossiers
+        // are still due, so continuing could loop forever. The next run retries them.
         long done;
         do
         {

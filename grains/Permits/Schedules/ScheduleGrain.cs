@@ -3,8 +3,9 @@ using Cronos;
 namespace Actors.Permits;
 
 /// <summary>
-/// Runs a job on its cron schedule. Each run is recorded in the grain state before it starts, so only one of two
-/// duplicate activations can start it, and the next activation restarts a run that a crash interrupted.
+/// Runs a job on its cron schedule. Each run is saved in the grain state before it starts. If the grain is activated
+/// twice, only one activation can save and start the run. After a crash, the next activation finds the saved run and
+/// restarts it.
 /// </summary>
 internal sealed partial class ScheduleGrain(
     [PersistentState("schedule")] IPersistentState<ScheduleState> state,
@@ -19,7 +20,10 @@ internal sealed partial class ScheduleGrain(
     private const int MaxBackoffDoublings = 6;
     private static readonly TimeSpan s_firstRetryDelay = TimeSpan.FromMinutes(1);
 
-    /// <summary>The run in progress. It outlives <see cref="ScheduleState.Run"/> until the outcome is stored.</summary>
+    /// <summary>
+    /// The ID of the run that this activation is executing, or null. It is cleared only after the run's result has been
+    /// stored.
+    /// </summary>
     private Guid? _currentRun;
 
     private string Name => this.GetId();
@@ -49,7 +53,8 @@ internal sealed partial class ScheduleGrain(
         }
         else if (state.State.Cron != Cron)
         {
-            // When the cron expression changes, occurrences missed under the old one are skipped.
+            // The cron expression has changed. Recompute the next run, and skip any that were missed under the old
+            // expression.
             await StoreAsync(state.State with { Cron = Cron, Next = NextAfter(now) });
         }
 
@@ -106,7 +111,7 @@ internal sealed partial class ScheduleGrain(
             var ended = await ExecuteJobAsync(run, cancellationToken);
             if (cancellationToken.IsCancellationRequested)
             {
-                // The next activation restarts the run.
+                // The grain is deactivating. Leave the run unfinished, so that the next activation restarts it.
                 return;
             }
 
@@ -146,8 +151,8 @@ internal sealed partial class ScheduleGrain(
     }
 
     /// <summary>
-    /// Returns the state after a run. A failed run is retried with exponential backoff, because the next scheduled
-    /// occurrence may be a month away.
+    /// Returns the schedule's state after a run. A failed run is retried with exponential backoff, because the next
+    /// scheduled run may be a month away.
     /// </summary>
     private ScheduleState GetStateAfter(ScheduleRun run)
     {
@@ -162,7 +167,8 @@ internal sealed partial class ScheduleGrain(
     }
 
     /// <summary>
-    /// Returns the next occurrence in the work calendar's time zone, converted to UTC, or null if there is none.
+    /// Returns the next scheduled time in UTC, or null if there is none. The cron expression is evaluated in the
+    /// organisation's time zone.
     /// </summary>
     private DateTimeOffset? NextAfter(DateTimeOffset now) =>
         Cron == PermitJobs.Never

@@ -118,7 +118,9 @@ internal sealed class ReportSummary(MonthlyReport report)
         }
     }
 
-    /// <summary>A four-column section for the accepted permits of one duration category.</summary>
+    /// <summary>
+    /// A four-column section of the sheet for accepted permits: either those over three months or those under.
+    /// </summary>
     private sealed record Block(char LabelColumn, string Title, ReportCount Accepted)
     {
         public char ValueColumn => (char)(LabelColumn + 1);

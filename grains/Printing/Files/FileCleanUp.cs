@@ -4,8 +4,8 @@ namespace Actors.Printing;
 /// Deletes expired files, old printer jobs, and content that was orphaned by a crash during an upload.
 /// </summary>
 /// <remarks>
-/// This is an hourly sweep because a reminder per file cost a quarter of the throughput. Every silo runs the sweep,
-/// which is idempotent.
+/// The cleanup runs hourly, because one Orleans reminder per file reduced throughput by a quarter. It is idempotent, so
+/// every silo runs it.
 /// </remarks>
 internal sealed partial class FileCleanUp(
     PrintFileScanner stored,
@@ -30,7 +30,8 @@ internal sealed partial class FileCleanUp(
 
     private async Task DeleteFilesAsync(CancellationToken cancellationToken)
     {
-        // Content is deleted only at twice the retention time, a safety margin that no file in use can reach.
+        // Treat stored content as orphaned once it is twice as old as the retention time. No file that is still in use
+        // can be that old.
         var age = 2 * TimeSpan.FromHours(options.Value.StorageTime);
         var counts = await Task.WhenAll(ExpireAsync(), DeleteAsync());
         if (counts.Sum() > 0)

@@ -1,7 +1,7 @@
 namespace Actors.Printing;
 
-/// <summary>A row of the <c>print_file</c> table.</summary>
-/// <param name="At">When the latest print was requested, or when the file was uploaded if there was none.</param>
+/// <summary>A file in the help desk's list (a row of the <c>print_file</c> table).</summary>
+/// <param name="At">When the latest print was requested, or the upload time if the file was never printed.</param>
 /// <param name="Stage"><c>waiting</c>, <c>printed</c> or <c>failed</c>.</param>
 public sealed record ListedFile(
     Guid Id,

@@ -41,7 +41,9 @@ public sealed record PageRanges(string Text, long Count, int Last)
         return new PageRanges(text, count, last);
     }
 
-    /// <summary>Clips a selection to a document's page count. Returns null if no page remains.</summary>
+    /// <summary>
+    /// Removes the pages beyond the end of a document from a selection. Returns null if no page remains.
+    /// </summary>
     /// <param name="text">A valid selection in the format of <see cref="Text"/>.</param>
     public static string? Clip(string text, int pages)
     {
@@ -73,7 +75,7 @@ public sealed record PageRanges(string Text, long Count, int Last)
     }
 
     /// <summary>Validates print options against a file's page count and the sheet limit.</summary>
-    /// <param name="pages">The file's page count, or 0 before the upload, when any options are accepted.</param>
+    /// <param name="pages">The file's page count. Before the upload it is 0, and all options are valid.</param>
     public static PrintFileStatus Validate(int pages, PrintOptions options, int maxSheets)
     {
         if (pages == 0)

@@ -1,8 +1,8 @@
 namespace Actors.Printing;
 
 /// <summary>
-/// Periodically repairs the help desk's lists. It adds the members and files stored by earlier versions, and files
-/// whose row is missing because of a crash during the upload.
+/// Periodically fills in data that the help desk's searches need: members' search keys and rows of the file list. The
+/// data can be missing after an upgrade, or after a crash during an upload.
 /// </summary>
 internal sealed class PrintBackfill(
     MemberDirectory members,

@@ -108,8 +108,8 @@ internal sealed class PrintFileGrain(
                 }
             }
 
-            // Count the print before returning the file. If the state write below fails, the terminal's retry is
-            // counted again, which is preferable to a print that is not counted.
+            // Charge the print before returning the file. If the state write below fails, the terminal retries and the
+            // print is charged twice. That is preferable to not charging it at all.
             await facts.AddAsync(print, CancellationToken.None);
             instruments.Sheets.Add(print.Sheets);
             if (quota is not null)
@@ -146,7 +146,8 @@ internal sealed class PrintFileGrain(
             ? await GrainFactory.GetTerminalGrain(place.Terminal).GetJobAsync(place.Job)
             : null;
 
-        // A terminal keeps only its latest jobs. Use the print log if the job is gone or a print by PIN came later.
+        // Read the progress from the print log if the terminal no longer remembers the job, or if the file was later
+        // printed directly by PIN.
         IEnumerable<FileProgress> prints;
         if (job is null || job.QueuedAt < file.TakenAt)
         {
@@ -172,7 +173,7 @@ internal sealed class PrintFileGrain(
 
     public async Task<bool> ExpireAsync()
     {
-        // Since the caller's query, the PIN may have been freed and reserved for another file.
+        // Check the expiry again. Since the cleanup job listed this PIN, it may have been reused for another file.
         var isExpired = _file is not null && Unexpired is null;
         if (isExpired)
         {
@@ -202,7 +203,7 @@ internal sealed class PrintFileGrain(
             await StoreAsync(next);
         }
 
-        // Update the list even if nothing changed, because this may be a retry after that write failed.
+        // Update the help desk's list even if nothing changed. This call may be a retry after a failed list update.
         if (status is PrintFileStatus.Done && next.StoredName is not null)
         {
             await list.PutAsync(next.Describe(Pin), time.GetUtcNow(), CancellationToken.None);

@@ -12,7 +12,7 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
 
     private const string Columns = "id, pin, name, owner, sheets, expires_at, at, stage, state, reason, terminal, job";
 
-    /// <summary>Adds a file, or updates its sheets.</summary>
+    /// <summary>Inserts a file's row. If the row exists, updates only its sheet count.</summary>
     internal async Task PutAsync(PrintFileInfo file, DateTimeOffset at, CancellationToken cancellationToken)
     {
         var name = ColumnText.Truncate(file.Name);
@@ -39,7 +39,7 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
         );
     }
 
-    /// <summary>Records the progress of prints. For each file, the most recently requested print wins.</summary>
+    /// <summary>Records the progress of prints. Each file's row keeps only the most recently requested print.</summary>
     internal async Task SetProgressAsync(IEnumerable<FileProgress> prints, CancellationToken cancellationToken)
     {
         var rows = prints
@@ -85,7 +85,7 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
         tables.ListAsync("SELECT id FROM print_file", parameters: null, row => row.Uuid(0), cancellationToken);
 
     /// <summary>Returns a page of unexpired files, newest first by default.</summary>
-    /// <param name="stage">The stage to filter by, or null for all stages.</param>
+    /// <param name="stage"><c>waiting</c>, <c>printed</c> or <c>failed</c>, or null for all files.</param>
     public Task<ListPage<ListedFile>> SearchAsync(
         ListQuery query,
         string? stage,
@@ -109,7 +109,7 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Returns the number of unexpired files at each stage.</summary>
+    /// <summary>Returns the number of unexpired files at each stage: waiting, printed and failed.</summary>
     public async Task<Dictionary<string, long>> CountAsync(CancellationToken cancellationToken)
     {
         var counts = await tables.ListAsync(
@@ -121,7 +121,7 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
         return counts.ToDictionary();
     }
 
-    /// <summary>Returns the prints that were counted for these files, oldest first.</summary>
+    /// <summary>Returns the print log entries of these files, oldest first, and whether each was refunded.</summary>
     public ValueTask<ImmutableArray<(PrintFact Print, bool IsRefunded)>> ListPrintsAsync(
         IEnumerable<Guid> files,
         CancellationToken cancellationToken
@@ -148,7 +148,10 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Maps a job state to a stage. Taken means printed, as print-api terminals report no more.</summary>
+    /// <summary>
+    /// Maps a job state to waiting, printed or failed. <see cref="PrintState.Taken"/> counts as printed, because legacy
+    /// terminals report no further progress.
+    /// </summary>
     private static string GetStage(PrintState state) =>
         state switch
         {

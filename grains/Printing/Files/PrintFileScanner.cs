@@ -1,6 +1,7 @@
 namespace Actors.Printing;
 
-/// <summary>Finds files by scanning the grain state table, so that reserving a PIN needs no index write.</summary>
+/// <summary>Finds print files by reading their grain state from the database.</summary>
+/// <remarks>A table scan is used instead of an index, so that reserving a PIN needs no extra write.</remarks>
 internal sealed class PrintFileScanner(OrleansDatabase database, TimeProvider time)
 {
     private static readonly JsonStateSerializer s_serializer = new();

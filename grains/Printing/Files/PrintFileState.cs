@@ -1,6 +1,6 @@
 namespace Actors.Printing;
 
-/// <summary>The persistent state of a PIN.</summary>
+/// <summary>The persistent state of a <see cref="PrintFileGrain"/>: the file that currently has the PIN.</summary>
 [GenerateSerializer, Alias("actors.printing.file-state")]
 internal sealed class PrintFileState
 {

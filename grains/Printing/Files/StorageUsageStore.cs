@@ -4,7 +4,7 @@ namespace Actors.Printing;
 public sealed class StorageUsageStore(Tables tables, TimeProvider time)
 {
     /// <summary>Records an entry and returns the resulting totals for its member and its IP address.</summary>
-    /// <remarks>An existing entry is updated, but an unfinished upload never extends its expiry.</remarks>
+    /// <remarks>An existing entry is updated. Its expiry changes only when the upload has finished.</remarks>
     /// <exception cref="IOException">The database is unavailable.</exception>
     public async ValueTask<StorageUsage> RecordAsync(StorageUsageEntry file, CancellationToken cancellationToken)
     {
@@ -19,7 +19,8 @@ public sealed class StorageUsageStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-        // Sum after the insert, so that the last of several concurrent uploads sees all of them.
+        // Compute the totals after the insert. Otherwise concurrent uploads could miss each other and together exceed a
+        // quota.
         var totals = await tables.FindAsync(
             $"SELECT {UsageSql("member")}, {UsageSql("address")} FROM print_kept own WHERE id = @Id",
             new { file.Id, now = time.GetUtcNow() },
@@ -29,8 +30,10 @@ public sealed class StorageUsageStore(Tables tables, TimeProvider time)
         return totals!;
     }
 
-    /// <summary>Deletes one entry or the entries of one file, and purges all expired entries.</summary>
-    /// <remarks>Unfinished uploads of a deleted file still occupy the disk, so their entries stay.</remarks>
+    /// <summary>
+    /// Deletes the entry with this ID, or the entries of the file with this ID. Also deletes all expired entries.
+    /// </summary>
+    /// <remarks>A file's unfinished uploads keep their entries, because they still occupy disk space.</remarks>
     public async ValueTask RemoveAsync(Guid id, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             "DELETE FROM print_kept WHERE id = @id OR (file = @id AND upload_key IS NULL) OR until < @now",
@@ -38,8 +41,11 @@ public sealed class StorageUsageStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Makes the earlier uploads with the same key expire within <paramref name="grace"/>.</summary>
-    /// <returns>Whether any of them still counts against the quota.</returns>
+    /// <summary>
+    /// Makes earlier attempts at the same upload expire within <paramref name="grace"/>, which frees their quota for
+    /// this attempt.
+    /// </summary>
+    /// <returns>Whether any earlier attempt still counts against the quota.</returns>
     public async ValueTask<bool> SupersedeAsync(
         StorageUsageEntry upload,
         TimeSpan grace,
@@ -65,7 +71,9 @@ public sealed class StorageUsageStore(Tables tables, TimeProvider time)
         return count > 0;
     }
 
-    /// <summary>Returns whether an unfinished upload has neither been superseded nor expired.</summary>
+    /// <summary>
+    /// Returns whether an unfinished upload may continue: it has not expired, and no retry has replaced it.
+    /// </summary>
     public ValueTask<bool> IsCurrentAsync(StorageUsageEntry upload, CancellationToken cancellationToken) =>
         tables.FindAsync(
             "SELECT 1 FROM print_kept WHERE id = @Id AND until = @Until AND until > @now",

@@ -1,6 +1,6 @@
 namespace Actors.Printing;
 
-/// <summary>A persisted file. <see cref="PrintFileInfo"/> describes the properties.</summary>
+/// <summary>A print file as stored in grain state. See <see cref="PrintFileInfo"/> for the properties.</summary>
 /// <param name="Terminal">The terminal that last fetched the file by PIN, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.stored-file")]
 internal sealed record StoredPrintFile(

@@ -13,9 +13,11 @@ public sealed class MemberDirectory(Tables tables)
         $"union_number IN {tables.JsonValues("@numbers")} OR student_number IN {tables.JsonValues("@numbers")}";
 
     /// <summary>
-    /// Returns the surname and the last two characters of a number, to distinguish members with the same surname. The
-    /// full number is hidden because a surname and a number are a member's only credentials.
+    /// Returns a display name for a member: the surname and the last two characters of the member's number.
     /// </summary>
+    /// <remarks>
+    /// The rest of the number is hidden, because the surname and number are the member's only credentials.
+    /// </remarks>
     public static string GetLabel(PrintOwner member)
     {
         var number = member.UnionNumber ?? member.StudentNumber;
@@ -24,7 +26,10 @@ public sealed class MemberDirectory(Tables tables)
     }
 
     /// <summary>Adds a member and returns the new ID.</summary>
-    /// <returns>Null if a number is taken, or a member with the same surname has it in another format.</returns>
+    /// <returns>
+    /// Null if another member has the same union or student number. For a member with the same surname, numbers that
+    /// differ only in spaces, dashes or leading zeros count as the same.
+    /// </returns>
     public async Task<long?> AddAsync(NewMember member, CancellationToken cancellationToken)
     {
         foreach (var number in new[] { member.UnionNumber, member.StudentNumber }.OfType<string>())
@@ -55,7 +60,10 @@ public sealed class MemberDirectory(Tables tables)
     }
 
     /// <summary>Creates or replaces members by number, atomically.</summary>
-    /// <remarks>A new row keeps the lowest ID of the rows that it replaces, because prints refer to IDs.</remarks>
+    /// <remarks>
+    /// A replaced member keeps the same ID, because the print log refers to it. If one new member replaces several, the
+    /// lowest ID is kept.
+    /// </remarks>
     public async ValueTask ReplaceAsync(ImmutableArray<NewMember> members, CancellationToken cancellationToken)
     {
         string[] numbers =
@@ -69,7 +77,8 @@ public sealed class MemberDirectory(Tables tables)
         var rows = members
             .Select(member =>
             {
-                // Spreadsheets drop leading zeros, so 7 replaces 007 if the surname matches. Otherwise both are kept.
+                // Spreadsheets drop leading zeros, so number 7 replaces number 007 if the surnames match. Otherwise
+                // they are two different members.
                 var ids = FindReplacedIds(byUnion, member.UnionNumber, old => old.UnionNumber)
                     .Concat(FindReplacedIds(byStudent, member.StudentNumber, old => old.StudentNumber));
                 var searchKey = GetSearchKey(member);
@@ -171,7 +180,9 @@ public sealed class MemberDirectory(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Searches by parts of surnames and numbers, ignoring leading zeros. Sorts by surname.</summary>
+    /// <summary>
+    /// Searches members by part of a surname or number, ignoring leading zeros. Sorts by surname by default.
+    /// </summary>
     public Task<ListPage<PrintOwner>> SearchAsync(ListQuery query, CancellationToken cancellationToken) =>
         tables.PageAsync(
             new("id, surname, union_number, student_number", "print_member", "search_key, id")
@@ -191,7 +202,9 @@ public sealed class MemberDirectory(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Backfills, in batches, the search keys of members created before that column existed.</summary>
+    /// <summary>
+    /// Fills in the <c>search_key</c> column, in batches, for members created before that column existed.
+    /// </summary>
     internal async Task FillSearchKeysAsync(CancellationToken cancellationToken)
     {
         while (true)
@@ -213,7 +226,8 @@ public sealed class MemberDirectory(Tables tables)
                 Filled = GetSearchKey(new(member.Surname, member.UnionNumber, member.StudentNumber)),
             });
 
-            // Comparing the length keeps SQLite from scanning the index entries of all empty keys.
+            // Use length(search_key) = 0 instead of search_key = ''. Otherwise SQLite uses the index and scans every
+            // row with an empty key.
             await tables.WriteAsync(
                 $"""
                 UPDATE print_member SET search_key = item.filled FROM {tables.JsonRows(
@@ -243,7 +257,10 @@ public sealed class MemberDirectory(Tables tables)
         return isDeleted;
     }
 
-    /// <summary>Returns the IDs of members with exactly this number, or else of a unique normalized match.</summary>
+    /// <summary>
+    /// Returns the IDs of the members with this union or student number. Without an exact match, ignores spaces, dashes
+    /// and leading zeros, provided that only one member then matches.
+    /// </summary>
     public async ValueTask<List<long>> FindIdsAsync(string number, CancellationToken cancellationToken)
     {
         var similar = await FindByNumberAsync(number, cancellationToken);
@@ -312,7 +329,10 @@ public sealed class MemberDirectory(Tables tables)
         return string.Concat(significant).TrimStart('0');
     }
 
-    /// <summary>Returns the SQL counterpart of <see cref="NormalizeNumber"/>. It must match the expression indexes.</summary>
+    /// <summary>
+    /// Returns the SQL equivalent of <see cref="NormalizeNumber"/>. It must be identical to the expression in the
+    /// indexes on <c>print_member</c>, or the database does not use them.
+    /// </summary>
     private static string NormalizeSql(string column) => $"ltrim(replace(replace({column}, ' ', ''), '-', ''), '0')";
 
     private static PrintOwner Read(DbDataReader row) =>

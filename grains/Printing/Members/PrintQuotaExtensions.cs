@@ -3,7 +3,7 @@ namespace Actors.Printing;
 /// <summary>Extension methods for calling quota grains.</summary>
 public static class PrintQuotaExtensions
 {
-    /// <summary>Releases the quota reservations of prints that were counted or cancelled.</summary>
+    /// <summary>Releases the sheets reserved for files that have been printed or will not be printed.</summary>
     public static async Task ReleaseSheetsAsync(this IGrainFactory grains, IEnumerable<QueuedFile> files)
     {
         foreach (var member in files.Where(file => file.Owner is not null).GroupBy(file => file.Owner!.Value))

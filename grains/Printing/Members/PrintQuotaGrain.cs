@@ -13,7 +13,10 @@ internal sealed class PrintQuotaGrain(
 
     private readonly PrintingOptions _options = options.Value;
 
-    /// <summary>The monthly limit, cached so that printing without a limit needs no query.</summary>
+    /// <summary>
+    /// The member's monthly limit, or null if there is none. It is cached so that members without a limit can print
+    /// without a database query.
+    /// </summary>
     private int? _limit;
 
     private long Member => long.Parse(this.GetId(), CultureInfo.InvariantCulture);
@@ -47,7 +50,7 @@ internal sealed class PrintQuotaGrain(
 
         if (!added.IsEmpty)
         {
-            // If a job never ends, its reservation expires after the files' retention time.
+            // Let the reservation expire after the file retention time, in case the job never finishes.
             var until = now.AddHours(_options.StorageTime);
             await StoreAsync([.. held, .. added.Select(print => new HeldSheets(print.Print, print.Sheets, until))]);
         }

@@ -1,6 +1,9 @@
 namespace Actors.Printing;
 
-/// <summary>Stores per-member limits and grants. Only a member's <see cref="PrintQuotaGrain"/> writes them.</summary>
+/// <summary>
+/// Stores each member's monthly sheet limit and grants (one-off additions or deductions of sheets). Only the member's
+/// <see cref="PrintQuotaGrain"/> writes them.
+/// </summary>
 public sealed class QuotaStore(Tables tables, TimeProvider time)
 {
     /// <summary>Returns each member's limit, grants and usage for the current month.</summary>

@@ -1,6 +1,8 @@
 namespace Actors.Printing;
 
-/// <summary>Stores and rate limits the codes that confirm a printer's email address.</summary>
+/// <summary>
+/// Stores the codes that are mailed to confirm a personal printer's email address, and limits how many are sent.
+/// </summary>
 public sealed class MailCodeStore(Tables tables, TimeProvider time)
 {
     public const int MaxAttempts = 5;
@@ -10,7 +12,7 @@ public sealed class MailCodeStore(Tables tables, TimeProvider time)
 
     public static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(15);
 
-    /// <summary>The sliding window of the rate limits per recipient, member and caller.</summary>
+    /// <summary>The sliding window of the rate limits per recipient, per member and per IP address.</summary>
     public static readonly TimeSpan Window = TimeSpan.FromDays(1);
 
     private const int LockId = 36;
@@ -20,8 +22,11 @@ public sealed class MailCodeStore(Tables tables, TimeProvider time)
         AND attempts < @MaxAttempts AND created_at > @since
         """;
 
-    /// <summary>Stores a code that replaces the printer's earlier ones. Returns false if rate limited.</summary>
-    /// <param name="caller">The network address of the request.</param>
+    /// <summary>
+    /// Stores a confirmation code, which invalidates the printer's earlier codes. Returns false if a rate limit is
+    /// reached.
+    /// </summary>
+    /// <param name="caller">The IP address of the request.</param>
     public async Task<bool> AddAsync(
         PersonalPrinter printer,
         string address,
@@ -76,7 +81,8 @@ public sealed class MailCodeStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Counts an attempt. If the code is correct, consumes it and returns its address, else null.</summary>
+    /// <summary>Checks a confirmation code and counts the attempt. A correct code can be used only once.</summary>
+    /// <returns>The email address that the code confirms, or null if the code is wrong or no longer valid.</returns>
     public async Task<string?> RedeemAsync(string printer, string code, CancellationToken cancellationToken)
     {
         var addresses = await tables.WriteAsync(

@@ -1,6 +1,9 @@
 namespace Actors.Printing;
 
-/// <summary>The state of a printer job. The values are IPP's job-state (RFC 8011, 5.3.7) and are stored.</summary>
+/// <summary>
+/// The state of a personal printer's job. The numbers are IPP's job-state values (RFC 8011, 5.3.7), and are stored in
+/// the database.
+/// </summary>
 public enum PrinterJobState
 {
     Pending = 3,

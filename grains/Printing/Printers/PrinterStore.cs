@@ -8,7 +8,10 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
     public const int MaxPrinters = 10;
     public const int MaxJobs = 200;
 
-    /// <summary>A job still open after this time counts as aborted: its client or API process is gone.</summary>
+    /// <summary>
+    /// The time after which an unfinished job counts as aborted, on the assumption that its client or API process has
+    /// stopped.
+    /// </summary>
     public static readonly TimeSpan JobTimeout = TimeSpan.FromMinutes(20);
 
     private const int AddLockId = 20;
@@ -23,8 +26,9 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
 
     /// <summary>Adds a printer. Returns false if the member already has <see cref="MaxPrinters"/>.</summary>
     /// <remarks>
-    /// Printers of a previous holder of the member's number do not count. Existing printers are never evicted, because
-    /// the caller is authenticated only by a surname and a number.
+    /// Only printers created under the member's current surname count towards the limit. The oldest printer is not
+    /// evicted to make room, because anyone who knows the member's surname and number could then revoke the member's
+    /// printers.
     /// </remarks>
     public async Task<bool> AddAsync(PersonalPrinter printer, CancellationToken cancellationToken)
     {
@@ -82,7 +86,9 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
     public async Task DeleteAllAsync(long member, CancellationToken cancellationToken) =>
         await tables.WriteAsync("DELETE FROM print_printer WHERE member = @member", new { member }, cancellationToken);
 
-    /// <summary>Adds a pending job, idempotently by file ID. Keeps the newest <see cref="MaxJobs"/> jobs.</summary>
+    /// <summary>
+    /// Adds a pending job. Idempotent by file ID. Only the printer's newest <see cref="MaxJobs"/> jobs are kept.
+    /// </summary>
     public async Task<PrinterJob> AddJobAsync(
         string printer,
         Guid file,
@@ -170,7 +176,7 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
     }
 
     /// <summary>Deletes old jobs and the printers of deleted members, in batches.</summary>
-    /// <remarks>Also deletes the confirmation codes that no longer count for a rate limit.</remarks>
+    /// <remarks>Also deletes email confirmation codes that are older than the rate limit window.</remarks>
     internal async Task PurgeAsync(DateTimeOffset before, CancellationToken cancellationToken)
     {
         await tables.WriteAsync(

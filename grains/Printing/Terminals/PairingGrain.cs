@@ -59,7 +59,8 @@ internal sealed class PairingGrain([PersistentState("pairing")] IPersistentState
 
         if (existing.Name is not null)
         {
-            // Clear the state before the caller creates the API token, so that only one concurrent caller gets one.
+            // Clear the state before the API process creates the kiosk's API token. Otherwise two concurrent polls
+            // could each obtain a token.
             await this.WriteOrDeactivateAsync(state.ClearStateAsync);
         }
 
@@ -70,7 +71,7 @@ internal sealed class PairingGrain([PersistentState("pairing")] IPersistentState
     {
         if (Unexpired is not null)
         {
-            // The code has since been reserved again and has not expired.
+            // The pairing code was reserved again after this reminder was set, and has not expired yet.
             return;
         }
 

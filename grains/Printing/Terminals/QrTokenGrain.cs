@@ -19,7 +19,7 @@ internal sealed class QrTokenGrain(
 
         await this.StoreAsync(state, new QrTokenState { Terminal = terminal, Until = until });
 
-        // Free the activation: most tokens are never scanned, and every terminal holds two at a time.
+        // Deactivate to save memory. Every terminal reserves two QR tokens at a time, and most are never scanned.
         DeactivateOnIdle();
         return true;
     }

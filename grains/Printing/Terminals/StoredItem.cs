@@ -3,7 +3,7 @@ namespace Actors.Printing;
 /// <summary>A persisted job or command in a terminal's queue.</summary>
 /// <param name="TakenAt">When the terminal acknowledged the item, or null if it has not.</param>
 /// <param name="Fetched">The print IDs of the files that have been downloaded.</param>
-/// <param name="IsPlain">Whether the item was sent in the print-api format, which cannot be acknowledged.</param>
+/// <param name="IsPlain">Whether the item was sent in the legacy format, which cannot be acknowledged.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.stored-item")]
 internal sealed record StoredItem(
     TerminalItem Item,

@@ -1,6 +1,9 @@
 namespace Actors.Printing;
 
-/// <summary>A QR token that a terminal displays or displayed, or a claim that was exchanged for one.</summary>
+/// <summary>
+/// A QR token that is reserved for a terminal. It is either a displayed token or a claim (a longer-lived token issued
+/// in exchange for a scanned one).
+/// </summary>
 /// <param name="GoodUntil">When the token expires.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.stored-qr-token")]
 internal sealed record StoredQrToken(
@@ -10,7 +13,7 @@ internal sealed record StoredQrToken(
     bool IsClaim = false
 )
 {
-    /// <summary>Returns an expired copy, which the next cleanup releases.</summary>
+    /// <summary>Returns a copy that has expired, so that the next cleanup frees the QR token for reuse.</summary>
     public StoredQrToken Invalidate() =>
         this with
         {

@@ -5,19 +5,27 @@ internal sealed partial class TerminalGrain
 {
     private const int MaxTokenAttempts = 16;
 
-    /// <summary>With this many tokens, expired ones are released inline instead of by the cleanup timer.</summary>
+    /// <summary>
+    /// The number of stored QR tokens at which expired ones are released immediately, without waiting for the cleanup
+    /// timer.
+    /// </summary>
     private const int MaxTokens = 50;
 
-    /// <summary>The maximum number of open claims. A new claim beyond this invalidates the oldest.</summary>
+    /// <summary>The maximum number of unused claims per terminal. One more invalidates the oldest claim.</summary>
     private const int MaxClaims = 30;
 
-    /// <summary>How long a connection stays active without renewal, for example after its API process died.</summary>
+    /// <summary>
+    /// How long a connection stays active without renewal. The lease runs out if, for example, the API process crashes.
+    /// </summary>
     private static readonly TimeSpan s_leaseDuration = TimeSpan.FromSeconds(90);
 
-    /// <summary>The interval at which items are resent until the terminal takes them.</summary>
+    /// <summary>The interval at which jobs and commands are resent until the terminal confirms receipt.</summary>
     private static readonly TimeSpan s_redeliveryInterval = TimeSpan.FromSeconds(30);
 
-    /// <summary>Defers cleanup so that, when many terminals connect together, each gets its token first.</summary>
+    /// <summary>
+    /// The delay before expired QR tokens are released. When many terminals connect together, it lets them receive
+    /// their QR tokens before the cleanup runs.
+    /// </summary>
     private static readonly TimeSpan s_cleanupDelay = TimeSpan.FromSeconds(1);
 
     private TerminalConnection? _connection;
@@ -124,7 +132,7 @@ internal sealed partial class TerminalGrain
         var valid = _state.Tokens.RemoveAll(known => known.GoodUntil <= now);
         if (!valid.Any(known => known.Text == token && !known.IsClaim))
         {
-            // The token may have been consumed by an earlier attempt of this call.
+            // If this call is a retry, the first attempt has already consumed the QR token and stored the claim.
             return valid.Any(known => known.Text == claim);
         }
 
@@ -157,7 +165,10 @@ internal sealed partial class TerminalGrain
         ScheduleCleanup();
     }
 
-    /// <summary>Starts the cleanup timer unless it is running. Resetting it could starve a busy terminal.</summary>
+    /// <summary>
+    /// Starts the cleanup timer unless it is already running. Restarting it each time could postpone the cleanup
+    /// forever on a busy terminal.
+    /// </summary>
     private void ScheduleCleanup() =>
         _cleanupTimer ??= this.RegisterGrainTimer(CleanUpTokensAsync, s_cleanupDelay, Timeout.InfiniteTimeSpan);
 
@@ -182,7 +193,9 @@ internal sealed partial class TerminalGrain
         }
     }
 
-    /// <summary>Returns the state with a new displayed token. The old one stays valid for the grace period.</summary>
+    /// <summary>
+    /// Returns the state with a new QR token to display. The previous QR token stays valid for the grace period.
+    /// </summary>
     private async Task<TerminalState> WithNextTokenAsync(TerminalState before)
     {
         if (before.Tokens.Length >= MaxTokens)
@@ -221,23 +234,28 @@ internal sealed partial class TerminalGrain
         };
     }
 
-    /// <summary>Releases used and expired tokens and reserves the next one, outside the request path.</summary>
+    /// <summary>
+    /// Releases used and expired QR tokens, and reserves the next one. Runs on a timer, so that requests do not wait
+    /// for it.
+    /// </summary>
     private async Task CleanUpTokensAsync()
     {
         _cleanupTimer?.Dispose();
         _cleanupTimer = null;
 
-        // Persisted with the next change. If this is lost, a token is released twice or expires unused, both harmless.
+        // This change is saved with the next state write. Losing it is harmless: a QR token is then released twice, or
+        // expires unused.
         _state = await ReleaseExpiredTokensAsync(_state);
         if (_state.Spare is null && IsConnected)
         {
-            // The reservation must cover the current token's display time, its own, and the grace period.
+            // The spare QR token waits for one display period, is displayed for another, and then stays valid for the
+            // grace period.
             var until = time.GetUtcNow() + DisplayDuration + DisplayDuration + GracePeriod;
             _state = _state with { Spare = new StoredQrToken(await ReserveTokenAsync(until), until, until) };
         }
     }
 
-    /// <summary>Releases the expired tokens for reuse, and returns the state without them.</summary>
+    /// <summary>Frees the expired QR tokens for reuse, and returns the state without them.</summary>
     private async Task<TerminalState> ReleaseExpiredTokensAsync(TerminalState before)
     {
         var now = time.GetUtcNow();
@@ -246,7 +264,7 @@ internal sealed partial class TerminalGrain
         return before with { Tokens = before.Tokens.RemoveAll(expired.Contains) };
     }
 
-    /// <summary>Generates a random token and reserves it for this terminal, retrying on a collision.</summary>
+    /// <summary>Generates a random QR token and reserves it for this terminal, retrying on a collision.</summary>
     private async Task<string> ReserveTokenAsync(DateTimeOffset until)
     {
         for (var attempt = 0; attempt < MaxTokenAttempts; attempt++)
@@ -300,12 +318,12 @@ internal sealed record TerminalConnection(Guid Id, IPushObserver Observer)
 
     public required DateTimeOffset RenewedAt { get; set; }
 
-    /// <summary>When the pending items were last sent.</summary>
+    /// <summary>When the pending jobs and commands were last sent to the terminal.</summary>
     public DateTimeOffset OfferedAt { get; set; }
 
-    /// <summary>The new connection that is waiting for the result of a probe of this one.</summary>
+    /// <summary>A new connection that will replace this one if this one does not answer a ping.</summary>
     public Guid? Challenger { get; set; }
 
-    /// <summary>Whether the terminal has responded on this connection since the probe.</summary>
+    /// <summary>Whether the terminal has answered the latest ping on this connection.</summary>
     public bool IsSeen { get; set; }
 }

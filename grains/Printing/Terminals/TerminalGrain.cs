@@ -13,10 +13,13 @@ internal sealed partial class TerminalGrain(
 {
     private readonly PrintingOptions _options = options.Value;
 
-    /// <summary>The current state. Interleaved calls read this copy and never see a pending write.</summary>
+    /// <summary>The current state. Interleaved calls read this copy, so they never see a write in progress.</summary>
     private TerminalState _state = TerminalState.None;
 
-    /// <summary>The state whose job progress was last written to <see cref="PrintFileList"/>.</summary>
+    /// <summary>
+    /// The state as of the last update of <see cref="PrintFileList"/>. The next update writes only the jobs that differ
+    /// from it.
+    /// </summary>
     private TerminalState _listed = TerminalState.None;
 
     private string Id => this.GetId();
@@ -48,7 +51,7 @@ internal sealed partial class TerminalGrain(
             };
         }
 
-        // A print-api terminal prints without acknowledging first, so a job sent to it cannot be cancelled.
+        // A legacy terminal prints without acknowledging first, so a job sent to it cannot be cancelled.
         if (
             found.IsTaken
             || found.IsPlain
@@ -137,7 +140,8 @@ internal sealed partial class TerminalGrain(
             return;
         }
 
-        // The report can be for a job from an earlier connection, or for one that was abandoned.
+        // The job may no longer be in the queue, for example if staff cancelled it. The report still updates the
+        // printer's status.
         var reported = _state.WithPrinter(progress, time.GetUtcNow());
         var hasPrinterChanged = reported.Printer?.Problem != _state.Printer?.Problem;
         if (_state.Find(item) is not { IsTaken: true } found)
@@ -170,7 +174,7 @@ internal sealed partial class TerminalGrain(
         }
         else
         {
-            // A change of the sheet counter alone is not worth a write, so keep it in memory.
+            // Only the sheet counter changed. Keep it in memory to avoid a database write per sheet.
             _state = reported.Replace(next);
         }
     }
@@ -273,7 +277,7 @@ internal sealed partial class TerminalGrain(
         }
         catch (IOException exception)
         {
-            // Do not fail the print. The next state change, such as a token rotation, retries the update.
+            // Do not fail the print. The next state change, such as a QR token rotation, retries the update.
             LogListUpdateFailed(exception, Id);
         }
 

@@ -6,7 +6,7 @@ internal sealed record TerminalState
 {
     private const int MaxEndedJobs = 20;
 
-    /// <summary>How long after a job was taken a final report is still expected.</summary>
+    /// <summary>How long to wait for a job's final progress report after the terminal acknowledged the job.</summary>
     private static readonly TimeSpan s_reportTimeout = TimeSpan.FromDays(1);
     private static readonly PrintProgress s_waiting = new(PrintState.Queued, Sheet: null, Of: null, Reason: null);
 
@@ -19,7 +19,10 @@ internal sealed record TerminalState
             Ended = [],
         };
 
-    /// <summary>The tokens and claims that have not been released yet. The last one is being displayed.</summary>
+    /// <summary>
+    /// The QR tokens still reserved for this terminal, including claims (longer-lived tokens issued in exchange for a
+    /// scanned one). The last entry is on the screen.
+    /// </summary>
     [Id(0)]
     public ImmutableArray<StoredQrToken> Tokens { get; init; }
 
@@ -34,7 +37,10 @@ internal sealed record TerminalState
     [Id(3)]
     public DateTimeOffset? SeenAt { get; init; }
 
-    /// <summary>The next token to display. It is reserved in advance so that queuing a job need not wait.</summary>
+    /// <summary>
+    /// The next QR token to display. It is reserved in advance, so that queuing a job does not have to wait for a
+    /// reservation.
+    /// </summary>
     [Id(4)]
     public StoredQrToken? Spare { get; init; }
 
@@ -53,11 +59,14 @@ internal sealed record TerminalState
             Ended = Ended.IsDefault ? [] : Ended,
         };
 
-    /// <summary>Returns the open jobs followed by the ended ones, each newest first.</summary>
+    /// <summary>Returns the unfinished jobs, then the finished jobs. Each group is newest first.</summary>
     public IEnumerable<PrintJobInfo> GetJobs() =>
         Items.Where(item => item.Item.Command is null).Reverse().Select(item => item.Describe()).Concat(Ended);
 
-    /// <summary>Updates the printer's status from a job report. Failures caused by the file are ignored.</summary>
+    /// <summary>
+    /// Updates the printer's status from a job's progress report. A failure caused by the file, such as an unreadable
+    /// PDF, leaves the status unchanged.
+    /// </summary>
     public TerminalState WithPrinter(PrintProgress report, DateTimeOffset now) =>
         report switch
         {
@@ -74,7 +83,7 @@ internal sealed record TerminalState
 
     public StoredItem? Find(Guid id) => Items.FirstOrDefault(item => item.Item.Id == id);
 
-    /// <summary>Finds the oldest item that is waiting for this content to be downloaded.</summary>
+    /// <summary>Finds the oldest unacknowledged job that has yet to download the file with this stored name.</summary>
     public (StoredItem Item, QueuedFile File)? FindUnfetched(string storedName)
     {
         foreach (var item in Items.Where(item => !item.IsTaken))
@@ -125,7 +134,10 @@ internal sealed record TerminalState
             Ended = item.Item.Command is null ? [item.Describe(), .. Ended.Take(MaxEndedJobs - 1)] : Ended,
         };
 
-    /// <summary>Marks items as sent without an ID, so that no acknowledgement is expected. Commands end.</summary>
+    /// <summary>
+    /// Marks jobs as sent in the legacy format, so that no acknowledgement is expected. Commands sent in that format
+    /// are removed from the queue.
+    /// </summary>
     public TerminalState MarkSentWithoutId(ImmutableArray<Guid> items) =>
         Items
             .Where(item => items.Contains(item.Item.Id))
@@ -133,10 +145,11 @@ internal sealed record TerminalState
                 item.Item.Command is null ? next.Replace(item with { IsPlain = true }) : next.End(item)
             );
 
-    /// <summary>
-    /// Applies a disconnection. Acknowledged jobs become <see cref="PrintState.Unknown"/>, and end if they were taken
-    /// more than a day ago. Other items will be sent again.
-    /// </summary>
+    /// <summary>Returns the state after the terminal has disconnected.</summary>
+    /// <remarks>
+    /// Acknowledged jobs become <see cref="PrintState.Unknown"/>, and leave the queue if they were acknowledged more
+    /// than a day ago. Unacknowledged items are sent again when the terminal reconnects.
+    /// </remarks>
     public TerminalState Disconnect(DateTimeOffset now)
     {
         var items = Items.Select(item =>

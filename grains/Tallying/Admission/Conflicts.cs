@@ -1,10 +1,12 @@
 namespace Actors.Tallying;
 
-/// <summary>Derives conflicts from log rows. A conflict is two scans that both admitted one certificate.</summary>
+/// <summary>
+/// Derives conflicts from scan log rows. A conflict is two scans that both admitted the same certificate.
+/// </summary>
 internal static class Conflicts
 {
     /// <summary>Returns the conflict that a duplicate scan caused, or null if either scan was undone.</summary>
-    /// <param name="byRelated">The undo and resolve rows, by the ID of their target scan.</param>
+    /// <param name="byRelated">The undo and resolve rows, grouped by the ID of the scan that they apply to.</param>
     public static ConflictInfo? Describe(TallyRow duplicate, ILookup<Guid?, TallyRow> byRelated)
     {
         var scan = duplicate.Scan;
@@ -24,8 +26,9 @@ internal static class Conflicts
     }
 
     /// <summary>
-    /// Returns a notification for each of the two readers if a duplicate was scanned offline or displaced the first
-    /// scan. Each notification names that reader's own scan. Other duplicates were already rejected at the door.
+    /// Returns a notification for each of the two readers if the row is a conflict. A duplicate scan is a conflict if
+    /// it was made offline, or if it is earlier than the first scan. Any other duplicate was rejected at the door, so
+    /// the attendee was not admitted twice.
     /// </summary>
     public static IEnumerable<(Guid Reader, ScanConflict Conflict)> GetNotifications(TallyRow row, TimeSpan lateAfter)
     {
@@ -38,7 +41,8 @@ internal static class Conflicts
         // Older clients do not flag offline scans, so a long upload delay also counts as offline.
         var wasOffline = scan.Offline || scan.ReceivedAt - scan.Time > lateAfter;
 
-        // The conflicting scan is the displaced one, or otherwise the first scan.
+        // If this scan replaced the first scan, it conflicts with the replaced one. If it was made offline, it
+        // conflicts with the current first scan.
         var other = row.Decision.Displaced ?? (wasOffline ? first : null);
         if (other is null || other.ReaderId == scan.ReaderId)
         {

@@ -4,9 +4,9 @@ namespace Actors.Tallying;
 public static class DirectionRules
 {
     /// <summary>
-    /// The outcome stored in a <see cref="TallyEventType.Refused"/> row for a scan in the wrong direction. Reader pages
-    /// cannot post this combination. An existing outcome is reused because older processes and pages could not read a
-    /// new one during an upgrade.
+    /// The outcome that is stored, with the type <see cref="TallyEventType.Refused"/>, for a scan in the wrong
+    /// direction. The pair is unambiguous, because reader pages cannot upload it. It reuses an existing outcome,
+    /// because older API processes and pages could not read a new value during an upgrade.
     /// </summary>
     public const ScanOutcome Refusal = ScanOutcome.Absent;
 
@@ -16,7 +16,7 @@ public static class DirectionRules
     public static bool IsRefusal(TallyEventType type, ScanOutcome outcome) =>
         type == TallyEventType.Refused && outcome == Refusal;
 
-    /// <summary>Returns whether the reader's direction at the given corrected time allows this scan type.</summary>
+    /// <summary>Returns whether the direction that the reader had at the given time allows this type of scan.</summary>
     internal static bool Allows(ReaderInfo reader, TallyEventType type, DateTimeOffset time)
     {
         var past = reader.PastDirections?.FirstOrDefault(period => time < period.Until);

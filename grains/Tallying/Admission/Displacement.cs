@@ -1,4 +1,8 @@
 namespace Actors.Tallying;
 
-/// <summary>An earlier scan that took the place of the first.</summary>
+/// <summary>
+/// Records that a scan replaced the first scan of a visit, because it was made earlier but uploaded later.
+/// </summary>
+/// <param name="Winner">The ID of the new first scan.</param>
+/// <param name="Displaced">The previous first scan.</param>
 public sealed record Displacement(Guid Winner, FirstScan Displaced);

@@ -1,4 +1,4 @@
 namespace Actors.Tallying;
 
-/// <summary>What an event that takes something back was answered.</summary>
+/// <summary>The outcome of an undo, kept so that a retry of the undo gets the same outcome.</summary>
 public sealed record UndoAnswer(Guid EventId, ScanOutcome Outcome);

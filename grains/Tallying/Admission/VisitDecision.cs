@@ -1,5 +1,5 @@
 namespace Actors.Tallying;
 
-/// <summary>What a scan leads to.</summary>
-/// <param name="Next">The state to store before answering, or null when it stays as it is.</param>
+/// <summary>The result of applying the check-in rules to a scan.</summary>
+/// <param name="Next">The new check-in state to store, or null if the scan does not change it.</param>
 internal sealed record VisitDecision(ScanDecision Answer, VisitState? Next);

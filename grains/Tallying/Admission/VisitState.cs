@@ -3,43 +3,58 @@ using System.Text.Json.Serialization;
 namespace Actors.Tallying;
 
 /// <summary>
-/// The small hot state of a certificate, apart from what it says: who counts as its first scan, and what a repeated
-/// event needs to get its old answer.
+/// A certificate's check-in state. It holds the current visit, and enough history to decide late uploads and to give a
+/// retried scan its original outcome. It is stored as JSON in the scan log.
 /// </summary>
 public sealed record VisitState
 {
-    /// <summary>Displacements remembered; older ones have long been recorded in the log.</summary>
+    /// <summary>The maximum length of <see cref="Displacements"/>. Older ones remain in the scan log.</summary>
     public const int MaxDisplacements = 32;
 
-    /// <summary>Visits and undos remembered; whoever repeats an event does so within seconds.</summary>
+    /// <summary>
+    /// How many closed visits, and how many undos, are kept to answer retries. Retries arrive within seconds, so a few
+    /// are enough.
+    /// </summary>
     public const int MaxPast = 8;
 
-    /// <summary>The event that was answered "first": it stays so for good.</summary>
+    /// <summary>
+    /// The ID of the scan that opened the current visit and received the outcome <see cref="ScanOutcome.First"/>.
+    /// Unlike <see cref="First"/>, it does not change when an earlier scan is uploaded late. Empty if the attendee is
+    /// not inside.
+    /// </summary>
     public Guid OpenedBy { get; init; }
 
-    /// <summary>The scan that counts as the first now, by corrected time.</summary>
+    /// <summary>The earliest entry scan of the current visit, or null if the attendee is not inside.</summary>
     public FirstScan? First { get; init; }
 
-    /// <summary>Who took whose place, the oldest first.</summary>
+    /// <summary>The cases in which an earlier scan, uploaded late, replaced the first scan. Oldest first.</summary>
     public List<Displacement> Displacements { get; init; } = [];
 
     /// <summary>
-    /// Repeats the certificate's revocation, so that each scan is decided against it by the compare-and-set of this
-    /// row, even when for a moment two activations exist.
+    /// Whether the certificate is revoked. The flag is copied here so that the scan log's sequence number check covers
+    /// it. Otherwise a duplicate activation of the grain could admit a revoked certificate.
     /// </summary>
     public bool Revoked { get; init; }
 
-    /// <summary>Visits that ended by an exit, the newest last: what is late may belong to one of them.</summary>
+    /// <summary>
+    /// The most recent visits that ended with a check-out, oldest first. A scan that is uploaded late may belong to one
+    /// of them.
+    /// </summary>
     public List<ClosedVisit> Closed { get; init; } = [];
 
-    /// <summary>Events that took something back, and what they were answered, the newest last.</summary>
+    /// <summary>The most recent undos that changed this state, with their outcomes. Oldest first.</summary>
     public List<UndoAnswer> Undone { get; init; } = [];
 
-    /// <summary>How many undos by entry readers have changed this state.</summary>
+    /// <summary>
+    /// How many times entry-only readers have changed this state with an undo. The count is limited, because an undo
+    /// lets the certificate be used again.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int EntryReaderUndos { get; init; }
 
-    /// <summary>The time of the latest entry that lost its place to an earlier one.</summary>
+    /// <summary>
+    /// The time of the latest entry scan that was replaced as first scan by an earlier one, or null if there is none.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public DateTimeOffset? LatestDisplacedAt { get; init; }
 }

@@ -4,12 +4,15 @@ using System.Runtime.InteropServices;
 namespace Actors.Tallying;
 
 /// <summary>
-/// Maintains the read models <c>tally_person</c> and <c>tally_conflict</c> from the certificates and the log. They are
-/// updated before each query, so that a scan writes only one row. Older campaigns are backfilled on their first query.
+/// Maintains the tables <c>tally_person</c> and <c>tally_conflict</c>, which are read models of the certificates and
+/// the scan log. They are updated before each query instead of on each scan, so that a scan writes only one row. A
+/// campaign that has not been indexed yet is backfilled on its first query.
 /// </summary>
 public sealed class AttendanceIndex(Tables tables, AttendanceStore store, SkippedItems skipped)
 {
-    /// <summary>Log rows per batch. The batch is small because on SQLite scans wait while it is written.</summary>
+    /// <summary>
+    /// The number of scan log rows per batch. It is small because, on SQLite, scans must wait while a batch is written.
+    /// </summary>
     private const int SmallBatchSize = 25;
     private const int MaxSmallBatches = 40;
     private const int LargeBatchSize = 200;
@@ -23,7 +26,9 @@ public sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skippe
 
     /// <summary>Updates the read models with everything that was stored before the call.</summary>
     /// <param name="campaign">The slug of an existing campaign.</param>
-    /// <param name="lateAfter">The upload delay above which a duplicate counts as made offline.</param>
+    /// <param name="lateAfter">
+    /// A duplicate scan whose upload took longer than this is treated as an offline scan.
+    /// </param>
     public async Task UpdateAsync(string campaign, TimeSpan lateAfter, CancellationToken cancellationToken)
     {
         var end = await tables.FindAsync(
@@ -88,7 +93,7 @@ public sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skippe
         }
     }
 
-    /// <summary>Loads a batch of attendees. If one is unreadable, loads them one by one and skips that one.</summary>
+    /// <summary>Loads a batch of attendees, skipping any whose stored JSON is corrupt.</summary>
     private async Task<List<Attendee>> FindReadableAsync(
         string campaign,
         Guid[] certificates,
@@ -114,8 +119,8 @@ public sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skippe
     }
 
     /// <summary>
-    /// Returns the stored cursor, or a new one. A new cursor starts at the end of the log, because indexing each
-    /// certificate reads all of its rows anyway.
+    /// Returns how far the campaign has been indexed. For a campaign that has never been indexed, the cursor starts at
+    /// the first certificate but at the end of the scan log, because indexing a certificate reads all its scans anyway.
     /// </summary>
     private async Task<Cursor> FindCursorAsync(string campaign, Cursor end, CancellationToken cancellationToken) =>
         await tables.FindAsync<Cursor?>(

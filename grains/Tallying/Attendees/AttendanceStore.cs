@@ -16,8 +16,8 @@ public sealed class AttendanceStore(Tables tables)
     private const int PageSize = 1_000;
 
     /// <summary>
-    /// Returns the current state of the holders of these certificates, without using the index. A replaced certificate
-    /// resolves to its replacement.
+    /// Returns the attendees who hold the given certificates. A replaced certificate resolves to its replacement. The
+    /// result is always current, because it does not come from <see cref="AttendanceIndex"/>.
     /// </summary>
     public async Task<List<Attendee>> FindAsync(
         string campaign,
@@ -60,8 +60,8 @@ public sealed class AttendanceStore(Tables tables)
     }
 
     /// <summary>
-    /// Links a certificate to its replacement. Call this before saving the replacement, because that save triggers the
-    /// reindexing of both.
+    /// Records that a certificate has been replaced. Call this method before saving the new certificate. Saving it
+    /// makes <see cref="AttendanceIndex"/> update the attendee, and the index needs this record to merge the two.
     /// </summary>
     public async Task SaveReplacementAsync(Guid certificate, Guid replacement, CancellationToken cancellationToken) =>
         await tables.WriteAsync(

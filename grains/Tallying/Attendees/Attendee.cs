@@ -8,10 +8,13 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
     public const string EmailField = "email";
     public const string ReferenceField = "reference";
 
-    /// <summary>The search key and the name key together must fit in a PostgreSQL index entry.</summary>
+    /// <summary>
+    /// The maximum length of <see cref="SearchKey"/>. It shares a PostgreSQL index entry with the name, and the size of
+    /// an index entry is limited.
+    /// </summary>
     private const int MaxSearchLength = 600;
 
-    // Keep these lists in sync with splitData in the reader page.
+    // The data keys that can hold a name. Keep both lists in sync with splitData in web/src/reader/answer-view.ts.
     private static readonly string[] s_names =
     [
         NameField,
@@ -40,7 +43,10 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
 
     public string? Reference => Find(Certificate.Metadata, ReferenceField);
 
-    /// <summary>The normalized data and metadata values, concatenated up to the length limit.</summary>
+    /// <summary>
+    /// The text that attendee searches match against: the normalized data and metadata values, as many as fit in
+    /// <see cref="MaxSearchLength"/>.
+    /// </summary>
     public string SearchKey =>
         new[] { Name, Email, Reference }
             .Concat(Certificate.Data.Concat(Certificate.Metadata).Select(pair => pair.Value))
@@ -69,8 +75,8 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
     }
 
     /// <summary>
-    /// The check-in of the first visit. <see cref="VisitState"/> keeps only the last few visits, so this uses a state
-    /// from before the oldest visit was dropped.
+    /// The attendee's very first check-in, or null. <see cref="VisitState"/> keeps only the last few visits, so the
+    /// check-in is read from a log row that was written before the oldest visit was dropped.
     /// </summary>
     public FirstScan? FirstEntry =>
         Rows.Where(row => row.Visit is not null)
@@ -81,10 +87,14 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
 
     public string? FirstGate => FindRow(FirstEntry?.EventId)?.Scan.Gate;
 
-    /// <summary>The only scan that can be undone: the current check-in, or otherwise the last check-out.</summary>
+    /// <summary>
+    /// The only scan that can be undone: the check-in if the attendee is inside, otherwise the last check-out.
+    /// </summary>
     public Scan? UndoableScan => FindRow(Visit.First?.EventId ?? Visit.Closed.LastOrDefault()?.ClosedBy)?.Scan;
 
-    /// <summary>The check-in of a visit that is still open on a replaced certificate, or null.</summary>
+    /// <summary>
+    /// The entry scan of an attendee who is still checked in with an old certificate that has been replaced, or null.
+    /// </summary>
     public TallyRow? OpenEntryOnReplacedCertificate =>
         Visits
             .Select(visit => FindRow(visit.First?.EventId))
@@ -98,12 +108,15 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
     private VisitState Visit =>
         Visits.LastOrDefault(visit => visit is not { First: null, Closed: [] }) ?? new VisitState();
 
-    /// <summary>Returns the IDs of the entries that were moved to a replacement certificate.</summary>
+    /// <summary>
+    /// Returns the IDs of the entry scans that were copied from a lost certificate to its replacement.
+    /// </summary>
     public HashSet<Guid> GetMovedEventIds() => [.. GetRelatedEventIds(TallyEventType.Seen)];
 
     /// <summary>
-    /// Returns the IDs of the undone scans. Moved entries are excluded, as is a scan that still counts because its undo
-    /// had no effect. For example, undoing an entry has no effect after an exit.
+    /// Returns the IDs of the scans that were undone. This excludes entries that were undone only to move them to a
+    /// replacement certificate. It also excludes <see cref="UndoableScan"/>, which still counts: an earlier attempt to
+    /// undo it had no effect.
     /// </summary>
     public HashSet<Guid> GetUndoneEventIds() =>
         [
@@ -112,7 +125,9 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
         ];
 
     /// <summary>Returns the attendee's unresolved conflicts.</summary>
-    /// <param name="lateAfter">The upload delay above which a duplicate counts as made offline.</param>
+    /// <param name="lateAfter">
+    /// A duplicate scan whose upload took longer than this is treated as an offline scan.
+    /// </param>
     internal IEnumerable<ConflictInfo> GetOpenConflicts(TimeSpan lateAfter)
     {
         var byRelated = Rows.ToLookup(row => row.Scan.RelatedEventId);
@@ -129,7 +144,8 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
     }
 
     /// <summary>
-    /// Builds a display name from the well-known name fields. Falls back to the first value, then to the masked UUID.
+    /// Builds a display name from data fields such as <c>name</c> and <c>first_name</c>. Without such fields, returns
+    /// the first data value or, if there is none, the masked UUID.
     /// </summary>
     internal static string GetDisplayName(Guid certificate, ImmutableArray<TextPair> data)
     {

@@ -2,7 +2,7 @@ namespace Actors.Tallying;
 
 /// <summary>An item in the list of a campaign's attendees.</summary>
 /// <param name="Uuid">The UUID of the attendee's certificate.</param>
-/// <param name="Status">One of expected, inside, left and revoked.</param>
+/// <param name="Status"><c>expected</c> (never checked in), <c>inside</c>, <c>left</c> or <c>revoked</c>.</param>
 /// <param name="FirstEntry">The time of the first check-in, or null if the attendee has not checked in.</param>
 /// <param name="Gate">The gate of the first check-in, or null.</param>
 public sealed record AttendeeLine(

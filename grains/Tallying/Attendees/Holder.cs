@@ -1,10 +1,12 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// A certificate with its holder's details, as imports, badges and emails use them. Missing details are empty strings.
+/// A certificate with the attendee's details, for use in imports, badges and emails. Missing details are empty strings.
 /// </summary>
 /// <param name="Code">The short code, formatted for printing.</param>
-/// <param name="Change">The position of the certificate's last change.</param>
+/// <param name="Change">
+/// The position of the certificate in the feed of changed certificates. It increases with every change.
+/// </param>
 public sealed record Holder(
     Guid Id,
     ImmutableArray<TextPair> Data,
@@ -27,7 +29,9 @@ public sealed record Holder(
 
     public string Reference => Get(Metadata, Attendee.ReferenceField);
 
-    /// <summary>Adds an entry, or replaces it in place. An empty value removes the entry.</summary>
+    /// <summary>
+    /// Returns a copy of the key-value pairs with a key set to a value. An empty value removes the key.
+    /// </summary>
     public static ImmutableArray<TextPair> Set(ImmutableArray<TextPair> entries, string key, string value)
     {
         if (value.Length == 0)

@@ -2,10 +2,12 @@ using System.Data.Common;
 
 namespace Actors.Tallying;
 
-/// <summary>Reads whole certificates of a campaign without activating their grains.</summary>
+/// <summary>Reads a campaign's certificates from the database, without activating their grains.</summary>
 public sealed class HolderStore(Tables tables)
 {
-    /// <summary>The columns that <see cref="Read"/> expects, with <c>tally_certificate</c> as <c>c</c>.</summary>
+    /// <summary>
+    /// The SQL column list that <see cref="Read"/> expects. The query must alias <c>tally_certificate</c> as <c>c</c>.
+    /// </summary>
     public const string Columns =
         "c.certificate, c.data, c.metadata, c.validity_start, c.validity_end, c.revoked, c.code, c.qr_text, c.change";
 

@@ -1,8 +1,8 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// A stored snapshot of a campaign's counts up to a log position. It is written periodically, so that scans never wait
-/// for it, and it preserves the counts after retention has deleted the log's rows.
+/// A stored snapshot of a campaign's counts, up to the scan log position <c>Cursor</c>. It preserves the counts after
+/// old scans are deleted. A timer writes it, so scans never wait for it.
 /// </summary>
 [GenerateSerializer, Alias("actors.tallying.campaign-counts")]
 internal sealed record CampaignCounts(

@@ -134,7 +134,7 @@ internal sealed partial class CampaignGrain(
             return conflict;
         }
 
-        // No gossip is needed: the readers' silos poll the log every few seconds.
+        // Do not notify the readers. Their silos poll the scan log every few seconds and will find the new row.
         var now = TimeCorrection.ToMicroseconds(time.GetUtcNow());
         await GrainFactory
             .GetCertificateGrain(row.Certificate)
@@ -190,12 +190,12 @@ internal sealed partial class CampaignGrain(
         return counters;
     }
 
-    /// <summary>Brings the counts up to date with the log. Concurrent callers share one catch-up.</summary>
+    /// <summary>Adds new scans from the scan log to the counts. Concurrent callers share one update.</summary>
     private async Task UpdateCountsAsync()
     {
         if (_catchUp is { IsCompleted: false } running)
         {
-            // The running catch-up may have missed the newest events, so wait for it and then start another.
+            // The update in progress may miss the newest scans, so wait for it and then start another.
             await running;
         }
 

@@ -4,8 +4,8 @@ using Dapper;
 namespace Actors.Tallying;
 
 /// <summary>
-/// Lists campaigns and readers directly from stored grain state, which is affordable because there are few of them.
-/// Also stores each reader's last contact.
+/// Lists campaigns and readers by querying the grain state table directly. This is fast enough because there are few of
+/// them. The class also stores when each reader was last online.
 /// </summary>
 public sealed class CampaignStore(OrleansDatabase database, Tables tables)
 {
@@ -28,8 +28,8 @@ public sealed class CampaignStore(OrleansDatabase database, Tables tables)
     }
 
     /// <summary>
-    /// Changes entry readers to <see cref="ReaderDirection.Both"/> if they posted exits before directions were
-    /// enforced.
+    /// Returns the readers, with legacy entry readers changed to <see cref="ReaderDirection.Both"/> where needed.
+    /// Before directions were enforced, an entry reader could also record exits. Those that did must keep this ability.
     /// </summary>
     /// <param name="readers">The campaign's stored readers, with their IDs set.</param>
     internal async Task<List<ReaderInfo>> UpgradeReadersAsync(
@@ -59,7 +59,7 @@ public sealed class CampaignStore(OrleansDatabase database, Tables tables)
         );
     }
 
-    /// <summary>Upserts the readers' last contacts. A stored contact is never replaced by an older one.</summary>
+    /// <summary>Stores when each reader was last online, unless a later time is already stored.</summary>
     internal async Task SaveContactsAsync(string campaign, IEnumerable<ReaderContact> contacts) =>
         await tables.WriteAsync(
             $"""
@@ -83,7 +83,7 @@ public sealed class CampaignStore(OrleansDatabase database, Tables tables)
             CancellationToken.None
         );
 
-    /// <summary>Returns the stored contacts. Reader names are not stored with them and are left empty.</summary>
+    /// <summary>Returns when each reader was last online. The reader names are not stored, so they are empty.</summary>
     public ValueTask<ImmutableArray<ReaderContact>> ListContactsAsync(
         string campaign,
         CancellationToken cancellationToken

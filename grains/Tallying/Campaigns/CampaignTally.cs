@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace Actors.Tallying;
 
-/// <summary>Aggregates a campaign's counters and statistics incrementally, by folding over its log in order.</summary>
+/// <summary>Computes a campaign's counters and statistics incrementally from its scan log.</summary>
 internal sealed class CampaignTally
 {
     private const int PageSize = 1_000;
@@ -77,7 +77,7 @@ internal sealed class CampaignTally
         CountQuarter(tallyEvent, entries, exits);
         if (tallyEvent is { Type: TallyEventType.Seen, RelatedEventId: not null })
         {
-            // An entry moved from a replaced certificate offsets the undo on that certificate, but is not a real scan.
+            // This entry was copied from a lost certificate to its replacement, so do not count it as a scan.
             return;
         }
 

@@ -51,8 +51,8 @@ internal sealed partial class CounterCache
             await Task.Delay(_services.Options.CounterInterval, _services.Time);
             if (!_refreshRequests.Reader.TryPeek(out var _))
             {
-                // The campaign grain may have read a slightly stale log tail, and no later event may come to correct
-                // the counters, so refresh once more.
+                // No further refresh is pending, but the campaign grain may have just missed the newest scans. Load
+                // once more. Otherwise the counters would stay wrong until the next scan.
                 await LoadCountersAsync();
             }
         }

@@ -3,9 +3,9 @@ using Orleans.Storage;
 namespace Actors.Tallying;
 
 /// <summary>
-/// Decides scans from cached state and appends them to the log with optimistic concurrency. Each row takes the
-/// certificate's next sequence number. If a unique key rejects the row (a repeated event, a second activation, or a
-/// lost commit response), the grain returns the stored decision, or reloads its state and retries.
+/// Decides scans from cached state and appends them to the scan log with optimistic concurrency. Each row takes the
+/// certificate's next sequence number. If the log rejects the row because the scan is already stored, the grain returns
+/// the stored decision. If another activation took the sequence number, the grain reloads its state and retries.
 /// </summary>
 internal sealed partial class CertificateGrain(
     CertificateStore store,
@@ -113,7 +113,8 @@ internal sealed partial class CertificateGrain(
         {
             if (VisitRules.ExceedsUndoLimit(_cached.Visit, scan))
             {
-                // Remove the target, so that consumers of the log do not treat this undo as effective.
+                // This reader has no undos left for the certificate. Clear the ID of the scan to undo, so that
+                // consumers of the scan log do not treat that scan as undone.
                 scan = scan with { RelatedEventId = null };
             }
 
@@ -126,7 +127,8 @@ internal sealed partial class CertificateGrain(
 
             if (await tallyLog.FindAsync(scan.EventId) is { } stored)
             {
-                // If the event ID was used for another certificate, its decision must not admit this one as well.
+                // The event ID is already in the log. Return the stored decision only if it is for this certificate.
+                // Otherwise a reused ID could admit a second ticket.
                 var storedDecision =
                     stored.Certificate == Id
                         ? stored.Decision
@@ -144,7 +146,10 @@ internal sealed partial class CertificateGrain(
         throw new InconsistentStateException($"Write conflict after {MaxAttempts} attempts.");
     }
 
-    /// <summary>Decides a scan. Certificate data is not versioned by the log, so reloads it before rejecting.</summary>
+    /// <summary>
+    /// Decides a scan. Before rejecting it as unknown, foreign, early or expired, reloads the certificate, because
+    /// another activation may have changed it. The sequence number check does not detect such changes.
+    /// </summary>
     private async Task<VisitDecision> DecideAsync(Scan scan)
     {
         var decision = VisitRules.Decide(_cached.State, _cached.Visit, scan);
@@ -176,8 +181,9 @@ internal sealed partial class CertificateGrain(
     }
 
     /// <summary>
-    /// Checks the target of an undo or resolve, which must be an entry or exit of this certificate. A reader may undo
-    /// its own scans and resolve any scan in its campaign. Staff (an empty reader ID) may undo or resolve any of them.
+    /// Returns whether an undo or a resolve may apply to the scan <paramref name="related"/>. That scan must be an
+    /// entry or exit of this certificate. A reader may undo only its own scans, but may resolve any scan in its
+    /// campaign. Staff, who have an empty reader ID, may undo or resolve any scan in the campaign.
     /// </summary>
     private async Task<bool> IsValidTargetAsync(Scan scan, Guid related)
     {

@@ -3,7 +3,9 @@ namespace Actors.Tallying;
 /// <summary>The size limits for a certificate's data and metadata.</summary>
 public static class CertificateLimits
 {
-    /// <summary>With this much data, a certificate still fits the largest QR code at error correction Q.</summary>
+    /// <summary>
+    /// The maximum size of a certificate's data. It still fits in the largest QR code at error correction level Q.
+    /// </summary>
     public const int MaxDataBytes = 1_400;
 
     private const int MaxEntries = 64;

@@ -3,8 +3,8 @@ using System.Buffers.Text;
 namespace Actors.Tallying;
 
 /// <summary>
-/// Derives credentials and IDs from a campaign's secret with HMAC-SHA-256 (RFC 2104). Every reader knows the UUIDs of
-/// certificates, so a UUID alone must not grant access.
+/// Derives credentials and IDs from a campaign's secret with HMAC-SHA-256 (RFC 2104). A certificate's UUID cannot serve
+/// as a credential, because every reader knows it.
 /// </summary>
 public sealed class CertificateSecret(ImmutableArray<byte> secret)
 {
@@ -29,12 +29,16 @@ public sealed class CertificateSecret(ImmutableArray<byte> secret)
     /// </summary>
     public Guid GetReplacementId(Guid lost) => HashedUuid.Create(Hash("replacement", lost));
 
-    /// <summary>Returns a deterministic UUID for an imported attendee that does not reveal their identity.</summary>
+    /// <summary>
+    /// Derives a certificate UUID from the text that identifies an imported attendee. The UUID does not reveal that
+    /// text.
+    /// </summary>
     public Guid GetAttendeeId(string person) =>
         HashedUuid.Create(HMACSHA256.HashData(secret.AsSpan(), Encoding.UTF8.GetBytes($"person:{person}")));
 
     /// <summary>
-    /// Creates the key that signs phones' passes. It is independent of certificate signing and of key rotation.
+    /// Derives the key that signs peer passes, the credentials with which phones authenticate to each other. It is
+    /// separate from the keys that sign certificates, and does not change when those are rotated.
     /// </summary>
     public ECDsa CreatePassKey()
     {

@@ -11,7 +11,10 @@ public class CertificateStore : IDisposable
 
     private static readonly string s_columns = Tables.GetColumnNames(ColumnDefinitions);
 
-    /// <summary>Prevents a silently dropped connection from blocking the reads that are queued behind it.</summary>
+    /// <summary>
+    /// The timeout for a batch of reads. Without it, a silently dropped database connection would block all later
+    /// reads.
+    /// </summary>
     private static readonly TimeSpan s_readTimeout = TimeSpan.FromSeconds(2);
 
     private readonly Tables _tables;
@@ -76,7 +79,10 @@ public class CertificateStore : IDisposable
         );
     }
 
-    /// <summary>Returns the certificates with a short code: more than one only if 40-bit hashes collide.</summary>
+    /// <summary>
+    /// Returns the certificates whose short code equals <paramref name="code"/>. The code is a 40-bit hash, so several
+    /// certificates can match in rare cases.
+    /// </summary>
     public async Task<ImmutableArray<Guid>> FindByCodeAsync(
         string campaign,
         string code,

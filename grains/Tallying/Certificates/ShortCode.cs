@@ -4,8 +4,10 @@ using System.Diagnostics.CodeAnalysis;
 namespace Actors.Tallying;
 
 /// <summary>
-/// The code printed under a QR code for manual entry: the first 40 bits of an HMAC, as 8 characters of Crockford's
-/// Base32 (see <see cref="CertificateSecret.GetShortCode"/>). Readers cannot resolve it offline, as they lack the secret.
+/// Formats and parses short codes. A short code is printed under the QR code, so that staff can type it instead of
+/// scanning. It is the first 40 bits of an HMAC, as 8 characters of Crockford's Base32 (see
+/// <see cref="CertificateSecret.GetShortCode"/>). Readers do not have the HMAC key, so they can look up a code only
+/// online.
 /// </summary>
 public static class ShortCode
 {

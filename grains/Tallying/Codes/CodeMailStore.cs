@@ -7,7 +7,8 @@ namespace Actors.Tallying;
 /// </summary>
 /// <remarks>
 /// The <c>state</c> column is -1 (stopped), 0 (requested) or a <see cref="MailState"/>. The <c>entry</c> column holds
-/// the email metadata entry as JSON, to detect that the certificate's address has changed.
+/// the JSON of the certificate's <c>email</c> metadata at the time of the request. If the certificate's metadata no
+/// longer contains this JSON, the email address has changed.
 /// </remarks>
 public sealed class CodeMailStore(Tables tables, TimeProvider time)
 {
@@ -48,7 +49,9 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
     /// Requests an email for each attendee whose current address has not been emailed yet. A queued email to a previous
     /// address is cancelled.
     /// </summary>
-    /// <param name="statesToResend">The states in which an existing email is requested again.</param>
+    /// <param name="statesToResend">
+    /// The states, such as failed, in which an earlier email to the same address is sent again.
+    /// </param>
     /// <returns>The number of emails requested.</returns>
     public async Task<int> RequestAsync(
         string campaign,
@@ -131,8 +134,14 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
         return count;
     }
 
-    /// <summary>Returns the next requested emails to enqueue, skipping those whose address has changed.</summary>
-    /// <param name="window">The maximum number of QR code emails that may await a first attempt in the queue.</param>
+    /// <summary>
+    /// Returns the next requested emails to add to the mail queue. Emails are skipped if the attendee's address has
+    /// changed since the request.
+    /// </summary>
+    /// <param name="window">
+    /// The maximum number of QR code emails in the mail queue that have not been attempted yet, including those
+    /// returned.
+    /// </param>
     public async Task<ImmutableArray<RequestedMail>> ListRequestedAsync(int window, CancellationToken cancellationToken)
     {
         var untried = await tables.FindAsync(
@@ -178,8 +187,8 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
         );
 
     /// <summary>
-    /// Copies delivery states from the mail queue. Only changed rows are written, because SQLite's single writer is
-    /// shared with scans.
+    /// Copies the delivery state of each email from the mail queue to this outbox. Only changed rows are written,
+    /// because SQLite has a single writer and scans would have to wait.
     /// </summary>
     /// <param name="added">The certificates whose emails were just enqueued.</param>
     public async Task SyncWithQueueAsync(IEnumerable<Guid> added, CancellationToken cancellationToken)
@@ -232,7 +241,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
 
         const int NoAddress = -2;
 
-        // replace() is the only exact substring search that both databases support.
+        // Use replace() to test for a substring. It is the only exact test that works in both SQLite and PostgreSQL.
         var counts = await tables.ListAsync(
             $"""
             SELECT CASE WHEN replace(c.metadata, m.entry, '') <> c.metadata THEN m.state

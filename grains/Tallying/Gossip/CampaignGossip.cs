@@ -4,9 +4,9 @@ using System.Threading.Channels;
 namespace Actors.Tallying;
 
 /// <summary>
-/// Caches a campaign's recent events on this silo and spreads new ones. Each new event is pushed to the local readers'
-/// pages and forwarded to four other silos: the next in ID order and three random ones. Random peers alone would leave
-/// some silos unreached.
+/// Caches a campaign's recent scan events on this silo and distributes new ones. Each new event is pushed to the reader
+/// pages of this silo. It is also forwarded to four other silos: three random ones and the next one in ID order. Random
+/// choices alone could miss a silo.
 /// </summary>
 internal sealed partial class CampaignGossip
 {
@@ -14,10 +14,15 @@ internal sealed partial class CampaignGossip
     private const int PageSize = 1_000;
     private const int MaxContacts = 1_000;
 
-    /// <summary>The delay after a page of the catch-up, as a multiple of the time that the page took.</summary>
+    /// <summary>
+    /// Throttles the loading of a backlog. After each page, loading pauses this many times as long as the page took.
+    /// </summary>
     private const int CatchUpDelayFactor = 3;
 
-    /// <summary>A silo advertises several reader grains as its addresses, because a grain can move.</summary>
+    /// <summary>
+    /// The number of reader grains that a silo lists as recipients for gossip. It lists several because a grain can
+    /// move to another silo.
+    /// </summary>
     private const int MaxAddresses = 4;
 
     /// <summary>Events older than this are cached but not pushed to pages.</summary>
@@ -46,7 +51,7 @@ internal sealed partial class CampaignGossip
     private bool _hasCaughtUp;
     private int _isCatchingUp;
 
-    // The cache has no gaps between these two log positions.
+    // The cache has every event between these two scan log positions.
     private long _start;
     private long _cursor;
 
@@ -126,7 +131,9 @@ internal sealed partial class CampaignGossip
 
     public void Unwatch(IPushObserver observer) => _observers.TryRemove(observer, out _);
 
-    /// <summary>Caches the events, and pushes and forwards those that were not cached yet.</summary>
+    /// <summary>
+    /// Adds scan events to the cache. Those that are new are pushed to reader pages and forwarded to other silos.
+    /// </summary>
     public void Notify(ImmutableArray<TallyEvent> events) => AddEvents(events, isFromLog: false);
 
     public void Push(Push push)
@@ -145,8 +152,9 @@ internal sealed partial class CampaignGossip
     }
 
     /// <summary>
-    /// Returns cached events after a position, as a fallback while the log is unavailable. The cursor advances only
-    /// through the range that has no gaps. Beyond that range, the newest events are returned.
+    /// Returns cached scan events after a log position, for use while the database is unavailable. The returned cursor
+    /// advances only as far as the cache is known to be complete. If the cache cannot serve the next page completely,
+    /// the method returns the newest events instead.
     /// </summary>
     public EventPage Read(long after, int limit)
     {
@@ -208,8 +216,8 @@ internal sealed partial class CampaignGossip
     }
 
     /// <summary>
-    /// Reports this silo to the directory, updates the list of peers, and polls the log for events that gossip missed.
-    /// Runs every few seconds.
+    /// Registers this silo in the reader directory, updates the list of other silos, and polls the scan log for events
+    /// that gossip did not deliver. Runs every few seconds.
     /// </summary>
     public async Task RefreshAsync()
     {
@@ -278,13 +286,14 @@ internal sealed partial class CampaignGossip
         }
         catch (IOException)
         {
-            // The log is unavailable. Keep the cursor, and load everything that other silos have cached.
+            // The database is unavailable. Keep the initial cursor, so that all events cached by other silos are
+            // loaded.
         }
     }
 
     /// <summary>
-    /// Reads the next page from the log or, if the log is unavailable, from a peer's cache. The peer's cursor is safe
-    /// to use because it never advances beyond what has been read from the log.
+    /// Reads the next page of the scan log. If the database is unavailable, reads from another silo's cache instead.
+    /// The cursor from that silo skips no events, because it never goes beyond what that silo has read from the log.
     /// </summary>
     private async Task<EventPage> ReadNextAsync()
     {
@@ -355,7 +364,10 @@ internal sealed partial class CampaignGossip
         }
     }
 
-    /// <summary>Sends the first event immediately, and batches those that arrive during the push interval.</summary>
+    /// <summary>
+    /// Pushes and forwards new events. After each send, it waits for the push interval, so that events are batched
+    /// under load.
+    /// </summary>
     private async Task RunSendLoopAsync()
     {
         while (await _outgoing.Reader.WaitToReadAsync())

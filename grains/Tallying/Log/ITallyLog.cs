@@ -1,15 +1,16 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// The append-only scan log, with one row per scan and a total order across all campaigns, so that reading from a
-/// cursor never misses a row. Two unique keys settle races: the certificate with its sequence number, and the event ID.
+/// The append-only scan log, with one row per scan. Rows are totally ordered across all campaigns, so reading from a
+/// cursor never misses a row. Two unique keys reject concurrent and repeated writes: (certificate, sequence number) and
+/// the event ID.
 /// </summary>
 internal interface ITallyLog
 {
     /// <summary>Appends a row and returns once it is durable.</summary>
     /// <returns>
-    /// The row's position, in microseconds since the Unix epoch, or null if its sequence number or event ID already
-    /// exists.
+    /// The row's position, in microseconds since the Unix epoch. Null if another row already has the same event ID, or
+    /// the same certificate and sequence number.
     /// </returns>
     /// <exception cref="IOException">The row may or may not be stored. Retry with the same event ID.</exception>
     Task<long?> AppendAsync(TallyRow row);
@@ -30,8 +31,9 @@ internal interface ITallyLog
     Task<EventPage> ReadAsync(string campaign, long after, int limit, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Returns the events after a cursor, or those since a given time if the cursor is 0. A cursor beyond the end of
-    /// the log is treated as 0: it was issued before the database was restored from a backup and would skip new events.
+    /// Returns a page of the events after the cursor <paramref name="after"/>. If the cursor is 0, starts at the time
+    /// <paramref name="since"/> instead. A cursor beyond the end of the log is also treated as 0. Such a cursor was
+    /// issued before the database was restored from a backup, and using it would skip new events.
     /// </summary>
     async Task<EventPage> ReadSinceAsync(string campaign, long after, int limit, DateTimeOffset since)
     {
@@ -47,8 +49,13 @@ internal interface ITallyLog
         return await ReadAsync(campaign, LogHead.PositionAt(since), limit, CancellationToken.None);
     }
 
-    /// <summary>Returns a page of a campaign's conflicts in log order, omitting those with an undone scan.</summary>
-    /// <param name="lateAfter">The upload delay above which a duplicate counts as made offline.</param>
+    /// <summary>
+    /// Returns a page of a campaign's conflicts (certificates admitted twice), in log order. A conflict is omitted if
+    /// either of its scans was undone.
+    /// </summary>
+    /// <param name="lateAfter">
+    /// A duplicate scan whose upload took longer than this is treated as an offline scan.
+    /// </param>
     /// <param name="certificate">The certificate to filter by, or null for all.</param>
     Task<ConflictPage> ReadConflictsAsync(
         string campaign,
@@ -58,7 +65,7 @@ internal interface ITallyLog
         Guid? certificate = null
     );
 
-    /// <summary>Returns the cursor from which to read only a campaign's newest rows.</summary>
+    /// <summary>Returns a cursor that skips all but the last <paramref name="newest"/> rows of a campaign.</summary>
     /// <param name="campaign">The campaign's slug.</param>
     /// <param name="after">The lowest cursor to return.</param>
     /// <param name="newest">The maximum number of rows after the returned cursor.</param>

@@ -1,6 +1,6 @@
 namespace Actors.Tallying;
 
-/// <summary>Deletes expired log rows every hour. Check-in states and campaign counts are preserved.</summary>
+/// <summary>Deletes expired scan log rows every hour. Check-in states and campaign counts are preserved.</summary>
 internal sealed partial class LogRetention(
     ITallyLog tallyLog,
     TimeProvider time,

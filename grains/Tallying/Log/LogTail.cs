@@ -3,12 +3,15 @@ using System.Runtime.InteropServices;
 namespace Actors.Tallying;
 
 /// <summary>
-/// Caches the newest rows that this process wrote to the log, without gaps after <c>_start</c>. It saves a database
-/// query for readers that request new events with every scan.
+/// An in-memory cache of the newest rows that this process wrote to the scan log. Readers request new events with every
+/// scan, and this cache saves a database query for each request. It has every row after the position <c>_start</c>.
 /// </summary>
 internal sealed class LogTail
 {
-    /// <summary>Half of this covers the rows that a busy silo writes between two polls of the log (3 s).</summary>
+    /// <summary>
+    /// The number of rows at which the older half is evicted. The remaining half must still hold what a busy silo
+    /// writes in the 3 seconds between two polls of the scan log.
+    /// </summary>
     private const int MaxRows = 131_072;
 
     private readonly Lock _lock = new();
@@ -45,7 +48,8 @@ internal sealed class LogTail
 
     /// <summary>Adds a batch of rows that was just written.</summary>
     /// <param name="previous">
-    /// The end of the log before the batch. If another process has written since the last batch, the tail is reset.
+    /// The log position that precedes the batch. If it differs from the end of the cache, another process has written
+    /// rows in between, and the cache is cleared.
     /// </param>
     /// <param name="rows">The rows, in log order.</param>
     public void Add(long previous, long end, IEnumerable<TallyRow> rows)
@@ -75,7 +79,9 @@ internal sealed class LogTail
         }
     }
 
-    /// <summary>Returns a campaign's events after a position, or null if the position is before the tail.</summary>
+    /// <summary>
+    /// Returns a page of a campaign's events after a log position, or null if the cache does not go back that far.
+    /// </summary>
     public EventPage? Read(string campaign, long after, int limit)
     {
         lock (_lock)

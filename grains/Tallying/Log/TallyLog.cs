@@ -10,7 +10,8 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     private const int DeleteBatchSize = 1_000;
 
     /// <summary>
-    /// A revocation is logged as a row so that no activation of the certificate can miss it. Event lists omit it.
+    /// The type of the rows that record a revocation. Lists of scan events omit these rows. They exist so that even a
+    /// duplicate activation of the certificate grain sees the revocation before it stores its next scan.
     /// </summary>
     private const int Revoked = (int)TallyEventType.Revoked;
 
@@ -37,7 +38,9 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     }
 
     /// <inheritdoc/>
-    /// <remarks>The row is serialized before it is queued, because the single writer is the bottleneck.</remarks>
+    /// <remarks>
+    /// The row is serialized here, before it is queued, to take work off the batch writer, which is the bottleneck.
+    /// </remarks>
     public Task<long?> AppendAsync(TallyRow row) => _appends.AddAsync((row, ToColumnValues(row)));
 
     public async Task<TallyRow?> FindAsync(Guid eventId) =>
@@ -110,7 +113,8 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         const int Duplicate = (int)ScanOutcome.Duplicate;
         var certificateFilter = certificate is null ? "" : "AND certificate = @certificate";
 
-        // Selects the duplicates that admitted an attendee, and the undo and resolve rows of their certificates.
+        // Select the duplicate scans that may have admitted an attendee: those made offline, uploaded late or earlier
+        // than the first scan. Also select the undo and resolve rows of the same certificates.
         var rows = await _tables.ListAsync(
             $"""
             WITH found AS (
@@ -201,8 +205,8 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     }
 
     /// <summary>
-    /// Checks whether the cached tail reaches the end of the log. Other silos can write to a shared database, so its
-    /// end is queried again once the last check is stale.
+    /// Returns whether <see cref="LogTail"/> has the newest rows of the scan log. With a shared database, other
+    /// processes can add rows, so the result is reused for only 10 ms before the database is queried again.
     /// </summary>
     private async ValueTask<bool> IsTailCurrentAsync(CancellationToken cancellationToken)
     {

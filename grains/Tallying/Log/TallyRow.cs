@@ -1,9 +1,11 @@
 namespace Actors.Tallying;
 
-/// <summary>A row of the log: a scan, the decision on it, and the certificate's resulting check-in state.</summary>
+/// <summary>
+/// A row of the scan log. It holds a scan, the decision on that scan, and the certificate's resulting check-in state.
+/// </summary>
 /// <param name="Number">
-/// The row's sequence number within its certificate, starting at 1. Null for a refused scan, which bypasses the
-/// certificate grain.
+/// The row's sequence number among the rows of its certificate, starting at 1. Null for a refused scan, which is
+/// written without calling the certificate grain.
 /// </param>
 /// <param name="Visit">The check-in state after this scan. Null if the row has no sequence number.</param>
 /// <param name="Position">The row's position in the log, assigned when it is stored.</param>
@@ -16,7 +18,9 @@ public sealed record TallyRow(
     long Position = 0
 )
 {
-    /// <summary>Returns the scan's event, followed by a reorder event if it displaced the first scan.</summary>
+    /// <summary>
+    /// Converts the row to a scan event. If the scan replaced the visit's first scan, a reorder event follows.
+    /// </summary>
     internal IEnumerable<TallyEvent> ToEvents()
     {
         var scanned = new TallyEvent(
@@ -49,7 +53,7 @@ public sealed record TallyRow(
         }
     }
 
-    /// <summary>Derives a deterministic event ID from the two scans.</summary>
+    /// <summary>Derives the ID of a reorder event from the IDs of the old and the new first scan.</summary>
     private static Guid CreateReorderId(Guid displaced, Guid winner)
     {
         Span<byte> bytes = stackalloc byte[48];

@@ -1,10 +1,13 @@
 namespace Actors.Tallying;
 
-/// <summary>Tracks a reader's last complete sync, which is the lower bound for its corrected scan times.</summary>
+/// <summary>
+/// Tracks the time of a reader's last complete sync. Scans that the reader uploads afterwards cannot be dated earlier
+/// than this time.
+/// </summary>
 /// <remarks>
-/// All batches of one sync use the same bound, for at most <c>maxSpan</c>. Otherwise the second batch of a long offline
-/// backlog would be dated after the arrival of the first. The bound advances only if every scan was stored, because
-/// unconfirmed scans are uploaded again and must keep their times.
+/// A sync can consist of several batches, and the time advances only after the last one, or after <c>maxSpan</c>.
+/// Otherwise the offline scans in the second batch would be dated after the arrival of the first batch. The time also
+/// advances only if every scan was stored, because unconfirmed scans are uploaded again and must keep their times.
 /// </remarks>
 internal sealed class LastSyncTracker(TimeSpan maxSpan)
 {
@@ -23,7 +26,9 @@ internal sealed class LastSyncTracker(TimeSpan maxSpan)
         IsInitialized = true;
     }
 
-    /// <summary>Starts a batch and returns the lower bound for the times of its scans.</summary>
+    /// <summary>
+    /// Starts a batch. Returns the earliest time that its scans can be given, or null if there is no limit.
+    /// </summary>
     public DateTimeOffset? BeginBatch(DateTimeOffset received)
     {
         if (_firstBatchAt is { } begun && received - begun > maxSpan)

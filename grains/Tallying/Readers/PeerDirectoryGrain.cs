@@ -8,14 +8,19 @@ internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time)
     private const int MaxProposed = 16;
     private const int MaxWaitingCalls = 32;
 
-    /// <summary>One reader's URL can register any number of fake phones, so each list has a quota per reader.</summary>
+    /// <summary>
+    /// The maximum number of one reader's phones in a list of proposed peers. Anyone with a reader's URL can register
+    /// fake phones, which must not crowd out the real ones.
+    /// </summary>
     private const int MaxProposedPerReader = 3;
     private const int MaxWaitingCallsPerReader = 4;
 
-    /// <summary>The revocation list must fit in one message between two phones.</summary>
+    /// <summary>
+    /// The maximum number of revoked readers to list. Phones forward the list to each other in a single message.
+    /// </summary>
     private const int MaxRevoked = 2_000;
 
-    /// <summary>Phones report every 10 seconds, so the lease tolerates several late or lost reports.</summary>
+    /// <summary>How long a phone stays listed after its last report. Phones report every 10 seconds.</summary>
     private static readonly TimeSpan s_lease = TimeSpan.FromSeconds(45);
     private static readonly TimeSpan s_refreshInterval = TimeSpan.FromSeconds(5);
 
@@ -61,8 +66,8 @@ internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time)
     }
 
     /// <summary>
-    /// Checks the directory's limits. A reader's first phone is always accepted, which is safe because only staff can
-    /// create readers.
+    /// Returns whether another phone of this reader can be registered. A reader's first phone is accepted even if the
+    /// directory is full. This cannot be abused, because only staff can create readers.
     /// </summary>
     private bool HasRoomForPhone(Guid reader)
     {
@@ -71,8 +76,9 @@ internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time)
     }
 
     /// <summary>
-    /// Proposes the phones that follow the caller in a ring, so that all phones of a network form one mesh. Within a
-    /// network, every reader's first phone comes before any reader's second.
+    /// Returns the phones that the caller should connect to, those on its own network first. Phones are arranged in a
+    /// ring by ID, and the caller gets its successors, so that all phones end up connected. The list takes one phone
+    /// from each reader before it takes a second from any.
     /// </summary>
     private ImmutableArray<Guid> Propose(PeerReport caller)
     {
@@ -107,7 +113,7 @@ internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time)
     }
 
     /// <summary>A phone that is online, with the end of its lease.</summary>
-    /// <param name="Calls">The latest undelivered call from each calling phone.</param>
+    /// <param name="Calls">The latest undelivered signalling message from each other phone, by sender ID.</param>
     private sealed record OnlinePhone(
         Guid Reader,
         string Network,

@@ -5,7 +5,9 @@ internal sealed class ReaderDirectoryGrain(CampaignStore store, TimeProvider tim
 {
     private const int MaxContacts = 10_000;
 
-    /// <summary>Long enough to tolerate several late or lost reports from a silo.</summary>
+    /// <summary>
+    /// How long a silo stays listed after its last report. This tolerates several late or lost reports.
+    /// </summary>
     private static readonly TimeSpan s_lease = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan s_saveInterval = TimeSpan.FromSeconds(30);
 

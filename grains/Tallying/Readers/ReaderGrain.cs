@@ -17,10 +17,15 @@ internal sealed partial class ReaderGrain(
 {
     private const int MaxScans = 1_000;
 
-    /// <summary>Limits the conflicts pushed to one reader per batch. The log still contains all of them.</summary>
+    /// <summary>
+    /// The maximum number of conflicts pushed to one reader per batch. The others are still in the scan log.
+    /// </summary>
     private const int MaxConflicts = 100;
 
-    /// <summary>Shorter than the API process's timeout, which leaves time to fall back to the event cache.</summary>
+    /// <summary>
+    /// The timeout for reading the scan log. It is shorter than the API process's timeout, which leaves time to fall
+    /// back to the event cache.
+    /// </summary>
     private static readonly TimeSpan s_logReadTimeout = TimeSpan.FromSeconds(1.5);
 
     private static readonly TimeSpan s_lastSyncSaveInterval = TimeSpan.FromSeconds(10);
@@ -103,7 +108,7 @@ internal sealed partial class ReaderGrain(
         var responses = await DecideAsync(_reader!, command, now);
         if (command.Unsent is { } notInBatch)
         {
-            // The page also keeps the unconfirmed scans of this batch.
+            // Unconfirmed scans stay queued on the page, so count them as unsent too.
             var unconfirmed = command.Events.Count(report =>
                 !responses.ContainsKey((report.EventId, report.CertificateId))
             );
@@ -232,7 +237,8 @@ internal sealed partial class ReaderGrain(
 
         if (scans.Count > 0 && _syncTracker.Last - _savedLastSync >= s_lastSyncSaveInterval)
         {
-            // Only the next activation reads this value. Writes are throttled, so it can be up to one interval old.
+            // Save the last sync time for the next activation. Writes are throttled, so it can be 10 seconds out of
+            // date.
             _savedLastSync = _syncTracker.Last!.Value;
             tallyLog.SaveLastSyncAsync(Id, _savedLastSync).Ignore();
         }
@@ -255,8 +261,8 @@ internal sealed partial class ReaderGrain(
     }
 
     /// <summary>
-    /// Builds the result of a scan. Without a decision, the result is unconfirmed and carries the first scan from the
-    /// gossip cache as a hint.
+    /// Builds the result of a scan. If the certificate grain did not respond, the outcome is unconfirmed, and the
+    /// certificate's first scan is taken from this silo's event cache as a hint.
     /// </summary>
     private ScanResult CreateResult(ScanReport report, ScanResponse? response)
     {
@@ -268,8 +274,8 @@ internal sealed partial class ReaderGrain(
     }
 
     /// <summary>
-    /// Sends one fire-and-forget notification to each affected reader. If one is lost, the conflict is still in the
-    /// log.
+    /// Notifies the readers that are involved in a conflict, without waiting. If a notification is lost, the conflict
+    /// can still be found in the scan log.
     /// </summary>
     private void NotifyConflicts(IEnumerable<TallyRow> decided)
     {

@@ -4,10 +4,13 @@ namespace Actors.Tallying;
 public static class ReaderRules
 {
     /// <summary>
-    /// Returns the ID by which other readers know a reader. A reader's UUID is its credential and must not leak through
-    /// the log, so the public ID is a hash of it.
+    /// Returns a reader's public ID, which is a hash of its UUID. The UUID is the reader's credential, so it must not
+    /// be shown to other readers.
     /// </summary>
-    /// <param name="self">The reader that receives the response. Its own UUID is returned unchanged.</param>
+    /// <param name="self">
+    /// The UUID of the reader that will see the ID. If it equals <paramref name="reader"/>, the UUID is returned
+    /// instead of the hash.
+    /// </param>
     public static Guid GetPublicId(Guid reader, Guid self = default)
     {
         if (reader == self)
@@ -23,7 +26,9 @@ public static class ReaderRules
         return HashedUuid.Create(text);
     }
 
-    /// <summary>Returns the reader with its effective permissions under the campaign's settings.</summary>
+    /// <summary>
+    /// Returns a copy of the reader whose permissions are limited by, or inherited from, the campaign's settings.
+    /// </summary>
     public static ReaderInfo Restrict(ReaderInfo reader, DoorSettings? doors) =>
         reader with
         {
@@ -35,7 +40,7 @@ public static class ReaderRules
                 : reader.OfflineRoster,
         };
 
-    /// <summary>Checks whether the reader may be opened to verify certificates.</summary>
+    /// <summary>Returns whether the reader exists and is within its validity period.</summary>
     public static ReaderStatus GetOpenStatus(ReaderInfo? reader, DateTimeOffset now) =>
         reader switch
         {

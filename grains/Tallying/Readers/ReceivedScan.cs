@@ -1,10 +1,14 @@
 namespace Actors.Tallying;
 
-/// <summary>An uploaded scan after time correction and the direction check.</summary>
+/// <summary>
+/// An uploaded scan, after its time has been corrected and it has been checked against the reader's direction.
+/// </summary>
 /// <param name="Problem">For a refused scan, the reason why it was rejected.</param>
 internal sealed record ReceivedScan(Guid Certificate, Scan Scan, ScanOutcome Problem)
 {
-    /// <summary>The key within a batch. It includes the certificate because a faulty page may reuse an ID.</summary>
+    /// <summary>
+    /// Identifies the scan within a batch. The certificate is included because a faulty page may reuse an event ID.
+    /// </summary>
     public (Guid Event, Guid Certificate) Key => (Scan.EventId, Certificate);
 
     public static ReceivedScan Create(

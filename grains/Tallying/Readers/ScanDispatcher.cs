@@ -1,8 +1,9 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// Dispatches a batch of scans to their certificate grains. Different certificates are called concurrently. The scans
-/// of one certificate are sent in time order, so that they do not displace each other and an undo follows its target.
+/// Sends a batch of scans to their certificate grains. Different certificates are called concurrently. The scans of one
+/// certificate are sent in time order, so that the earliest entry is decided first and an undo follows the scan that it
+/// cancels.
 /// </summary>
 internal sealed partial class ScanDispatcher(
     IGrainFactory grains,
@@ -110,7 +111,8 @@ internal sealed partial class ScanDispatcher(
         var wrongDirection = DirectionRules.IsRefusal(received.Scan.Type, received.Problem);
         if (wrongDirection && position is null)
         {
-            // A retry can get a later corrected time, at which the direction differs. The original decision stands.
+            // This is a retry of a stored scan. The retry can get a later corrected time, and the reader's direction
+            // may have changed by then. If the certificate grain decided the original, return that decision.
             var original = await tallyLog.FindAsync(received.Scan.EventId);
             if (original is { Number: not null } && original.Certificate == received.Certificate)
             {

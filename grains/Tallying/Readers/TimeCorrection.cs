@@ -1,9 +1,9 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// Corrects scan times for the reader's clock skew. The corrected time is the reader's time plus the clock offset at
-/// upload, clamped between the reader's last sync and the time of receipt, so that a wrong clock cannot backdate a
-/// scan.
+/// Corrects scan times for the reader's clock skew. The corrected time is the reader's time plus the clock offset
+/// measured at upload. It is then clamped between the reader's last sync and the time of the upload, so that a wrong
+/// clock cannot backdate a scan.
 /// </summary>
 internal static class TimeCorrection
 {
@@ -18,13 +18,13 @@ internal static class TimeCorrection
         DateTimeOffset? lastSync
     )
     {
-        // Both values are at most 10,000 years, so the sum cannot overflow.
+        // The time and the offset are each at most 10,000 years, so the sum cannot overflow.
         var ticks = readerTime.UtcTicks + offset.Ticks;
         var floor = lastSync?.UtcTicks ?? 0;
         return new DateTimeOffset(Math.Min(Math.Max(ticks, floor), received.UtcTicks), TimeSpan.Zero);
     }
 
-    /// <summary>Truncates to microseconds, which all stores preserve, so that times survive a round trip.</summary>
+    /// <summary>Truncates a time to microseconds, so that it is unchanged after being stored and read back.</summary>
     public static DateTimeOffset ToMicroseconds(DateTimeOffset time) =>
         new(time.UtcTicks - time.UtcTicks % TimeSpan.TicksPerMicrosecond, TimeSpan.Zero);
 }

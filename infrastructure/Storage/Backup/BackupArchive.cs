@@ -23,7 +23,8 @@ internal static partial class BackupArchive
     private const int BufferBytes = 1 << 16;
 
     /// <summary>
-    /// The maximum coded iteration count of RFC 4880, 3.7.1.3. Each passphrase guess requires hashing 62 MiB.
+    /// The passphrase hashing cost, as the highest coded count that RFC 4880, 3.7.1.3 allows. Each guess of the
+    /// passphrase then requires hashing 62 MiB.
     /// </summary>
     private const int PassphraseRounds = 0xff;
 
@@ -108,7 +109,8 @@ internal static partial class BackupArchive
         source.Unread(first);
         if (first == GzipFirstByte && passphrase is not null && !allowUnencrypted)
         {
-            // Only the passphrase authenticates a backup: the checksums in the manifest can be recomputed.
+            // Reject the unencrypted backup, because it could be forged. An attacker can recompute the checksums in the
+            // manifest, but cannot encrypt without the passphrase.
             throw new InvalidDataException(
                 "Backup:Passphrase is set, but this backup is not encrypted, so it may have been replaced. "
                     + "Nothing was restored. If you trust the file, run restore again with --allow-unencrypted."

@@ -54,13 +54,15 @@ public sealed class Backups(
                 SnapshotPostgres(cancellationToken);
             }
 
-            // Copy the files after the rows, because an upload is stored before the row that refers to it.
+            // Copy the uploads after the database. An upload is stored before the row that refers to it, so every
+            // copied row will have its file.
             CopyFiles(_uploads, WorkUploads);
             CopyFiles(Path.Combine(dataPath, Https), Path.Combine(_workFolder, Https));
             BackupContents contents;
             using (var copy = OpenWorkDatabase())
             {
-                // After a restore, these rows would report dead processes as missing and revive signed-out sessions.
+                // Leave out heartbeats and sessions. Otherwise a restore would list long-stopped processes as missing,
+                // and would revive sessions that were signed out since.
                 await copy.ExecuteAsync("DELETE FROM cluster_process; DELETE FROM console_session");
                 if (await copy.ExecuteScalarAsync<string>("PRAGMA quick_check(1)") is not "ok")
                 {
@@ -110,7 +112,8 @@ public sealed class Backups(
                 contents = CountContents(copy, manifest.MadeAt);
                 if (_uploads is not null)
                 {
-                    // Move the uploads first, because their disk may be full. They are harmless without their rows.
+                    // Move the uploads first, because that step fails if their disk is full. If a later step fails,
+                    // uploads without database rows are harmless.
                     await MoveAsync(WorkUploads, _uploads, ListFileNames(WorkUploads));
                 }
 
@@ -123,7 +126,8 @@ public sealed class Backups(
             var replacedFolder = Path.Combine(dataPath, $"replaced-{time.GetUtcNow():yyyyMMdd-HHmmss-fff}");
             if (connectionString is null)
             {
-                // Two files cannot be renamed atomically, so the marker blocks startup until both are in place.
+                // The two database files cannot be renamed atomically, so a marker file blocks startup until both are
+                // in place.
                 OwnerFile.Write(marker, "");
                 FileFlush.FlushFolder(dataPath);
                 await MoveAsync(dataPath, replacedFolder, SqliteDatabase.FileNames);
@@ -209,7 +213,8 @@ public sealed class Backups(
     }
 
     /// <summary>
-    /// Throws if the schema belongs to another version. Migrating it would change it under the running processes.
+    /// Throws if the database schema belongs to another program version. A backup must not migrate the schema, because
+    /// running processes are still using it.
     /// </summary>
     private static void CheckVersion(DbConnection connection)
     {
@@ -296,8 +301,8 @@ public sealed class Backups(
         // A file truncated to zero bytes passes SQLite's integrity checks, so check that a known table exists.
         state.ExecuteScalar("SELECT 1 FROM grain_state LIMIT 1");
 
-        // Each read transaction sees a snapshot as of its first read. The two snapshots are consistent if nothing was
-        // committed to the state database between those reads, so retry until that is the case.
+        // Take consistent snapshots of both database files. A read transaction's snapshot starts at its first read. If
+        // the state database was changed between the two first reads, the snapshots may disagree, so retry.
         const string BeginReading = "BEGIN; SELECT count(*) FROM sqlite_schema";
         for (var attempt = 1; ; attempt++)
         {
@@ -390,7 +395,8 @@ public sealed class Backups(
         }
 
         tables.CopyToPostgres(cancellationToken);
-        // A process that was disconnected during the restore sees the new id on reconnecting and shuts down.
+        // Give the database a new id. A process that was disconnected during the restore then detects the replacement
+        // when it reconnects, and shuts down (see GenerationGuard).
         postgres.Execute("UPDATE storage_generation SET id = gen_random_uuid()");
         transaction.Commit();
     }

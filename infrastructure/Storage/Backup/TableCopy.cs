@@ -11,7 +11,7 @@ namespace Actors.Storage;
 /// <param name="postgres">A PostgreSQL connection with the same schema version and an open transaction.</param>
 internal sealed class TableCopy(SqliteConnection sqlite, NpgsqlConnection postgres)
 {
-    /// <summary>This table is seeded by the schema, so it has rows even in an empty database.</summary>
+    /// <summary>The only copied table that has rows in a new database, because a migration inserts them.</summary>
     private const string LogHeadTable = "log_head";
 
     /// <summary>Internal tables that are specific to each database and are not copied.</summary>
@@ -88,8 +88,9 @@ internal sealed class TableCopy(SqliteConnection sqlite, NpgsqlConnection postgr
             Verify(table, sent, postgres, cancellationToken);
             if (table.Identity is not null)
             {
-                // Never reuse an id: a new member must not inherit the quota and prints of a deleted one. The sequence
-                // is never lowered, because a rollback does not undo setval.
+                // Advance the identity sequence past every id that was ever used. Otherwise a new member could inherit
+                // the quota and prints of a deleted one. Never lower the sequence, because a rollback does not undo
+                // setval.
                 var last = sqlite.ExecuteScalar<long>(
                     "SELECT coalesce(max(seq), 0) FROM sqlite_sequence WHERE name = @Name",
                     new { table.Name }

@@ -9,7 +9,10 @@ public sealed class FolderFileStore(string folder) : IFileStore
     public const string DefaultName = "files";
     private const int MaxNameLength = 200;
 
-    /// <summary>The extra time for which spool files are kept. Older ones were left by interrupted uploads.</summary>
+    /// <summary>
+    /// How much longer than stored files a temporary upload file is kept. A temporary file that is still there after
+    /// this time was left by an interrupted upload.
+    /// </summary>
     private static readonly TimeSpan s_spoolAge = TimeSpan.FromDays(1);
 
     private static readonly SearchValues<char> s_allowed = SearchValues.Create(
@@ -56,8 +59,9 @@ public sealed class FolderFileStore(string folder) : IFileStore
     public async ValueTask SaveAsync(string name, string path, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();
-        // Move before flushing: one file system commit then covers content and name, which makes the second flush
-        // cheap. Cancellation is ignored after the move, because the caller would not know that the file was stored.
+        // Move the file before flushing it. One file system commit then covers both its content and its name, which
+        // makes the folder flush cheap. Do not cancel after the move, because the caller would not know that the file
+        // was stored.
         File.Move(path, GetPath(name), overwrite: false);
         await FileFlush.FlushFileAsync(GetPath(name));
         FileFlush.FlushFolder(folder);

@@ -3,7 +3,10 @@ namespace Actors.Storage;
 /// <summary>Stores the content of uploaded files where every process can access it.</summary>
 public interface IFileStore
 {
-    /// <summary>This process's folder for uploads in progress. A disk-based store keeps it on the same disk.</summary>
+    /// <summary>
+    /// The folder for the temporary (spool) files of uploads in progress. If the store is a folder, the spool folder is
+    /// on the same disk.
+    /// </summary>
     string Spool { get; }
 
     /// <summary>Moves a spooled file into the store under a new, unique name.</summary>

@@ -24,7 +24,7 @@ internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvide
         await SaveAsync(name, file, time.GetUtcNow(), cancellationToken);
     }
 
-    /// <summary>Stores a stream with the given timestamp, which determines when it is deleted.</summary>
+    /// <summary>Stores a stream as a file. Its age for deletion is counted from <paramref name="savedAt"/>.</summary>
     public async Task SaveAsync(
         string name,
         Stream content,

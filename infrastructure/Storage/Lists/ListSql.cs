@@ -10,7 +10,10 @@ public sealed record ListSql(string Columns, string From, string Order)
 {
     public string Where { get; init; } = "1 = 1";
 
-    /// <summary>The SQL expression for name searches. It must consist of <see cref="NameKey"/> values.</summary>
+    /// <summary>
+    /// The SQL expression to search for personal names, ignoring case and accents. The columns in it must hold text
+    /// that was normalized with <see cref="NameKey"/>.
+    /// </summary>
     public string? SearchKey { get; init; }
 
     /// <summary>The SQL expression for case-insensitive searches in plain text, such as ids and addresses.</summary>

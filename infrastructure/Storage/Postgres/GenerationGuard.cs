@@ -4,14 +4,18 @@ using Npgsql;
 namespace Actors.Storage;
 
 /// <summary>
-/// Detects that the PostgreSQL database was replaced or restored from a backup while this process was running. It
-/// remembers the database's id, generation and WAL position, and checks them on every new connection. After a
-/// mismatch it rejects all access, because further writes would be based on data that no longer exists.
+/// Detects that the PostgreSQL database was replaced or restored from a backup while this process was running.
 /// </summary>
+/// <remarks>
+/// Each new connection checks that the database has the same id, and that neither its generation (a counter of process
+/// starts) nor its write-ahead log (WAL) position has decreased. After a failed check, all access is rejected, because
+/// further writes would be based on data that no longer exists.
+/// </remarks>
 /// <param name="onReplaced">Called each time a replacement is detected.</param>
 internal sealed class GenerationGuard(Action<DatabaseRestoredException>? onReplaced = null) : IDisposable
 {
-    // Compare the WAL flush position, because a crash can lose records that were inserted but not yet flushed.
+    // Use the WAL flush position, not the insert position. An ordinary crash can move the insert position back, which
+    // would look like a restore.
     private const string Query = """
         SELECT g.id, g.counter, (SELECT system_identifier FROM pg_control_system()) AS system,
             left(pg_walfile_name(pg_current_wal_flush_lsn()), 8) AS timeline,
@@ -19,13 +23,14 @@ internal sealed class GenerationGuard(Action<DatabaseRestoredException>? onRepla
         FROM storage_generation g
         """;
 
-    // Checks run one at a time, because responses that arrive out of order would look like a rollback.
+    // Run one check at a time. Otherwise an older result could arrive after a newer one and look like a restore.
     private readonly SemaphoreSlim _checkLock = new(1);
     private Snapshot? _lastSnapshot;
     private volatile DatabaseRestoredException? _replaced;
 
     /// <summary>
-    /// Increments the generation, so that any earlier backup has a lower one, and records the baseline.
+    /// Increments the database's generation, so that every earlier backup has a lower one. Then records the values that
+    /// later checks compare with.
     /// </summary>
     public void Initialize(NpgsqlConnection connection)
     {

@@ -14,8 +14,8 @@ public sealed partial class PostgresDatabase : IDisposable
     private const int MembershipConnections = 2;
 
     /// <summary>
-    /// The command timeout for batches. It is short because all scans of a process wait for one connection. A batch
-    /// normally takes about 20 ms.
+    /// The command timeout for batch writes, which normally take about 20 ms. It is short because a stuck batch delays
+    /// every ticket scan in the process: they all share one connection.
     /// </summary>
     private const int BatchTimeoutSeconds = 5;
     private const int BatchBufferBytes = 1 << 20;
@@ -70,8 +70,8 @@ public sealed partial class PostgresDatabase : IDisposable
     public void ThrowIfReplaced() => _guard.ThrowIfReplaced();
 
     /// <summary>
-    /// Handles the discovery that the database was replaced or rolled back: blocks all further reads and writes, starts
-    /// shutting down the process, and throws <paramref name="exception"/>.
+    /// Blocks all further reads and writes, starts shutting down the process, and throws <paramref name="exception"/>.
+    /// Call it on discovering that the database was replaced or rolled back.
     /// </summary>
     public void FailAsReplaced(DatabaseRestoredException exception)
     {

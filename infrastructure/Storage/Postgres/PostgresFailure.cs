@@ -33,8 +33,8 @@ public static class PostgresFailure
         && exception.Message.StartsWith("The connection pool has been exhausted", StringComparison.Ordinal);
 
     /// <summary>
-    /// Returns whether a retry may succeed because the database is unreachable or not ready yet. A wrong user name,
-    /// password or database name is permanent.
+    /// Returns whether a connection error at startup is worth retrying, because the database is unreachable or not
+    /// ready yet. A wrong user name, password or database name is not.
     /// </summary>
     public static bool IsTransientAtStartup(Exception exception) =>
         exception

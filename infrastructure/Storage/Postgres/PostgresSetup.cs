@@ -78,9 +78,9 @@ internal static partial class PostgresSetup
         settings.PersistSecurityInfo = false;
         settings.ApplicationName ??= ApplicationName;
 
-        // Use SET because connection poolers reject startup options. The timeouts keep a frozen process from holding
-        // row locks. Sequential scans are disabled so that batches always use indexes: otherwise a plan cached while a
-        // table was empty would stay in use after the table has grown.
+        // Apply the settings with SET, because connection poolers reject startup options. The timeouts keep a frozen
+        // process from holding row locks. Sequential scans are disabled to force the use of indexes. Otherwise a
+        // sequential plan that was cached while a table was empty would stay in use after the table has grown.
         var statementTimeoutMs = options.CommandTimeoutSeconds * 1_000;
         var setup = $"""
             SET lock_timeout = 3000; SET idle_in_transaction_session_timeout = 2000;
@@ -89,7 +89,8 @@ internal static partial class PostgresSetup
             SET enable_seqscan = off; SET enable_hashjoin = off; SET enable_mergejoin = off; SET jit = off
             """;
         var builder = new NpgsqlDataSourceBuilder(settings.ConnectionString);
-        // Synchronous opens skip the guard. They happen only at startup, before it has a baseline to compare with.
+        // Only asynchronous opens check whether the database was replaced. Synchronous opens happen only at startup,
+        // when the guard has nothing to compare with yet.
         builder.UsePhysicalConnectionInitializer(
             connection => connection.Execute(setup),
             async connection =>
@@ -137,7 +138,7 @@ internal static partial class PostgresSetup
             return $"it is version {connection.PostgreSqlVersion}, but version {MinMajorVersion} or later is required";
         }
 
-        // "local" is accepted: a replica may lose acknowledged writes, but the primary does not.
+        // Only "off" is rejected. With "local", a replica may lose acknowledged writes, but the primary does not.
         if (synchronousCommit is "off")
         {
             return "synchronous_commit is off, so a crash would lose acknowledged writes. "

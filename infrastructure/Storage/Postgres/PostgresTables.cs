@@ -10,7 +10,7 @@ internal sealed class PostgresTables : Tables, IDisposable
 {
     private const int MaxReadAttempts = 9;
 
-    /// <summary>The first key of each two-key advisory lock. The second key is the lock id.</summary>
+    /// <summary>The first of the two keys of every advisory lock. The second key is the lock id.</summary>
     private const int AdvisoryLockNamespace = 1097823347;
 
     private readonly PostgresDatabase _database;
@@ -33,10 +33,13 @@ internal sealed class PostgresTables : Tables, IDisposable
     public override bool IsShared => true;
 
     /// <summary>
-    /// An instance with one dedicated connection. With a pool, each batch would run on a different PostgreSQL backend
-    /// with cold caches. The connection's write buffer holds a whole command, so a process that freezes has sent either
-    /// all of a batch or nothing executable.
+    /// The instance for batch writes, which has one dedicated connection. With a pool, each batch would run on a
+    /// different PostgreSQL backend with cold caches.
     /// </summary>
+    /// <remarks>
+    /// The connection's write buffer is large enough for a whole batch. A process that freezes therefore cannot leave a
+    /// batch half executed.
+    /// </remarks>
     public override Tables ForBatches => _forBatches ?? this;
 
     protected override string ProbeSql => "UPDATE storage_generation SET counter = counter";
@@ -79,7 +82,8 @@ internal sealed class PostgresTables : Tables, IDisposable
             CancellationToken.None
         );
 
-        // The last result is the log head. The others are the positions of the rows that were stored.
+        // The last result row holds the counter's new and previous log positions. Each other row holds the log position
+        // of a stored row.
         var (end, previous) = results[^1];
         var stored = new bool[rows.Values.Count];
         var firstPosition = end - stored.Length + 1;
@@ -101,8 +105,8 @@ internal sealed class PostgresTables : Tables, IDisposable
     }
 
     /// <summary>
-    /// Runs a query, and retries it if the pooled connection was broken. There are enough attempts to get past every
-    /// connection in the pool.
+    /// Runs a query, and retries it on another connection if the pooled connection was broken. The number of attempts
+    /// exceeds the pool size, so the query succeeds even if every pooled connection was broken.
     /// </summary>
     protected override async ValueTask<T> ReadAsync<T>(
         Func<DbConnection, Task<T>> read,

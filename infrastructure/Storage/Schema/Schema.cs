@@ -19,8 +19,8 @@ internal static class Schema
     public const string Tables = "tables";
 
     /// <summary>
-    /// A script variable that disables the statement timeout and allows sequential scans on PostgreSQL. Scripts that
-    /// read a large table use it.
+    /// The name of a variable that migration scripts use before they read a large table. On PostgreSQL, it expands to
+    /// SQL that disables the statement timeout and allows sequential scans.
     /// </summary>
     private const string AllowFullScan = "allow_full_scan";
 
@@ -42,8 +42,8 @@ internal static class Schema
     public static void Upgrade(string file, string scripts)
     {
         using var schemaLock = AcquireLock(Path.Combine(Path.GetDirectoryName(file)!, "schema.lock"));
-        // An existing file is left to SQLite: closing another handle releases this process's POSIX locks on it,
-        // and on macOS the flock that FileStream takes conflicts with those locks.
+        // Do not open an existing file here. Closing the handle would release the POSIX locks that SQLite holds on the
+        // file. On macOS, the flock that FileStream takes would also conflict with those locks.
         if (!File.Exists(file))
         {
             // Create the file with owner-only permissions. SQLite copies them to the -wal and -shm files.
@@ -67,7 +67,8 @@ internal static class Schema
     public static void Upgrade(NpgsqlDataSource source)
     {
         using var lockConnection = source.OpenConnection();
-        // Wait without a timeout: another process may be migrating, and starting many processes together is slow.
+        // Wait for the migration lock without a timeout. Another process may be migrating, which can take a long time
+        // when many processes start together.
         lockConnection.Execute(
             $"SET lock_timeout = 0; SET statement_timeout = 0; SELECT pg_advisory_lock({ApplicationId})",
             commandTimeout: 0
@@ -100,7 +101,9 @@ internal static class Schema
         }
     }
 
-    /// <summary>Returns whether exactly this version's table scripts have been applied. Does not migrate.</summary>
+    /// <summary>
+    /// Returns whether the applied table migrations are exactly those of this program version. Does not migrate.
+    /// </summary>
     public static bool IsCurrent(DbConnection connection) =>
         connection
             .Query<string>($"SELECT scriptname FROM schemaversions WHERE scriptname LIKE '{Tables}/%'")

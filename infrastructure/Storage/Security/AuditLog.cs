@@ -23,7 +23,7 @@ public sealed class AuditLog : IDisposable
     public Task AddAsync(AuditEvent auditEvent) => _events.AddAsync(auditEvent);
 
     /// <summary>Returns events in log order, starting after a cursor.</summary>
-    /// <param name="after">The position of the last event already read, or 0 to start at the beginning.</param>
+    /// <param name="after">The log position of the last event already read, or 0 to start at the beginning.</param>
     public ValueTask<ImmutableArray<(long Position, AuditEvent Event)>> ReadAsync(
         long after,
         int limit,

@@ -47,8 +47,8 @@ public sealed class SessionStore(Tables tables, TimeProvider time)
         );
 
     /// <summary>
-    /// Marks a login at the identity provider as used for one day, to prevent replay. Returns false if it was already
-    /// used.
+    /// Records that a login at the identity provider has been used, so that it cannot be replayed. The record is kept
+    /// for one day. Returns false if the login was already used.
     /// </summary>
     public async Task<bool> TryUseLoginAsync(string subject, long authTime, CancellationToken cancellationToken)
     {
@@ -72,7 +72,7 @@ public sealed class SessionStore(Tables tables, TimeProvider time)
         return !inserted.IsEmpty;
     }
 
-    /// <summary>Postpones the idle expiry. A session that has already ended stays ended.</summary>
+    /// <summary>Postpones the session's idle timeout. Does nothing if the session has already ended.</summary>
     public async Task ExtendAsync(string id, DateTimeOffset idleExpiresAt, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             $"UPDATE console_session SET idle_expires_at = @idleExpiresAt WHERE id = @id AND {Valid}",
@@ -120,7 +120,7 @@ public sealed class SessionStore(Tables tables, TimeProvider time)
             cancellationToken
         ) == 1;
 
-    /// <summary>Deletes a session and returns the ID token that opened it, if there is one.</summary>
+    /// <summary>Deletes a session and returns its OpenID Connect ID token, or null if it has none.</summary>
     public async Task<string?> DeleteAndGetIdTokenAsync(string id, CancellationToken cancellationToken)
     {
         var tokens = await tables.WriteAsync(
@@ -132,13 +132,15 @@ public sealed class SessionStore(Tables tables, TimeProvider time)
         return tokens.FirstOrDefault();
     }
 
-    /// <summary>
-    /// Deletes and returns the sessions that a logout at the provider applies to. They are matched by sid where both
-    /// sides have one, otherwise by subject. The subject does not match later logins, so a replay is harmless.
-    /// </summary>
+    /// <summary>Deletes and returns the sessions of a user who logged out at the identity provider.</summary>
+    /// <remarks>
+    /// Sessions are matched by <paramref name="sid"/> if both the logout and the session have one, and otherwise by
+    /// <paramref name="subject"/>. A match by subject excludes sessions that logged in after
+    /// <paramref name="logoutTime"/>, so a replayed logout cannot end a newer session.
+    /// </remarks>
     /// <param name="subject">The user, or empty.</param>
     /// <param name="sid">The provider's session id, or empty.</param>
-    /// <param name="logoutTime">Unix seconds on the provider's clock.</param>
+    /// <param name="logoutTime">When the user logged out, in Unix seconds on the provider's clock.</param>
     public ValueTask<ImmutableArray<StaffSession>> DeleteByProviderLogoutAsync(
         string subject,
         string sid,

@@ -87,7 +87,9 @@ public sealed class TokenStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Records when and for what a token was last used, unless a later use is already recorded.</summary>
+    /// <summary>
+    /// Records the time and the request of a token's last use, unless a later use is already recorded.
+    /// </summary>
     public async Task RecordUseAsync(
         string id,
         DateTimeOffset at,

@@ -3,9 +3,12 @@ using Microsoft.Data.Sqlite;
 namespace Actors.Storage;
 
 /// <summary>
-/// The embedded database in a data folder, and the lock that lets only one process serve from that folder. Application
-/// tables and Orleans state are in separate files so that their commits do not block each other.
+/// The embedded SQLite database in a data folder. It also holds a lock on the folder, so that only one API process can
+/// use it.
 /// </summary>
+/// <remarks>
+/// Application tables and Orleans state are in separate files, so that their commits do not block each other.
+/// </remarks>
 internal sealed class SqliteDatabase : IDisposable
 {
     public const string TablesFileName = "actors.db";
@@ -39,7 +42,7 @@ internal sealed class SqliteDatabase : IDisposable
     /// <summary>Opens the database and applies pending schema migrations.</summary>
     /// <param name="dataPath">The data folder. If it is missing, it is created with owner-only permissions.</param>
     /// <param name="exclusive">
-    /// Whether to lock the folder. A serving process locks it. CLI commands that only read or add a row do not.
+    /// Whether to lock the folder. True for the API process. False for CLI commands, which may run alongside it.
     /// </param>
     /// <exception cref="DataFolderInUseException">Another process has locked the folder.</exception>
     public static SqliteDatabase Open(string dataPath, bool exclusive = true)
@@ -50,7 +53,7 @@ internal sealed class SqliteDatabase : IDisposable
             ThrowIfRestoreIncomplete(dataPath);
             if (exclusive)
             {
-                // The process id needs its own file, because other processes cannot read the locked one.
+                // Write the process id to a separate file, because other processes cannot read the lock file.
                 OwnerFile.Write(database._pidFile, $"{Environment.ProcessId}");
             }
 

@@ -12,7 +12,10 @@ internal sealed class SqliteInsert : IDisposable
     private readonly sqlite3 _database;
     private readonly sqlite3_stmt _statement;
 
-    /// <param name="sql">The statement, with a <c>?</c> for each value and a final one for the position.</param>
+    /// <param name="sql">
+    /// The INSERT statement, with one <c>?</c> per value and a last <c>?</c> for the row's log position (see
+    /// <see cref="AppendBatch.PositionColumn"/>).
+    /// </param>
     public SqliteInsert(sqlite3 database, string sql)
     {
         _database = database;

@@ -6,13 +6,15 @@ using Microsoft.Data.Sqlite;
 namespace Actors.Storage;
 
 /// <summary>
-/// Stores Orleans grain state and reminders in SQLite, with group commit. Writes run one at a time and commit without
-/// flushing the write-ahead log (<c>synchronous = NORMAL</c>, https://sqlite.org/pragma.html#pragma_synchronous).
-/// A single fsync of the log then makes all waiting writes durable.
+/// Stores Orleans grain state and reminders in SQLite. Concurrent writes share one fsync (group commit).
 /// </summary>
+/// <remarks>
+/// Writes run one at a time and commit without flushing the write-ahead log (<c>synchronous = NORMAL</c>,
+/// https://sqlite.org/pragma.html#pragma_synchronous). Each write then waits for the next fsync of that log.
+/// </remarks>
 internal sealed class SqliteOrleansDatabase : OrleansDatabase, IDisposable
 {
-    // Writes are serialized here because the driver sleeps for 150 ms whenever it finds the database locked.
+    // Run one write at a time. Otherwise the SQLite driver would find the database locked and sleep for 150 ms.
     private readonly ConcurrentExclusiveSchedulerPair _writeScheduler = new();
     private readonly string _walFile;
     private readonly Batcher<bool, bool> _flushes;
@@ -51,9 +53,12 @@ internal sealed class SqliteOrleansDatabase : OrleansDatabase, IDisposable
     }
 
     /// <summary>
-    /// Flushes the write-ahead log. After a failed fsync(2), the kernel treats the unwritten pages as clean, so a retry
-    /// would falsely succeed. Only a checkpoint into the database file makes them durable.
+    /// Flushes the write-ahead log to disk. If the flush fails, checkpoints the log into the database file instead.
     /// </summary>
+    /// <remarks>
+    /// A failed fsync(2) cannot be retried. The kernel marks the unwritten pages as clean, so the retry would report
+    /// success without writing them.
+    /// </remarks>
     private async Task FlushAsync()
     {
         try

@@ -9,8 +9,8 @@ namespace Actors.Storage;
 internal sealed class SqliteTables : Tables, IDisposable
 {
     /// <summary>
-    /// The page cache size. It is small because every commit scans the whole cache (<c>pcache1TruncateUnsafe</c>),
-    /// which took over a third of SQLite's time at 64 MiB.
+    /// The size of SQLite's page cache. It is small because every commit scans the whole cache
+    /// (<c>pcache1TruncateUnsafe</c>). With a 64 MiB cache, that scan took over a third of SQLite's time.
     /// </summary>
     private const int CacheKiB = 16 * 1024;
 
@@ -64,7 +64,7 @@ internal sealed class SqliteTables : Tables, IDisposable
     public override string AdvisoryLockSql(int lockId) => "";
 
     /// <summary>
-    /// Inserts the rows one by one with a prepared statement, which is much faster than parsing JSON.
+    /// Inserts the rows one by one with a prepared statement. This is much faster than passing them as one JSON array.
     /// </summary>
     public override ValueTask<AppendResult> InsertAsync(AppendBatch rows)
     {

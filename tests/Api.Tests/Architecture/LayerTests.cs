@@ -9,7 +9,9 @@ namespace Actors.Api.Tests.Architecture;
 /// <summary>Enforces the rules of docs/architecture.md that project references cannot express.</summary>
 public sealed class LayerTests
 {
-    /// <summary>A capability may depend only on those before it, so there can be no cycle.</summary>
+    /// <summary>
+    /// The capabilities (feature areas) in dependency order. Each may depend only on those before it.
+    /// </summary>
     private static readonly string[] s_capabilities =
     [
         "Tallying",

@@ -376,7 +376,7 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
         var violations = new List<string>();
         foreach (var caller in callers)
         {
-            // The console's hub accepts any session. Each page and service enforces its own scopes.
+            // The console's hub accepts any signed-in user, because each page and service checks its own scopes.
             Assert.Equal(caller.IsAllowedBy("token"), await SessionTests.ConnectsAsync(api, caller.Cookie));
         }
 
@@ -459,7 +459,9 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
         return response.StatusCode;
     }
 
-    /// <summary>Returns whether the hub accepts calls from the caller. An "unknown method" error counts.</summary>
+    /// <summary>
+    /// Returns whether the hub accepts calls from the caller. An "unknown method" error counts as accepted.
+    /// </summary>
     private async Task<bool> CanCallHubAsync(string path, Caller caller)
     {
         try
@@ -539,7 +541,7 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
         ];
     }
 
-    /// <summary>Has the demo routes, and no limit on failed attempts.</summary>
+    /// <summary>An API with the demo routes enabled and no limit on failed authentication attempts.</summary>
     public sealed class PermissiveApi : TallyApi
     {
         public PermissiveApi()

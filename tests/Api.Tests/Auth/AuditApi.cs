@@ -4,8 +4,9 @@ using Actors.Api.Tests.Tallying;
 namespace Actors.Api.Tests.Auth;
 
 /// <summary>
-/// An API whose audit trail has a stopped clock, so that a request always waits for its record. With the real clock
-/// it waits only two seconds. Failed writes are not retried, and summaries are not written, until the API stops.
+/// An API in which every request waits until its audit record is written, instead of giving up after two seconds. It
+/// does this by stopping the audit trail's clock. As a side effect, failed writes are retried and summary rows are
+/// written only when the API stops.
 /// </summary>
 public sealed class AuditApi : TallyApi
 {

@@ -2,7 +2,7 @@ using Actors.Api.Tests.Tallying;
 
 namespace Actors.Api.Tests.Auth;
 
-/// <summary>Issuing tickets and reading personal data leave audit records.</summary>
+/// <summary>Tests that issuing tickets and reading personal data are recorded in the audit log.</summary>
 public sealed class AuditCoverageTests(AuditApi api) : IClassFixture<AuditApi>
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;

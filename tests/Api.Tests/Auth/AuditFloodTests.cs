@@ -2,7 +2,7 @@ using Actors.Api.Auth;
 
 namespace Actors.Api.Tests.Auth;
 
-/// <summary>The audit log neither floods nor loses events.</summary>
+/// <summary>Tests that the audit log summarizes floods of similar events without losing any.</summary>
 public sealed class AuditFloodTests(AuditFloodTests.Server server) : IClassFixture<AuditFloodTests.Server>
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
@@ -94,7 +94,9 @@ public sealed class AuditFloodTests(AuditFloodTests.Server server) : IClassFixtu
         await admin.GetUntilAsync("/api/audit/search?search=backlog", page => (int)page["total"]! == 1_050);
     }
 
-    /// <summary>A summary begins with its count, such as "150 more".</summary>
+    /// <summary>
+    /// Returns how many events an audit row stands for: 1, or the count at the start of a summary such as "150 more".
+    /// </summary>
     private static int GetEventCount(AuditEntry line) =>
         line.About.Split(' ') is [var count, "more", ..] ? int.Parse(count, CultureInfo.InvariantCulture) : 1;
 
@@ -105,7 +107,9 @@ public sealed class AuditFloodTests(AuditFloodTests.Server server) : IClassFixtu
         return (await admin.GetFromJsonAsync<AuditResponse>("/api/audit?limit=1000", Stop))!.Events;
     }
 
-    /// <summary>Each test that uses this server floods a different kind of event.</summary>
+    /// <summary>
+    /// The API that these tests share. Each test floods a different kind of audit event, so they do not interfere.
+    /// </summary>
     public sealed class Server : IAsyncLifetime
     {
         public ApiServer Api { get; private set; } = null!;

@@ -1,6 +1,9 @@
 namespace Actors.Api.Tests.Auth;
 
-/// <summary>Browsers attach cached Basic credentials to cross-site requests, so the API must reject those.</summary>
+/// <summary>
+/// Tests that the API rejects Basic credentials on cross-site requests. Browsers attach cached credentials to such
+/// requests automatically.
+/// </summary>
 public sealed class CrossSiteTests(SharedApiFactory api)
 {
     private const string ActionPath = "/api/20190501/alerts/sync-all";

@@ -5,7 +5,9 @@ public sealed class OidcSites : IAsyncDisposable
 {
     private readonly Dictionary<OidcFeatures, OidcSite> _sites = [];
 
-    /// <summary>Returns the site with both of its clocks at the real time.</summary>
+    /// <summary>
+    /// Returns the site for a configuration, after resetting the provider's and the API's clocks to real time.
+    /// </summary>
     internal async Task<OidcSite> GetAsync(OidcFeatures features)
     {
         if (!_sites.TryGetValue(features, out var site))

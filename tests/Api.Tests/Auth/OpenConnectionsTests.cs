@@ -29,7 +29,8 @@ public sealed class OpenConnectionsTests
         _clock.Advance(s_lifetime);
         await Eventually.TrueAsync(() =>
         {
-            // The service creates its one-second timer on another thread, possibly after the clock has moved.
+            // Keep advancing the clock, because the service may have created its one-second timer only after the first
+            // advance.
             _clock.Advance(TimeSpan.FromSeconds(1));
             return expired.Task.IsCompleted;
         });

@@ -4,12 +4,12 @@ using System.Web;
 
 namespace Actors.Api.Tests.Auth;
 
-/// <summary>Sign-in and sign-out against npm's oidc-provider.</summary>
+/// <summary>Tests sign-in and sign-out with a real OpenID Connect provider (npm oidc-provider).</summary>
 public sealed class OpenIdConnectTests(OidcSites sites) : IClassFixture<OidcSites>
 {
     private const string LogoutEvent = "http://schemas.openid.net/event/backchannel-logout";
 
-    /// <summary>The API remembers the logins of each user, so each test has its own.</summary>
+    /// <summary>A unique user name for each test, because the API remembers each user's earlier logins.</summary>
     private readonly string _user = $"Ada-{Guid.NewGuid():N}";
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;

@@ -2,7 +2,9 @@ using System.Text.RegularExpressions;
 
 namespace Actors.Api.Tests.Auth;
 
-/// <summary>A browser without scripts that moves between the API and the OpenID Connect provider.</summary>
+/// <summary>
+/// Simulates a browser, without JavaScript, that follows redirects between the API and the OpenID Connect provider.
+/// </summary>
 internal sealed partial class ProviderBrowser(ApiFactory api) : IDisposable
 {
     public const string Site = "http://127.0.0.1";
@@ -18,7 +20,7 @@ internal sealed partial class ProviderBrowser(ApiFactory api) : IDisposable
     [GeneratedRegex("&(prompt|max_age)=[^&]*", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
     private static partial Regex LoginDemand { get; }
 
-    /// <summary>Edits the provider's URL so that it no longer asks for a new login.</summary>
+    /// <summary>Removes the parameters that force a new login from the provider's authorization URL.</summary>
     public static Uri WithoutLoginDemand(Uri url) => new(LoginDemand.Replace(url.AbsoluteUri, ""));
 
     /// <summary>Starts a sign-in and returns the provider's URL without opening it.</summary>

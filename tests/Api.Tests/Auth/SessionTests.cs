@@ -100,7 +100,10 @@ public sealed class SessionTests(SharedApiFactory api)
         Assert.Equal("hidden", (string?)Assert.Single(page["items"]!.AsArray())!["about"]);
     }
 
-    /// <summary>Signs in with the token of a client, or the administrator's, and returns the cookie.</summary>
+    /// <summary>
+    /// Signs in to the console and returns the session cookie. Uses the token of <paramref name="owner"/>, or the admin
+    /// token by default.
+    /// </summary>
     internal static async Task<string> SignInAsync(ApiFactory api, HttpClient? owner = null)
     {
         using var response = await PostTokenAsync(

@@ -2,7 +2,9 @@ namespace Actors.Api.Tests.Auth;
 
 public sealed class TokenExpiryTests(ClockedApi api) : IClassFixture<ClockedApi>
 {
-    /// <summary>Shorter than the idle timeout of a session and the lifetime of a user's token.</summary>
+    /// <summary>
+    /// The lifetime of the tokens under test. It is short enough that neither a session nor a user token expires first.
+    /// </summary>
     private static readonly TimeSpan s_lifetime = TimeSpan.FromMinutes(10);
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;

@@ -1,6 +1,8 @@
 namespace Actors.Api.Tests.Auth;
 
-/// <summary>Invalid tokens are rate limited by IP address, which many legitimate callers may share.</summary>
+/// <summary>
+/// Tests that rate limiting invalid tokens by IP address does not block valid tokens from the same address.
+/// </summary>
 public sealed class TokenGuessTests
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;

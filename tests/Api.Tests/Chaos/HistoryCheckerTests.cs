@@ -1,6 +1,8 @@
 namespace Actors.Api.Tests.Chaos;
 
-/// <summary>The history checker must detect each kind of violation and report no false positives.</summary>
+/// <summary>
+/// Tests that the chaos runs' history checker detects each kind of violation and reports no false positives.
+/// </summary>
 public sealed class HistoryCheckerTests
 {
     private static readonly Guid s_certificate = Guid.NewGuid();

@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Http;
 using ConsoleRoutes = Actors.Api.StaffConsole.Shell.Routes;
 using TestContext = Xunit.TestContext;
 
-// Not Actors.Api.Tests.Console, which would hide System.Console.
+// The namespace is not Actors.Api.Tests.Console, because that name would hide System.Console.
 namespace Actors.Api.Tests.StaffConsole;
 
 /// <summary>

@@ -54,7 +54,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     /// <summary>Returns the visible text of each element that matches a CSS selector.</summary>
     public string[] Texts(string selector) => [.. _root.FindAll(selector).Select(GetText)];
 
-    /// <summary>Returns the value of a figure or of an entry in a description list.</summary>
+    /// <summary>Returns the text of the <c>dd</c> element that follows the <c>dt</c> element with this name.</summary>
     public string Value(string name) =>
         GetText(FindOne(_root.FindAll("dt").Where(term => GetText(term) == name), name).NextElementSibling!);
 
@@ -135,7 +135,9 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
         Assert.Contains(error, Assert.Single(Texts("form [role=alert]")), StringComparison.Ordinal);
     }
 
-    /// <summary>Clicks a destructive button, asserts that it asks the question first, and confirms.</summary>
+    /// <summary>
+    /// Clicks a destructive button, asserts that a confirmation dialog shows the question, and confirms.
+    /// </summary>
     public async Task ConfirmAsync(string label, string question, string? within = null)
     {
         await ClickAsync(label, within);
@@ -146,7 +148,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     /// <summary>Reloads the page's data, as its polling does.</summary>
     public async Task RefreshAsync()
     {
-        // A load can render further components that load data of their own.
+        // Repeat until no new components appear, because loading data can render components that load their own.
         LiveComponent[] loaded = [];
         while (await _root.InvokeAsync(() => _state.Live.Except(loaded).Any()))
         {
@@ -185,7 +187,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     public async Task WaitUntilAsync(Func<bool> condition)
     {
         await _root.WaitForStateAsync(condition, Poll.Timeout);
-        // The condition can become true in the middle of a series of renders. This call queues behind the series.
+        // Check for errors on the renderer's dispatcher, which also waits for renders that are still in progress.
         await _root.InvokeAsync(() => Assert.True(_renderError is null, _renderError?.ToString()));
     }
 
@@ -223,7 +225,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
         services.AddSingleton(_ =>
             ActivatorUtilities.CreateInstance<ConsoleState>(api, authentication, Navigation, _pollingClock)
         );
-        // bUnit's container would create options with their default values.
+        // Use the API's options. Otherwise bUnit's container would create them with default values.
         services.AddSingleton(api.GetRequiredService<IOptions<PrintingOptions>>());
 
         _state = services.GetRequiredService<ConsoleState>();
@@ -235,7 +237,8 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     {
         var path = Path;
         await _root.InvokeAsync(action);
-        // Refresh only a new page, so that tests notice an action that leaves stale data on the screen.
+        // Refresh only after a navigation. Otherwise the refresh would hide an action that leaves stale data on the
+        // screen.
         if (Path != path)
         {
             await RefreshAsync();

@@ -52,7 +52,9 @@ internal sealed class SampleData
         return samples;
     }
 
-    /// <summary>Fills in a route template. The person and group pages take their ID from the query.</summary>
+    /// <summary>
+    /// Fills in a route template with sample IDs. Always appends <c>?id=</c>, which the person and group pages need.
+    /// </summary>
     public string PathOf(string template)
     {
         var segments = template.Split('/').Select(segment => segment.StartsWith('{') ? _routeValues[segment] : segment);

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Hosting;
 
-/// <summary>Forwarded headers are trusted only if they come from a configured proxy.</summary>
+/// <summary>Tests that forwarded headers are trusted only if they come from a configured proxy.</summary>
 public sealed class ProxyTests(SharedApiFactory withoutProxies)
 {
     [Fact]
@@ -15,7 +15,7 @@ public sealed class ProxyTests(SharedApiFactory withoutProxies)
         Assert.True(await IsForwardedAsync(knownAddress));
         Assert.True(await IsForwardedAsync(knownNetwork));
         Assert.False(await IsForwardedAsync(stranger));
-        // ASP.NET Core trusts the loopback address by default.
+        // ASP.NET Core trusts the loopback address by default, but the API must not.
         Assert.False(await IsForwardedAsync(loopback));
     }
 

@@ -4,7 +4,10 @@ using Actors.Api.Tests.Tallying;
 
 namespace Actors.Api.Tests.Limits;
 
-/// <summary>The API for the tests that use up its <see cref="BodyBudget"/>, with the campaign "fair".</summary>
+/// <summary>
+/// The API fixture for tests that exhaust the memory budget for request bodies (<see cref="BodyBudget"/>). It has one
+/// campaign, "fair".
+/// </summary>
 public sealed class BudgetApi : IAsyncLifetime
 {
     private const int BudgetBytes = 256 << 20;
@@ -15,7 +18,7 @@ public sealed class BudgetApi : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        // The limiter does not replenish during a test, so reaching it does not depend on the machine's speed.
+        // Use a one-day window, so that the negotiation limit cannot replenish during a test on a slow machine.
         Api = await ApiServer.StartAsync(services =>
             services.AddSingleton(_ => new NegotiationLimiter(TimeSpan.FromDays(1)))
         );

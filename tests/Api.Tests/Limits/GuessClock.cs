@@ -7,7 +7,9 @@ internal sealed class GuessClock
 {
     private readonly FakeTimeProvider _clock = new();
 
-    /// <summary>Replaces the limiter's clocks and skips its delays (see <see cref="GuessLimiterTests"/>).</summary>
+    /// <summary>
+    /// Replaces the guess limiter's clocks and removes its delays. <see cref="GuessLimiterTests"/> tests the delays.
+    /// </summary>
     public void Install(IServiceCollection services)
     {
         services.AddSingleton(new AttemptCounter(_clock));

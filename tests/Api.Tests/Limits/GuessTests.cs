@@ -40,7 +40,7 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
         await AssertRateLimitedAsync(right);
         using var file = await RegisterAsync(stranger);
         await AssertRateLimitedAsync(file);
-        // Bots treat any JSON object as "yes", so the body must be false instead of an error object.
+        // With v=1, the body must be false and not an error object, because legacy bots read any JSON object as "yes".
         using var bot = await stranger.GetAsync(
             $"/print/is_union_member?surname={Surname}&number={Number}&v=1".ToUri(),
             Stop
@@ -51,7 +51,7 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
         );
         Assert.NotNull(bot.Headers.RetryAfter);
 
-        // The member is not locked out.
+        // The real member, at another IP address, is not locked out.
         using var member = _api.CreateClientFrom("192.0.2.3");
         using var registered = await RegisterAsync(member);
         Assert.Equal(HttpStatusCode.OK, registered.StatusCode);

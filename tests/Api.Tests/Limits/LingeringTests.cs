@@ -2,7 +2,9 @@ using System.Net.Sockets;
 
 namespace Actors.Api.Tests.Limits;
 
-/// <summary>A client that sends its whole body before reading must still receive an early error response.</summary>
+/// <summary>
+/// Tests that a client still receives an early error response if it sends its whole request body before reading.
+/// </summary>
 [Collection(BudgetCollection.Name)]
 public sealed class LingeringTests(BudgetApi server)
 {

@@ -2,7 +2,9 @@ using Actors.Api.Tests.Tallying;
 
 namespace Actors.Api.Tests.Limits;
 
-/// <summary>All phones at a door share an IP address, so one phone's failures must not block the others.</summary>
+/// <summary>
+/// Tests that one phone's failed attempts do not block other phones. All phones at a venue share one IP address.
+/// </summary>
 public sealed class SharedAddressTests : IClassFixture<SharedAddressTests.Fixture>
 {
     private readonly TallyApi _api;

@@ -3,7 +3,9 @@ using Actors.Api.Tests.Tallying;
 
 namespace Actors.Api.Tests.Limits;
 
-/// <summary>Bodies and hub messages that never end must not exhaust the API process's memory.</summary>
+/// <summary>
+/// Tests that request bodies and hub messages that never end cannot exhaust the API process's memory.
+/// </summary>
 [Collection(BudgetCollection.Name)]
 public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
 {
@@ -76,7 +78,8 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
     {
         var honest = await server.CreateReaderAsync();
 
-        // Five callers that each stay within their share ask for 320 MiB together, of which 256 MiB fit.
+        // Five callers each request 64 MiB, which is within the per-caller limit. The total of 320 MiB exceeds the
+        // budget of 256 MiB, so eight of the 8 MiB requests are rejected.
         for (var caller = 0; caller < 4; caller++)
         {
             var reader = await server.CreateReaderAsync();
@@ -127,7 +130,8 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
             await StartAsync($"/pointage/?uuid={reader}", 7 * MiB, 32 << 10);
         }
 
-        // Once the tenth is refused, 1 MiB of the share is left: room for the message, but not for its parsed form.
+        // Nine requests hold 63 MiB of the reader's 64 MiB limit, and the tenth is rejected. The remaining 1 MiB is
+        // enough to receive the hub message, but not to parse it.
         AssertUnavailable(await WaitForStatusesAsync(1));
         var padding = new string('x', 300_000);
         var call = $$"""{"type":1,"invocationId":"1","target":"Sync","arguments":[{"events":7,"x":"{{padding}}"}]}""";

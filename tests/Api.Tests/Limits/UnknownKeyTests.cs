@@ -1,6 +1,8 @@
 namespace Actors.Api.Tests.Limits;
 
-/// <summary>Requests for things that do not exist must not leave a grain activation each.</summary>
+/// <summary>
+/// Tests that requests for IDs that do not exist do not fill the silo's memory with grain activations.
+/// </summary>
 public sealed class UnknownKeyTests(UnknownKeyTests.UnlimitedApi api) : IClassFixture<UnknownKeyTests.UnlimitedApi>
 {
     private const int Requests = 400;
@@ -36,7 +38,7 @@ public sealed class UnknownKeyTests(UnknownKeyTests.UnlimitedApi api) : IClassFi
         Assert.InRange(await management.GetTotalActivationCount(Stop) - before, int.MinValue, Requests / 2);
     }
 
-    /// <summary>Disables the failed-attempt limit, to simulate an attacker with many IP addresses.</summary>
+    /// <summary>An API without the failed-attempt limit, which simulates an attacker with many IP addresses.</summary>
     public sealed class UnlimitedApi : ApiFactory
     {
         public UnlimitedApi() => Settings["Limits:Misses"] = "1000000";

@@ -3,7 +3,7 @@ using Actors.Api.Tests.Tallying;
 
 namespace Actors.Api.Tests.Mail;
 
-/// <summary>Ticket emails, from the import to a real SMTP server.</summary>
+/// <summary>Tests ticket emails end to end, from importing the attendees to delivery at a real SMTP server.</summary>
 public sealed class TicketMailTests(TicketMailTests.Servers shared) : IClassFixture<TicketMailTests.Servers>
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
@@ -119,7 +119,7 @@ public sealed class TicketMailTests(TicketMailTests.Servers shared) : IClassFixt
 
         Assert.Equal((30, 0), await SendAsync(campaign));
 
-        // The mail server decodes punycode.
+        // The recipient appears in Unicode, because the test mail server decodes punycode domains.
         Assert.Contains("jo@müller.example", await ReadRecipientsAsync(smtp, 30));
     }
 
@@ -174,7 +174,10 @@ public sealed class TicketMailTests(TicketMailTests.Servers shared) : IClassFixt
         return recipients;
     }
 
-    /// <summary>Each test reads all the emails that it sends, so that the next one finds none.</summary>
+    /// <summary>
+    /// The API and SMTP server that these tests share. Each test must read all the emails that it sends, or the next
+    /// test would receive them.
+    /// </summary>
     public sealed class Servers : IAsyncLifetime
     {
         public MailServer Smtp { get; private set; } = null!;

@@ -10,10 +10,10 @@ public sealed class BbbTimeouts
     public void Configure(IServiceCollection services) =>
         services.AddSingleton(provider => new BbbHttp(provider.GetRequiredService<IOptions<MeetingOptions>>(), _clock));
 
-    /// <summary>Times out the calls that are in progress.</summary>
+    /// <summary>Makes the BigBlueButton calls that are in progress time out.</summary>
     public void Expire() => _clock.Advance(new MeetingOptions().Timeout);
 
-    /// <summary>Times out all calls until the condition holds.</summary>
+    /// <summary>Keeps making BigBlueButton calls time out until the condition is true.</summary>
     public Task ExpireUntilAsync(Func<bool> condition) =>
         Eventually.TrueAsync(() =>
         {

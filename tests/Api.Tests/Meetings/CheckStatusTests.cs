@@ -1,8 +1,6 @@
 namespace Actors.Api.Tests.Meetings;
 
-/// <summary>
-/// Tests the check of the configured BigBlueButton servers, which reports each problem with a remedy.
-/// </summary>
+/// <summary>Tests the status check for BigBlueButton servers, which reports each problem and how to fix it.</summary>
 public sealed class CheckStatusTests(SharedApiFactory shared)
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

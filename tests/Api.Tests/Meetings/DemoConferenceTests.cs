@@ -27,7 +27,7 @@ public sealed class DemoConferenceTests(DemoConferenceTests.Server server) : ICl
         Assert.DoesNotContain("End for all", user.Page, StringComparison.Ordinal);
         await WaitForRunningAsync(visitor, meeting, running: true);
 
-        // A user cannot end the conference.
+        // An ordinary participant cannot end the conference.
         using var refused = await visitor.PostAsync(user.Address.AbsolutePath + "/end", content: null, Cancel);
         Assert.Contains("not in the room", await refused.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
         Assert.Contains("Ada", await visitor.GetStringAsync(user.Address, Cancel), StringComparison.Ordinal);

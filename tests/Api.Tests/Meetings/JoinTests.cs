@@ -184,7 +184,7 @@ public sealed class JoinTests(MeetingApi api)
         finally
         {
             api.Standalone.Fault = BbbFault.None;
-            // A poll may still be waiting for the silent server.
+            // Time out any background poll that is still waiting for the unresponsive BigBlueButton server.
             api.Timeouts.Expire();
         }
 

@@ -8,7 +8,9 @@ public sealed class LobbyTests(MeetingApi api) : IDisposable
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    /// <summary>Each poll lists all conferences, so those of earlier tests would slow down the later ones.</summary>
+    /// <summary>
+    /// Removes this test's empty conferences. Otherwise every poll would list them and slow down later tests.
+    /// </summary>
     public void Dispose() => api.Standalone.ExpireEmpty();
 
     [Theory]

@@ -126,7 +126,7 @@ public sealed class MeetingApi : IAsyncLifetime
         yield return "--Bbb:Servers:rolling:Secret=the-next-one";
         yield return $"--Bbb:Servers:rolling:PreviousSecret={Standalone.Secret}";
         yield return $"--Bbb:MaxLinks={MaxLinks}";
-        // A request gives up after its first failed call.
+        // Keep the retry period short, so that a request fails after its first failed BigBlueButton call.
         yield return "--Bbb:Patience=00:00:00.1";
         yield return "--Bbb:MoveAfter=00:00:00.2";
         yield return "--Bbb:PollInterval=00:00:00.2";

@@ -2,13 +2,15 @@ using System.Text.RegularExpressions;
 
 namespace Actors.Api.Tests.Meetings;
 
-/// <summary>Tests creating and reading meetings through the routes that the seed specifies.</summary>
+/// <summary>Tests the routes that create and read meetings, as the original specification defines them.</summary>
 [Collection(MeetingCollection.Name)]
 public sealed partial class MeetingTests(MeetingApi api) : IDisposable
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    /// <summary>Each poll lists all conferences, so those of earlier tests would slow down the later ones.</summary>
+    /// <summary>
+    /// Removes this test's empty conferences. Otherwise every poll would list them and slow down later tests.
+    /// </summary>
     public void Dispose() => api.Standalone.ExpireEmpty();
 
     [Fact]

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Meetings;
 
-/// <summary>Tests pools, in which several BigBlueButton servers share one slug.</summary>
+/// <summary>Tests pools, in which several BigBlueButton servers are configured under one name (slug).</summary>
 public sealed class PoolTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -64,7 +64,8 @@ public sealed class PoolTests
 
         Assert.Equal((3, 9), (one.Conferences.Count, other.Conferences.Count));
 
-        // The next meeting overloads the first server, so its conference is recreated on the other one.
+        // The next meeting goes to the first server, which then exceeds its share. When that conference ends and is
+        // joined again, it is recreated on the other server.
         using var visitor = new HttpClient();
         var meeting = await CreateAsync(api, "again");
         Assert.Contains((string)meeting["guid"]!, one.Conferences.Keys);

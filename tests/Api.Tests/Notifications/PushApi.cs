@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Notifications;
 
-/// <summary>The API in this process, with a push service double.</summary>
+/// <summary>A notification fixture that runs the API in the test process.</summary>
 public sealed class PushApi : PushFixture
 {
     private ApiServer _server = null!;

@@ -1,6 +1,9 @@
 namespace Actors.Api.Tests.Notifications;
 
-/// <summary>A push service double, and the requests that a portal and its users send to the API.</summary>
+/// <summary>
+/// The base of the notification fixtures. It provides a fake push service, and helpers that call the API as a portal or
+/// as one of its users.
+/// </summary>
 public abstract class PushFixture : IAsyncLifetime
 {
     private static int s_users;
@@ -117,7 +120,7 @@ public abstract class PushFixture : IAsyncLifetime
     protected abstract ValueTask StopApiAsync();
 }
 
-/// <summary>A browser that was subscribed.</summary>
+/// <summary>A simulated browser that has subscribed to push notifications.</summary>
 /// <param name="Id">The device's id.</param>
 /// <param name="Token">The device's token.</param>
 /// <param name="Device">The browser.</param>

@@ -5,8 +5,8 @@ using System.Text.RegularExpressions;
 namespace Actors.Api.Tests.Notifications;
 
 /// <summary>
-/// A proxy may allow a caller to request tokens for one user only. No spelling of the request target may then yield
-/// another user's token.
+/// Tests that a crafted URL cannot obtain another user's token. This matters when a proxy restricts a caller to the
+/// token URL of one user.
 /// </summary>
 [Collection(PushCollection.Name)]
 public sealed partial class RequestTargetTests(PushApi api)

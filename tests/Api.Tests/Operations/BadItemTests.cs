@@ -2,7 +2,9 @@ using Actors.Api.Tests.Tallying;
 
 namespace Actors.Api.Tests.Operations;
 
-/// <summary>An item that a queue cannot process does not block the others, and appears on the status page.</summary>
+/// <summary>
+/// Tests that a queue item that cannot be processed does not block the others, and appears on the status page.
+/// </summary>
 public sealed class BadItemTests
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
@@ -60,8 +62,8 @@ public sealed class BadItemTests
         var path = await CreateWebhookAsync(client, "alert.opened");
         await api.RejectRowsAsync("mail");
 
-        // The last attempt is due, to an address that is refused without a connection. The new version keeps a tick
-        // that has already read the old row from overwriting the count.
+        // Put the webhook one failure away from being disabled. Its URL is a private address, so the next attempt fails
+        // immediately. Increment the version, so that a delivery in progress cannot overwrite the failure count.
         await api.ExecuteSqlAsync(
             """
             UPDATE webhook SET failures = 11, url = 'https://10.0.0.1/', version = version + 1;

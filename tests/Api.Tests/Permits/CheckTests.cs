@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Permits;
 
-/// <summary>Tests the public permit validity check of seed 002.</summary>
+/// <summary>Tests the public route that checks whether a work permit is valid.</summary>
 [Collection(PermitCollection.Name)]
 public sealed class CheckTests(PermitApi api)
 {

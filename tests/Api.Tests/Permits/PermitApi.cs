@@ -7,7 +7,7 @@ public sealed class PermitApi : ClockedApi
     private HttpClient? _staff;
 
     /// <summary>
-    /// Starts the clock at 00:00 UTC, an hour or two into the same day in Paris, so that no test crosses midnight.
+    /// Starts the clock at 00:00 UTC (1:00 or 2:00 in Paris), so that no test crosses midnight in either time zone.
     /// </summary>
     public PermitApi() => AdvanceToNext(TimeSpan.FromDays(1));
 

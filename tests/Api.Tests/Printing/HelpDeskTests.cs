@@ -3,7 +3,7 @@ using static System.Net.HttpStatusCode;
 
 namespace Actors.Api.Tests.Printing;
 
-/// <summary>The routes behind the console's pages for files, members and terminals.</summary>
+/// <summary>Tests the routes that the console's file, member and terminal pages use.</summary>
 [Collection(PrintCollection.Name)]
 public sealed class HelpDeskTests(PrintApi api)
 {
@@ -160,7 +160,9 @@ public sealed class HelpDeskTests(PrintApi api)
         );
     }
 
-    /// <summary>Creates a member with a two-sheet file. Returns the paths of both and the file's PIN.</summary>
+    /// <summary>
+    /// Creates a member with a two-sheet file. Returns the member's URL path, the file's URL path and its PIN.
+    /// </summary>
     private async Task<(string Member, string File, string Pin)> NewMemberWithFileAsync(string surname)
     {
         var member = await SendAsync(Created, "POST", "members", new { surname, unionNumber = $"{surname}-1" });

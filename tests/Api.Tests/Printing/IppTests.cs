@@ -3,7 +3,7 @@ using Actors.Api.Printing;
 
 namespace Actors.Api.Tests.Printing;
 
-/// <summary>Personal printers, in normal use and under attack.</summary>
+/// <summary>Tests personal printers over IPP, in normal use and under attack.</summary>
 [Collection(PrintCollection.Name)]
 public sealed class IppTests(PrintApi api)
 {

@@ -114,7 +114,8 @@ public sealed class KioskTests(PrintApi api)
         using var nothing = await api.Anonymous.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
         Assert.Equal("job_unknown", (string)(await nothing.ReadJsonAsync())["code"]!);
         var job = (string)(await kiosk.PrintAsync(pin))["id"]!;
-        // Wait for the delivery: a job that is cancelled earlier is dropped without notifying the kiosk.
+        // Wait until the kiosk has received the job. If the job were cancelled earlier, the kiosk would not be
+        // notified.
         await kiosk.NextAsync("Job");
 
         using var cancelled = await api.Anonymous.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
@@ -139,7 +140,8 @@ public sealed class KioskTests(PrintApi api)
         await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token);
         var pin = await api.NewFileAsync();
         var job = (string)(await kiosk.PrintAsync(pin))["id"]!;
-        // Wait for the delivery: a job that is cancelled earlier is dropped without notifying the kiosk.
+        // Wait until the kiosk has received the job. If the job were cancelled earlier, the kiosk would not be
+        // notified.
         await kiosk.NextAsync("Job");
 
         using var deleted = await api.Anonymous.DeleteAsync(

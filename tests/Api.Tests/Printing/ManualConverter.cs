@@ -4,7 +4,8 @@ using System.Threading.Channels;
 namespace Actors.Api.Tests.Printing;
 
 /// <summary>
-/// A fake document converter. It lists its formats automatically and hands each conversion to the test.
+/// A fake document converter. It responds to requests for its supported formats, and lets the test respond to each
+/// conversion request.
 /// </summary>
 internal sealed class ManualConverter : IAsyncDisposable
 {
@@ -19,7 +20,7 @@ internal sealed class ManualConverter : IAsyncDisposable
         _listening = ListenAsync(_stop.Token);
     }
 
-    /// <summary>The argument that makes an API use this converter.</summary>
+    /// <summary>The command-line argument that makes an API process use this converter.</summary>
     public string Setting => $"--Print:Converter={_listener.LocalEndpoint}";
 
     /// <summary>Returns the connection of the next conversion request.</summary>
@@ -62,7 +63,7 @@ internal sealed class ManualConverter : IAsyncDisposable
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
-            // Disposed.
+            // The converter was disposed.
         }
     }
 }

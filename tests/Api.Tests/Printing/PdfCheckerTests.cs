@@ -2,7 +2,7 @@ using Actors.Api.Printing;
 
 namespace Actors.Api.Tests.Printing;
 
-/// <summary>Checks that a busy machine does not make the PDF checker reject a cheap file.</summary>
+/// <summary>Tests that the PDF checker does not time out on a simple file just because the machine is busy.</summary>
 public sealed class PdfCheckerTests : IDisposable
 {
     private static readonly TimeSpan s_allowed = TimeSpan.FromSeconds(5);

@@ -3,11 +3,12 @@ using Actors.Api.Printing;
 namespace Actors.Api.Tests.Printing;
 
 /// <summary>
-/// The in-process API for printing tests. QR codes rotate and probes end only when a test triggers it.
+/// The in-process API for printing tests. Two timers fire only when a test triggers them: the rotation of QR tokens,
+/// and the timeout of a probe (a ping that checks whether a terminal's old connection is still alive).
 /// </summary>
 public class PrintApi : PrintClient, IAsyncLifetime
 {
-    // No other timer has these due times, so the clock can fire exactly these timers.
+    // These durations are deliberately unusual. The test clock identifies the timers to fire by their duration.
     private static readonly TimeSpan s_codeLifetime = TimeSpan.FromSeconds(3_607);
     private static readonly TimeSpan s_probeTime = TimeSpan.FromSeconds(59);
 
@@ -82,7 +83,7 @@ public class PrintApi : PrintClient, IAsyncLifetime
                 $"--Print:QR_TOKEN_TTL={s_codeLifetime.TotalSeconds}",
                 "--QR_TOKEN_DELAY=300",
                 $"--Print:ProbeTime={s_probeTime}",
-                // The tests share one address, so their wrong PINs must not add up to a limit.
+                // Raise the rate limits, because all tests come from one IP address and their wrong PINs add up.
                 "--Limits:Misses=100000",
                 "--Print:PinMisses=100000",
                 "--Print:TotalPinMisses=1000000",
@@ -94,7 +95,8 @@ public class PrintApi : PrintClient, IAsyncLifetime
         );
         await ConnectAsync(Server.BaseAddress, ApiFactory.AdminToken);
 
-        // Printer descriptions wait only two seconds for the converter's first list of formats.
+        // Wait until the converter has listed its formats. IPP printer descriptions wait only two seconds for that
+        // list.
         await Server.Services.GetRequiredService<DocumentConverter>().SupportsAsync("jpeg", CancellationToken.None);
     }
 
@@ -106,21 +108,27 @@ public class PrintApi : PrintClient, IAsyncLifetime
         GC.SuppressFinalize(this);
     }
 
-    /// <summary>Ends the lifetime of the QR code of every connected terminal.</summary>
+    /// <summary>Makes every connected terminal rotate its QR token now.</summary>
     public Task RotateCodesAsync() => _clock.FireAsync(s_codeLifetime);
 
     /// <summary>
-    /// Expires the timeout within which a terminal's old connection must respond to avoid being replaced.
+    /// Ends the wait for a terminal's old connection to answer a ping. If it has not answered, the new connection
+    /// replaces it.
     /// </summary>
     public Task EndProbeAsync() => _clock.FireAsync(s_probeTime);
 
-    /// <summary>Waits until the terminal's old connection has responded to the probe.</summary>
+    /// <summary>
+    /// Waits until the terminal's old connection has answered the ping that checks whether it is alive.
+    /// </summary>
     public Task WaitForProbeAnswerAsync(string terminal) =>
         WaitForCallAsync(terminal, nameof(ITerminalGrain.MarkSeenAsync));
 
     public Task WaitForHelloAsync(string terminal) => WaitForCallAsync(terminal, nameof(ITerminalGrain.HelloAsync));
 
-    /// <summary>Waits until the API has noticed a closed connection, so that the next one needs no probe.</summary>
+    /// <summary>
+    /// Waits until the API has noticed that a terminal disconnected, so that its next connection is accepted
+    /// immediately.
+    /// </summary>
     public Task WaitForDisconnectAsync(string terminal) =>
         WaitForCallAsync(terminal, nameof(ITerminalGrain.DisconnectAsync));
 

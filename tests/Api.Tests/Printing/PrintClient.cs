@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Printing;
 
-/// <summary>The base of fixtures that reach the printing routes over real HTTP, as print-api's clients do.</summary>
+/// <summary>The base class of printing fixtures. It calls the printing routes over real HTTP.</summary>
 public abstract class PrintClient
 {
     public const string Surname = "Иванов";
@@ -103,7 +103,7 @@ public abstract class PrintClient
     public Task<HttpResponseMessage> PrintAsync(string qrToken, params string[] pins) =>
         Anonymous.PostAsJsonAsync("/print/qr".ToUri(), new { qr_token = qrToken, files = pins }, Cancel);
 
-    /// <summary>Sends a document to the route that also takes photos and office files.</summary>
+    /// <summary>Uploads a document through the route that accepts photos and office files as well as PDFs.</summary>
     public async Task<HttpResponseMessage> PutDocumentAsync(
         string pin,
         byte[] document,

@@ -56,7 +56,9 @@ internal partial class PrinterMailApi : IAsyncDisposable
     public Task<HttpResponseMessage> RequestCodeAsync(string printer, string address) =>
         Client.PostAsJsonAsync($"{printer}/mail/codes", new { address }, Cancel);
 
-    /// <summary>Requests a code and reads it from the email.</summary>
+    /// <summary>
+    /// Requests a confirmation code for an email address, and returns the code from the resulting email.
+    /// </summary>
     public async Task<string> ReceiveCodeAsync(string printer, string address)
     {
         using var requested = await RequestCodeAsync(printer, address);

@@ -2,7 +2,7 @@ using Actors.Api.Printing;
 
 namespace Actors.Api.Tests.Printing;
 
-/// <summary>Binding an email address to a personal printer.</summary>
+/// <summary>Tests binding an email address to a personal printer.</summary>
 public sealed class PrinterMailTests
 {
     [Fact]

@@ -3,7 +3,7 @@ using Actors.Api.Printing;
 
 namespace Actors.Api.Tests.Printing;
 
-/// <summary>Uploads whose bodies never end, each on a connection of its own.</summary>
+/// <summary>Starts uploads that never finish, each on its own connection.</summary>
 /// <param name="dataPath">The data folder of the API.</param>
 /// <param name="sentBytes">How much of each document is sent.</param>
 internal sealed class StalledUploads(Uri server, string dataPath, int sentBytes) : IDisposable
@@ -11,12 +11,14 @@ internal sealed class StalledUploads(Uri server, string dataPath, int sentBytes)
     private readonly List<TcpClient> _connections = [];
     private readonly List<Task> _requests = [];
 
-    /// <summary>The minimum size on disk of each upload. The API holds the last partial buffer in memory.</summary>
+    /// <summary>
+    /// The bytes of each upload that must have reached the disk. The API may still hold the rest in a buffer.
+    /// </summary>
     public int StoredBytes => sentBytes - (128 << 10);
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    /// <summary>A complete document of an exact length.</summary>
+    /// <summary>Creates a valid PDF that is padded to exactly this length.</summary>
     public static byte[] PaddedPdf(int length)
     {
         var pdf = PdfBuilder.Pages(1);
@@ -67,11 +69,14 @@ internal sealed class StalledUploads(Uri server, string dataPath, int sentBytes)
         }
         catch (IOException)
         {
-            // Closing the connection also ends the request.
+            // A closed connection ends the request, just as a response does.
         }
     }
 
-    /// <summary>Sends a body without its end, and waits until every request has either ended or been stored.</summary>
+    /// <summary>
+    /// Starts an upload without finishing it. Then waits until each upload has either been rejected or reached its
+    /// spool file.
+    /// </summary>
     private async Task BeginAsync(
         string route,
         byte[] prefix,

@@ -3,7 +3,7 @@ using System.Collections.Concurrent;
 namespace Actors.Api.Tests.Printing;
 
 /// <summary>
-/// Records which methods of each terminal grain have completed, for events that the API does not expose.
+/// Records the completed calls to each terminal grain, so that tests can wait for changes that the API does not expose.
 /// </summary>
 internal sealed class TerminalCalls : IIncomingGrainCallFilter
 {

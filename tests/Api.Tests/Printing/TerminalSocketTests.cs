@@ -47,7 +47,7 @@ public sealed class TerminalSocketTests
                 var random = new Random(worker);
                 for (var i = worker; i < Connections; i += Environment.ProcessorCount)
                 {
-                    // The last two seeds close the connection, so choose them rarely.
+                    // Choose the last two sample frames rarely, because they close the connection.
                     var bytes = Enumerable
                         .Range(0, FramesEach)
                         .SelectMany(_ => seeds[random.Next(random.Next(10) == 0 ? seeds.Length : seeds.Length - 2)])

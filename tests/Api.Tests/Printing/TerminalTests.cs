@@ -56,7 +56,7 @@ public sealed class TerminalTests(PrintApi api)
             await ReadCodesUntilAsync("manual_update");
         }
 
-        // One code at the start, and one for each job and each command.
+        // The terminal gets one QR token on connecting, and a new one with each job and each command.
         Assert.Equal(21, codes.Count);
         Assert.Distinct(codes);
 
@@ -132,7 +132,7 @@ public sealed class TerminalTests(PrintApi api)
         Assert.Equal(HttpStatusCode.OK, good.StatusCode);
         Assert.NotEqual(before, current);
 
-        // The job rotated the code immediately. After one more rotation, both of these codes are valid.
+        // The job came with a new QR token. After one more rotation, that token and its successor are both valid.
         var next = (string)(await terminal.ReadUntilAsync("files", Cancel))["qr_token"]!;
         var after = await NextCodeAsync(terminal);
         using var one = await api.PrintAsync(next, pin);
@@ -248,7 +248,7 @@ public sealed class TerminalTests(PrintApi api)
         await using var silent = await ConnectAsync(token);
         using var printed = await api.PrintAsync(await ReadQrTokenAsync(silent), pin);
 
-        // The first connection is no longer read, so it does not respond to pings.
+        // The test has stopped reading from the first connection, so that connection does not answer pings.
         await using var next = await ConnectAsync(token);
         await api.EndProbeAsync();
 
@@ -358,7 +358,7 @@ public sealed class TerminalTests(PrintApi api)
 
         await terminal.SendAsync(text, Cancel);
 
-        // Messages are handled in order, so the API has read past the text once it has handled the hello.
+        // Messages are handled in order. Once the API has handled this hello, it has also handled the unknown message.
         await terminal.SendAsync("""{"hello":{"ack":true}}""", Cancel);
         await api.WaitForHelloAsync(id);
         await NextCodeAsync(terminal);
@@ -429,7 +429,7 @@ public sealed class TerminalTests(PrintApi api)
 
     private static string GetFileName(JsonNode job) => (string)job["files"]![0]!["filename"]!;
 
-    /// <summary>Makes the code change, and checks that no job or command arrives before the new code.</summary>
+    /// <summary>Rotates the QR token and returns the new one. Asserts that no job or command arrives first.</summary>
     private async Task<string> NextCodeAsync(WindowsTerminal terminal)
     {
         await api.RotateCodesAsync();

@@ -1,6 +1,9 @@
 namespace Actors.Api.Tests.Printing;
 
-/// <summary>Documents count against the quotas while they arrive, and work on them stops with their client.</summary>
+/// <summary>
+/// Tests that unfinished uploads count against the storage quotas, and that their processing stops when the client
+/// disconnects.
+/// </summary>
 public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi api)
     : IClassFixture<UnfinishedUploadTests.MemberQuotaApi>
 {
@@ -100,7 +103,7 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
         await leaving.CancelAsync();
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => upload);
-        // Completes when the API closes the connection.
+        // Wait until the API closes its connection to the converter.
         await conversion.GetStream().CopyToAsync(Stream.Null, Cancel).WaitAsync(Poll.Timeout, Cancel);
         await Eventually.TrueAsync(() => Directory.GetFiles(api.SpoolPath).Length == 0);
     }
@@ -113,7 +116,8 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
         var upload = api.PutDocumentAsync(pin, [0xFF, 0xD8, 0xFF, 0], Cancel);
         using var conversion = await api.Converter.AcceptConversionAsync();
 
-        // The last buffer exceeds the quota. The API would reset the connection if it left anything unread.
+        // Send whole buffers, so that only the last one exceeds the quota and the API reads all the data. With unread
+        // data, the API would reset the connection and this write could fail.
         byte[] unfinished = [.. "9000000\n"u8, .. new byte[((Quota / ReadBufferBytes) + 1) * ReadBufferBytes]];
         await conversion.GetStream().WriteAsync(unfinished, Cancel);
 
@@ -157,6 +161,9 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
         await uploads.AbortAsync();
     }
 
-    /// <summary>Each test has a member of its own, so the tests do not share the quota.</summary>
+    /// <summary>
+    /// An API fixture with a small storage quota per print member. Each test creates its own member, so tests do not
+    /// share a quota.
+    /// </summary>
     public sealed class MemberQuotaApi() : PrintApi([$"--Print:MemberBytes={Quota}"]);
 }

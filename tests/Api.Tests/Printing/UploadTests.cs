@@ -6,7 +6,10 @@ namespace Actors.Api.Tests.Printing;
 [Collection(PrintCollection.Name)]
 public sealed class UploadTests(PrintApi api)
 {
-    /// <summary>Built on demand: test discovery would otherwise compress 800 MiB for the bomb in every run.</summary>
+    /// <summary>
+    /// Factories for invalid and malicious files. The files are built on demand, because otherwise every test discovery
+    /// would compress 800 MiB for the decompression bomb.
+    /// </summary>
     private static readonly Dictionary<string, Func<byte[]>> s_hostile = new(StringComparer.Ordinal)
     {
         ["empty"] = () => [],

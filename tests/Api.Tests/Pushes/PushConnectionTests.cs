@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.SignalR;
 
 namespace Actors.Api.Tests.Pushes;
 
-/// <summary>The queue of messages for a connected page is bounded.</summary>
+/// <summary>Tests that the queue of messages for a connected page is bounded.</summary>
 public sealed class PushConnectionTests
 {
     private static readonly SerializedHubMessage s_missed = Message(-1);

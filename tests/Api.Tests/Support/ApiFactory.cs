@@ -55,16 +55,18 @@ public class ApiFactory : WebApplicationFactory<NewToken>
     {
         builder.UseSetting("Data:Path", DataPath);
         builder.UseSetting("Admin:Token", AdminToken);
-        // On a busy machine, the default of 1.5 seconds would leave scans unconfirmed.
+        // Raise the call timeout. On a busy machine, the default of 1.5 seconds would leave scans unconfirmed.
         builder.UseSetting("Tally:CallTimeout", "00:00:20");
-        // The console shows only errors. SignalR logs every refused hub call as one.
+        // Print only errors to the test output. Silence SignalR too, because it logs every rejected hub call as an
+        // error.
         builder.UseSetting("Logging:Console:LogLevel:Default", "Error");
         builder.UseSetting("Logging:Console:LogLevel:Microsoft.AspNetCore.SignalR", "Critical");
         builder.UseEnvironment("Production");
         // TestServer does not support body size limits, and routing would log a warning for every request.
         builder.UseSetting("Logging:LogLevel:Microsoft.AspNetCore.Routing", "Error");
         builder.ConfigureServices(services => services.AddSingleton<DisposalSignal>());
-        // The default is a table of 18 MB, which the full garbage collections at every later silo start would scan.
+        // Shrink the grain directory cache. The default takes 18 MB, and slows the full garbage collections that every
+        // later silo start triggers.
         builder.ConfigureServices(services =>
             services.Configure<GrainDirectoryOptions>(directory => directory.CacheSize = 1_000)
         );
@@ -78,7 +80,8 @@ public class ApiFactory : WebApplicationFactory<NewToken>
     protected override IHost CreateHost(IHostBuilder builder)
     {
         var host = builder.Build();
-        // The container disposes in reverse order of creation, so this one comes after the database.
+        // Create the signal before the host starts. Services are disposed in reverse order of creation, so it then
+        // fires after the database has closed.
         var signal = host.Services.GetRequiredService<DisposalSignal>();
         host.Start();
         _hostDisposed = signal.Disposed;
@@ -88,7 +91,8 @@ public class ApiFactory : WebApplicationFactory<NewToken>
     public override async ValueTask DisposeAsync()
     {
         await base.DisposeAsync();
-        // The thread of Program disposes the host too, and may still be closing the database.
+        // Wait before deleting the folder. Program's own thread also disposes the host, and may still be closing the
+        // database.
         await _hostDisposed;
         if (_ownsData && Directory.Exists(DataPath))
         {

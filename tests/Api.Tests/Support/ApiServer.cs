@@ -28,7 +28,7 @@ public sealed class ApiServer : IAsyncDisposable
 
     public IServiceProvider Services => _factory!.Services;
 
-    /// <summary>The log messages so far, one per line, unmasked.</summary>
+    /// <summary>The log messages so far, one per line. Secrets in them are not masked.</summary>
     public string Log => string.Join('\n', _log);
 
     /// <param name="arguments">Settings as on the command line.</param>
@@ -82,7 +82,7 @@ public sealed class ApiServer : IAsyncDisposable
     /// <summary>Creates a client without a token whose requests appear to come from this IP address.</summary>
     public HttpClient CreateClientFrom(string address)
     {
-        // Binding the socket to 127.0.0.x would not work on macOS.
+        // Pass the address in a test header, because macOS cannot bind a socket to other 127.0.0.x addresses.
         var client = CreateClient(admin: false);
         client.DefaultRequestHeaders.Add(ClientAddressHeader, address);
         return client;
@@ -148,7 +148,7 @@ public sealed class ApiServer : IAsyncDisposable
 
         public void Dispose()
         {
-            // The lines outlive a restart.
+            // Keep the recorded lines, so that they are still available after a restart.
         }
     }
 }

@@ -24,7 +24,8 @@ public class ClockedApi : ApiFactory
         builder.ConfigureTestServices(services =>
         {
             services.AddSingleton<TimeProvider>(_clock);
-            // With a membership clock that is hours ahead, Orleans declares its own silo dead and ends the process.
+            // Keep Orleans' background work on real time. With a clock that is hours ahead, Orleans would declare its
+            // own silo dead and end the process.
             services.UseTimeProviderForBackgroundAreas(TimeProvider.System);
         });
     }

@@ -1,6 +1,9 @@
 namespace Actors.Api.Tests.Support;
 
-/// <summary><see cref="Poll"/> with the test's cancellation token, and for HTTP responses.</summary>
+/// <summary>
+/// Helpers that poll until a condition or an HTTP response is as expected. They wrap <see cref="Poll"/> and use the
+/// test's cancellation token.
+/// </summary>
 internal static class Eventually
 {
     public static Task TrueAsync(Func<bool> condition) => TrueAsync(() => Task.FromResult(condition()));
@@ -40,7 +43,8 @@ internal static class Eventually
         );
 
     /// <summary>
-    /// Searches the audit log until a record matches. A request waits only two seconds for its own record.
+    /// Polls the audit log until a record matches. The record can appear after the response, because a request waits at
+    /// most two seconds for it to be written.
     /// </summary>
     public static Task<JsonNode> WaitForAuditAsync(this HttpClient client, string search) =>
         client.GetUntilAsync($"/api/audit/search?search={search}", page => (int)page["total"]! > 0);

@@ -12,7 +12,7 @@ public sealed class SharedApiFactory : TallyApi, IAsyncLifetime
 {
     public async ValueTask InitializeAsync()
     {
-        // All tests come from one address, so their failed attempts would add up.
+        // Raise the limit on failed attempts, because all tests come from one IP address.
         Settings["Limits:Misses"] = "1000000";
         await StartAsync();
     }

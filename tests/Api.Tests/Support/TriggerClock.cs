@@ -35,7 +35,7 @@ internal sealed class TriggerClock : TimeProvider
 
         public bool Change(TimeSpan dueTime, TimeSpan period)
         {
-            // Under a lock, so that a test that sees the new due time fires the timer only after it has been set.
+            // The lock keeps a test that sees the new due time from firing the timer before it has been set.
             lock (_lock)
             {
                 clock._dueTimes[this] = dueTime;

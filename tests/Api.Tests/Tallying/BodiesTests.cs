@@ -11,7 +11,9 @@ public sealed class BodiesTests
 {
     private readonly FakeTimeProvider _clock = new();
 
-    /// <summary>Has no backpressure, to simulate a network that is faster than the reader.</summary>
+    /// <summary>
+    /// Carries the request body. It has no backpressure, to simulate data that arrives faster than the API reads it.
+    /// </summary>
     private readonly Pipe _pipe = new(new PipeOptions(pauseWriterThreshold: 0));
     private readonly DefaultHttpContext _http = new();
 

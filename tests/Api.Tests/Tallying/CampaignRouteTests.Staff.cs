@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Tallying;
 
-/// <summary>The routes behind the console's pages.</summary>
+/// <summary>Tests the campaign routes that the console's pages use.</summary>
 public sealed partial class CampaignRouteTests
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;

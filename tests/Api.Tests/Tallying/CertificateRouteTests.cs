@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Tallying;
 
-/// <summary>Tests the certificate and reader routes that the seed specifies.</summary>
+/// <summary>Tests the certificate and reader routes, as the original specification defines them.</summary>
 public sealed class CertificateRouteTests(SharedApiFactory api)
 {
     [Fact]

@@ -3,7 +3,9 @@ using Microsoft.Data.Sqlite;
 
 namespace Actors.Api.Tests.Tallying;
 
-/// <summary>A reader records only the scans that its direction allowed when they were made.</summary>
+/// <summary>
+/// Tests that a reader's direction (entry, exit or both) at the time of a scan decides whether the scan is accepted.
+/// </summary>
 public sealed class DirectionTests(SharedApiFactory api)
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -213,7 +215,10 @@ public sealed class DirectionTests(SharedApiFactory api)
         }
     }
 
-    /// <summary>Stores all readers as entry readers of version 0.1.0, and reverts the schema script.</summary>
+    /// <summary>
+    /// Rewrites the database as version 0.1.0 stored it: every reader is an entry reader, and migration 017 has not
+    /// run.
+    /// </summary>
     private static async Task RevertToReleasedStorageAsync(string dataPath)
     {
         await using var tables = new SqliteConnection($"Data Source={dataPath}/actors.db;Pooling=false");

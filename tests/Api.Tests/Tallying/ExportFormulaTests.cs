@@ -1,6 +1,8 @@
 namespace Actors.Api.Tests.Tallying;
 
-/// <summary>Exports contain no formula. A system test also opens them in LibreOffice.</summary>
+/// <summary>
+/// Tests that exports cannot inject spreadsheet formulas. A system test also opens them in LibreOffice.
+/// </summary>
 public sealed class ExportFormulaTests(SharedApiFactory api)
 {
     private static readonly string[] s_attacks =
@@ -33,7 +35,8 @@ public sealed class ExportFormulaTests(SharedApiFactory api)
 
         var text = await campaign.Staff.GetStringAsync($"/api/campaigns/{campaign.Slug}/attendance.csv".ToUri(), Stop);
 
-        // Other programs have more formula characters than LibreOffice, and some ignore quotes in the middle of a line.
+        // Check more strictly than LibreOffice needs. Other spreadsheet programs start formulas with more characters,
+        // and some split cells even inside quotes.
         var cells = text.Split(',', ';', '\t', '\r', '\n').Select(cell => cell.TrimStart(' ', '"', '\u200B'));
         Assert.Contains("=1+1", text, StringComparison.Ordinal);
         Assert.DoesNotContain(cells, cell => cell is ['=' or '+' or '-' or '@' or '＝' or '＋', ..]);
@@ -58,7 +61,7 @@ public sealed class ExportFormulaTests(SharedApiFactory api)
         Assert.Equal(name, (string?)Assert.Single(list!["items"]!.AsArray())!["name"]);
     }
 
-    /// <summary>Checks in an attendee who has formulas in the names and values of the metadata.</summary>
+    /// <summary>Checks in an attendee whose metadata has spreadsheet formulas in its keys and values.</summary>
     internal static Task CheckInWithFormulasAsync(TallyCampaign campaign)
     {
         var metadata = s_attacks.Index().ToDictionary(attack => $"h;=2+2;,=2+2,{attack.Index}", attack => attack.Item);

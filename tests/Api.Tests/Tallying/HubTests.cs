@@ -112,7 +112,7 @@ public sealed class HubTests(SharedApiFactory api)
             new { events = new[] { TallyCampaign.Scan(certificate, early, TallyCampaign.Now - 600) } }
         );
 
-        // Check in a second ticket for the offline flag case below.
+        // Check in a second ticket now. The test later scans it again with the offline flag set.
         var again = await campaign.NewCertificateAsync();
         var offlineEventId = Guid.NewGuid().ToString();
         await pageOnline.CallAsync(
@@ -250,7 +250,7 @@ public sealed class HubTests(SharedApiFactory api)
         );
         Assert.NotNull(response);
 
-        // Uses a raw WebSocket, because a SignalR client cannot send such records.
+        // Uses a raw WebSocket, because a SignalR client cannot send malformed messages.
         async Task<string> SendUntilClosedAsync(string record)
         {
             var stop = TestContext.Current.CancellationToken;

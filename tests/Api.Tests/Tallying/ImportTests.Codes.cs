@@ -4,7 +4,9 @@ namespace Actors.Api.Tests.Tallying;
 
 public sealed partial class ImportTests
 {
-    /// <summary>The corners, in points, follow from the Avery templates of gLabels 3.4.1.</summary>
+    /// <summary>
+    /// The expected top left corners, in points, were computed from the Avery templates of gLabels 3.4.1.
+    /// </summary>
     [Theory]
     [InlineData("l7160", 395.6, 691.9)]
     [InlineData("l7163", 301.5, 691)]

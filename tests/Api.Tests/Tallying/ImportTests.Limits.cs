@@ -5,7 +5,7 @@ using ClosedXML.Excel;
 
 namespace Actors.Api.Tests.Tallying;
 
-/// <summary>Small files that would take much time or memory to read.</summary>
+/// <summary>Tests importing files that are small, but would take a lot of time or memory to parse.</summary>
 public sealed partial class ImportTests
 {
     private const string SheetPart = "xl/worksheets/sheet1.xml";
@@ -124,7 +124,7 @@ public sealed partial class ImportTests
         [$"<worksheet {Namespace}><sheetData>", .. rows, "</sheetData></worksheet>"];
 
     /// <summary>
-    /// Builds a workbook with one person and replaces one of its parts, which is compressed chunk by chunk.
+    /// Builds an XLSX file with one attendee, and replaces one of its ZIP entries with the given XML chunks.
     /// </summary>
     private static async Task<ByteArrayContent> WorkbookAsync(string part, params string[] xmlChunks)
     {
@@ -155,7 +155,9 @@ public sealed partial class ImportTests
         return new ByteArrayContent(file.ToArray());
     }
 
-    /// <summary>Reports that a file is being decoded, which is the first step of parsing it.</summary>
+    /// <summary>
+    /// An encoding that invokes a callback when it is used, so that a test knows that parsing has begun.
+    /// </summary>
     private sealed class SignallingEncoding(Action decoding) : ASCIIEncoding
     {
         public override bool IsSingleByte

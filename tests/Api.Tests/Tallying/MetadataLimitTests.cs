@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Tallying;
 
-/// <summary>A reader reads the metadata of only as many tickets as a door can scan.</summary>
+/// <summary>Tests the rate limit on a reader's requests for ticket metadata, which prevents bulk extraction.</summary>
 public sealed class MetadataLimitTests(SharedApiFactory api)
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -12,7 +12,7 @@ public sealed class MetadataLimitTests(SharedApiFactory api)
         var (reader, otherReader) = (await campaign.NewReaderAsync(), await campaign.NewReaderAsync());
         var tickets = await Task.WhenAll(Enumerable.Range(0, 120).Select(_ => campaign.NewCertificateAsync()));
         var excess = await campaign.NewCertificateAsync();
-        // Scans can be invented in bulk, so a recorded scan must not lift the limit.
+        // Scanning a ticket must not exempt it from the limit, because an attacker could submit fake scans in bulk.
         await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.Scan(excess) } });
         foreach (var ticket in tickets.Prepend(tickets[0]).Append(tickets[0]))
         {

@@ -164,7 +164,7 @@ public sealed class PeerTests(SharedApiFactory api)
         Assert.Equal(["Nord", "Sud", "Nord"], log.Select(row => (string?)row!["reader_name"]));
         Assert.Equal(now - 30, (double)log[0]!["timestamp"]!, precision: 2);
 
-        // A relayed scan does not count as contact with the reader that made it.
+        // A scan that another phone relayed does not update the last contact time of the reader that made it.
         var contacts = await WaitForTextAsync(
             async () =>
                 (
@@ -327,7 +327,10 @@ public sealed class PeerTests(SharedApiFactory api)
         object body
     ) => campaign.Page.PostAsJsonAsync($"/pointage/{route}?uuid={reader}".ToUri(), body, Cancel);
 
-    /// <summary>A phone with a reader of its own, a key and a pass.</summary>
+    /// <summary>
+    /// A simulated phone with its own reader, a signing key and a peer pass (the credential that phones show each
+    /// other).
+    /// </summary>
     private sealed class Peer(TallyCampaign campaign, string reader) : IDisposable
     {
         private readonly ECDsa _key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
@@ -355,7 +358,10 @@ public sealed class PeerTests(SharedApiFactory api)
             return peer;
         }
 
-        /// <summary>Opens a peer whose reader has no creation time, so that backdated scans keep their times.</summary>
+        /// <summary>
+        /// Creates a phone whose reader has no creation time, so that the API does not clamp the times of backdated
+        /// scans.
+        /// </summary>
         public static async Task<Peer> OpenLegacyAsync(TallyCampaign campaign, string name, ReaderDirection direction)
         {
             var peer = new Peer(campaign, await campaign.NewLegacyReaderAsync(name, direction));

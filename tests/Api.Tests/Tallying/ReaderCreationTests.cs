@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Tallying;
 
-/// <summary>Checks that scan times are clamped to the creation time of their reader.</summary>
+/// <summary>Tests that a scan cannot be backdated to before its reader was created.</summary>
 public sealed class ReaderCreationTests(SharedApiFactory api)
 {
     private const double In2001 = 1e9;

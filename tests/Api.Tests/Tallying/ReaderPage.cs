@@ -23,7 +23,8 @@ internal sealed class ReaderPage : IAsyncDisposable
             )
         );
 
-        // The handshake ends before OnConnectedAsync has subscribed the page, but calls complete only after it.
+        // Make a dummy call to wait for the subscription. The handshake can complete before OnConnectedAsync has
+        // subscribed the page, but a call cannot.
         await page.CallAsync("NoSuchMethod", new { });
         return page;
     }

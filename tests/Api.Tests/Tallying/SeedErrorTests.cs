@@ -1,7 +1,8 @@
 namespace Actors.Api.Tests.Tallying;
 
 /// <summary>
-/// Checks that errors on the seed's routes use the seed's envelope, even those that no endpoint handler produces.
+/// Tests that the routes of the original specification return every error in that specification's JSON envelope,
+/// including errors raised by middleware.
 /// </summary>
 public sealed class SeedErrorTests(SharedApiFactory api)
 {

@@ -6,7 +6,9 @@ public sealed class SlowCertificateTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    /// <summary>A locked database simulates a silo that has just started.</summary>
+    /// <summary>
+    /// The test locks the database to make the certificate grain slow, as on a silo that has just started.
+    /// </summary>
     [Fact]
     public async Task Scan_DecidedAfterTheReaderGrainTimesOut_StillReturnsItsOutcome()
     {
@@ -36,7 +38,7 @@ public sealed class SlowCertificateTests
             await database.OpenAsync(Cancel);
             await using var writing = await database.BeginTransactionAsync(Cancel);
             scanning = ScanAsync();
-            // The timer is set to what remains of the call timeout.
+            // Trigger the call timeout. Its timer is set to whatever remains of the 44 seconds, so match a range.
             await clock.FireAsync(due => due.TotalSeconds is > 35 and <= 44);
             await Eventually.TrueAsync(() =>
                 server.Log[logLength..].Contains("did not decide", StringComparison.Ordinal)

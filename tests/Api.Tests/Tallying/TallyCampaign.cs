@@ -3,7 +3,7 @@ using Orleans.Storage;
 
 namespace Actors.Api.Tests.Tallying;
 
-/// <summary>A campaign and its clients.</summary>
+/// <summary>A test campaign, with HTTP clients that act as its staff and as a reader page.</summary>
 public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
 {
     public string Slug { get; } = slug;
@@ -44,7 +44,9 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
         return (string)data["uuid"]!;
     }
 
-    /// <summary>Stores a reader as version 0.1.0 did: without a creation time that limits its scans.</summary>
+    /// <summary>
+    /// Stores a reader as version 0.1.0 did, without a creation time. Its scans can therefore be backdated.
+    /// </summary>
     public async Task<string> NewLegacyReaderAsync(string name = "Gate", ReaderDirection direction = default)
     {
         var id = Guid.NewGuid();

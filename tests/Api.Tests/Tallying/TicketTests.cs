@@ -4,7 +4,8 @@ using System.Security.Cryptography;
 namespace Actors.Api.Tests.Tallying;
 
 /// <summary>
-/// Readers know the UUIDs of all certificates in their campaign, so a UUID alone must not grant access to a ticket.
+/// Tests that a certificate's UUID alone does not grant access to its ticket. This matters because readers know the
+/// UUIDs of all certificates in their campaign.
 /// </summary>
 public sealed class TicketTests(SharedApiFactory api)
 {

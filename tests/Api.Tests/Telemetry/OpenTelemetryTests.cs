@@ -5,7 +5,10 @@ using OpenTelemetry.Trace;
 
 namespace Actors.Api.Tests.Telemetry;
 
-/// <summary>Trace export is left to a system test, because activity listeners see every API in a process.</summary>
+/// <summary>
+/// Tests the OpenTelemetry setup. A system test covers trace export, because here an activity listener would also see
+/// the APIs of other tests.
+/// </summary>
 public sealed class OpenTelemetryTests(SharedApiFactory plain)
 {
     [Fact]

@@ -4,7 +4,7 @@ using Actors.Api.Webhooks;
 namespace Actors.Api.Tests.Webhooks;
 
 /// <summary>
-/// Tests the webhook routes. They share the API of the notification tests, which allows private addresses for push
+/// Tests the webhook routes. The tests reuse the notification fixture, whose API allows private IP addresses for push
 /// endpoints but not for webhooks.
 /// </summary>
 [Collection(PushCollection.Name)]

@@ -19,7 +19,8 @@ public sealed class AccessConsoleTests
         await desk.Field("admin").CheckAsync();
         await Expect(desk.Field("Administers everything")).ToBeCheckedAsync();
         await desk.Field("Administers everything").UncheckAsync();
-        // The restored draft must not grant a scope that was checked and then unchecked.
+        // After a reload, the form is restored from its draft. A scope that was checked and then unchecked must stay
+        // unchecked.
         await desk.Page.ReloadAsync();
         await Expect(desk.Field("Reads the security log")).ToBeCheckedAsync();
         await desk.Page.CheckAppearanceAsync("console-token-new");

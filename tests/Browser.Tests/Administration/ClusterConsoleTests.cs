@@ -21,7 +21,8 @@ public sealed class ClusterConsoleTests
             route => route.FulfillAsync(new() { Response = fromOther }),
             new() { Times = 1 }
         );
-        // Chromium treats a page that the test fulfils as a public site, which needs permission to reach localhost.
+        // Allow access to localhost. The test serves the page by intercepting its request, so Chromium treats it as a
+        // public site.
         await desk.Page.Context.GrantPermissionsAsync(["local-network-access"]);
         var sockets = 0;
         desk.Page.WebSocket += (_, _) => sockets++;

@@ -163,7 +163,7 @@ public sealed class SignInTests
             await Expect(desk.Row($"Before and without {fault}")).ToContainTextAsync("tally.admin");
         }
 
-        // A different user who signs in while the page is disconnected must not inherit it.
+        // If a different user signs in while the page is disconnected, the page must not keep the first user's access.
         var organiser = desk
             .Page.APIRequest.CreateFormData()
             .Set("token", await desk.Main.Locator("code").InnerTextAsync());

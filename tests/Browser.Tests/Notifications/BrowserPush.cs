@@ -3,8 +3,8 @@ using System.Threading.Channels;
 namespace Actors.Browser.Tests.Notifications;
 
 /// <summary>
-/// Replaces Chromium's push service, which is on the internet, with the test double. The page subscribes to the double,
-/// and its messages are delivered to the real service worker through the DevTools protocol.
+/// Replaces Chromium's push service, which needs the internet, with a fake one. The page subscribes to the fake
+/// service. The test then delivers its messages to the real service worker through the DevTools protocol.
 /// </summary>
 internal sealed class BrowserPush
 {

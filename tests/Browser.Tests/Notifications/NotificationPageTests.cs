@@ -109,7 +109,7 @@ public sealed class NotificationPageTests
         await page.ReloadAsync();
         await ExpectAsync("#push-off", ann: 0, bob: 1);
 
-        // A subscription that was removed from another device is not renewed.
+        // A subscription that the user removed on another device is not renewed.
         await portal.RemoveDevicesAsync("bob");
         await page.ReloadAsync();
         await ExpectAsync("#push-on", ann: 0, bob: 0);

@@ -2,7 +2,9 @@ using System.Net.Http.Headers;
 
 namespace Actors.Browser.Tests.Notifications;
 
-/// <summary>Runs the API and a push service double, and makes the calls of a portal's back end and its users.</summary>
+/// <summary>
+/// Runs the API and a fake push service. Provides the API calls that a portal's back end and its users make.
+/// </summary>
 internal sealed class Portal : IAsyncDisposable
 {
     private static readonly TimeSpan s_waitTimeout = TimeSpan.FromMinutes(2);
@@ -64,7 +66,9 @@ internal sealed class Portal : IAsyncDisposable
         return device;
     }
 
-    /// <summary>Registers a browser's subscription without its user agent.</summary>
+    /// <summary>
+    /// Registers a browser's push subscription without a user agent, so that the API cannot tell which browser it is.
+    /// </summary>
     public async Task SubscribeAsync(string user, object subscription)
     {
         using var response = await SendAsUserAsync(
@@ -76,7 +80,7 @@ internal sealed class Portal : IAsyncDisposable
         response.EnsureSuccessStatusCode();
     }
 
-    /// <summary>Marks a notification as a user, with the verb "ack" or "forget".</summary>
+    /// <summary>Marks a user's notification as read (verb "ack") or dismissed (verb "forget").</summary>
     public async Task MarkAsync(string user, string notification, string verb)
     {
         using var response = await SendAsUserAsync(

@@ -40,7 +40,7 @@ public sealed class RealPushTests
         );
         Assert.Equal(ready, (string?)(await portal.Service.NextAsync(Token)).Json["id"]);
 
-        // The action button marks it as read and removes it from the other device.
+        // The action button marks the notification as read, and removes it from the user's other device.
         await firefox.ClickNotificationAsync("Ready", "ack");
         var removal = (await portal.Service.NextAsync(Token)).Json;
         Assert.Equal((ready, true), ((string?)removal["id"], (bool)removal["remove"]!));
@@ -64,7 +64,7 @@ public sealed class RealPushTests
             (bool)body["items"]!.AsArray().Single(item => (string?)item!["id"] == open)!["acked"]!
         );
 
-        // When it is read on another device, the open page removes it without a push.
+        // When a notification is read on another device, the open page removes it, so no push is needed.
         var elsewhere = await portal.SendAsync(
             new
             {
@@ -89,7 +89,8 @@ public sealed class RealPushTests
         await portal.UntilAsync($"/api/notifications/{last}", body => (int?)body["counts"]!["sent"] == 2);
         Assert.Equal(4, service.AcceptedCount);
 
-        // A Firefox that the API does not recognise receives the removal push and shows a placeholder for it.
+        // Subscribe without a user agent, so that the API does not know that this is Firefox and sends it a removal
+        // push. Firefox must display something for every push, so it shows a placeholder.
         var subscription = await firefox.RunAsync(
             "navigator.serviceWorker.ready.then((worker) => worker.pushManager.getSubscription()).then(JSON.stringify)"
         );
@@ -131,7 +132,7 @@ public sealed class RealPushTests
         await portal.Api.RestartAsync("--Push:AllowPrivateEndpoints=true");
         Assert.Equal(1, (int)(await portal.GetAsync("ada", "/push/notifications"))["unread"]!);
 
-        // The next push wakes the worker, which then sends its outbox.
+        // The next push wakes the service worker, which then sends the queued dismissal to the API.
         await portal.SendAsync(
             new
             {

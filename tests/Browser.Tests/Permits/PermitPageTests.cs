@@ -15,7 +15,7 @@ public sealed class PermitPageTests
         await office.AcceptAsync(Number, s_paris, office.Today.AddDays(-30), office.Today.AddDays(60));
         await office.AcceptAsync(Number + 1, s_paris, office.Today.AddDays(-60), office.Today.AddDays(-1));
         await using var phone = await Phone.CreateAsync();
-        // A separate browser has a clipboard that no other test writes to.
+        // Use a dedicated browser, so that no other test writes to its clipboard.
         phone.UsesFullBrowser = true;
         await phone.OpenAsync("fr-FR", cameras: 0);
         var page = phone.Page;

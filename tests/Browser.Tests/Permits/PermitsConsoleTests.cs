@@ -69,7 +69,7 @@ public sealed class PermitsConsoleTests
         await Expect(desk.Field("Département")).ToHaveValueAsync("59");
         await Expect(desk.Row().Locator("a")).ToHaveTextAsync(["123-378401", "123-378402"]);
 
-        // With the keyboard, the focus stays on the button, which now undoes the action.
+        // After Enter is pressed, the focus stays on the button, which has turned into the undo button.
         var alert = desk.Row("123-378401");
         await alert.GetByText("Marquer traitée").PressAsync("Enter");
         await Expect(alert.GetByText("Pas encore traitée")).ToBeFocusedAsync();

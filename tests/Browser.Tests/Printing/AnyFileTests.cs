@@ -5,7 +5,7 @@ namespace Actors.Browser.Tests.Printing;
 /// <summary>Tests the upload page with non-PDF files and with a personal printer.</summary>
 public sealed class AnyFileTests
 {
-    /// <summary>Samples the preview's colour at 2 %, 10 % and 90 % of its height.</summary>
+    /// <summary>A script that returns the preview's colour at 2 %, 10 % and 90 % of its height.</summary>
     private const string Colours = """
         canvas => [0.02, 0.1, 0.9].map(part => {
           const [red, green, blue] = canvas.getContext('2d').getImageData(canvas.width * 0.6, canvas.height * part, 1, 1).data;
@@ -155,7 +155,8 @@ public sealed class AnyFileTests
         await Expect(phone.Page.Locator("#mail-confirm")).ToBeHiddenAsync();
         await phone.Page.CheckAppearanceAsync("print-mail-bound");
 
-        // A stranger requests a code for the address and sends a link to the printer that is waiting for it.
+        // An attacker creates a printer, requests a confirmation code for the victim's email address, and sends the
+        // victim a link to that printer.
         using var stranger = api.CreateClient(admin: false);
         var owner = new { surname = "Ivanov", number = "1015000" };
         using var created = await stranger.PostAsJsonAsync("/api/print/printers", owner, Token);

@@ -41,7 +41,7 @@ public sealed partial class KioskPageTests
         await Expect(kiosk.Page.Locator("#qr")).ToHaveAttributeAsync("data-token", Link());
         await Expect(kiosk.Page.Locator("#keys")).ToHaveTextAsync("23456789ABCDEFGHJKLMNPQRSTUVWXYZ");
 
-        // Russian, Greek, AZERTY and QWERTZ keys, and a character that only legacy PINs contain.
+        // Press keys on Russian, Greek, AZERTY and QWERTZ layouts. The last, "0", occurs only in legacy PINs.
         (string, string)[] keys =
         [
             ("ф", "KeyA"),

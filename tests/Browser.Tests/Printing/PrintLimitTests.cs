@@ -57,12 +57,12 @@ public sealed partial class PrintLimitTests
 
         await page.PrintAsync((string)(await terminal.ReadUntilAsync("qr_token", Token))["qr_token"]!);
         await page.ExpectAsync("#print-problem", "Too many wrong PINs or codes from your network");
-        // The wait is shown in minutes or seconds, depending on the position in the rate-limit window.
+        // The page shows the wait in minutes or seconds, depending on how much of the rate-limit window remains.
         await Expect(phone.Page.Locator("#print-problem")).ToContainTextAsync(Time());
         await page.PictureAsync("print-too-many");
         await phone.Page.Locator("#print-close").ClickAsync();
 
-        // An upload that is rejected meanwhile can be retried later.
+        // An upload is rate limited too, and the page offers to retry it.
         await GuessAsync(api);
         await page.ChooseAsync(("letter.pdf", PdfBuilder.Pages(1)));
         await page.ExpectFirstAsync(".problem", "Too many wrong PINs or codes from your network");

@@ -193,7 +193,7 @@ public sealed class PrintPageTests
         await Expect(phone.Page.Locator("#linked")).ToBeHiddenAsync();
         await page.ExpectAsync(".job", "Hall");
 
-        // Use one route for both responses, so that no claim reaches the API while the route is being replaced.
+        // Use one Playwright route for both status codes. Replacing the route could let a request through to the API.
         var refusal = 0;
         await phone.Page.RouteAsync("**/api/print/claims", route => route.FulfillAsync(new() { Status = refusal }));
         foreach (var status in (int[])[429, 503])

@@ -49,11 +49,11 @@ public sealed class PrintShareTests
         await using var api = await PrintHall.StartAsync();
         await PrintHall.PrepareAsync(api);
         await using var phone = await Phone.CreateAsync();
-        // A separate browser has a clipboard that no other test writes to.
+        // Use a dedicated browser, so that no other test writes to its clipboard.
         phone.UsesFullBrowser = true;
         await phone.OpenAsync("en-GB", cameras: 0);
         await phone.Browser.GrantPermissionsAsync(["clipboard-read", "clipboard-write"]);
-        // Chromium provides navigator.share only if the operating system has share targets.
+        // Stub navigator.share, which Chromium provides only if the operating system has share targets.
         await phone.Browser.AddInitScriptAsync(
             "navigator.share = (data) => { window.shared = data; return Promise.resolve(); }"
         );

@@ -3,7 +3,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Actors.Browser.Tests.Printing;
 
 /// <summary>
-/// The API and the pages use different PDF libraries. The pages must render every file that the API accepts.
+/// Tests that the web pages can render every PDF that the API accepts. The two use different PDF libraries.
 /// </summary>
 public sealed class UnusualPdfTests
 {

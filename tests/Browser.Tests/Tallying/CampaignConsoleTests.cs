@@ -13,7 +13,7 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        // Not the shared server: the link of a replaced reader counts as a wrong guess.
+        // Use a dedicated API, because opening a replaced reader's link counts against the shared rate limit.
         _api = await TestApi.StartAsync();
         _door = await _api.OpenDoorAsync(_slug);
     }

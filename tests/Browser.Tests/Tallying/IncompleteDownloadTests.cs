@@ -48,7 +48,7 @@ public sealed class IncompleteDownloadTests
         await page.ScanByWedgeAsync(unused);
         await page.ExpectTextAsync("#answer-word", "Première fois sur cet appareil");
 
-        // A later catch-up is cut half way.
+        // The warning returns if a later download of missed scans is interrupted.
         await FillLogAsync(api, otherDoor, 600);
         Interlocked.Exchange(ref pagesLeft, 1);
         await phone.Browser.SetOfflineAsync(false);

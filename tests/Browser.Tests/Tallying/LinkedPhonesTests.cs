@@ -1,6 +1,8 @@
 namespace Actors.Browser.Tests.Tallying;
 
-/// <summary>Tests linked phones, each in its own network namespace, while the API is down.</summary>
+/// <summary>
+/// Tests phones that exchange scans directly while the API is down. Each phone runs in its own network namespace.
+/// </summary>
 public sealed class LinkedPhonesTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -96,14 +98,14 @@ public sealed class LinkedPhonesTests
         var a = await venue.AddPhoneAsync("Door A");
         await a.ExpectAsync("doors", "Connected with Lost");
 
-        // A second tab takes over the links.
+        // A second tab takes over the connections to the other phones.
         var second = await a.Chromium!.Browser.NewPageAsync();
         await second.GotoAsync(a.Chromium.Page.Url);
         await Assertions.Expect(second.Locator("#doors")).ToContainTextAsync("Connected with Lost");
         await a.RestartAsync();
         await a.ExpectAsync("doors", "Connected with Lost");
 
-        // The lost phone is closed, so it is not notified that its reader has ended.
+        // Close the lost phone's browser first, so that it is not notified when its reader is revoked.
         await lost.Chromium!.CloseAsync();
         await venue.Door.EndReaderAsync(lostAddress, Token);
         await a.UntilAsync("document.getElementById('doors').hidden");

@@ -62,7 +62,7 @@ public sealed class OfflineTests
         using var door = await api.OpenDoorAsync();
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync(cameras: 0);
-        // Only the service worker requests this file.
+        // Fail one of the service worker's downloads. The page itself never requests this file.
         await phone.Browser.RouteAsync("**/index.html", route => route.AbortAsync(), new() { Times = 1 });
 
         await new ReaderPage(phone).OpenAsync(await door.AddReaderAsync("Porte nord", Token));

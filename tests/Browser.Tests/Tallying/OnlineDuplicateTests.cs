@@ -19,7 +19,7 @@ public sealed class OnlineDuplicateTests
         var southReader = await door.AddReaderAsync("Porte sud", Token);
         await northPage.ScanAsync(code, "first");
 
-        // A reader that has not received the first scan yet posts to the API, as a legacy client does.
+        // Post a duplicate scan from a second reader directly to the API, as a legacy client would.
         using var client = api.CreateClient(admin: false);
         var body = new
         {
@@ -36,7 +36,8 @@ public sealed class OnlineDuplicateTests
         using var response = await client.PostAsJsonAsync($"/pointage/?uuid={southReader.Segments[^1]}", body, Token);
         response.EnsureSuccessStatusCode();
 
-        // A real conflict follows in the log. Once the page lists it, the page has also processed the duplicate.
+        // Create a real conflict as a marker. Once the page lists it, the page has also processed the earlier
+        // duplicate.
         var (later, laterCode) = await door.AddCertificateAsync("Grace Hopper", Token);
         await northPage.ScanAsync(laterCode, "first");
         await door.ScanAsync(southReader, later, Token, offline: true);

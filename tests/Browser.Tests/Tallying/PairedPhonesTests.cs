@@ -55,14 +55,16 @@ public abstract class PairedPhonesTests(bool isFirefox)
         );
         Assert.StartsWith("first", await b.ScanAsync(guests[1]), StringComparison.Ordinal);
         await a.SaveScreenshotAsync("hand-6-break");
-        // Outlasts the WebRTC consent timeout (RFC 7675), which a fake clock cannot advance.
+        // Wait in real time for WebRTC to drop the connection (consent timeout, RFC 7675). A fake clock cannot speed
+        // this up.
         await Task.Delay(TimeSpan.FromSeconds(35), TimeProvider.System, Token);
         await a.ExpectAsync("doors", "Connect with the other door");
         await Task.WhenAll(a.WatchSparesAsync(), b.WatchSparesAsync());
         await b.Host.SetOutOfReachAsync(isOut: false);
         await ExpectKnownAsync(a, guests[1], "Door B", inside: 2);
 
-        // A restored link exchanges new spare connections. They are used when a phone returns with another IP address.
+        // After reconnecting, the phones prepare new spare connections. These let them reconnect again even if one
+        // phone's IP address changes.
         await Task.WhenAll(a.UntilSparesExchangedAsync(), b.UntilSparesExchangedAsync());
         await a.Host.LeaveAsync();
         await b.ExpectAsync("doors", "Door A: out of reach");

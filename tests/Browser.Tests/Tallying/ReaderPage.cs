@@ -13,7 +13,7 @@ public sealed class ReaderPage(Phone phone)
     /// <summary>The button that shows the number of items to review.</summary>
     public ILocator Review => Page.Locator("#review");
 
-    /// <summary>The status of unsent scans.</summary>
+    /// <summary>The element that shows whether any scans are still unsent.</summary>
     public ILocator Pending => Page.Locator("#pending");
 
     /// <summary>
@@ -35,7 +35,10 @@ public sealed class ReaderPage(Phone phone)
     /// <summary>Types a code at the speed of a keyboard-wedge scanner.</summary>
     public Task ScanByWedgeAsync(string code) => Page.EvaluateAsync(Phone.TypeAsScanner, code);
 
-    /// <summary>Scans a code, waits for a result with this tone, and dismisses it if it is still open.</summary>
+    /// <summary>
+    /// Scans a code, waits for the expected kind of result (see <see cref="ExpectAnswerAsync"/>), and dismisses it if
+    /// it is still open.
+    /// </summary>
     public async Task ScanAsync(string code, string tone)
     {
         await ScanByWedgeAsync(code);
@@ -74,7 +77,7 @@ public sealed class ReaderPage(Phone phone)
     /// <summary>Opens the list of items to review.</summary>
     public Task OpenReviewAsync() => Page.EvaluateAsync("() => document.getElementById('review').click()");
 
-    /// <summary>Waits for a scan result with this tone.</summary>
+    /// <summary>Waits until the page shows a scan result of the given kind.</summary>
     /// <param name="tone">first, seen, refused, unconfirmed or valid.</param>
     public async Task ExpectAnswerAsync(string tone)
     {

@@ -46,7 +46,7 @@ public sealed class ScanTests
         using var door = await api.OpenDoorAsync(campaign);
         var (_, code) = await door.AddCertificateAsync("Ada Lovelace", Token);
 
-        // The last characters belong to the signature.
+        // Corrupt the signature by changing a character near the end of the code.
         var forged = code[..^6] + (code[^6] == '0' ? '1' : '0') + code[^5..];
         await AssertRejectedAsync(api, campaign, forged, "forged");
     }

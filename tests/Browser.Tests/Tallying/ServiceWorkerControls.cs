@@ -10,7 +10,9 @@ internal sealed class ServiceWorkerControls
 
     private ServiceWorkerControls(ICDPSession session) => _session = session;
 
-    /// <summary>Attaches to a page that is not itself served by the worker.</summary>
+    /// <summary>
+    /// Attaches the controls through a page. The page must not be one that the service worker serves.
+    /// </summary>
     public static async Task<ServiceWorkerControls> AttachAsync(IBrowserContext browser, IPage page)
     {
         var controls = new ServiceWorkerControls(await browser.NewCDPSessionAsync(page));

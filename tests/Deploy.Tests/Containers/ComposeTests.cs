@@ -54,8 +54,8 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
         await StepAsync("a silo killed", () => KillAsync("actors-silo-2"));
         await StepAsync("an API process and Redis killed", async () =>
         {
-            // Debian's Caddy drops the request body when it retries at another upstream:
-            // https://github.com/caddyserver/caddy/issues/7546
+            // Allow 502 responses during this step, because Debian's Caddy drops the request body when it retries at
+            // another upstream: https://github.com/caddyserver/caddy/issues/7546
             _mayProxyFail = true;
             await KillAsync("actors-api-1 actors-redis-1");
             _mayProxyFail = false;
@@ -87,7 +87,8 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
         });
         await StepAsync("all killed and recreated", async () =>
         {
-            // The killed silos stay active in the membership table, and their replacements get different addresses.
+            // The cluster must recover although the killed silos are still listed as active in the membership table,
+            // and the new silos have different IP addresses.
             await engine.RunAsync($"docker stop --time 0 $({Compose} ps -q)");
             await guide.RunSectionAsync("Upgrade or stop", Cancel);
             await ScanAsync();
@@ -192,7 +193,7 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
 
     private async Task KillAsync(string containers)
     {
-        // Kill the processes directly. The engine would treat its own kill command as deliberate and not restart them.
+        // Use kill -9 on the host. After "docker kill", the container engine would not restart the containers.
         var killed = await engine.InspectAsync(containers, "{{.State.Pid}}");
         await engine.RunAsync($"kill -9 {string.Join(' ', killed)}");
 
@@ -220,8 +221,8 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
     }
 
     /// <summary>
-    /// Checks that all earlier certificates scan as duplicates, and that ten new ones (enough to reach every silo) scan
-    /// as first.
+    /// Checks that every certificate scanned earlier is now a duplicate, and that ten new certificates are admitted.
+    /// Ten are enough to involve every silo.
     /// </summary>
     private async Task ScanAsync()
     {

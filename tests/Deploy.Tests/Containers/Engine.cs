@@ -1,7 +1,8 @@
 namespace Actors.Deploy.Tests.Containers;
 
 /// <summary>
-/// The container engine of <c>engine.sh</c>, and a copy of the repository in which guides can write files.
+/// Provides the container engine that <c>engine.sh</c> starts, and a copy of the repository that the guides' commands
+/// can write to.
 /// </summary>
 public sealed class Engine : IAsyncLifetime
 {

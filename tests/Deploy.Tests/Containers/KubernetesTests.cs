@@ -133,8 +133,8 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
     }
 
     /// <summary>
-    /// Checks the silo's Kubernetes role. The first silo stays healthy, so the second can only learn from Kubernetes
-    /// that the first one's pod is gone.
+    /// Checks that a silo has the Kubernetes permissions that it needs, and no more. The test deletes the first silo's
+    /// pod but leaves its process running, so the second silo can learn of the deletion only from Kubernetes.
     /// </summary>
     private async Task CheckRoleAsync(V1Pod first, V1Pod second)
     {

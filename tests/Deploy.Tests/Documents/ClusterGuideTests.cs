@@ -43,7 +43,8 @@ public sealed class ClusterGuideTests
     [Fact]
     public async Task Cluster_UpgradedBrokenScaledAndRestored_LosesNothing()
     {
-        // local-cluster.sh would install what is missing. It needs socat, which is listed with the converter.
+        // Check the prerequisites first, or local-cluster.sh would install them. Prerequisite.Converter is included
+        // because it provides socat.
         Prerequisites.Require(
             Prerequisite.PostgreSql,
             Prerequisite.HaProxy,
@@ -87,7 +88,8 @@ public sealed class ClusterGuideTests
             Assert.Equal(3, before.Split('\n').Length);
             Assert.Equal(before, await guide.TypeAsync(Campaigns, Cancel));
 
-            // Upgrade to programs that the script builds itself, as it does for a reader of the guide.
+            // Clear the program paths, so that the script builds the programs itself, as it does for someone following
+            // the guide.
             await guide.TypeAsync("CLUSTER_API= CLUSTER_SILO= deploy/local-cluster.sh upgrade", Cancel);
             Assert.Equal(before, await guide.TypeAsync(Campaigns, Cancel));
             await guide.RunSectionAsync("Stop", Cancel);

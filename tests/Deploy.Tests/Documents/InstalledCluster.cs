@@ -1,6 +1,6 @@
 namespace Actors.Deploy.Tests.Documents;
 
-/// <summary>An installed machine with Debian's PostgreSQL and a silo.</summary>
+/// <summary>An <see cref="InstalledMachine"/> that also runs Debian's PostgreSQL and a silo.</summary>
 public sealed class InstalledCluster : InstalledMachine
 {
     protected override async Task ConfigureAsync()

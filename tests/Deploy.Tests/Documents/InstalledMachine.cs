@@ -11,7 +11,7 @@ public class InstalledMachine : IAsyncLifetime
         "curl -fs --retry 90 --retry-delay 1 --retry-all-errors localhost:5080/readyz "
         + "|| { journalctl -n 20 -u 'actors*'; false; }";
 
-    /// <summary>The container boots this machine's <c>/usr</c>, so it has the packages that are installed here.</summary>
+    /// <summary>The packages that the host must have. The container uses the host's <c>/usr</c>.</summary>
     private static readonly Prerequisite[] s_prerequisites =
     [
         Prerequisite.Root,

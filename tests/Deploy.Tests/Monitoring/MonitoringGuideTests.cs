@@ -2,7 +2,9 @@ namespace Actors.Deploy.Tests.Monitoring;
 
 public sealed class MonitoringGuideTests
 {
-    /// <summary>The guide's commands include promtool's syntax check and the alert rule tests.</summary>
+    /// <summary>
+    /// Runs the monitoring guide, whose commands include promtool's syntax check and the alert rule tests.
+    /// </summary>
     [Fact]
     public async Task Guide_AsWritten_Runs()
     {

@@ -45,7 +45,8 @@ internal sealed partial class Prometheus : IAsyncDisposable
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     /// <summary>
-    /// Matches a series selector. Every selector in deploy/monitoring has braces, because it filters by job.
+    /// Matches a PromQL series selector. It can require braces, because every selector in deploy/monitoring filters by
+    /// job.
     /// </summary>
     [GeneratedRegex(
         """\w+\{((?<label>\w+)[=!~]+"[^"]*"(, ?)?)+\}""",
@@ -82,8 +83,8 @@ internal sealed partial class Prometheus : IAsyncDisposable
     }
 
     /// <summary>
-    /// Returns the labels that a query or its legend uses but the series matched by its selectors lack. If a selector
-    /// matches no series, all its labels are returned.
+    /// Returns the labels that the query or legend uses and that no matching series has. If a selector matches no
+    /// series, all its labels are returned.
     /// </summary>
     public async Task<List<string>> FindUnknownAsync(string query, string legend)
     {

@@ -41,7 +41,8 @@ public sealed class MeetingTimeTests
         await using var world = await MeetingWorld.StartAsync();
         await world.AddAsync(MeetingWorld.Link(email: "marie@example.org"), invites: true);
         await world.TakeMailsAsync();
-        // Another timer is due a minute after the start and would be mistaken for the reminder's.
+        // Advance by a second, so that the reminder's due time differs from that of an unrelated one-minute timer. The
+        // test recognizes the reminder's timer by its due time.
         world.AdvanceSeconds(1);
         world.MailFaults.FailsEnqueue = true;
         await Assert.ThrowsAnyAsync<Exception>(() => world.Meeting.EndAsync(close: true));
@@ -95,13 +96,13 @@ public sealed class MeetingTimeTests
     public async Task Server_WhileAMeetingIsWatchedOrRunning_IsPolledOnEveryTick()
     {
         await using var world = await MeetingWorld.StartAsync();
-        // The first tick may still be running, and would set its timer while the clock moves.
+        // Wait until the next poll is scheduled. The first poll may still be running.
         await world.Cluster.AdvanceUntilAsync(
             () => Task.FromResult(IsNextTickSet(world)),
             MeetingWorld.PollInterval,
             TestContext.Current.CancellationToken
         );
-        // The first two minutes count as activity. Skip them to measure the idle polling rate.
+        // Polling runs at the full rate for the first two minutes. Skip them to measure the idle rate.
         await AdvanceTicksAsync(world, 50);
 
         Assert.InRange(await AdvanceTicksAsync(world, 100), 9, 11);
@@ -132,7 +133,7 @@ public sealed class MeetingTimeTests
         for (var i = 0; i < ticks; i++)
         {
             world.Advance(MeetingWorld.PollInterval);
-            // The next tick is scheduled when this one completes.
+            // Wait for this poll to complete, which schedules the next one.
             await Poll.UntilAsync(() => IsNextTickSet(world), TestContext.Current.CancellationToken);
         }
 

@@ -11,8 +11,8 @@ internal sealed class MeetingWorld : IAsyncDisposable
     public const string Expiry = "expiry";
 
     /// <summary>
-    /// The BigBlueButton poll interval. The odd value never coincides with another timer, which would be mistaken for
-    /// this one.
+    /// The BigBlueButton poll interval. The value is deliberately unusual, because tests recognize the poll timer by
+    /// its due time.
     /// </summary>
     public static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(2_903);
 

@@ -18,7 +18,8 @@ public sealed class ReminderTests
 
         await UntilRemindedAsync(world, "marie");
         var (id, reminder) = ((await ListAsync(world, "marie"))[0].Id, (await ListAsync(world, "marie"))[0].Content);
-        // The ID must be unguessable: a sending service can read a notification by ID, and this one holds the link.
+        // The notification contains the join link, and any sender that knows its ID can read it. The ID must therefore
+        // be unguessable.
         Assert.Matches("^meeting-[0-9a-f]{32}$", id);
         Assert.Equal(
             ("Bientôt : RDV", Urgency.High, "meetings"),
@@ -70,7 +71,9 @@ public sealed class ReminderTests
         return world;
     }
 
-    /// <summary>Advances the clock until the user has a notification. Messages fan out on a timer.</summary>
+    /// <summary>
+    /// Advances the clock until the user has a notification. The clock must move because delivery runs on a timer.
+    /// </summary>
     private static Task UntilRemindedAsync(MeetingWorld world, string user) =>
         world.Cluster.AdvanceUntilAsync(
             async () => (await ListAsync(world, user)).Count > 0,
@@ -79,8 +82,8 @@ public sealed class ReminderTests
         );
 
     /// <summary>
-    /// Waits until the next reminder is registered. The grain sets it relative to the current time, so the clock must
-    /// not jump before then.
+    /// Waits until the next reminder is registered. Call this before advancing the clock, because the grain sets the
+    /// reminder relative to the current time.
     /// </summary>
     private static Task UntilScheduledAsync(MeetingWorld world, DateTimeOffset due)
     {

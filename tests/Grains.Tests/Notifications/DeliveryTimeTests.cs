@@ -3,7 +3,10 @@ namespace Actors.Grains.Tests.Notifications;
 /// <summary>Tests when a notification is sent, retried and expired.</summary>
 public sealed class DeliveryTimeTests
 {
-    /// <summary>A clock step small enough that a busy machine does not skip past a deadline minutes away.</summary>
+    /// <summary>
+    /// How far the fake clock advances per poll. A slow machine polls more times, so a larger step could pass a
+    /// deadline by accident.
+    /// </summary>
     private static readonly TimeSpan s_smallStep = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan s_second = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
@@ -17,7 +20,7 @@ public sealed class DeliveryTimeTests
         var started = world.Now;
 
         var id = await world.SendAsync("ada", "Ready");
-        // Small steps measure the first waits. After that the clock jumps to each retry.
+        // Advance in small steps to measure the first retry delays. After that, jump straight to each retry.
         await world.AdvanceUntilAsync(() => Task.FromResult(world.Sender.Sent.Count >= 5), s_second * 2.5);
         await world.AdvanceUntilAsync(JumpToRetryAsync, s_second);
 
@@ -84,12 +87,13 @@ public sealed class DeliveryTimeTests
                 : ScriptedSender.Success;
         await world.SubscribeAsync("ada");
         var first = await world.SendAsync("ada", "First");
-        // The sender records a message before the queue handles the response and pauses the other partitions.
+        // Wait until the queue has handled the 429 response and paused the push service. The sender records the attempt
+        // earlier, so waiting for that would not be enough.
         await world.AdvanceUntilAsync(() => IsRetryingAsync(world, first), s_smallStep);
         isBusy = false;
         var firstAttemptAt = world.Sender.Sent.First().At;
 
-        // These users cover all eight partitions. One more user is on another push service.
+        // Twenty users are enough to cover all eight queue partitions. Grace, below, uses another push service.
         var users = Enumerable.Range(0, 20).Select(i => $"user-{i}").ToList();
         foreach (var user in users)
         {
@@ -127,7 +131,8 @@ public sealed class DeliveryTimeTests
         world.Sender.Respond = _ => ScriptedSender.Success;
         await world.AdvanceUntilAsync(() => Task.FromResult(!world.Sender.Accepted.IsEmpty), s_second / 2);
 
-        // Due messages are sent with the clock stopped, so no partition waits for the end of its own pause.
+        // Stop the clock. If due messages are still sent, the queue partitions have resumed without waiting for their
+        // own backoff to end.
         await world.AdvanceUntilAsync(
             () => Task.FromResult(world.Sender.Accepted.Count >= users.Count / 2),
             TimeSpan.Zero
@@ -169,7 +174,7 @@ public sealed class DeliveryTimeTests
         await world.SendAsync("ada", "Now");
         await world.AdvanceUntilAcceptedAsync(s_smallStep, "Now");
         await world.AdvanceUntilAsync(() => Task.FromResult(world.Now >= from - s_minute), s_minute);
-        // With one-minute steps, the message would reach its one-day expiry in two real seconds.
+        // Switch to small steps. With one-minute steps, the message would expire after only two seconds of real time.
         await world.AdvanceUntilAcceptedAsync(s_second, "Now", "Tomorrow");
 
         Assert.True(world.Sender.Sent.Last().At >= from, "Sent before its start time.");

@@ -56,8 +56,8 @@ public sealed class MetricsTests
     }
 
     /// <summary>
-    /// Sums counters and keeps the latest value of other instruments. Ignores other push services, which belong to
-    /// other tests.
+    /// Records a measurement: counters are summed, and other instruments keep their latest value. Measurements for
+    /// other push services come from other tests and are ignored.
     /// </summary>
     private void Record(Instrument instrument, double value, ReadOnlySpan<KeyValuePair<string, object?>> tags)
     {

@@ -46,7 +46,7 @@ internal sealed class PermitWorld : IAsyncDisposable
                 }
             };
         });
-        // A clock that advances while a real HTTP request is under way would time the request out.
+        // With Kinto, do not advance the fake clock while polling. Otherwise the real HTTP requests would time out.
         return new PermitWorld(cluster, mails, source, usesKinto ? TimeSpan.Zero : TimeSpan.FromSeconds(5));
     }
 
@@ -81,14 +81,14 @@ internal sealed class PermitWorld : IAsyncDisposable
             .FindAsync(number, TestContext.Current.CancellationToken)
             .AsTask();
 
-    /// <summary>Advances the clock in one jump, and then by one sweep interval.</summary>
+    /// <summary>Advances the clock in one jump, and then by one more interval of the periodic dossier check.</summary>
     public void Advance(TimeSpan time)
     {
         Cluster.Clock.Advance(time);
         Cluster.Clock.Advance(TimeSpan.FromSeconds(5));
     }
 
-    /// <summary>Advances the clock until the sweep or a schedule makes the condition true.</summary>
+    /// <summary>Advances the clock in steps, which runs the background jobs, until the condition is true.</summary>
     public Task UntilAsync(Func<Task<bool>> condition) =>
         Cluster.AdvanceUntilAsync(condition, _step, TestContext.Current.CancellationToken);
 

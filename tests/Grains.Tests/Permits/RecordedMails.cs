@@ -1,8 +1,8 @@
 namespace Actors.Grains.Tests.Permits;
 
 /// <summary>
-/// Records mails instead of sending them, deduplicated by ID as in the real queue. Each kind has its own list, because
-/// schedules unrelated to a test also run.
+/// Records mails instead of sending them, deduplicated by ID as in the real queue. Each kind of mail has its own list,
+/// so that a test can ignore mails from unrelated scheduled jobs.
 /// </summary>
 internal sealed class RecordedMails : IPermitMails
 {

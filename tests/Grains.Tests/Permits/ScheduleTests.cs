@@ -164,7 +164,9 @@ public sealed class ScheduleTests
         Assert.Equal(["75 2025-12 1", "75 2026-01 1", "75 2026-02 1"], world.Mails.Reports);
     }
 
-    /// <summary>Delays the write that ends a successful run of one schedule.</summary>
+    /// <summary>
+    /// Holds back the state write that records a schedule's successful run, until the test releases it.
+    /// </summary>
     private sealed class OutcomeGate(string schedule) : WatchedStorage
     {
         private readonly TaskCompletionSource _opened = new(TaskCreationOptions.RunContinuationsAsynchronously);

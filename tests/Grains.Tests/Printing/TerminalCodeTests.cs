@@ -46,8 +46,9 @@ public sealed class TerminalCodeTests
 
         cluster.Clock.Advance(displayTime);
         var second = (await screen.NextAsync()).Text;
-        // The code is pushed before the grain sets its timer again, and the timer counts from the time when it is set.
-        // A call waits for that turn to end. The clock cannot tell, because another timer has the same period.
+        // Wait until the grain has restarted its rotation timer, which happens after it pushes the QR token. Any grain
+        // call does this, because it queues behind the current turn. Checking the clock's timers would not work,
+        // because another timer has the same period.
         await Terminal(cluster).GetAsync();
         cluster.Clock.Advance(gracePeriod + aSecond);
         Assert.Equal(QueueStatus.UnknownToken, await PrintAsync(cluster, first));

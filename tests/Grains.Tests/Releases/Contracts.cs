@@ -99,7 +99,7 @@ internal static class Contracts
                 );
             }
 
-            // The class name is part of the grain ID, which is also stored with reminders.
+            // Record grain class names too. They are part of grain IDs, which are also stored with reminders.
             foreach (
                 var grain in s_types.Where(type => type.IsAssignableTo(contract) && type.IsSubclassOf(typeof(Grain)))
             )

@@ -30,7 +30,8 @@ public sealed class ContactTests
     }
 
     /// <summary>
-    /// Advances the clock until the given number of contacts is known. Processes report them periodically.
+    /// Advances the clock until the given number of readers have a last contact time. API processes report these times
+    /// on a timer.
     /// </summary>
     private static async Task<ImmutableArray<ReaderContact>> ReadAsync(TallyWorld world, int count)
     {

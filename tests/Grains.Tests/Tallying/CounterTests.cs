@@ -100,7 +100,8 @@ public sealed class CounterTests
             var push = page.NextAsync<CountersPush>();
             while (!push.IsCompleted)
             {
-                // The counters are polled on a timer. Advance slowly, or the grain calls would time out.
+                // Advance the clock to trigger the timer that polls the counters. Do it slowly, or grain calls would
+                // time out.
                 world.AdvanceSeconds(1);
                 await Task.WhenAny(
                     push,

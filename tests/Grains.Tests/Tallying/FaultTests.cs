@@ -133,7 +133,9 @@ public sealed class FaultTests
         Assert.Equal(ScanOutcome.Undone, (await world.ScanAsync(door, undo)).Outcome);
     }
 
-    /// <summary>Two independent clusters share one database, so each certificate has two activations.</summary>
+    /// <summary>
+    /// Runs two independent clusters on one database, so that each certificate grain has two activations.
+    /// </summary>
     [Fact]
     public async Task Scan_ThroughTwoActivations_MatchesASingleActivation()
     {

@@ -93,7 +93,7 @@ public sealed class PushTests
         await using var world = await TallyWorld.StartAsync();
         var (certificate, reader) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
         var (page, _) = await ConnectedPage.OpenAsync(world, reader);
-        // Processes report their connected readers periodically.
+        // Advance the clock, so that the periodic report of connected readers includes this reader.
         world.AdvanceSeconds(5);
 
         await world
@@ -175,7 +175,7 @@ public sealed class PushTests
 
         async Task<bool> ListsAllAsync()
         {
-            // Readers poll the log periodically.
+            // Make the scan log readable and advance the clock, so that the periodic poll of the log succeeds.
             faults.Reads = 0;
             world.AdvanceSeconds(5);
             await world.ReadLogAsync();

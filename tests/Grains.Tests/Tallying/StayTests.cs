@@ -105,7 +105,7 @@ public sealed class StayTests
             (log[2].Type, log[2].RelatedEventId, log[2].WinnerEventId)
         );
 
-        // Stored outcomes never change, but later responses name the new first scan.
+        // Resending a scan returns its original outcome, but new scans report the offline scan as the first.
         Assert.Equal(ScanOutcome.First, (await world.ScanAsync(online, late)).Outcome);
         Assert.Equal(result, await world.ScanAsync(offline, early));
         Assert.Equal(early.EventId, (await world.ScanAsync(online, world.Scan(certificate))).First!.EventId);

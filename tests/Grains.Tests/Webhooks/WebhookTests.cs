@@ -112,7 +112,8 @@ public sealed class WebhookTests : IAsyncLifetime
         await PrintAsync("PIN002", "second");
         await AdvanceUntilAsync(async () =>
         {
-            // Skip most of each wait. The last seconds pass in steps, in which an early retry would show.
+            // Jump to five seconds before the next retry. The rest passes in small steps, so that an early retry is
+            // detected.
             var hook = await Hooks.FindAsync(Hook, Cancel);
             var remaining = (hook!.RetryAt ?? _world.Now) - _world.Now;
             _world.AdvanceSeconds(Math.Max(0, remaining.TotalSeconds - 5));

@@ -5,7 +5,7 @@ using Dapper;
 
 namespace Actors.Silo.Tests.Storage;
 
-/// <summary>The data that backup tests store, and the checks that it came back.</summary>
+/// <summary>Creates the sample data for backup tests, and checks that a restore reproduces it.</summary>
 internal static class BackupSample
 {
     public const string Passphrase = "correct horse é battery";

@@ -27,7 +27,9 @@ public sealed class EncryptedBackupTests(EncryptedBackupTests.Fixture backup)
     public Task Restore_DamagedOrInvalidFile_LeavesNothing() =>
         BackupSample.AssertDamageIsRefusedAsync(backup.Bytes, Target, BackupSample.Passphrase);
 
-    /// <summary>The last 22 bytes are OpenPGP's modification detection code.</summary>
+    /// <summary>
+    /// Truncates the backup within its last 22 bytes, which are OpenPGP's modification detection code.
+    /// </summary>
     [Theory]
     [InlineData(1)]
     [InlineData(22)]

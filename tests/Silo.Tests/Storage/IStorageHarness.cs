@@ -9,7 +9,8 @@ public interface IStorageHarness : IDisposable
         where T : notnull;
 
     /// <summary>
-    /// Returns the service as another process would see it, if the database supports several processes.
+    /// Returns a separate instance of the service, as another process would have, if the database supports several
+    /// processes.
     /// </summary>
     T ServiceInAnotherProcess<T>()
         where T : notnull;

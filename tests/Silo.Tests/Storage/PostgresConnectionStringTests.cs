@@ -1,6 +1,8 @@
 namespace Actors.Silo.Tests.Storage;
 
-/// <summary>Errors that need no PostgreSQL server. The other PostgreSQL tests are in System.Tests.</summary>
+/// <summary>
+/// Tests connection errors that need no PostgreSQL server. The other PostgreSQL tests are in System.Tests.
+/// </summary>
 public sealed class PostgresConnectionStringTests
 {
     [Fact]

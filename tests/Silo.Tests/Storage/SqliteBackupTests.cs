@@ -17,7 +17,7 @@ public sealed class SqliteBackupTests : BackupConformance
     public async Task Restore_ArchiveWithPathTraversal_IsRejected()
     {
         var backup = await BackupSample.CreateAsync();
-        // Repacking alone does not make a backup invalid.
+        // Control case: a backup that was repacked with a harmless path is still accepted.
         await CreateSqlite().RestoreAsync(await RenameUploadAsync(backup, "files/b.pdf"));
         var forged = await RenameUploadAsync(backup, "files/../../../out.pdf");
 
@@ -30,7 +30,7 @@ public sealed class SqliteBackupTests : BackupConformance
     public async Task Restore_Interrupted_BlocksStartupUntilRepeated()
     {
         var (backup, target) = (await BackupSample.CreateAsync(), CreateSqlite());
-        // A directory with the second database's name makes the restore fail partway.
+        // Make the restore fail partway, by creating a directory where state.db must be written.
         var obstacle = Directory.CreateDirectory(Path.Combine(target.Folder, "state.db"));
         var expected = OperatingSystem.IsWindows() ? typeof(UnauthorizedAccessException) : typeof(IOException);
         await Assert.ThrowsAsync(expected, () => target.RestoreAsync(backup));

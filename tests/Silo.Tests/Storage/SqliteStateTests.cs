@@ -5,7 +5,10 @@ namespace Actors.Silo.Tests.Storage;
 
 public sealed class SqliteStateTests
 {
-    /// <summary>Covers a rebuilt file that has no write-ahead log, or one whose log cannot be flushed.</summary>
+    /// <summary>
+    /// Tests the fallback for a database file whose write-ahead log is missing, as after a rebuild, or cannot be
+    /// flushed.
+    /// </summary>
     [Fact]
     public async Task Write_WithoutALogToFlush_IsCopiedIntoTheFile()
     {

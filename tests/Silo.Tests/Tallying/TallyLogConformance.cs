@@ -247,7 +247,8 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
         }
 
         await done;
-        // An instance that has just written may not yet see later writes by others, so read through a new one.
+        // Read the rest through a new instance. An instance that has just written may not yet see other instances'
+        // later writes.
         seen.AddRange(
             (
                 await Storage.ServiceInAnotherProcess<ITallyLog>().ReadAsync("expo", seen[^1].Position, 1_000, Cancel)

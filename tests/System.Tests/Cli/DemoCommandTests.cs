@@ -1,6 +1,6 @@
 namespace Actors.SystemTests.Cli;
 
-/// <summary>The demo command of the built program.</summary>
+/// <summary>Tests the built program's <c>demo</c> command.</summary>
 public sealed class DemoCommandTests : IDisposable
 {
     private readonly CommandLine _program = new();

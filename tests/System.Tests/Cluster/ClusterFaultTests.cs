@@ -1,8 +1,8 @@
 namespace Actors.SystemTests.Cluster;
 
 /// <summary>
-/// Kills processes under scan load. A restart takes seconds, so one kill covers all capabilities. Slower fault
-/// scenarios are in bench/Cluster.
+/// Tests killing processes under scan load. Restarts are slow, so each test checks several features with one kill.
+/// Slower fault scenarios are in bench/Cluster.
 /// </summary>
 [Collection(ClusterFixture.Name)]
 public sealed class ClusterFaultTests(ClusterFixture fixture)
@@ -18,12 +18,12 @@ public sealed class ClusterFaultTests(ClusterFixture fixture)
         await using var pages = await HubScenario.ConnectAsync(api, run.Cancel);
         using var meetings = await MeetingScenario.StartAsync(Cluster, fixture.Bbb, run.Cancel);
         await using var printing = await PrintScenario.UploadAsync(api, PdfBuilder.Pages(1), run.Cancel);
-        // Enough terminals that every silo hosts some of their grains.
+        // Nine terminals are enough to place terminal grains on every silo.
         await printing.ConnectTerminalsAsync(api, count: 9, run.Cancel);
         await printing.SubmitJobsAsync(api, run.Cancel);
         await using var pushes = await PushScenario.StartSendingAsync(Cluster.Apis[0].Process, run.Cancel);
 
-        // The freeze keeps these requests in flight until the kill.
+        // Freeze the silo first, so that these requests are still in flight when it is killed.
         await silo.Process.FreezeAsync();
         var creating = meetings.AssertNewMeetingsAreCreatedAsync(run.Cancel);
         await silo.Process.KillAsync();

@@ -3,7 +3,7 @@ namespace Actors.SystemTests.Cluster;
 [Collection(ClusterFixture.Name)]
 public sealed class ClusterGatewayTests(ClusterFixture fixture)
 {
-    // Enough that every silo hosts some of the grains.
+    // Enough campaigns to place campaign grains on every silo.
     private const int Campaigns = 30;
 
     private ProcessCluster Cluster => fixture.Cluster;
@@ -18,7 +18,8 @@ public sealed class ClusterGatewayTests(ClusterFixture fixture)
         Cluster.Silos[0].Gateway.Refuse(api.Id);
         try
         {
-            // A response that is routed through the lost gateway is dropped, until that silo has forgotten the API process.
+            // Wait for recovery. Responses are lost until the silo stops routing them through its own gateway, which
+            // the API process can no longer reach.
             await Eventually.TrueAsync(() => AreAllAnsweredAsync(client));
             await CallEverySiloAsync();
         }
@@ -42,7 +43,10 @@ public sealed class ClusterGatewayTests(ClusterFixture fixture)
             );
     }
 
-    /// <summary>Probes for recovery, without waiting ten seconds for the 503 of a call whose response was dropped.</summary>
+    /// <summary>
+    /// Returns whether a request for every campaign gets a response within two seconds. Without this timeout, a lost
+    /// response would take ten seconds to fail with 503.
+    /// </summary>
     private static async Task<bool> AreAllAnsweredAsync(HttpClient client)
     {
         using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(2));

@@ -3,8 +3,8 @@ using Npgsql;
 namespace Actors.SystemTests.Cluster;
 
 /// <summary>
-/// Fifty readers on three silos exchange scans by gossip. Killing a silo loses no scan, and readers learn of all scans
-/// without reading the log.
+/// Tests gossip, by which readers share scans in memory, with fifty readers on three silos. Killing a silo must lose no
+/// scan, and readers must learn of all scans without reading the scan log.
 /// </summary>
 [Collection(ClusterFixture.Name)]
 public sealed class ClusterGossipTests(ClusterFixture fixture)
@@ -45,7 +45,7 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
         Assert.Empty(history.Check(stored));
         await using (await HideLogOnceKnownAsync(venue, stored, deadline.Token))
         {
-            // A silo that starts while the log is hidden must get all scans from the other silos.
+            // Restart the silo while the scan log is unreadable, so that it must get all scans from the other silos.
             await Cluster.Silos[1].StartAsync(deadline.Token);
             await Cluster.UntilHealthyAsync(deadline.Token);
             await WaitUntilAllReadersKnowAsync(venue, stored, deadline.Token);
@@ -53,8 +53,8 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
     }
 
     /// <summary>
-    /// Hides the log, retrying until all readers know every scan without it. Scans that the dead silo stored but had
-    /// not gossiped exist only in the log, so the others need some time to read them there.
+    /// Makes the scan log unreadable once all readers know every scan. This can take several attempts, because scans
+    /// that the killed silo stored but did not share must first be read from the log.
     /// </summary>
     private async Task<IAsyncDisposable> HideLogOnceKnownAsync(
         Venue venue,
@@ -86,8 +86,8 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
     }
 
     /// <summary>
-    /// Waits until every reader lists every scan through every API process. The log is hidden, so the scans must come
-    /// from memory.
+    /// Waits until every reader lists every scan through every API process. The scan log is unreadable at this point,
+    /// so the scans must come from memory.
     /// </summary>
     private async Task WaitUntilAllReadersKnowAsync(
         Venue venue,

@@ -3,7 +3,7 @@ namespace Actors.SystemTests.Cluster;
 [Collection(ClusterFixture.Name)]
 public sealed class ClusterGuessTests(ClusterFixture fixture)
 {
-    /// <summary>No other test uses this address, so the lockout affects none of them.</summary>
+    /// <summary>The client IP address. No other test uses it, so locking it out affects only this test.</summary>
     private const string Address = "127.0.0.77";
 
     [Fact]
@@ -14,7 +14,7 @@ public sealed class ClusterGuessTests(ClusterFixture fixture)
 
         Assert.InRange(await CountGuessesUntilRefusedAsync(first), 2, int.MaxValue);
 
-        // The count slides with the real clock: if a window has just ended, it allows one more guess.
+        // Allow one more guess, in case the sliding rate-limit window has just moved on.
         Assert.InRange(await CountGuessesUntilRefusedAsync(other), 0, 1);
     }
 

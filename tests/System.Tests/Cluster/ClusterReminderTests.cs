@@ -2,7 +2,7 @@ using Actors.TestSilo;
 
 namespace Actors.SystemTests.Cluster;
 
-/// <summary>Each reminder is delivered at least once, also when a silo is killed or the database restarts.</summary>
+/// <summary>Tests that each reminder fires at least once, even if a silo is killed or the database restarts.</summary>
 [Collection(ExclusiveCollection.Name)]
 public sealed class ClusterReminderTests
 {
@@ -30,7 +30,7 @@ public sealed class ClusterReminderTests
         var dueDuringOutage = await SetAsync(grains, "outage", 2 * s_dueTime);
         var allAreDue = Task.Delay(2 * s_dueTime, TimeProvider.System, deadline.Token);
 
-        // The silo dies while the first set is being delivered. The second set becomes due while the database is down.
+        // Kill the silo while the first set of alarms is firing. The second set becomes due while the database is down.
         await Eventually.TrueAsync(async () => await CountRungAsync(dueDuringKill) > 0);
         await killed.KillAsync();
         await postgres.StopAsync();
@@ -57,7 +57,7 @@ public sealed class ClusterReminderTests
     private static async Task<int> CountRungAsync(IAlarmGrain[] alarms) =>
         (await Task.WhenAll(alarms.Select(HasRungAsync))).Count(static rang => rang);
 
-    // Calls fail until the cluster has recovered; the caller polls.
+    // Returns false if the call fails, which is expected until the cluster has recovered.
     private static async Task<bool> HasRungAsync(IAlarmGrain alarm)
     {
         try

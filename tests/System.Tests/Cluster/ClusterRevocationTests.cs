@@ -2,7 +2,7 @@ using System.Net.WebSockets;
 
 namespace Actors.SystemTests.Cluster;
 
-/// <summary>Revoking access at one API process disconnects clients at another, for each kind of connection.</summary>
+/// <summary>Tests that revoking access at one API process disconnects terminals and reader pages at another.</summary>
 [Collection(ClusterFixture.Name)]
 public sealed class ClusterRevocationTests(ClusterFixture fixture)
 {
@@ -45,7 +45,7 @@ public sealed class ClusterRevocationTests(ClusterFixture fixture)
             {
                 while (await windows.ReadAsync(Stop) is not null)
                 {
-                    // Drain the codes that were already in flight.
+                    // Discard the QR tokens that were sent before the revocation.
                 }
             }
             catch (WebSocketException)

@@ -8,7 +8,9 @@ using Npgsql;
 
 namespace Actors.SystemTests.Cluster;
 
-/// <summary>Unauthorised connections to a busy silo's ports receive no data and do not disturb its work.</summary>
+/// <summary>
+/// Tests that unauthorised connections to a busy silo's ports receive no data and do not disturb the silo.
+/// </summary>
 [Collection(ClusterFixture.Name)]
 public sealed class ClusterStrangerTests(ClusterFixture fixture)
 {
@@ -26,7 +28,8 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
         await using var run = await FaultRun.StartAsync(Cluster, TestContext.Current.CancellationToken);
         var members = await Cluster.GetMembersAsync(run.Cancel);
 
-        // The idle connections last until the handshake times out, so run the other checks meanwhile.
+        // Run the other checks concurrently, because this one waits for idle connections to reach the handshake
+        // timeout.
         var connections = AssertConnectionsReceiveNothingAsync(run.Cancel);
         await AssertSecondSiloForAnAddressExitsAsync(run, members);
         await AssertSiloWithAnotherCertificateStaysOutAsync(run, members);
@@ -41,8 +44,8 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
     }
 
     /// <summary>
-    /// A connection names the silo generation that it is meant for. Otherwise Orleans would accept it at the restarted
-    /// silo and close it later, with calls in flight.
+    /// The TLS server name contains the target silo's generation, so a restarted silo rejects connections meant for its
+    /// predecessor. Otherwise Orleans would accept them and close them later, with calls in flight.
     /// </summary>
     [Fact]
     public async Task Connection_ForAnEarlierSiloGeneration_IsRejected()

@@ -3,7 +3,7 @@ namespace Actors.SystemTests.Cluster;
 /// <summary>Reader pages that stay connected to an API process while another process is killed.</summary>
 internal sealed class HubScenario : IAsyncDisposable
 {
-    // Enough that each silo holds the grains of some.
+    // Enough pages to place reader grains on every silo.
     private const int Pages = 12;
     private static readonly TimeSpan s_interval = TimeSpan.FromMilliseconds(200);
 
@@ -41,8 +41,8 @@ internal sealed class HubScenario : IAsyncDisposable
     }
 
     /// <summary>
-    /// Renames each reader through this API process until its page receives one of the names. Pushes are hints, so those
-    /// sent before a subscription has moved to another silo are lost.
+    /// Asserts that every page still receives updates, by renaming its reader through the given API process. The rename
+    /// is repeated, because pushes are lost until the page's subscription has moved to a live silo.
     /// </summary>
     public async Task AssertUpdatesArriveAsync(ApiProcess through, CancellationToken cancellationToken)
     {

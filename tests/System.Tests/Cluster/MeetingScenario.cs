@@ -3,7 +3,7 @@ namespace Actors.SystemTests.Cluster;
 /// <summary>Meetings that are created at one API process and joined at the other while a silo is killed.</summary>
 internal sealed class MeetingScenario : IDisposable
 {
-    // Enough that every silo hosts some of the grains.
+    // Enough meetings to place meeting grains on every silo.
     private const int Meetings = 12;
     private static readonly TimeSpan s_interval = TimeSpan.FromMilliseconds(100);
 
@@ -19,7 +19,7 @@ internal sealed class MeetingScenario : IDisposable
         _browser.DefaultRequestHeaders.Add("Accept", "text/html");
     }
 
-    /// <summary>Creates the meetings, and lets an agent join each.</summary>
+    /// <summary>Creates the meetings, and joins each one as its moderator.</summary>
     public static async Task<MeetingScenario> StartAsync(
         ProcessCluster cluster,
         BbbDouble bbb,
@@ -89,7 +89,9 @@ internal sealed class MeetingScenario : IDisposable
         return (await created.ReadJsonAsync())["data"]!;
     }
 
-    /// <summary>Follows a join link. It retries 503, because that page reloads itself in a browser.</summary>
+    /// <summary>
+    /// Follows a join link. Retries on 503, as the error page would do by reloading itself in a browser.
+    /// </summary>
     private static async Task JoinAsync(HttpClient browser, Uri link, CancellationToken cancellationToken)
     {
         while (true)

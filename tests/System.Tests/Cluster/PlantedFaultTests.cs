@@ -1,7 +1,8 @@
 namespace Actors.SystemTests.Cluster;
 
 /// <summary>
-/// Tests the history checker on a real run. It must detect corruption that is planted directly in the database.
+/// Tests that the history checker detects real data loss. Each test records scans on a cluster, and then corrupts the
+/// database directly.
 /// </summary>
 [Collection(ClusterFixture.Name)]
 public sealed class PlantedFaultTests(ClusterFixture fixture)

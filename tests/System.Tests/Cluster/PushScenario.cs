@@ -3,7 +3,7 @@ namespace Actors.SystemTests.Cluster;
 /// <summary>A notification whose requests to the push service are in flight when a silo is killed.</summary>
 internal sealed class PushScenario : IAsyncDisposable
 {
-    // Enough that every silo has pushes to send.
+    // Enough users that every silo has pushes to send.
     private const int Users = 48;
     private static readonly TimeSpan s_interval = TimeSpan.FromMilliseconds(100);
 
@@ -70,7 +70,7 @@ internal sealed class PushScenario : IAsyncDisposable
                 VapidProof.Read(message.Headers["authorization"], _service.Origin, TimeProvider.System.GetUtcNow()).Key
             );
 
-            // A message that was sent twice has the same topic, so the browser shows it once.
+            // A resent message must keep its Topic header, so that the browser shows it only once.
             topics.TryAdd(message.Endpoint, message.Headers["topic"]);
             Assert.Equal(topics[message.Endpoint], message.Headers["topic"]);
         }

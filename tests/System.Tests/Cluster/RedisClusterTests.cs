@@ -1,6 +1,8 @@
 namespace Actors.SystemTests.Cluster;
 
-/// <summary>A cluster with <c>ConnectionStrings:Redis</c> keeps its membership there, and its data in PostgreSQL.</summary>
+/// <summary>
+/// Tests a cluster that keeps its membership in Redis (<c>ConnectionStrings:Redis</c>) and its data in PostgreSQL.
+/// </summary>
 [Collection(ExclusiveCollection.Name)]
 public sealed class RedisClusterTests
 {
@@ -39,7 +41,9 @@ public sealed class RedisClusterTests
         Assert.Empty(load.History.Check(await StoredLog.ReadAsync(database, venue.Campaign, deadline.Token)));
     }
 
-    /// <summary>Orleans keeps one hash, with a JSON entry for each silo and a version number.</summary>
+    /// <summary>
+    /// Reads each silo's status from Redis. Orleans stores one hash, with a JSON entry per silo and a version number.
+    /// </summary>
     private static async Task<SiloStatus[]> ReadMembersAsync(RedisServer redis, CancellationToken cancellationToken)
     {
         var key = Assert.Single(await redis.ExecuteAsync("KEYS '*'", cancellationToken));

@@ -2,10 +2,12 @@ using Actors.Api.Tests.Notifications;
 
 namespace Actors.SystemTests.Notifications;
 
-/// <summary>Accepted notifications survive kill -9.</summary>
+/// <summary>
+/// Tests that accepted notifications are still delivered after the API process is killed with kill -9.
+/// </summary>
 public sealed class KilledApiTests
 {
-    /// <summary>Enough for several batches before and after the second kill.</summary>
+    /// <summary>Enough recipients that several batches are processed both before and after the second kill.</summary>
     private const int Recipients = 3_000;
     private const int RecipientsPerDevice = 150;
 
@@ -55,7 +57,7 @@ public sealed class KilledApiTests
             pushes.Add(await api.NextAsync());
         }
 
-        // A repeated push has the same topic, so the browser shows it once.
+        // A resent push must keep its Topic header, so that the browser shows it only once.
         var byDevice = pushes
             .GroupBy(push => push.Endpoint, push => push.Headers["topic"], StringComparer.Ordinal)
             .ToList();

@@ -2,7 +2,7 @@ using Actors.Api.Tests.Notifications;
 
 namespace Actors.SystemTests.Notifications;
 
-/// <summary>The API as a child process, with a push service double.</summary>
+/// <summary>A notification fixture that runs the API as a child process.</summary>
 internal sealed class PushProcess : PushFixture
 {
     public ApiProcess Process { get; private set; } = null!;

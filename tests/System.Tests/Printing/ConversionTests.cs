@@ -5,7 +5,7 @@ using Actors.Api.Tests.Printing;
 
 namespace Actors.SystemTests.Printing;
 
-/// <summary>Converts photos and office files with the real programs in their sandbox.</summary>
+/// <summary>Tests converting photos and office files, using the real conversion programs in their sandbox.</summary>
 public sealed class ConversionTests(ConvertingApi api) : IClassFixture<ConvertingApi>, IDisposable
 {
     private const double MaxDistance = 3;
@@ -98,7 +98,9 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
         Assert.False(inside.Pending());
     }
 
-    /// <summary>Inspects the sandbox as a document that has compromised the converter could.</summary>
+    /// <summary>
+    /// Runs commands inside the sandbox, as a malicious document that has taken over the converter could.
+    /// </summary>
     [Fact]
     public async Task Sandbox_FromInside_HasNoSecretsOrNetwork_AndEnforcesLimits()
     {
@@ -119,7 +121,8 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
     public async Task File_UnsupportedCorruptOrTooLarge_IsRejected_AndItsPinStaysUsable()
     {
         Prerequisites.Require(Prerequisite.LibreOffice);
-        // 60,000 by 60,000 pixels and interlaced, so the whole image must be held in memory.
+        // Change the PNG header to 60,000 by 60,000 interlaced pixels, so that decoding needs the whole image in
+        // memory.
         var huge = Samples.Read("photo.png");
         ((byte[])[0, 0, 0xEA, 0x60, 0, 0, 0xEA, 0x60, 8, 2, 0, 0, 1]).CopyTo(huge, 16);
         Crc32.Hash(huge.AsSpan(12, 17)).Reverse().ToArray().CopyTo(huge, 29);

@@ -5,14 +5,17 @@ namespace Actors.SystemTests.Printing;
 /// </summary>
 public sealed class ConverterSandboxTests : IDisposable
 {
-    /// <summary>Starts at most 300 processes, reports how many it got, and leaves them running.</summary>
+    /// <summary>A script that starts up to 300 processes, reports how many started, and leaves them running.</summary>
     private const string StartProcesses = """
         perl -e 'for (1..300) { $p = fork // last; $p or sleep(20), exit; $n++ } print "started $n"' >out.pdf
         """;
 
     private const string CreateUserNamespace = "if unshare -U true; then echo nested; else echo denied; fi >out.pdf";
 
-    /// <summary>Sends a request and prints the response. It keeps the connection open, as the API does.</summary>
+    /// <summary>
+    /// A command that sends a conversion request and prints the response. It keeps the connection open, as the API
+    /// does.
+    /// </summary>
     private const string SendRequest =
         "echo 'pdf 0 fit color' | socat -t 60 - UNIX-CONNECT:socket,shut-none,retry=300,interval=0.1";
 
@@ -41,7 +44,8 @@ public sealed class ConverterSandboxTests : IDisposable
     [Fact]
     public async Task Listener_WhenTheServerDisconnects_StopsTheConversionAndTakesTheNext()
     {
-        // The first conversion only ends when it is killed, and the script's own time limit is out of reach.
+        // The first conversion hangs until it is killed, and the second prints "next". The script's own time limit is
+        // too long to end the first one during this test.
         await WriteScriptAsync($"cd {_folder.Folder}; mkdir started && sleep 600; echo next >$work/out.pdf");
 
         var response = await ListenAsync(

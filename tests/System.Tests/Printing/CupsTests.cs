@@ -17,7 +17,8 @@ public sealed class CupsTests(ConvertingApi api) : IClassFixture<ConvertingApi>,
     public void Dispose() => _scratch.Dispose();
 
     /// <summary>
-    /// Debian ships the suites without their documents, so one small file of each format replaces them.
+    /// Runs the ipptool conformance suites. Debian omits their sample documents, so the test supplies one small file of
+    /// each format.
     /// </summary>
     [Theory]
     [InlineData("ipp-1.1", 25)]

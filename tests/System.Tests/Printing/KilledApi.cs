@@ -2,7 +2,10 @@ using Actors.Api.Tests.Printing;
 
 namespace Actors.SystemTests.Printing;
 
-/// <summary>An API process that was killed with work in every state, and started again on the same data folder.</summary>
+/// <summary>
+/// An API process that was killed while uploads and print jobs were in various states, and then restarted on the same
+/// data folder.
+/// </summary>
 public sealed class KilledApi : PrintClient, IAsyncLifetime
 {
     public const int MemberBytes = 3_000_000;
@@ -12,19 +15,24 @@ public sealed class KilledApi : PrintClient, IAsyncLifetime
 
     public ApiProcess Process { get; private set; } = null!;
 
-    /// <summary>A file whose upload was the last request before the kill.</summary>
+    /// <summary>The PIN of a file whose upload was the last request before the kill.</summary>
     public string UploadedPin { get; private set; } = null!;
 
     /// <summary>The token of a terminal that did not fetch its job.</summary>
     public string UnfetchedTerminal { get; private set; } = null!;
 
-    /// <summary>A kiosk with one job that it acknowledged and one that it did not.</summary>
+    /// <summary>
+    /// A kiosk's token, the ID of a job that it acknowledged (<c>Taken</c>), and the ID of one that it did not
+    /// (<c>Left</c>).
+    /// </summary>
     public (string Token, string Taken, string Left) Kiosk { get; private set; }
 
-    /// <summary>A file of four sheets that was printed once.</summary>
+    /// <summary>
+    /// The terminal token, member number and PIN for a four-sheet file that was printed once before the kill.
+    /// </summary>
     public (string Token, string Number, string Pin) Printed { get; private set; }
 
-    /// <summary>A file whose upload was in progress.</summary>
+    /// <summary>The member number and PIN for a file whose upload was in progress during the kill.</summary>
     public (string Number, string Pin) Unfinished { get; private set; }
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

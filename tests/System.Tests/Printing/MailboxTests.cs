@@ -72,7 +72,8 @@ public sealed class MailboxTests : IAsyncDisposable
         {
             await _server.DeliverAsync(Passed + "From: bob@example.org\r\n", "quick", Essay);
 
-            // The first conversion outlasts Mailbox:Interval. The second one never completes.
+            // Let Ann's first photo use up her time slice (Mailbox:Interval). Her second photo is never converted, so
+            // Bob gets a reply only if his message is handled before it.
             _server.AddElapsedTime(1.5 * PrintMailboxServer.Interval);
             await first.GetStream().WriteAsync("0\n"u8.ToArray(), cancellationToken);
             Assert.Equal("""["bob@example.org"]""", (await _server.NextMailAsync())["to"]!.ToJsonString());
@@ -100,7 +101,8 @@ public sealed class MailboxTests : IAsyncDisposable
         var own = await _server.CreatePrinterAsync();
         await _server.BindAsync(own, "ann@example.org");
         var strangers = await _server.CreatePrinterAsync();
-        // The code that used to bind the sender of any message with it in the subject.
+        // Compute the code that an earlier version accepted in a subject line to bind the sender's address to a
+        // printer.
         var hash = SHA256.HashData(Encoding.UTF8.GetBytes($"mail {strangers.Split('/')[^1]}"));
         var code = string.Concat(hash.Take(20).Select(value => "abcdefghijkmnpqrstuvwxyz23456789"[value % 32]));
 
@@ -128,7 +130,7 @@ public sealed class MailboxTests : IAsyncDisposable
     [Fact]
     public async Task Messages_ThatKeepFailing_DoNotBlockLaterOnes()
     {
-        // No converter listens there, so every photo fails with an error that is retried.
+        // Point the API at a port without a converter, so that every photo fails with a retryable error.
         await _server.StartAsync($"--Print:Converter=127.0.0.1:{LoopbackPorts.Next()}");
         await _server.BindAsync(await _server.CreatePrinterAsync(), "ann@example.org");
         for (var i = 0; i < 51; i++)

@@ -3,7 +3,10 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Actors.SystemTests.Printing;
 
-/// <summary>The processes that open uploaded files. A named pipe without a writer blocks such a process forever.</summary>
+/// <summary>
+/// Tests the child processes that validate uploaded PDFs. To make one hang, a test passes it a named pipe that has no
+/// writer.
+/// </summary>
 public sealed class PdfCheckerProcessTests : IDisposable
 {
     private static readonly TimeSpan s_timeLimit = TimeSpan.FromSeconds(5);
@@ -73,7 +76,7 @@ public sealed class PdfCheckerProcessTests : IDisposable
             await checker.CountPagesAsync(PathOf("good.pdf"), s_timeLimit, new FakeTimeProvider(), Cancel)
         );
 
-        // The checkers of other tests are listed too, and may end at any moment.
+        // This also lists the checker processes of other tests, which may exit at any moment.
         var environments = await _scratch.RunAsync(
             """
             for process in /proc/[0-9]*; do

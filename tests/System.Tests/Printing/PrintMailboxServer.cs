@@ -12,7 +12,9 @@ namespace Actors.SystemTests.Printing;
 /// <summary>The API with Dovecot as its print mailbox.</summary>
 internal sealed class PrintMailboxServer : PrinterMailApi
 {
-    /// <summary>The mailbox's polling interval, which is also the time slice that one member gets.</summary>
+    /// <summary>
+    /// The mailbox's polling interval. It also limits how long one member's mail is processed before others get a turn.
+    /// </summary>
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
     private readonly ScratchFolder _folder = new(Prerequisite.Dovecot);
@@ -32,7 +34,7 @@ internal sealed class PrintMailboxServer : PrinterMailApi
         await _imap.Inbox!.OpenAsync(FolderAccess.ReadOnly, Cancel);
     }
 
-    /// <summary>Makes the work that is in progress appear to have taken this much longer.</summary>
+    /// <summary>Simulates slow processing, by adding to the elapsed time that the API measures.</summary>
     public void AddElapsedTime(TimeSpan time) => _clock.Advance(time);
 
     /// <summary>Puts a message with an inline logo into the mailbox.</summary>

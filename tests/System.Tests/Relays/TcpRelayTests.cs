@@ -2,7 +2,7 @@ using System.Net.Sockets;
 
 namespace Actors.SystemTests.Relays;
 
-/// <summary>The relay forwards everything normally, and nothing while it is cut.</summary>
+/// <summary>Tests that the relay forwards all data, except while it is cut.</summary>
 public sealed class TcpRelayTests : IDisposable
 {
     private readonly TcpListener _server = new(IPAddress.Loopback, 0);
@@ -90,7 +90,10 @@ public sealed class TcpRelayTests : IDisposable
         Assert.Equal(-1, await ConnectAndReceiveAsync());
     }
 
-    /// <summary>Sends bytes through a second relay, which takes longer than a leaking relay would need for one byte.</summary>
+    /// <summary>
+    /// Waits long enough for a wrongly forwarded byte to arrive. Instead of sleeping, it sends 20 bytes one at a time
+    /// through a second relay.
+    /// </summary>
     private static async Task AllowTimeToForwardAsync()
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);

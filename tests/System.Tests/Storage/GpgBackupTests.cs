@@ -2,7 +2,7 @@ using Actors.Silo.Tests.Storage;
 
 namespace Actors.SystemTests.Storage;
 
-/// <summary>Backups that gpg and tar read or forge.</summary>
+/// <summary>Tests that gpg and tar can open a backup, and that backups forged with gpg are rejected.</summary>
 public sealed class GpgBackupTests : IDisposable
 {
     private const string Gpg = "gpg --homedir . --no-autostart -q --batch -o -";
@@ -42,7 +42,8 @@ public sealed class GpgBackupTests : IDisposable
     [InlineData(
         $"$gpg --rfc2440 --s2k-mode 1 --cipher-algo AES -z 0 --passphrase '{BackupSample.Passphrase}' -c plain"
     )]
-    // A session key packet that names cipher 0 ("plaintext"), then a protected data packet with an unencrypted message.
+    // This case only looks encrypted: its session key packet names cipher 0 ("plaintext"), and its protected data
+    // packet holds an unencrypted message.
     [InlineData(@"printf '\x8c\x04\x04\x00\x00\x08\xd2\xff\x00\x20\x00\x00\x01'; $gpg --store -z 0 plain")]
     public async Task Restore_WithAPassphraseAndAnUnauthenticatedBackup_FailsAndWritesNothing(string command)
     {

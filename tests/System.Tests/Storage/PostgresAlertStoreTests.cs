@@ -2,6 +2,7 @@ using Actors.Silo.Tests.Storage.Permits;
 
 namespace Actors.SystemTests.Storage;
 
-// The conformance suites of Silo.Tests on PostgreSQL. ConformanceCoverageTests fails if one is missing.
+// Runs a conformance suite from Silo.Tests on PostgreSQL. ConformanceCoverageTests checks that every suite has such a
+// subclass.
 
 public sealed class PostgresAlertStoreTests : AlertStoreConformance<PostgresHarness>;

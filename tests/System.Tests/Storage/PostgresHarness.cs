@@ -3,7 +3,10 @@ using Actors.Silo.Tests.Storage;
 
 namespace Actors.SystemTests.Storage;
 
-/// <summary>An empty database on the shared server. Databases are reused, because migrating one takes longer than most tests.</summary>
+/// <summary>
+/// Provides an empty database on the shared PostgreSQL server. Databases are cleared and reused, because migrating a
+/// new one takes longer than most tests.
+/// </summary>
 public sealed class PostgresHarness : IStorageHarness
 {
     private const string ClearTablesSql = """

@@ -127,7 +127,8 @@ public sealed class PostgresLossTests : IDisposable
     }
 
     /// <summary>
-    /// Retries a write until it is rejected. The first attempt may fail on a dead pooled connection instead.
+    /// Retries a write until it is rejected because the database was restored. Earlier attempts may fail on a dead
+    /// pooled connection instead.
     /// </summary>
     private static async Task<DatabaseRestoredException> UntilRefusedAsync(ITallyLog log)
     {

@@ -4,7 +4,10 @@ using Actors.TestSilo;
 
 namespace Actors.SystemTests.Storage;
 
-/// <summary>A child process writes to SQLite, prints each acknowledged write, and is killed while it writes.</summary>
+/// <summary>
+/// Tests that SQLite keeps every acknowledged write. A child process prints each acknowledged write, and is killed
+/// while it is writing.
+/// </summary>
 public sealed class SqliteKillTests
 {
     private const int Acknowledged = 2_000;
@@ -38,7 +41,7 @@ public sealed class SqliteKillTests
         }
 
         await child.WaitForExitAsync(Cancel);
-        // The last line may be truncated.
+        // Skip the last line, because the kill may have truncated it.
         await CheckAsync(folder.Path, lines[..^1]);
     }
 

@@ -3,7 +3,7 @@ using Actors.Api.Tests.Tallying;
 
 namespace Actors.SystemTests.Tallying;
 
-/// <summary>Sheets of ticket codes as Poppler renders them.</summary>
+/// <summary>Tests the printable sheets of ticket codes, by rendering them with Poppler.</summary>
 public sealed class CodeSheetTests(TallyApi api) : IClassFixture<TallyApi>, IAsyncLifetime
 {
     private TallyCampaign _campaign = null!;

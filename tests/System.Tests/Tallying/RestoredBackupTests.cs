@@ -2,7 +2,9 @@ using Actors.Api.Tests.Tallying;
 
 namespace Actors.SystemTests.Tallying;
 
-/// <summary>A phone's cursor is ahead of the log, because the database was restored from a backup.</summary>
+/// <summary>
+/// Tests syncing after the database was restored from a backup, when a phone's cursor is ahead of the scan log.
+/// </summary>
 public sealed class RestoredBackupTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

@@ -2,7 +2,9 @@ using Actors.Api.Tests.Tallying;
 
 namespace Actors.SystemTests.Tallying;
 
-/// <summary>Exports opened by LibreOffice with each list separator contain no formula.</summary>
+/// <summary>
+/// Tests that exports contain no formulas when LibreOffice opens them, whichever column separator it uses.
+/// </summary>
 public sealed class SpreadsheetExportTests(TallyApi api) : IClassFixture<TallyApi>, IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("actors-exports-").FullName;
@@ -30,7 +32,7 @@ public sealed class SpreadsheetExportTests(TallyApi api) : IClassFixture<TallyAp
             await WriteAsync(name, await campaign.Staff.GetByteArrayAsync(path.ToUri(), Stop));
         }
 
-        // The control file shows that these import options do evaluate formulas.
+        // Control case: this file proves that LibreOffice does evaluate formulas with these import options.
         await WriteAsync("control.csv", "=1+1\n"u8.ToArray());
         var withFormulas = await new Shell(_folder).RunAsync(
             """

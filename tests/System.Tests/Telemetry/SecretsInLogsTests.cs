@@ -1,7 +1,7 @@
 namespace Actors.SystemTests.Telemetry;
 
 /// <summary>
-/// Logs must contain no secret that would let their reader print files, join meetings or check permits.
+/// Tests that logs contain no secret that could be used to print files, join meetings or check permits.
 /// </summary>
 public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactory>
 {
@@ -54,11 +54,11 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
     /// <summary>Routes in which a parameter named in <see cref="s_secrets"/> is not secret.</summary>
     private static readonly HashSet<string> s_exceptions = new(
         [
-            // A dossier key and a rule code.
+            // Here, key identifies a dossier and code identifies an alert rule.
             "/api/alerts/{key}/{code:int}",
             "/api/dossiers/{key}",
             "/api/dossiers/{key}/certificate",
-            // Public IDs.
+            // These IDs are public.
             "/api/sessions/{id}",
             "/api/tokens/{id}",
             "/api/users/{id}/tokens",

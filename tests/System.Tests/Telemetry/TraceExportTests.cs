@@ -73,7 +73,8 @@ public sealed class TraceExportTests
                 string.Join(' ', path.Select(span => span.Name))
             )
         );
-        // The statement that writes the batch's audit record joins the trace from outside, beyond the limit.
+        // Allow one span above the limit. The SQL write of the batch's audit record is added to the trace separately,
+        // and the sampler does not count it.
         var maxChildren = collector.Spans.CountBy(span => span.Parent).Max(children => children.Value);
         Assert.InRange(maxChildren, RequestSampler.MaxChildren, RequestSampler.MaxChildren + 1);
         Assert.All(collector.Spans.Where(span => span.Parent is ""), root =>

@@ -226,7 +226,7 @@ public sealed partial class Firefox : IAsyncDisposable
     /// <param name="action">The action button to press, or null to click the notification itself.</param>
     public async Task ClickNotificationAsync(string title, string? action = null)
     {
-        // Notification windows have no buttons on this platform, so send the event that a button would send.
+        // Simulate the button's event, because Firefox's notification windows have no buttons on this platform.
         var press = action is null
             ? "shown.onAlertClick()"
             : "shown.arguments[10].observe({ QueryInterface: ChromeUtils.generateQI(['nsIAlertAction']), "

@@ -2,7 +2,10 @@ using Microsoft.Playwright;
 
 namespace Actors.SystemKit;
 
-/// <summary>One headless Chromium without cameras for the whole run. Contexts share nothing but its clipboard.</summary>
+/// <summary>
+/// One headless Chromium without cameras, shared by all tests. Its browser contexts are isolated from each other,
+/// except for the clipboard.
+/// </summary>
 internal static class SharedBrowser
 {
     private static readonly Lock s_lock = new();

@@ -24,7 +24,8 @@ public static class CommandList
             .All(line => Exceptions.Keys.Any(prefix => line.StartsWith(prefix, StringComparison.Ordinal)));
 
     /// <summary>
-    /// Records that a block ran. Each block has its own file, because several test processes contribute to the list.
+    /// Records that a command block ran. Each block is recorded in its own file, because several test processes write
+    /// these records concurrently.
     /// </summary>
     internal static void Record(CommandBlock block, IEnumerable<string> replaced)
     {

@@ -2,7 +2,10 @@ using System.Diagnostics;
 
 namespace Actors.SystemKit;
 
-/// <summary>Runs the <c>sh</c> blocks of a document in one bash session, in which <c>api</c> and <c>silo</c> are the built programs.</summary>
+/// <summary>
+/// Runs the <c>sh</c> code blocks of a Markdown document in one bash session. In that session, <c>api</c> and
+/// <c>silo</c> run the built programs.
+/// </summary>
 /// <remarks>
 /// A failing command, an HTTP error from curl or an unset variable fails the test. A command with the comment
 /// <c># fails</c> must fail. <c>api</c> or <c>silo</c> without a subcommand starts a server, which keeps running in

@@ -13,12 +13,12 @@ public sealed class DoorPhone : IAsyncDisposable
 
     public WifiHost Host { get; }
 
-    /// <summary>Null for Firefox.</summary>
+    /// <summary>The Chromium phone, or null if this phone runs Firefox.</summary>
     public Phone? Chromium { get; private set; }
 
     /// <summary>
-    /// Opens the reader's page and waits until it has its pass and can load offline. The camera is permitted but
-    /// switched off.
+    /// Opens the reader's page and waits until it can load offline and has its peer pass (the credential that phones
+    /// show each other). The camera is permitted but switched off.
     /// </summary>
     public static async Task<DoorPhone> OpenAsync(WifiHost host, Uri address, bool isFirefox = false)
     {
@@ -169,7 +169,10 @@ public sealed class DoorPhone : IAsyncDisposable
         await Task.WhenAll(StopCameraAsync(), other.StopCameraAsync());
     }
 
-    /// <summary>Starts to record the spare connections that are announced on each data channel.</summary>
+    /// <summary>
+    /// Starts recording the "spares" messages on each WebRTC data channel. With these messages, phones prepare spare
+    /// connections to use after a disconnection.
+    /// </summary>
     public Task WatchSparesAsync() =>
         RunAsync(
             """
@@ -192,7 +195,10 @@ public sealed class DoorPhone : IAsyncDisposable
             """
         );
 
-    /// <summary>Waits until one link is left, and both sides have exchanged spares on it since <see cref="WatchSparesAsync"/>.</summary>
+    /// <summary>
+    /// Waits until exactly one data channel is open, and both phones have announced their spare connections on it. Call
+    /// <see cref="WatchSparesAsync"/> first.
+    /// </summary>
     public Task UntilSparesExchangedAsync() =>
         UntilAsync(
             """

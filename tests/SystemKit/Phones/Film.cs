@@ -19,7 +19,7 @@ public static class Film
     private const byte NoColour = 128;
     private const int QuietModules = 4;
 
-    // A phone held upright shows, and decodes, the middle of the picture only.
+    // The maximum QR code size in pixels. A phone held upright shows and decodes only the middle of the picture.
     private const int LargestSide = 310;
 
     /// <summary>Writes the scenes in order.</summary>

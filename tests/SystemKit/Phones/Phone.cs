@@ -27,16 +27,19 @@ public sealed class Phone : IAsyncDisposable
         """;
 
     /// <summary>
-    /// Disables the address bar's hidden pages and the spare renderer, which cost a second of CPU time per start. This
-    /// argument overrides the one Playwright passes, so it repeats Playwright's features, from
-    /// AvoidUnnecessaryBeforeUnloadCheckSync on.
+    /// The Chromium argument that disables the address bar's hidden pages and the spare renderer, which cost a second
+    /// of CPU time per start. It overrides Playwright's own <c>--disable-features</c>, so it also repeats Playwright's
+    /// list, which begins at AvoidUnnecessaryBeforeUnloadCheckSync.
     /// </summary>
     private const string UnusedFeatures =
         "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,SpareRendererForSitePerProcess,"
         + "AvoidUnnecessaryBeforeUnloadCheckSync,DestroyProfileOnBrowserClose,HttpsUpgrades,MediaRouter,"
         + "PaintHolding,Translate,OptimizationHints,AimEnabled";
 
-    /// <summary>The full browser reads the first switch, the headless shell the second.</summary>
+    /// <summary>
+    /// Arguments that keep WebRTC off the local network. The first is for the full browser, and the second for the
+    /// headless shell.
+    /// </summary>
     internal static readonly string[] NoLocalNetwork =
     [
         "--webrtc-ip-handling-policy=disable_non_proxied_udp",
@@ -67,7 +70,8 @@ public sealed class Phone : IAsyncDisposable
         Environment.GetEnvironmentVariable("CHROMIUM") ?? "/usr/bin/chromium-headless-shell";
 
     /// <summary>
-    /// Whether to run a dedicated full browser, for site settings, notifications or a private clipboard.
+    /// Whether to start a dedicated full Chromium. Tests need one for site settings, notifications or a private
+    /// clipboard.
     /// </summary>
     public bool UsesFullBrowser { get; set; }
 
@@ -137,7 +141,10 @@ public sealed class Phone : IAsyncDisposable
     /// <param name="cameras">
     /// The number of cameras. A single camera plays the video file. Several show Chromium's test pattern.
     /// </param>
-    /// <remarks>Cameras and networks are set per process. A phone that needs neither is a context of <see cref="SharedBrowser"/>.</remarks>
+    /// <remarks>
+    /// A phone with a camera or a Wi-Fi host needs its own browser process. Other phones run as browser contexts in
+    /// <see cref="SharedBrowser"/>, unless <see cref="UsesFullBrowser"/> is set.
+    /// </remarks>
     public async Task OpenAsync(string locale = "fr-FR", int cameras = 1)
     {
         var viewport = new ViewportSize { Width = 360, Height = 740 };

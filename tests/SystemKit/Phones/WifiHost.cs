@@ -9,8 +9,8 @@ public sealed class WifiHost(Wifi wifi, string name, string bridge, string port,
     /// <summary>Writes a script that runs a program on this device, and returns its path.</summary>
     public async Task<string> WrapAsync(string program)
     {
-        // Write the script from another process. If this process had it open while forking a child, executing it could
-        // fail with ETXTBSY.
+        // Write the script from a shell. If this process had the file open while forking a child, executing the script
+        // could fail with ETXTBSY.
         await Wifi.RunAsync(
             $"""printf '#!/bin/sh\nexec ip netns exec {name} {program} "$@"\n' >{script}; chmod +x {script}"""
         );
@@ -20,11 +20,13 @@ public sealed class WifiHost(Wifi wifi, string name, string bridge, string port,
     /// <summary>Lets this process reach a loopback port of the device.</summary>
     public Task ExposeAsync(int loopbackPort) => wifi.RelayAsync(from: null, to: name, loopbackPort);
 
-    /// <summary>Sets client isolation: the access point forwards nothing between two isolated devices.</summary>
+    /// <summary>Turns Wi-Fi client isolation on or off. Two isolated devices cannot reach each other.</summary>
     public Task IsolateAsync(bool isIsolated = true) =>
         Wifi.RunAsync($"bridge -n {bridge} link set dev {port} isolated {(isIsolated ? "on" : "off")}");
 
-    /// <summary>Starts or stops dropping the device's packets. Its link stays up, so it does not notice.</summary>
+    /// <summary>
+    /// Starts or stops dropping the device's packets. Its network interface stays up, so the device does not notice.
+    /// </summary>
     public Task SetOutOfReachAsync(bool isOut) =>
         Wifi.RunAsync($"ip -n {bridge} link set {port} {(isOut ? "nomaster" : "master air")}");
 

@@ -4,8 +4,8 @@ namespace Actors.SystemKit;
 public sealed class ClusterSilo : IAsyncDisposable
 {
     /// <summary>
-    /// The address that other nodes connect to. Relays forward it to the same ports on
-    /// <see cref="IPAddress.Loopback"/>.
+    /// The IP address that the silo advertises to other nodes. Relays listen there, and forward to the silo's real
+    /// ports on <see cref="IPAddress.Loopback"/>.
     /// </summary>
     private static readonly IPAddress s_advertisedAddress = IPAddress.Parse("127.0.0.2");
 

@@ -29,7 +29,7 @@ public sealed class FaultRun : IAsyncDisposable
     /// <summary>Cancels the run's waits if the cluster does not recover in time.</summary>
     public CancellationToken Cancel => _deadline.Token;
 
-    /// <summary>Starts the load and waits until every door has had scans acknowledged.</summary>
+    /// <summary>Starts the scan load, and waits until every reader has had scans acknowledged.</summary>
     public static async Task<FaultRun> StartAsync(ProcessCluster cluster, CancellationToken cancellationToken)
     {
         var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -47,14 +47,15 @@ public sealed class FaultRun : IAsyncDisposable
         return run;
     }
 
-    /// <summary>Waits until every door has had more scans acknowledged.</summary>
+    /// <summary>Waits until every reader has had more scans acknowledged.</summary>
     /// <param name="by">Waits only for the doors that use this API process.</param>
     public Task WaitUntilServedAsync(ApiProcess? by = null) =>
         _load.WaitForAcknowledgementsAsync(Scans, Cancel, by?.BaseAddress);
 
     /// <summary>
-    /// Waits until the cluster has recovered and serves all doors, then stops the load and checks its history: no
-    /// acknowledged scan is lost, no certificate has two first scans, and every request succeeded or returned 503.
+    /// Waits until the cluster has recovered and serves all readers, then stops the load and checks the results. No
+    /// acknowledged scan may be lost, no certificate may have two first scans, and every request must have succeeded or
+    /// returned 503.
     /// </summary>
     /// <returns>The totals of the run.</returns>
     public async Task<string> AssertRecoveredAsync()
@@ -80,8 +81,8 @@ public sealed class FaultRun : IAsyncDisposable
     }
 
     /// <summary>
-    /// Checks that no request had to be retried since <see cref="StartAsync"/> returned. Before that, a new silo is
-    /// still JIT-compiling and may leave its first scans unconfirmed.
+    /// Checks that no request had to be retried since <see cref="StartAsync"/> returned. Earlier retries are ignored,
+    /// because a new silo is slow while it is JIT-compiling.
     /// </summary>
     public void AssertNoRequestFailed()
     {

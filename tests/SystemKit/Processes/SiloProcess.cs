@@ -12,7 +12,10 @@ public sealed class SiloProcess : IAsyncDisposable
     private readonly Process _process;
     private volatile bool _isStopRequested;
 
-    /// <summary>Standard output and standard error. The last lines can arrive after the process has exited.</summary>
+    /// <summary>
+    /// How many of standard output and standard error are still open. Their last lines can arrive after the process has
+    /// exited.
+    /// </summary>
     private int _openStreams = 2;
 
     private SiloProcess(string program, string database, string[] arguments)
@@ -95,7 +98,7 @@ public sealed class SiloProcess : IAsyncDisposable
     public Task WaitUntilActiveAsync(CancellationToken cancellationToken) =>
         WaitForOutputAsync(ActiveMark).WaitAsync(cancellationToken);
 
-    /// <summary>Completes when the output contains these words; fails if the process exits without printing them.</summary>
+    /// <summary>Waits until the output contains this text. Fails if the process exits first.</summary>
     public Task WaitForOutputAsync(string words)
     {
         var seen = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -2,7 +2,9 @@ using System.Net.Sockets;
 
 namespace Actors.SystemKit;
 
-/// <summary>One connection through a relay. While it is held, data is delayed, as if a cable had been pulled.</summary>
+/// <summary>
+/// One connection through a <see cref="TcpRelay"/>. It can hold back data, as if a cable had been pulled.
+/// </summary>
 internal sealed class RelayLink(Socket client) : IDisposable
 {
     private const int BufferBytes = 64 << 10;

@@ -82,7 +82,7 @@ public sealed class TcpRelay : IDisposable
     {
         if (processes.Length > 0)
         {
-            // The owner of a connection is read from /proc.
+            // Limiting a fault to some processes needs /proc, to find the process that owns each connection.
             Prerequisites.RequireLinux();
         }
 

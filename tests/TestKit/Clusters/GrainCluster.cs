@@ -83,7 +83,9 @@ public sealed class GrainCluster : IAsyncDisposable
         return stored.RecordExists;
     }
 
-    /// <summary>Advances the clock in steps until the condition holds, pausing for grains to react to each.</summary>
+    /// <summary>
+    /// Advances the clock in steps until the condition is true. Pauses after each step so that grains can react.
+    /// </summary>
     /// <exception cref="TimeoutException">
     /// The condition is still false after <see cref="Poll.Timeout"/> of real time.
     /// </exception>
@@ -144,8 +146,8 @@ public sealed class GrainCluster : IAsyncDisposable
             }
         }
 
-        // StopAllSilosAsync unregisters the cluster from the AppDomain. Each silo's start forces full garbage
-        // collections, so a cluster that stays reachable slows down every later test.
+        // Call StopAllSilosAsync so that the cluster can be garbage collected: it unregisters the cluster from the
+        // AppDomain. A leaked cluster slows down every later test, because each silo start forces full collections.
         await _cluster.StopAllSilosAsync();
         await _cluster.DisposeAsync();
         _systemClock.CancelTimers();
@@ -178,8 +180,9 @@ public sealed class GrainCluster : IAsyncDisposable
     }
 
     /// <summary>
-    /// When a peer stops, Orleans waits ten real seconds to close the connection, and that timer keeps both silos in
-    /// memory. This only saves time: if Orleans renames the class, the tests still pass.
+    /// Keeps Orleans from reacting when another silo stops. Otherwise it starts a ten-second timer to close the
+    /// connection, and that timer keeps both silos in memory. This is only an optimization, so the tests still pass if
+    /// Orleans renames the listener class.
     /// </summary>
     private void IgnoreStoppedPeers()
     {
@@ -205,14 +208,16 @@ public sealed class GrainCluster : IAsyncDisposable
                 silo.Services.AddSingleton(Time);
                 foreach (var store in _stores)
                 {
-                    // Register an instance, because a silo disposes the services that it creates.
+                    // Register the existing instance and not a factory. Otherwise the silo would dispose the shared
+                    // store.
                     silo.Services.AddSingleton(store.ServiceType, _storage.GetRequiredService(store.ServiceType));
                 }
 
                 silo.Services.AddSingleton(new MailOptions()).AddMail(sends: false);
                 silo.AddActorsGrains();
                 SharedSerialization.Silos.AddTo(silo.Services);
-                // The default allocates a table for a million grains, and walks it at each change of membership.
+                // Shrink the grain directory cache. The default has room for a million grains, and is scanned at each
+                // membership change.
                 silo.Configure<GrainDirectoryOptions>(directory => directory.CacheSize = DirectoryCacheSize);
                 silo.Services.UseTimeProviderForBackgroundAreas(_systemClock);
                 if (!_options.RealTime)
@@ -221,7 +226,8 @@ public sealed class GrainCluster : IAsyncDisposable
                         ReminderTimeProviderNames.Reminders,
                         new ReminderClock(Clock)
                     );
-                    // Tests advance the clock further than the default window in which Orleans loads reminders.
+                    // Load reminders ten years ahead, because tests advance the clock beyond Orleans' default loading
+                    // window.
                     silo.Configure<ReminderOptions>(reminders =>
                         reminders.ReminderLoadingWindow = TimeSpan.FromDays(3_650)
                     );

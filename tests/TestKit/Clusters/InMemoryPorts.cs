@@ -2,7 +2,10 @@ using Orleans.TestingHost;
 
 namespace Actors.TestKit;
 
-/// <summary>Allocates ports for silos that connect in memory. Orleans' allocator is slow: it probes sockets.</summary>
+/// <summary>
+/// Allocates port numbers for silos that connect in memory. Orleans' own allocator is slow, because it tests real
+/// sockets.
+/// </summary>
 internal sealed class InMemoryPorts : ITestClusterPortAllocator
 {
     private static int s_next = 1_024;
@@ -15,6 +18,6 @@ internal sealed class InMemoryPorts : ITestClusterPortAllocator
 
     public void Dispose()
     {
-        // No port was reserved.
+        // There is nothing to release, because no real port was reserved.
     }
 }

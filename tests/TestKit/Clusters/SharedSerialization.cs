@@ -5,8 +5,8 @@ using Orleans.Serialization.TypeSystem;
 namespace Actors.TestKit;
 
 /// <summary>
-/// Does Orleans' reflection over the serializable types once for all hosts of one kind. Its result depends only on the
-/// loaded assemblies, and repeating it is a large part of a host's start.
+/// Speeds up test startup by sharing Orleans' serializer type metadata among all silos, or among all clients. The
+/// metadata is slow to build, and depends only on the loaded assemblies.
 /// </summary>
 internal sealed class SharedSerialization
 {
@@ -21,7 +21,7 @@ internal sealed class SharedSerialization
 
     public void AddTo(IServiceCollection services)
     {
-        // The analysis checks that every type in a grain interface has a serializer.
+        // Only the first host needs to check that every type in a grain interface has a serializer.
         var isFirstHost = Interlocked.Increment(ref _hosts) == 1;
         services.Configure<TypeManifestOptions>(manifest => manifest.EnableConfigurationAnalysis = isFirstHost);
         services.AddSingleton<TypeResolver>(s_resolver);

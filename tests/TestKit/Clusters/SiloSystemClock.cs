@@ -1,8 +1,8 @@
 namespace Actors.TestKit;
 
 /// <summary>
-/// Real time for Orleans' background work. Orleans leaves some timers running when a silo stops, and they would keep
-/// the whole silo in memory, so this clock can cancel them.
+/// A real-time clock for Orleans' background work, whose timers can all be cancelled. Orleans leaves some timers
+/// running when a silo stops, and they would otherwise keep the whole silo in memory.
 /// </summary>
 internal sealed class SiloSystemClock : TimeProvider
 {

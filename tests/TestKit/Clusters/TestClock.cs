@@ -3,8 +3,8 @@ using Microsoft.Extensions.Time.Testing;
 namespace Actors.TestKit;
 
 /// <summary>
-/// A fake clock that exposes its pending timers, so that a test can tell that recurring work has finished when its next
-/// timer is set. A periodic timer fires only once however far the clock advances, as it does after a process pause.
+/// A fake clock that exposes its pending timers. A test can wait for recurring work to finish by waiting until its next
+/// timer is set. A periodic timer fires only once however far the clock advances, as it would after a process pause.
 /// </summary>
 public sealed class TestClock() : FakeTimeProvider(new DateTimeOffset(2026, 1, 5, 8, 0, 0, TimeSpan.Zero))
 {
@@ -56,8 +56,8 @@ public sealed class TestClock() : FakeTimeProvider(new DateTimeOffset(2026, 1, 5
             var due = dueTime == Timeout.InfiniteTimeSpan ? DateTimeOffset.MaxValue : _clock.GetUtcNow() + dueTime;
             var isChanged = _inner.Change(dueTime, Timeout.InfiniteTimeSpan);
 
-            // Publish the due time last, because a test advances the clock as soon as it sees the timer. A timer that
-            // was due immediately has already fired, and may have been changed again or disposed.
+            // Publish the due time only after the timer is set, because a test advances the clock as soon as it sees
+            // it. Skip this if the timer has changed again, which happens when it fires immediately.
             if (change == Volatile.Read(ref _changes))
             {
                 _clock._waiting[this] = due;

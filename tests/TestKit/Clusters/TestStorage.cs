@@ -49,7 +49,7 @@ public static class TestStorage
         var root = Directory.CreateTempSubdirectory("actors-tests-");
         AppDomain.CurrentDomain.ProcessExit += (_, _) =>
         {
-            // Windows cannot delete open files.
+            // Close the databases first, because Windows cannot delete open files.
             foreach (var services in s_opened)
             {
                 services.Dispose();

@@ -5,7 +5,7 @@ namespace Actors.TestKit;
 
 /// <summary>A fenced code block marked <c>sh</c>.</summary>
 /// <param name="Sections">The enclosing headings, outermost first.</param>
-/// <param name="ExpectedOutput">The expected output: the <c>text</c> or <c>json</c> block directly after it, if any.</param>
+/// <param name="ExpectedOutput">The <c>text</c> or <c>json</c> block that directly follows, if any.</param>
 public sealed partial record CommandBlock(
     string Document,
     int Line,

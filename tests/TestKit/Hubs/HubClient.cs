@@ -62,7 +62,7 @@ public sealed class HubClient : IAsyncDisposable
     /// <summary>Connects to a hub.</summary>
     /// <param name="address">The hub's URL, including the query string.</param>
     /// <param name="cancellationToken">Cancels the attempt.</param>
-    /// <param name="webSocketFactory">Opens the WebSocket, for example on a TestServer. Null opens a real network socket.</param>
+    /// <param name="webSocketFactory">Opens the WebSocket, for example on a TestServer. Null uses the network.</param>
     public static async Task<HubClient> ConnectAsync(
         Uri address,
         CancellationToken cancellationToken,

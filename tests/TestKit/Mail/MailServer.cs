@@ -46,7 +46,7 @@ public sealed class MailServer : IAsyncDisposable
 
         _isStopped = true;
         MailServerHost.Shared.Stop(_id);
-        // The messages end when the port is closed.
+        // Wait for the port to close, which completes the message channel.
         await _messages.ReadAllAsync().CountAsync().AsTask().WaitAsync(Poll.Timeout, TimeProvider.System);
     }
 
@@ -64,7 +64,7 @@ public sealed class MailServer : IAsyncDisposable
         var names = new SubjectAlternativeNameBuilder();
         names.AddIpAddress(IPAddress.Loopback);
         server.CertificateExtensions.Add(names.Build());
-        // macOS requires this of a TLS server certificate.
+        // macOS accepts a TLS server certificate only if it has the server authentication key usage.
         server.CertificateExtensions.Add(
             new X509EnhancedKeyUsageExtension([new Oid(ServerAuthentication)], critical: false)
         );

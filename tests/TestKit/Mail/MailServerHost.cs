@@ -16,7 +16,10 @@ internal sealed class MailServerHost
 
     public static MailServerHost Shared => s_shared.Value;
 
-    /// <summary>Starts a server. The reader yields its port, then its mails, and completes when it stops.</summary>
+    /// <summary>
+    /// Starts an SMTP server. The returned channel yields the server's port and then each mail that it receives, and
+    /// completes when the server stops.
+    /// </summary>
     public ChannelReader<JsonNode> Start(Guid id, JsonObject settings)
     {
         var messages = Channel.CreateUnbounded<JsonNode>();

@@ -21,7 +21,7 @@ public sealed record BbbConference(
     /// <summary>The participants who have joined.</summary>
     public ConcurrentQueue<(string Name, string Role)> People { get; } = new();
 
-    /// <summary>BigBlueButton's internal ID: the hash of the ID, then the creation time (facts, 1.3).</summary>
+    /// <summary>BigBlueButton's internal meeting ID: <c>{SHA-1 of Id}-{CreateTime}</c>.</summary>
 #pragma warning disable CA5350 // SHA-1 only derives an identifier here.
     public string InternalId => $"{Convert.ToHexStringLower(SHA1.HashData(Encoding.UTF8.GetBytes(Id)))}-{CreateTime}";
 #pragma warning restore CA5350

@@ -28,8 +28,9 @@ public sealed class TraceCollector : IAsyncDisposable
     }
 
     /// <summary>
-    /// Waits for at least <paramref name="count"/> span paths from a root whose name contains <paramref name="root"/>
-    /// to a span whose text contains <paramref name="leaf"/>, and returns them.
+    /// Waits for at least <paramref name="count"/> chains of parent and child spans, and returns them. Each chain
+    /// starts at a root span whose name contains <paramref name="root"/>, and ends at a span whose text contains
+    /// <paramref name="leaf"/>.
     /// </summary>
     public async Task<ExportedSpan[][]> WaitForPathsAsync(
         string root,

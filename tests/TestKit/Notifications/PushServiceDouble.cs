@@ -136,7 +136,7 @@ public sealed class PushServiceDouble : IAsyncDisposable
         );
         var now = TimeProvider.System.GetUtcNow();
         using var certificate = request.CreateSelfSigned(now.AddDays(-1), now.AddDays(1));
-        // TLS on Windows cannot use an ephemeral key.
+        // Export and reload the certificate, because TLS on Windows cannot use an ephemeral key.
         return X509CertificateLoader.LoadPkcs12(certificate.Export(X509ContentType.Pkcs12), password: null);
     }
 

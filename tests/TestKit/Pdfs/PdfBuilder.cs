@@ -96,7 +96,7 @@ public sealed class PdfBuilder
         return pdf.ToBytes();
     }
 
-    /// <summary>Creates two pages. The content of the first decompresses to zero bytes.</summary>
+    /// <summary>Creates two pages. The first page's content stream is empty after decompression.</summary>
     public static byte[] FirstPageEmpty() => WithFirstContent(2, [0x78, 0x9C, 3, 0, 0, 0, 0, 1]);
 
     /// <summary>Creates two pages. The content of the first cannot be decompressed.</summary>
@@ -116,7 +116,8 @@ public sealed class PdfBuilder
     public static byte[] WrongChecksum() => WithFirstContent(1, [.. Deflate(Text(Square))[..^4], 0, 0, 0, 0]);
 
     /// <summary>
-    /// Creates one page and an unreadable object 6, which only the given trailer and catalog entries can refer to.
+    /// Creates one page and an unreadable object with number 6. Nothing refers to that object unless
+    /// <paramref name="trailer"/> or <paramref name="catalog"/> does.
     /// </summary>
     public static byte[] UnreadableObject(string trailer = "", string catalog = "")
     {
@@ -127,7 +128,10 @@ public sealed class PdfBuilder
         return pdf.ToBytes();
     }
 
-    /// <summary>Creates one page whose content is replaced by an incremental update (7.5.6) over 5,000 bytes.</summary>
+    /// <summary>
+    /// Creates one page, and appends an incremental update (ISO 32000-1, 7.5.6) that replaces its content with a
+    /// 5,000-byte stream.
+    /// </summary>
     public static byte[] Updated()
     {
         var original = Pages(1);

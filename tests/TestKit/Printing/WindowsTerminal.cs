@@ -3,12 +3,13 @@ using System.Net.WebSockets;
 namespace Actors.TestKit;
 
 /// <summary>
-/// Simulates a print-winapp terminal. It sends the bare token in the Authorization header of every request and of the
-/// WebSocket, reads one message at a time into a 128 KiB buffer, and downloads files sequentially between reads.
+/// Simulates a legacy terminal (the Windows program print-winapp). It sends its token in the Authorization header
+/// without a scheme. It reads one WebSocket message at a time into a 128 KiB buffer, and downloads files sequentially
+/// between reads.
 /// </summary>
 public sealed class WindowsTerminal : IAsyncDisposable
 {
-    /// <summary>Longer than anything a test waits for.</summary>
+    /// <summary>A timeout that is longer than any wait in a test.</summary>
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(4);
 
     private readonly byte[] _buffer = new byte[128 * 1024];
@@ -78,7 +79,7 @@ public sealed class WindowsTerminal : IAsyncDisposable
         }
     }
 
-    /// <summary>Sends a message, which print-winapp never does.</summary>
+    /// <summary>Sends a WebSocket message. The real legacy terminal never sends any.</summary>
     public Task SendAsync(string text, CancellationToken cancellationToken) =>
         _socket.SendAsync(
             Encoding.UTF8.GetBytes(text),

@@ -6,7 +6,9 @@ namespace Actors.Unit.Tests.Documents;
 
 public sealed class GuideTests
 {
-    /// <summary>Commands in a code block without a language would silently go untested.</summary>
+    /// <summary>
+    /// Requires a language on every code block. Otherwise the commands in it would silently go untested.
+    /// </summary>
     [Fact]
     public void Blocks_OfEveryGuide_NameTheirLanguage() =>
         Assert.Empty(

@@ -1,6 +1,8 @@
 namespace Actors.Unit.Tests.Meetings;
 
-/// <summary>Tests against the checksum example in the BigBlueButton API documentation ("Usage").</summary>
+/// <summary>
+/// Tests request signing against the checksum example in the BigBlueButton API documentation ("Usage").
+/// </summary>
 public sealed class BbbQueryTests
 {
     private const string Query = "name=Test+Meeting&meetingID=abc123&attendeePW=111222&moderatorPW=333444";

@@ -426,7 +426,7 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
             Assert.Equal("HTTP/2", (await harness.Service.NextAsync(Cancel)).Protocol);
         }
 
-        // While the first connection is opening, .NET may open others.
+        // Allow a few connections, because .NET may open more while the first is still connecting.
         Assert.InRange(harness.Network.Dialed.Count, 1, 5);
         Assert.Empty(harness.Service.Rejections);
     }

@@ -15,7 +15,7 @@ public sealed class AlertRulesTests
     // Exactly twelve months, and one day more.
     [InlineData("2026-01-15", "2027-01-15", "")]
     [InlineData("2026-01-15", "2027-01-16", "103")]
-    // The original application counts whole months and would miss this case.
+    // Actors raises an alert here. The legacy application did not, because it counted only whole months.
     [InlineData("2026-01-15", "2027-02-14", "103")]
     // Leap years: twelve months after 29 February is 28 February, and 28 February stays 28 February.
     [InlineData("2024-02-29", "2025-02-28", "")]

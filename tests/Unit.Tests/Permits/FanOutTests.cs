@@ -1,6 +1,6 @@
 namespace Actors.Unit.Tests.Permits;
 
-/// <summary>Tests bounded concurrent runs in which some items fail.</summary>
+/// <summary>Tests processing items with limited concurrency when some of the items fail.</summary>
 public sealed class FanOutTests
 {
     private const int MaxConcurrency = 16;

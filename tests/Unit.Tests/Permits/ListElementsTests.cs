@@ -1,6 +1,6 @@
 namespace Actors.Unit.Tests.Permits;
 
-/// <summary>Tests streaming the objects of a JSON array without buffering the whole array.</summary>
+/// <summary>Tests streaming the elements of a JSON array without buffering the whole array.</summary>
 public sealed class ListElementsTests
 {
     [Theory]

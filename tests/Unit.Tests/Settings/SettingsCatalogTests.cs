@@ -116,7 +116,7 @@ public sealed class SettingsCatalogTests
         using var json = new MemoryStream(Encoding.UTF8.GetBytes("""{"Sample":{"Numbr":1},"Other":2}"""));
         var configuration = new ConfigurationBuilder().AddJsonStream(json).Build();
 
-        // A stream has no file name to report, so only the registered sections are validated.
+        // "Other" is not reported. Without a file name, only the keys in registered sections are validated.
         Assert.Contains(
             "Sample:Numbr",
             Assert.Single(Catalog.Read(configuration, new ServiceCollection())),
@@ -127,7 +127,7 @@ public sealed class SettingsCatalogTests
     [Fact]
     public void Read_UnrelatedEnvironmentVariables_AreIgnored()
     {
-        // The prefix, which the provider strips, keeps these variables from other tests and theirs from this one.
+        // A unique prefix isolates these environment variables from other tests. The provider strips it from the keys.
         var prefix = $"T{Guid.NewGuid():N}_";
         Environment.SetEnvironmentVariable(prefix + "SAMPLE_UNIT__NUMBR", "1");
         Environment.SetEnvironmentVariable(prefix + "SAMPLE", "/var/mail/me");

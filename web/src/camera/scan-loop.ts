@@ -4,8 +4,9 @@ const retryMs = 100;
 const absenceMs = 1_000;
 const absentFrames = 3;
 
-/** Most frames get a quick pass. Every third gets a thorough one, for small, blurred or inverted codes. */
+/** The maximum frame size in pixels for a quick decoding pass, which most frames get. */
 const quickSide = 720;
+/** The maximum frame size in pixels for a thorough pass, which finds small, blurred or inverted codes. */
 const thoroughSide = 1080;
 const thoroughEvery = 3;
 
@@ -77,7 +78,7 @@ export class ScanLoop {
   }
 }
 
-/** Reports a code once while it stays in view, and again when it comes back after having left. */
+/** Deduplicates QR codes across video frames. A code is reported again only after it has left the view. */
 export class Presence {
   private readonly inView = new Map<string, { seenAt: number; absences: number }>();
 
@@ -86,7 +87,8 @@ export class Presence {
     for (const [text, state] of this.inView) {
       if (texts.includes(text)) continue;
       state.absences++;
-      // Require both frames and time, so that a blurred frame or a slow decoder does not count as an absence.
+      // A code has left the view only after both enough frames and enough time. Otherwise, a blurred frame or a
+      // slow decoder would cause a second scan.
       if (state.absences >= absentFrames && nowMs - state.seenAt >= absenceMs) this.inView.delete(text);
     }
     return texts.filter((text) => {

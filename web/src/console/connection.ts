@@ -23,7 +23,7 @@ async function reconnect(): Promise<void> {
     if (!answer || answer.status >= 500) continue;
     if (!answer.ok || !(await Blazor.reconnect().catch(() => false))) return location.reload();
     state.remove('offline');
-    // Replay the dialog closes and the input that the circuit missed while disconnected.
+    // Tell Blazor about the dialogs that were closed and the input that was typed while disconnected.
     for (const dialog of document.querySelectorAll('dialog:not([open])'))
       dialog.dispatchEvent(new Event('close'));
     return restoreDrafts(true);

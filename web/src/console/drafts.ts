@@ -13,7 +13,10 @@ const read = (): Drafts => JSON.parse(sessionData.getItem(key()) ?? '{}') as Dra
 const write = (drafts: Drafts): boolean => sessionData.setItem(key(), JSON.stringify(drafts));
 const formOf = (field: HTMLInputElement): string => field.form?.dataset['draft'] ?? '';
 
-/** Saves a field's value. Fields are stored in edit order, because one field may change another. */
+/**
+ * Saves a field's value. Fields are stored and later restored in the order they were edited, because changing one
+ * field may reset another.
+ */
 export function saveDraft({ target }: Event): void {
   const field = target as HTMLInputElement;
   if (!field.matches(fields)) return;
@@ -41,7 +44,7 @@ export function forgetDrafts(): void {
   sessionData.removeItem(key());
 }
 
-/** Restores newly rendered fields. With `resend`, also sends all typed values to the circuit again. */
+/** Fills newly rendered fields from the saved drafts. With `resend`, also sends all draft values to Blazor again. */
 export function restoreDrafts(resend = false): void {
   const drafts = read();
   for (const button of document.querySelectorAll<HTMLElement>('[data-opens]')) {
@@ -61,7 +64,7 @@ export function restoreDrafts(resend = false): void {
 }
 
 function restore(field: HTMLElement, value: string | boolean | undefined, resend: boolean): void {
-  // Wait until the saved option has been rendered.
+  // Skip a select list until Blazor has rendered the saved option.
   if (
     value &&
     field instanceof HTMLSelectElement &&

@@ -42,7 +42,8 @@ async function copy(button: Element, text: Element): Promise<void> {
 }
 
 /**
- * Prevents a double click from running an action twice. The action often completes before the second click.
+ * Ignores the second click of a double click on an action button. The action often completes between the clicks and
+ * would otherwise run twice.
  */
 function ignoreSecondClick(event: MouseEvent): void {
   if (event.detail < 2 || !(event.target as Element).closest('[type=submit], [data-action]')) return;

@@ -9,7 +9,7 @@ export const printLanguages: readonly PrintLanguage[] = ['ru', 'fr', 'en'];
 const storageKey = 'actors.language';
 const printStorageKey = 'actors.print.language';
 
-/** Returns French or English. The default is French, as in the API. */
+/** Returns the user's preferred language. The default is French, as in the API. */
 export const preferredLanguage = (): Language => preferred(storageKey, ['fr', 'en'], 'fr');
 
 export const preferredPrintLanguage = (): PrintLanguage => preferred(printStorageKey, printLanguages, 'en');

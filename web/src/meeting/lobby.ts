@@ -22,6 +22,10 @@ export interface Lobby {
 /** The live update that an open lobby page receives. */
 export type LobbyChange = Pick<Lobby, 'running' | 'participants' | 'opens' | 'closes' | 'over'>;
 
+/**
+ * What the lobby shows. `early` opens later today, `other-day` opens on a later day, and `waiting` is open but has
+ * not started.
+ */
 export type LobbyState = 'other-day' | 'early' | 'waiting' | 'running' | 'over';
 
 /** Returns the lobby state at `now` (API clock). Day boundaries use the visitor's time zone. */
@@ -47,7 +51,7 @@ export function countdown(ms: number): string {
   return hours > 0 ? `${hours}:${pad(minutes)}:${pad(rest)}` : `${minutes}:${pad(rest)}`;
 }
 
-/** Applies a live update. A personal link keeps its own opening and closing times. */
+/** Applies a live update to the lobby. For a personal link, the link's own opening and closing times are kept. */
 export const applyChange = (lobby: Lobby, change: LobbyChange): Lobby =>
   lobby.person === null
     ? { ...lobby, ...change }

@@ -21,6 +21,7 @@ export interface Device {
   readonly name: string | null;
   readonly label: string;
   readonly lastSuccess: string | null;
+  /** The number of rejected deliveries since the last successful one. */
   readonly strikes: number;
   readonly lastStatus: number | null;
   readonly on: boolean;

@@ -31,7 +31,7 @@ export class DevicesView {
     });
   }
 
-  /** @param own The device ID of this browser, or null if it is not subscribed. */
+  /** Reloads the devices. `own` is this browser's device ID, or null if it is not subscribed. */
   refresh(own: string | null): Promise<void> {
     return this.service.attempt(async () => {
       this.own = own;
@@ -102,7 +102,7 @@ export class DevicesView {
     });
   }
 
-  /** @param device The device to remove, or null to remove all. */
+  /** Removes one device, or all devices if `device` is null. */
   private remove(device: string | null): Promise<void> {
     return this.service.attempt(async () => {
       await this.service.request('DELETE', device === null ? 'subscriptions' : getDevicePath(device));

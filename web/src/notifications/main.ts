@@ -101,7 +101,10 @@ async function refreshList(): Promise<void> {
   show();
 }
 
-/** Closes a notification that was read. Firefox and Safari do not receive the push that would remove it. */
+/**
+ * Refreshes the list and closes the system notification after it was read elsewhere. This is needed in Firefox and
+ * Safari, which do not receive `remove` pushes.
+ */
 async function onRead(id: string): Promise<void> {
   await refreshList();
   if (push === 'on') await closeNotifications(await navigator.serviceWorker.ready, id);

@@ -2,7 +2,7 @@ import { byId, create, setText } from '../ui/dom';
 import { fetchNotifications, type UserService, type Notice, type Preferences } from './api';
 import type { NotificationTexts } from './texts';
 
-/** The origin of test notifications, which users send to themselves and cannot mute. */
+/** The `origin` (sending service) of test notifications. Users send these to themselves and cannot mute them. */
 const testOrigin = 'test';
 
 /** Returns the distinct services that have sent notifications or are muted. */

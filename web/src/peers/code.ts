@@ -4,15 +4,18 @@ export interface LinkCode {
   readonly fingerprint: string;
   readonly ufrag: string;
   readonly password: string;
-  /** IP addresses, or the mDNS names that browsers substitute when the page has no camera permission. */
+  /**
+   * The phone's IP addresses and ports. Without camera permission, browsers give mDNS names instead of IP
+   * addresses.
+   */
   readonly addresses: readonly { readonly host: string; readonly port: number }[];
 }
 
-/** More addresses would make the QR code hard to read. */
+/** The maximum number of IP addresses in a link code. More would make its QR code hard to scan. */
 const maxAddresses = 3;
 
-// The fields are inserted into SDP, so they must not contain spaces or line breaks. RFC 8839 §5.4 gives the
-// lengths.
+// Matches a formatted link code. The fields are later inserted into SDP, so they must not contain spaces or line
+// breaks. RFC 8839 §5.4 gives the lengths.
 const pattern =
   /^AL1:([A-Za-z\d+/]{43}) ([A-Za-z\d+/]{4,64}) ([A-Za-z\d+/]{22,64})((?: (?:[\da-f.:]{2,45}|[\da-f-]{36}\.local) \d{1,5}){0,3})$/;
 
@@ -30,15 +33,18 @@ export function parseCode(text: unknown): LinkCode | null {
 }
 
 /**
- * Formats the code to display, tagged with the code that this phone has scanned, if any. The tag is needed
- * because a connection accepts only one remote code.
+ * Returns the text of the QR code that this phone shows for pairing. If this phone has already scanned another
+ * phone's link code, a short tag of that code is appended. A connection accepts only one remote code, so the tag
+ * shows which code this connection is bound to.
  */
 export const formatDisplayCode = (own: LinkCode, scanned: LinkCode | null): string =>
   scanned ? `${formatCode(own)}=${getTag(scanned)}` : formatCode(own);
 
 /**
- * Decides how to handle a code scanned from another phone's screen. Returns null to ignore it.
- * @param own This phone's connection, or null if it has none or it has ended.
+ * Decides what to do with a link code scanned from another phone's screen. Returns null to ignore it. In the
+ * result, `renew` means that this phone needs a new connection, and `connect` means that it can connect to `code`
+ * now.
+ * @param own This phone's pairing connection, or null if there is none or it has ended.
  */
 export function pairingStep(
   text: string,
@@ -50,8 +56,8 @@ export function pairingStep(
   const isUsable = tag === undefined || (own !== null && tag === getTag(own.code));
   if (isUsable && code.fingerprint === own?.other?.fingerprint) return null;
   const renew = !own || own.other !== null;
-  // A code tagged with an outdated code of this phone cannot connect. The other phone must scan the new one
-  // first.
+  // If the tag refers to a connection that this phone no longer offers, do not connect. The other phone must first
+  // scan this phone's new code.
   return { code, renew, connect: tag === undefined || (isUsable && !renew) };
 }
 
@@ -74,8 +80,8 @@ export function parseDescription(sdp: string): LinkCode {
 }
 
 /**
- * Builds an SDP answer from the other phone's code. Both phones create an offer and treat the other's code as
- * the answer, so the order of the two scans does not matter.
+ * Builds an SDP answer from the other phone's link code. Each phone creates an offer and treats the other's link
+ * code as the answer, so either phone may scan first.
  */
 export function buildSdpAnswer(own: LinkCode, other: LinkCode): string {
   const bytes = [...atob(other.fingerprint)].map((byte) => byte.charCodeAt(0).toString(16).padStart(2, '0'));
@@ -99,14 +105,17 @@ export function buildSdpAnswer(own: LinkCode, other: LinkCode): string {
   ].join('\r\n');
 }
 
-/** @param round Changes the candidate IDs, so that the browser retries addresses that it has given up on. */
+/**
+ * Builds the ICE candidates for the addresses in a link code.
+ * @param round Increase it to get new candidate IDs, which makes the browser retry addresses that have failed.
+ */
 export const buildCandidates = ({ addresses }: LinkCode, round: number): RTCIceCandidateInit[] =>
   addresses.map(({ host, port }, index) => ({
     candidate: `candidate:${round * maxAddresses + index} 1 udp ${2122260223 - index} ${host} ${port} typ host`,
     sdpMid: '0',
   }));
 
-/** Guesses from address prefixes whether two phones share a network. Assumes so for mDNS names. */
+/** Guesses from IP address prefixes whether two phones are on the same network. An mDNS name counts as a match. */
 export function mayShareNetwork(one: LinkCode, other: LinkCode): boolean {
   const network = (host: string) => host.split(/[.:]/, 2).join();
   return one.addresses.some((a) =>

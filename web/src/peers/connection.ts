@@ -1,14 +1,14 @@
 import { buildSdpAnswer, buildCandidates, parseDescription, type LinkCode } from './code';
 
 const gatherTimeoutMs = 3_000;
-/** Firefox fails the connection permanently 5 seconds after the last candidate was added. */
+/** The interval for adding ICE candidates again. Firefox gives up permanently 5 seconds after the last one. */
 const candidateRetryMs = 2_000;
 
 /** A WebRTC data channel to another phone on the same network. It uses no signalling, STUN or TURN server. */
 export class Connection {
-  /** The local code. It has no addresses until `listen` completes. */
+  /** This phone's connection details. They contain no addresses until `listen` completes. */
   code: LinkCode;
-  /** The remote code, or null until `connectTo` is called. */
+  /** The other phone's connection details, or null until `connectTo` is called. */
   other: LinkCode | null = null;
   private timer = 0;
 
@@ -20,7 +20,7 @@ export class Connection {
     this.code = parseDescription(offer.sdp!);
   }
 
-  /** Creates a connection without opening ports. Its code is final except for the addresses. */
+  /** Creates a connection without opening ports. Call `listen` to add the addresses to its `code`. */
   static async prepare(): Promise<Connection> {
     const peer = new RTCPeerConnection();
     const channel = peer.createDataChannel('gossip', { negotiated: true, id: 0 });
@@ -55,8 +55,8 @@ export class Connection {
   }
 
   /**
-   * Connects to the other phone, retrying whenever disconnected. The other phone may scan much later or be
-   * out of range.
+   * Connects to the other phone, and keeps retrying while disconnected. Retries are needed because the other phone
+   * may be out of range or may scan this phone's pairing code much later.
    */
   async connectTo(other: LinkCode): Promise<void> {
     this.other = other;

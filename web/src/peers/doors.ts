@@ -6,15 +6,15 @@ export interface Door {
   readonly reader: string;
   readonly name: string;
   /**
-   * How its scans reach this phone.
+   * How this door's scans reach this phone.
    * - `linked`: over a working direct link.
    * - `broken`: the direct link is down and reconnecting.
    * - `relayed`: through other phones.
-   * - `server`: through the API, because both are online.
-   * - `silent`: they do not.
+   * - `server`: through the API, because both phones are online.
+   * - `silent`: no scans are arriving.
    */
   readonly way: 'linked' | 'broken' | 'relayed' | 'server' | 'silent';
-  /** The time up to which this phone has all its scans, in Unix seconds (API clock). */
+  /** The time up to which this phone has all of the door's scans, in Unix seconds (API clock). */
   readonly knownAt: number;
 }
 
@@ -26,9 +26,12 @@ export interface PeerPhone {
   readonly link: 'up' | 'down' | null;
 }
 
-/** Heartbeats take 20 seconds per hop, and contacts are fetched from the API every 30 seconds. */
+/**
+ * How recent a door's data must be for the door to count as reachable. This allows for heartbeats, which take 20
+ * seconds per hop, and for contact times, which are fetched from the API every 30 seconds.
+ */
 const freshSeconds = 70;
-/** A door that has been silent for longer is assumed to belong to an earlier day and is hidden. */
+/** A door whose data is older than this is hidden, because it was probably used on an earlier day. */
 const hideAfterSeconds = keptSeconds / 2;
 
 /**
@@ -48,7 +51,7 @@ export function listDoors(
     doors.set(door.reader, { ...best, knownAt: Math.max(door.knownAt, known?.knownAt ?? 0) });
   };
   for (const { reader, name, knownAt, link } of phones) {
-    // The last data from a link that went down still looks recent, but that does not mean it is relayed.
+    // Just after a link goes down, its last data is still recent. Do not mistake that for relayed data.
     const isRelayed = hasLink && knownAt > now - (link === 'down' ? 0 : freshSeconds);
     consider({ reader, name, way: getPeerWay(link, isRelayed), knownAt });
   }

@@ -3,9 +3,9 @@ import { maxPhones, type Ledger, type Log } from './ledger';
 import { verify } from './signed';
 
 /**
- * Why a link was rejected.
- * - `stranger`: the peer has no valid pass for this campaign.
- * - `ended`: the peer's pass has expired or was revoked.
+ * Why a link to another phone was rejected. Phones authenticate with a pass, a credential signed by the API.
+ * - `stranger`: the peer's pass could not be verified for this campaign.
+ * - `ended`: the peer's pass is genuine, but has expired or was revoked.
  * - `refused`: the peer rejected this phone.
  */
 export type Refusal = 'stranger' | 'ended' | 'refused';
@@ -17,50 +17,59 @@ export interface Transport {
   send(text: string): void;
   /** Called when both phones have accepted each other's pass. */
   onJoined(): void;
-  /** @param refusal Null after a protocol violation or a storage failure. */
+  /**
+   * Called when the session ends. `refusal` says why the link was rejected, or is null after a protocol violation
+   * or a storage failure.
+   */
   onEnded(refusal: Refusal | null): void;
-  /** Called when new data arrives that must be forwarded to other links and displayed. */
+  /** Called when the peer sends new scans (`scans`), or new revocations or heads (`doors`). */
   onUpdate(kind: 'scans' | 'doors'): void;
+  /** Called when the peer sends the link codes of its spare connections. */
   onSpares(message: Json): void;
 }
 
-/** Keeps messages well below the browsers' limit of 256 KiB. */
+/** The batch size for scans. It keeps a message well below the browsers' limit of 256 KiB. */
 const scansPerMessage = 200;
 const headsPerMessage = 50;
 const maxMessageLength = 262_144;
-/** Limits the receive queue. A well-behaved peer waits for an acknowledgement before sending more scans. */
+/**
+ * The maximum number of received messages that await processing. A well-behaved peer stays below it, because it
+ * waits for an acknowledgement before sending more scans.
+ */
 const maxWaiting = 100;
 /**
- * When a door reappears after this long, its head is forwarded immediately instead of with the next
- * heartbeat.
+ * If a phone's head advances by more than this, the phone was out of reach. Its new head is then forwarded
+ * immediately instead of with the next heartbeat.
  */
 const absentSeconds = 60;
 
 /**
- * The JSON protocol that replicates scans between two phones. Its messages are:
- * - `hello`: the sender's pass and revocation list, and both fingerprints signed with the pass's key, which
- * makes a copied pass useless.
- * - `have`: accepts the peer and lists the sender's scan count for each phone.
+ * Runs the JSON protocol that replicates scans between two phones. The messages are:
+ * - `hello`: the sender's pass and revocation list. The sender also signs both DTLS fingerprints with its private
+ *   key, so that a copied pass is useless.
+ * - `have`: accepts the peer, and lists how many scans the sender holds from each phone.
  * - `refused`: rejects the peer.
  * - `scans`: the next batch of one phone's scans.
  * - `got`: acknowledges a batch with the new scan count.
- * - `heads`: each phone's latest signed scan count and time.
+ * - `heads`: each phone's head, which is its latest signed scan count and time.
  * - `revocations`: the list of revoked readers, signed by the API.
- * - `spares`: the codes of the spare connections used to reconnect.
+ * - `spares`: the link codes of the spare connections used to reconnect.
  */
 export class Gossip {
-  /** The peer's log, or null until its pass is accepted. */
+  /** The local copy of the other phone's scans, or null until that phone's pass is accepted. */
   peer: Log | null = null;
   lastReceivedAt = performance.now();
-  /** The peer's scan count for each phone, or null until the peer has accepted this phone. */
+  /** How many scans the peer holds from each phone, or null until the peer has accepted this phone. */
   private peerCounts: Map<string, number> | null = null;
-  /** The passes, heads and revocations that the peer already has, so that they are not sent again. */
+  /** The issue time of the last pass sent for each phone, so that the same pass is not sent again. */
   private readonly passes = new Map<string, number>();
+  /** The time of the newest head that the peer has for each phone. */
   private readonly heads = new Map<string, number>();
+  /** The revoked readers that were last sent to the peer, joined by commas. */
   private revoked = '';
-  /** Phones whose scans the peer declined. They are retried at the next heartbeat. */
+  /** The IDs of the phones whose scans the peer did not accept. Sending resumes at the next heartbeat. */
   private readonly declined = new Set<string>();
-  /** The batch that awaits acknowledgement, identified by its phone and last sequence number. */
+  /** The batch of scans that awaits acknowledgement: the phone that made them and the last sequence number. */
   private unacknowledged: { readonly phone: string; last: number } | null = null;
   private queue: Promise<void>;
   private waiting = 0;
@@ -110,6 +119,7 @@ export class Gossip {
     this.sendScans(log).catch((error: unknown) => this.fail(error));
   }
 
+  /** Sends the revocation list and the heads, if the peer does not have their latest versions. */
   shareDoors(): void {
     if (!this.checkPasses()) return;
     const { revocations, logs } = this.ledger;
@@ -129,7 +139,7 @@ export class Gossip {
     try {
       if (!this.isEnded) this.transport.send(JSON.stringify(message));
     } catch {
-      // The channel has closed. The link detects that separately.
+      // The data channel has closed. Ignore the error, because `Mesh` checks every link periodically.
     }
   }
 
@@ -158,7 +168,7 @@ export class Gossip {
 
   private async handleHello({ pass, proof, revocations }: Json): Promise<void> {
     const { ledger, transport } = this;
-    // Apply the peer's list first, because its reader may have been reopened since the local list was issued.
+    // Apply the peer's revocation list first. It may be newer and show that the peer's reader is no longer revoked.
     await ledger.acceptRevocations(revocations);
     const log = await ledger.acceptPass(pass);
     const payload = log && (await verify(log.key, 'proof', proof))?.payload;
@@ -191,7 +201,7 @@ export class Gossip {
       const scans = rows.map(({ signed }) => signed);
       return this.send({ kind: 'scans', ...this.introduce(log), first: rows[0].number, scans });
     }
-    // The scans were pruned, so skip them.
+    // The remaining scans have been deleted locally, so treat them as acknowledged.
     this.handleGot({ count });
   }
 
@@ -233,7 +243,7 @@ export class Gossip {
     if (hasUpdate) this.transport.onUpdate('doors');
   }
 
-  /** Returns a phone's ID, with its pass if the peer has not received that pass yet. */
+  /** Returns the message fields that identify a phone: its ID, plus its pass if the peer does not have that yet. */
   private introduce({ pass: { phone, issued }, signedPass }: Log): Json {
     const isKnown = this.passes.get(phone) === issued;
     this.passes.set(phone, issued);

@@ -29,18 +29,18 @@ export interface Pass {
   readonly notBefore?: number | null;
 }
 
-/** The local replica of one phone's signed scans, which are numbered from 1. */
+/** The local copy of one phone's signed scans, which are numbered from 1. */
 export interface Log {
   pass: Pass;
   signedPass: Signed;
   readonly key: CryptoKey;
   /** The sequence number of the newest scan stored here. */
   count: number;
-  /** The time of that scan. */
+  /** The time of the newest scan stored here, in Unix seconds. */
   last: number;
   /** The time up to which all of the phone's scans are stored here. */
   knownAt: number;
-  /** The phone's latest signed statement of its scan count. */
+  /** The phone's latest signed statement of how many scans it had made by a given time. */
   head: { readonly signed: Signed; readonly count: number; readonly time: number } | null;
 }
 
@@ -48,7 +48,7 @@ export interface Log {
 interface SharedScan {
   readonly phone: string;
   readonly number: number;
-  /** The time of the previous scan. */
+  /** The time of the same phone's previous scan, in Unix seconds. */
   readonly after: number;
   readonly event: string;
   readonly certificate: string;
@@ -59,11 +59,13 @@ interface SharedScan {
   readonly offline: boolean;
 }
 
+/** This phone's key pair, and the optional fields that the API issues at the first poll. */
 interface Identity {
   readonly privateKey: CryptoKey;
   readonly publicKey: string;
-  /** This and the following fields are issued by the API. */
+  /** The ID of this phone. */
   readonly phone?: string;
+  /** The public key that verifies the API's signature on passes and revocation lists. */
   readonly passKey?: string;
   readonly revocations?: Signed;
 }
@@ -75,21 +77,32 @@ export interface Context {
 }
 
 export const maxPhones = 500;
-/** The API issues a pass for any key, so one reader could otherwise use up all the slots. */
+/**
+ * The maximum number of phones stored per reader. One reader URL can obtain any number of passes, and could
+ * otherwise use up `maxPhones`.
+ */
 const maxPhonesPerReader = 50;
 const maxScanLength = 500;
 /**
- * How long a scan waits for the API's decision before it is shared anyway. Slightly less than the session's
- * timer.
+ * How long a scan waits for the API's decision before it is shared anyway. It must be less than `shareAfterMs` in
+ * reader/session.ts, so that the scan is ready when that timer fires.
  */
 const decisionWaitSeconds = 0.2;
-/** A gap in the sequence is accepted only at this age: the retention period minus a margin for clock skew. */
+/**
+ * How old missing scans must be before a gap in a phone's sequence numbers is accepted. This is the retention
+ * period minus a margin for clock skew.
+ */
 const gapSeconds = keptSeconds - 3600;
+/** How long to wait for a peer's online scan to appear in the API's log before relaying it. */
 const confirmSeconds = 120;
 /** The maximum skew between clocks that have been synchronised with the API. */
 const skewSeconds = 300;
+/** How long a scan is kept if it may not have reached the API. */
 const undeliveredSeconds = 30 * 86_400;
-/** A new pass must reach every phone, so renew only when less than this fraction of the lifetime remains. */
+/**
+ * This phone switches to a new pass when less than this fraction of the old one's lifetime remains. Switching at
+ * every poll would be wasteful, because each new pass must be sent to every phone.
+ */
 const renewalThreshold = 0.98;
 
 /** Stores the campaign's phones and their scans. Accepts only data with a valid signature. */
@@ -105,7 +118,10 @@ export class Ledger {
     private identity: Identity,
   ) {}
 
-  /** Loads the ledger. An empty database gets a new key, and therefore a new phone identity and sequence. */
+  /**
+   * Loads the ledger from the database. If no key pair is stored, creates one, and the device starts as a new
+   * phone.
+   */
   static async open(context: Context, database = openDatabase): Promise<Ledger> {
     const db = await database();
     const stored = (await db.get('meta', `identity-${context.reader.uuid}`)) as Identity | undefined;
@@ -162,8 +178,9 @@ export class Ledger {
   }
 
   /**
-   * Verifies a pass and returns its phone's log. Returns null if the pass is not for this campaign or expired
-   * more than the retention period ago. A new pass of a revoked reader is not stored.
+   * Verifies and stores a phone's pass, and returns that phone's log. Returns null if the pass is not for this
+   * campaign, expired more than 24 hours ago, or would exceed the limit on phones. For an unknown phone of a
+   * revoked reader, the log is returned but not stored.
    */
   acceptPass(value: unknown): Promise<Log | null> {
     return this.enqueue(async () => {
@@ -196,8 +213,8 @@ export class Ledger {
   }
 
   /**
-   * Numbers and signs new local scans. They are persisted before being shared, so that a sequence number is
-   * never reused.
+   * Numbers and signs this phone's new scans, and returns whether there were any. The scans are stored before they
+   * are shared, so that a sequence number is never reused.
    */
   seal(): Promise<boolean> {
     return this.enqueue(async () => {
@@ -242,7 +259,10 @@ export class Ledger {
     });
   }
 
-  /** Signs the current scan count and time, so that peers can tell how current their replica is. */
+  /**
+   * Signs this phone's head (its scan count and the current time), so that peers can tell how current their copy
+   * is.
+   */
   async signHead(): Promise<void> {
     const { own } = this;
     if (!own) return;
@@ -264,7 +284,8 @@ export class Ledger {
   }
 
   /**
-   * Appends the scans that continue the log, stopping at the first invalid one. Returns how many were new.
+   * Verifies scans from a peer and appends the new ones to a phone's log, stopping at the first invalid scan.
+   * Returns the number appended.
    */
   acceptScans(log: Log, first: number, values: readonly unknown[]): Promise<number> {
     return this.enqueue(async () => {
@@ -276,8 +297,8 @@ export class Ledger {
         const scan = read && read.signed.text.length <= maxScanLength && parseScan(read.payload);
         if (!scan || scan.phone !== log.pass.phone) break;
         if (scan.number <= next.count) continue;
-        // Allow a gap only for scans that every phone has pruned. Otherwise a relaying phone could hide scans
-        // permanently.
+        // Allow a gap in the sequence only if the missing scans are old enough to have been deleted everywhere.
+        // Otherwise, a relaying phone could hide scans permanently.
         if (scan.number > next.count + 1 && scan.after > this.context.now - gapSeconds) break;
         scans.push({ scan, signed: read.signed });
         Object.assign(next, { count: scan.number, last: Math.min(scan.timestamp, this.context.now) });
@@ -299,7 +320,10 @@ export class Ledger {
     );
   }
 
-  /** Deletes old scans, except those that the API may still lack, and expired phones without scans. */
+  /**
+   * Deletes old scans, but keeps those that may not have reached the API for up to 30 days. Then deletes the phones
+   * that have a long-expired pass and no scans left.
+   */
   prune(): Promise<void> {
     return this.enqueue(async () => {
       const { now } = this.context;
@@ -334,7 +358,7 @@ export class Ledger {
     return Math.min(this.context.now, Math.max(knownAt, last, headTime));
   }
 
-  /** Stores each scan twice: as a tally record for lookups, and in its signed form for forwarding. */
+  /** Stores each scan twice: as a `TallyRecord` for duplicate checks, and in its signed form for forwarding. */
   private async store(log: Log, scans: readonly { scan: SharedScan; signed: Signed }[]): Promise<void> {
     const { reader, now } = this.context;
     const tx = (await this.database()).transaction(['pointage', 'peerScans', 'phones'], 'readwrite');
@@ -349,8 +373,8 @@ export class Ledger {
     const writes: Promise<unknown>[] = [this.putPhone(tx.objectStore('phones'), log), tx.done];
     for (const { scan, signed } of scans) {
       writes.push(tx.objectStore('peerScans').put(this.toRow(scan, signed)));
-      // Do not count it, but still relay it. The API knows the direction at the time of the scan and is
-      // authoritative.
+      // Do not count a scan in a direction that the pass does not allow. It is still relayed, because only the API
+      // knows which direction the reader had at the time of the scan.
       if (!allows(log.pass, scan.type)) continue;
       const known = byCertificate.get(scan.certificate)!;
       const isItsOwn = ({ event_uuid, reader: by }: TallyRecord) =>
@@ -386,8 +410,8 @@ export class Ledger {
 
   private toRow({ phone, number, event, timestamp, offline }: SharedScan, signed: Signed): PeerScan {
     const time = Math.min(timestamp, this.context.now);
-    // Do not trust a peer's claim that the API has the scan. Relay it unless it appears in the campaign log,
-    // so that staff can see everything that counts at the doors.
+    // Relay even a scan that the peer claims the API already has, unless it appears in the API's log in time.
+    // Otherwise, a scan could count at the doors without being visible to staff.
     const dueIfOnline = phone === this.identity.phone ? undefined : time + confirmSeconds;
     const due = offline ? time : dueIfOnline;
     return { phone, number, campaign: this.campaign, event, time, signed, due };
@@ -398,7 +422,10 @@ export class Ledger {
     await Promise.all([this.putPhone(tx.store, log), tx.done]);
   }
 
-  /** Saves a phone's progress without lowering it. Other readers in this browser write the same rows. */
+  /**
+   * Saves a phone's pass and scan count. Keeps a higher stored count, because other readers that are open in this
+   * browser write the same row.
+   */
   private async putPhone(
     phones: { get(phone: string): Promise<StoredPhone | undefined>; put(row: StoredPhone): Promise<unknown> },
     { pass: { phone }, signedPass: pass, count, last, knownAt }: Log,

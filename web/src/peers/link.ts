@@ -4,9 +4,12 @@ import { Connection } from './connection';
 import { Gossip, type Refusal } from './gossip';
 import type { Ledger, Log } from './ledger';
 
-/** More than two heartbeats. A page frozen by the operating system stays connected but sends nothing. */
+/**
+ * A link counts as down after this long without a message, which is more than two heartbeat intervals. This detects
+ * a page that the operating system has frozen, which stays connected but sends nothing.
+ */
 const idleTimeoutMs = 50_000;
-/** Allows the last message to be sent before the connection closes. */
+/** The delay before an ended link is closed, so that its last message can still be sent. */
 const closeDelayMs = 1_000;
 const probeMs = 5_000;
 const successorGraceMs = 10_000;
@@ -17,18 +20,20 @@ export interface LinkOwner {
   onUpdate(kind: 'scans' | 'doors'): void;
 }
 
+/** The two spare connections that a phone prepares, so that it can reconnect to a peer without the API. */
 interface Pair<T> {
-  /** Already listening, so that the peer knows its addresses. */
+  /** The spare that listens in advance, so that its addresses can be sent to the peer before a disconnection. */
   readonly home: T;
   /**
-   * Opens its ports only after a disconnection, on the then current network, and connects to the peer's
-   * `home`.
+   * The spare that opens its ports only after a disconnection, when this phone's address may have changed. It
+   * connects to the peer's `home` spare.
    */
   readonly away: T;
 }
 
 /**
- * A connection to one phone, its gossip session, and two spare connections for reconnecting automatically.
+ * A link to one other phone. It holds the WebRTC connection, the `Gossip` session that runs over it, and two spare
+ * connections for reconnecting.
  */
 export class Link {
   gossip: Gossip | null = null;
@@ -44,7 +49,8 @@ export class Link {
   private isRenewing = false;
 
   /**
-   * @param deadline The time (monotonic clock) at which the link is dropped if the handshake is incomplete.
+   * Creates a link over a connection that may not be open yet.
+   * @param deadline When the link is dropped if its handshake is still incomplete (monotonic clock).
    */
   constructor(
     private readonly owner: LinkOwner,
@@ -56,7 +62,7 @@ export class Link {
     connection.channel.onmessage = ({ data }) => this.begin().receive(data);
   }
 
-  /** The peer's log, or null until both phones have accepted each other. */
+  /** The local copy of the other phone's scans, or null until both phones have accepted each other. */
   get peer(): Log | null {
     return this.gossip?.isJoined ? this.gossip.peer : null;
   }
@@ -70,8 +76,8 @@ export class Link {
   }
 
   /**
-   * Replaces the spare connections. Both phones must do so, because a connection accepts only one remote
-   * code.
+   * Creates new spare connections and sends their link codes to the peer. The peer then renews its own spares too,
+   * because a connection accepts only one remote link code.
    */
   async renewSpares(generation = this.generation + 1): Promise<void> {
     this.dropSpares();
@@ -98,8 +104,8 @@ export class Link {
     this.spares = null;
     successors.push(...[spares.home, spares.away].map((spare) => new Link(this.owner, spare, Infinity)));
     successors.forEach(adopt);
-    // The address of the peer's `away` is not known yet. Its `home` addresses only keep Firefox from timing
-    // out.
+    // The peer's `away` spare has no addresses yet. Use those of its `home` spare as placeholders, because Firefox
+    // times out a connection that has none.
     await spares.home.connectTo({ ...otherSpares.away, addresses: otherSpares.home.addresses });
     while (!(await isInNetworkOf(otherSpares.home))) {
       await new Promise((resolve) => self.setTimeout(resolve, probeMs));
@@ -143,7 +149,7 @@ export class Link {
 
   private dropSpares(): void {
     if (this.spares) closeBoth(this.spares);
-    // Allow a grace period, because the peer may already have connected to one of them.
+    // Drop the replacement links only after a grace period, because the peer may already have connected to one.
     for (const link of this.successors ?? []) link.deadline = performance.now() + successorGraceMs;
     this.spares = this.otherSpares = this.successors = null;
   }
@@ -155,8 +161,8 @@ function closeBoth({ home, away }: Pair<Connection>): void {
 }
 
 /**
- * Returns whether this phone appears to be on the peer's network. A spare opens its ports only once, so it
- * must not do so while the phone is offline or on mobile data.
+ * Returns whether this phone appears to be on the peer's network. A spare connection can open its ports only once,
+ * so it must wait while this phone is offline or on mobile data.
  */
 async function isInNetworkOf(other: LinkCode): Promise<boolean> {
   const probe = await Connection.listening();

@@ -4,7 +4,7 @@ import { Link, type LinkOwner } from './link';
 
 const superviseMs = 1_000;
 const heartbeatMs = 20_000;
-/** Most interruptions are shorter than this, and the connection recovers without using the spares. */
+/** How long a link must be down before its spare connections are used. Most interruptions end sooner. */
 const reconnectAfterMs = 3_000;
 const giveUpMs = 3_600_000;
 
@@ -28,7 +28,7 @@ export class Mesh implements LinkOwner {
     return [...this.links].filter(({ peer }) => peer !== null);
   }
 
-  /** Creates a link that listens and waits for the other phone's code. */
+  /** Creates a link that waits for the other phone's connection details (`LinkCode`). */
   async open(timeoutMs: number): Promise<Link> {
     const link = new Link(this, await Connection.listening(), performance.now() + timeoutMs);
     this.adopt(link);
@@ -46,7 +46,7 @@ export class Mesh implements LinkOwner {
     }
   }
 
-  /** Forwards revocations and heads to the peers. */
+  /** Sends the peers any revocations and heads (signed scan counts) that they lack. */
   shareDoors(): void {
     for (const link of this.links) link.gossip?.shareDoors();
   }
@@ -58,7 +58,8 @@ export class Mesh implements LinkOwner {
   }
 
   onJoined(link: Link): void {
-    // Only one side drops duplicate links. Otherwise each could close the link that the other kept.
+    // Only the phone with the smaller ID drops duplicate links. Otherwise, each phone could close the link that the
+    // other kept.
     const isChooser = this.ledger.own!.pass.phone < link.peer!.pass.phone;
     if (isChooser) for (const duplicate of this.findDuplicates(link)) this.drop(duplicate);
     void this.heartbeat();

@@ -6,28 +6,31 @@ import type { Link } from './link';
 import type { Mesh } from './mesh';
 
 const pollIntervalMs = 10_000;
-/** The polling interval while a call awaits its answer. */
+/** The polling interval while a connection offer awaits its answer. */
 const fastPollIntervalMs = 1_000;
 const callTimeoutMs = 30_000;
 const maxRetryMs = 600_000;
-/** With three links per phone, the mesh survives one phone leaving. */
+/** The number of links that a phone aims for. With three, the phones stay connected if one of them leaves. */
 const wantedLinks = 3;
 const maxLinks = 12;
 const maxCalls = 3;
-/** One reader URL can register any number of phones, which must not crowd out other doors. */
+/**
+ * The maximum number of pending answers to phones of one reader. One reader URL can be opened on any number of
+ * phones, which could otherwise use up all links.
+ */
 const maxAnswersToReader = 2;
 const maxLinksToReader = maxLinks / 2;
-/** A phone with no updates for this long is called even if there are already enough links. */
+/** If a phone's data is older than this, connect to that phone even if there are already enough links. */
 const staleAfterSeconds = 90;
 
 /**
- * Sets up peer links in advance while online. Polls the API, which renews the pass and relays link codes
- * between phones.
+ * Sets up links to other phones while the API is reachable, so that they are ready for an outage. It polls the API,
+ * which renews this phone's pass and forwards connection offers ("calls") and answers between phones.
  */
 export class Rendezvous {
   /** The latest connection attempt for each phone. */
   private readonly attempts = new Map<string, { link: Link; count: number; at: number }>();
-  /** The caller's reader, for links that answer a call. */
+  /** For each link that answers a connection offer, the reader of the phone that made the offer. */
   private readonly callers = new WeakMap<Link, PeerCall['reader']>();
   private outgoing: PeerCall[] = [];
   private failures = 0;
@@ -96,6 +99,7 @@ export class Rendezvous {
     return this.mesh.joined.filter(({ isUp, peer }) => isUp && peer?.pass.reader === reader).length;
   }
 
+  /** Returns whether to offer a connection to a phone, given the retry backoff and the link limits. */
   private isWanted(phone: string): boolean {
     const linked = this.mesh.joined.filter(({ isUp }) => isUp);
     const last = this.attempts.get(phone);
@@ -108,6 +112,7 @@ export class Rendezvous {
     return linked.length + calls < wantedLinks || knownAt < this.context.now - staleAfterSeconds;
   }
 
+  /** Opens a link and queues its link code for a phone: as an offer, or as the answer to the code in `answers`. */
   private async call(phone: string, answers?: string): Promise<Link> {
     const link = await this.mesh.open(callTimeoutMs);
     const last = this.attempts.get(phone);
@@ -126,7 +131,7 @@ export class Rendezvous {
       if (waiting && formatCode(waiting.code) === answers) await waiting.connectTo(code);
       return;
     }
-    // If two phones call each other simultaneously, only the one with the greater ID answers.
+    // If two phones send each other offers simultaneously, only the phone with the greater ID answers.
     if (waiting && this.mesh.ledger.own!.pass.phone < phone) return;
     if (this.mesh.joined.filter(({ isUp }) => isUp).length + this.calling.length >= maxLinks) return;
     const pending = this.calling.filter((other) => other !== link && this.callers.get(other) === reader);

@@ -3,7 +3,7 @@ import { isJson } from '../shared/server';
 
 const curve = { name: 'ECDSA', namedCurve: 'P-256' };
 const algorithm = { name: 'ECDSA', hash: 'SHA-256' };
-/** Large enough for the longest signed text, the revocation list. */
+/** The maximum length of a signed text. The longest one is the list of revoked readers. */
 const maxLength = 100_000;
 
 const toBase64 = (bytes: ArrayBuffer): string => btoa(String.fromCharCode(...new Uint8Array(bytes)));
@@ -19,7 +19,10 @@ export async function createKey(): Promise<{ privateKey: CryptoKey; publicKey: s
 export const importKey = (publicKey: string): Promise<CryptoKey> =>
   crypto.subtle.importKey('spki', fromBase64(publicKey), curve, false, ['verify']);
 
-/** @param kind Distinguishes the payload from other kinds signed with the same key. */
+/**
+ * Serialises and signs a JSON payload.
+ * @param kind The payload type. It is signed too, so that one type of payload cannot be passed off as another.
+ */
 export async function sign(key: CryptoKey, kind: string, members: object): Promise<Signed> {
   const text = JSON.stringify({ kind, ...members });
   return { text, signature: toBase64(await crypto.subtle.sign(algorithm, key, encode(text))) };

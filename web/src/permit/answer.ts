@@ -32,7 +32,7 @@ const defaultWaitSeconds = 60;
 /** Checks a permit. Returns `invalid` only when the API says so explicitly, never after an error. */
 export async function check({ number, born }: PermitQuery): Promise<Outcome> {
   const result = await request(`/api/v1/apt_validity_check/${number}/${born}`, {
-    // A response that is not JSON comes from a proxy or captive portal.
+    // Treat a response that is not JSON as empty. It comes from a proxy or captive portal.
     read: async (response): Promise<unknown> => response.json().catch(() => null),
   });
   if (result.kind === 'offline') return result;
@@ -57,7 +57,7 @@ export interface ResultTexts {
 export interface Fact {
   readonly name: string;
   readonly value: string;
-  /** Whether the value comes from the source system, whose data is in French. */
+  /** Whether the value is in French regardless of the page's language, because it comes from the permit application. */
   readonly isFrench: boolean;
 }
 
@@ -110,6 +110,6 @@ function listFacts(permit: Permit, texts: PermitTexts): readonly Fact[] {
 export const formatSiret = (siret: string): string =>
   siret.replace(/^(\d{3})(\d{3})(\d{3})(\d{5})$/, '$1 $2 $3 $4');
 
-/** Rounds up to a whole minute, because the time is displayed without seconds. */
+/** Returns the time `seconds` after `from`, rounded up to a whole minute because it is displayed without seconds. */
 const nextMinute = (from: Date, seconds: number): Date =>
   new Date(Math.ceil((from.getTime() + seconds * 1_000) / 60_000) * 60_000);

@@ -32,7 +32,10 @@ export function parseBirthDate(text: string, today: Date): string | null {
 /** Formats an ISO date as `dd/mm/yyyy` for the input field. */
 export const formatInputDate = (born: string): string => born.split('-').reverse().join('/');
 
-/** Parses a shared link. The query is in the URL fragment, which browsers do not send. */
+/**
+ * Parses the permit number and date of birth from a shared link. They are in the URL fragment, so that opening the
+ * link does not send them in the page request.
+ */
 export function parseSharedLink(fragment: string, today: Date): PermitQuery | null {
   const [, given, date] = /^#([^/]+)\/([^/]+)$/.exec(fragment) ?? [];
   const number = parsePermitNumber(given ?? '');

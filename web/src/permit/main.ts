@@ -103,7 +103,8 @@ async function share(question: PermitQuery): Promise<void> {
 }
 
 /**
- * Runs the check in a shared link and removes it from the URL, so that the browser's next user cannot see it.
+ * Checks the permit in a shared link, if the page was opened with one. Removes the personal data from the URL, so
+ * that the browser's next user cannot see it.
  */
 function open(): void {
   const question = parseSharedLink(location.hash, new Date());

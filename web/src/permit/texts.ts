@@ -120,7 +120,7 @@ export class PermitTexts extends PageTexts<TextKey> {
     super(language, words);
   }
 
-  /** Translates a field label of the source system, if a translation exists. */
+  /** Translates the French label of a field in a permit application, if a translation exists. */
   field(label: string): string {
     const key = label.trim().replace('’', "'");
     return this.has(key) ? this.text(key) : label;

@@ -8,7 +8,7 @@ import type { TextKey } from './texts';
 export interface PrintFile {
   readonly pin: string;
   readonly name: string;
-  /** Null before the upload. */
+  /** The name under which the API stores the content, or null before the upload. */
   readonly storedName: string | null;
   readonly options: PrintOptions;
   readonly pages: number;
@@ -24,8 +24,8 @@ export interface Owner {
 }
 
 /**
- * The client for the printing API. Requests are authorised by PIN, without a token. They include the owner's
- * surname, which the API requires while it detects PIN guessing.
+ * The client for the printing API. Requests are authorised by a file's PIN, not by a token. They also include the
+ * owner's surname, which the API requires whenever it suspects PIN guessing.
  */
 export class PrintApi {
   constructor(
@@ -138,7 +138,7 @@ interface Limits {
   readonly formats: readonly string[];
 }
 
-/** A wait of at least this long is displayed in minutes. */
+/** A retry delay of at least this long is displayed in minutes instead of seconds. */
 const longWaitSeconds = 100;
 
 export const problem = (key: TextKey, values: Problem['values'] = {}): Problem => ({ key, values });
@@ -168,7 +168,8 @@ export function toProblem(
   if (result.kind === 'ok') return null;
   if (result.kind === 'offline') return problem('offline');
   const seconds = result.retryAfterSeconds ?? 60;
-  // Errors in the print-api format have no structured fields, so parse the remaining quota from the message.
+  // The print-api compatible routes return no structured error fields, so parse the remaining quota from the
+  // message.
   const left = /(\d+) are left/.exec(result.message)?.[1];
   let key = getErrorKey(operation, result);
   if (key === 'wait' && seconds >= longWaitSeconds) key = 'wait-long';
@@ -184,7 +185,8 @@ export function toProblem(
 }
 
 /**
- * Text keys by error code, by operation and HTTP status, and by status alone, in that order of precedence.
+ * Maps API errors to text keys. An entry is looked up first by error code, then by operation and HTTP status, and
+ * finally by HTTP status alone.
  */
 const keys: Readonly<Record<string, TextKey>> = {
   file_format: 'wrong-format',

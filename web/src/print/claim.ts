@@ -1,6 +1,6 @@
 import { request, type ApiResult } from '../ui/ask';
 
-/** The right to send one job to the terminal whose QR code opened this page. */
+/** A short-lived permission to send one job to the terminal whose QR code opened this page. */
 export interface Claim {
   readonly claim: string;
   readonly terminal: string | null;
@@ -9,8 +9,8 @@ export interface Claim {
 }
 
 /**
- * Returns the unexpired claim. It is stored in the history entry, which survives a reload even if site data
- * is blocked.
+ * Returns the current claim, or null if there is none or it has expired. Claims are stored in `history.state`,
+ * which survives a reload even if site data is blocked.
  */
 export function currentClaim(): Claim | null {
   const claim = history.state as Claim | null;

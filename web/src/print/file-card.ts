@@ -32,7 +32,7 @@ export class FileCard {
   private readonly twoSided: HTMLInputElement;
   private readonly preview: Preview;
   private isCopied = false;
-  /** The stored name of the content whose preview was last expanded for approval. */
+  /** The `storedName` of the last converted file whose preview was opened automatically, so that it opens only once. */
   private previewedName: string | null = null;
 
   constructor(

@@ -1,6 +1,6 @@
 /**
- * File extensions of the formats where they differ from the format name. The API detects the format from the
- * content, so the extension only avoids useless uploads.
+ * The extensions of formats whose extension is not just the format name. The page checks extensions only to reject
+ * unsupported files early. The API detects the format from the content.
  */
 const extensions: Readonly<Record<string, readonly string[]>> = {
   jpeg: ['jpg', 'jpeg'],

@@ -22,7 +22,7 @@ const texts = new PageTexts(preferredPrintLanguage(), words);
 let owner = rememberedOwner();
 let limits: PrintConfiguration | null = null;
 let cards: readonly FileCard[] = [];
-/** Uploads run sequentially, so that the first file is ready sooner. */
+/** The upload queue. Uploads run one at a time, so that the first file is ready sooner. */
 let sending: Promise<void> = Promise.resolve();
 let claimTimer = 0;
 let printer: PrinterPanel | null = null;
@@ -108,7 +108,8 @@ function addCard(file: SentFile, isNew: boolean): void {
     if (file.problem?.key === 'not-a-member') promptForOwner('not-a-member');
     card.show();
     showSelection();
-    // On a small screen, the PIN or the error would be out of view.
+    // Scroll to the card when its phase changes. On a small screen, its PIN or error would otherwise be out of
+    // view.
     if (owner && file.phase !== phase) card.element.scrollIntoView({ block: 'nearest' });
     phase = file.phase;
   };
@@ -138,7 +139,7 @@ function retryUploads(...reasons: readonly TextKey[]): void {
     for (const { file } of cards) {
       if (file.phase !== 'refused' || !reasons.some((reason) => reason === file.problem?.key)) continue;
       await file.send();
-      // Stop, because each further file would count as another failed attempt.
+      // Stop if the owner is still rejected, because each further file would count as another failed attempt.
       if (file.problem?.key === 'not-a-member') return;
     }
   });
@@ -292,7 +293,7 @@ function localiseApp(): void {
 byId('forget').addEventListener('click', () => {
   if (!window.confirm(texts.text('forget-sure'))) return;
   forgetAll();
-  // Clear again on unload, in case a pending response has saved something.
+  // Clear the saved data again on unload, in case a pending response has saved something since.
   window.addEventListener('pagehide', forgetAll);
   location.reload();
 });
@@ -301,6 +302,6 @@ showPage(texts, choosePrintLanguage, () => {
   localiseApp();
   show();
 });
-// Only the share target depends on the service worker.
+// A failure is not fatal, because only receiving shared files needs the service worker.
 setUpApp().catch(console.warn);
 void begin();

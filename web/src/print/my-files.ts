@@ -38,18 +38,18 @@ export function rememberedOwner(): Owner | null {
   return typeof owner?.surname === 'string' && typeof owner.number === 'string' ? (owner as Owner) : null;
 }
 
-/** Saves the owner. Returns false if storage is unavailable. */
+/** Saves the member's surname and number on this device. Returns false if storage is unavailable. */
 export function rememberOwner(owner: Owner): boolean {
   return write(ownerKey, owner);
 }
 
-/** Returns the saved secret of the personal printer. */
+/** Returns the secret that identifies the member's personal printer, or null if none is saved on this device. */
 export function rememberedPrinter(): string | null {
   const secret = read(printerKey);
   return typeof secret === 'string' ? secret : null;
 }
 
-/** Whether the remembered printer came from a link instead of being created on this device. */
+/** Returns whether the saved personal printer was opened from a link instead of being created on this device. */
 export function isPrinterFromLink(): boolean {
   return read(linkedKey) === true;
 }

@@ -9,9 +9,13 @@ export class PrintDialog {
   private readonly code = byId<HTMLInputElement>('code');
   private isBusy = false;
   private scanner: Scanner | null = null;
+  /** Incremented whenever the camera stops, so that a start that completes afterwards is discarded. */
   private opened = 0;
 
-  /** @param print Prints at the terminal with the given code. Returns the error, or null on success. */
+  /**
+   * Creates the dialog.
+   * @param print Prints at the terminal with the given code. Returns the error, or null on success.
+   */
   constructor(
     private readonly prefix: string,
     private readonly texts: PrintTexts,
@@ -84,8 +88,8 @@ export class PrintDialog {
 }
 
 /**
- * Normalises a terminal code. Scanned codes are unchanged. Typed codes are upper-cased and lose spaces and
- * hyphens.
+ * Normalises a terminal code. A scanned code, which starts with `prefix`, is only trimmed. A typed code is
+ * converted to upper case, and its spaces and hyphens are removed.
  */
 export function normaliseCode(text: string, prefix: string): string {
   const trimmed = text.trim();

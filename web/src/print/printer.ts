@@ -6,10 +6,11 @@ import { isPrinterFromLink, rememberedPrinter, rememberPrinter } from './my-file
 import type { PrintTexts } from './texts';
 
 interface PrinterMail {
+  /** The email address to which the member sends documents. */
   readonly to: string;
-  /** The confirmed sender address. */
+  /** The member's confirmed sender address, or null if there is none. */
   readonly from: string | null;
-  /** The address whose confirmation code is still valid. */
+  /** The sender address that awaits confirmation, or null if there is none or its code has expired. */
   readonly pending: string | null;
 }
 
@@ -101,7 +102,8 @@ export class PrinterPanel {
     showProblem('mail-address-label', problem(from ? 'mail-other-address' : 'mail-address'));
     showProblem('mail-code-label', problem('mail-code', { pending: pending ?? '' }));
     showProblem('mail-problem', this.mailProblem);
-    // A link may be a stranger's. Confirming an address there would hand over the member's emailed documents.
+    // Hide the email forms for a printer opened from a link. A stranger may have created the link, and would
+    // receive the documents that the member sends by email.
     byId('mail-request').hidden = this.isFromLink;
     byId('mail-confirm').hidden = this.isFromLink || pending === null;
     const write = byId<HTMLAnchorElement>('printer-write');
@@ -109,7 +111,7 @@ export class PrinterPanel {
     write.href = `mailto:${to}`;
   }
 
-  /** Makes a form send its one field to a route of the printer. */
+  /** Sets up a form to send its single field to `path` under the printer's API route. */
   private submitMailForm(id: string, method: string, path: string, field: 'address' | 'code'): void {
     const input = byId<HTMLInputElement>(`mail-${field}`);
     let isSending = false;
@@ -141,8 +143,8 @@ export class PrinterPanel {
   }
 
   /**
-   * Adopts the printer in a link after the user confirms its owner's name. Confirmation is needed because the
-   * link's creator can read everything printed through it.
+   * Handles a `#printer=…` link by saving that printer on this device. The user must first confirm the owner's
+   * surname, because the creator of the link can read everything printed through it.
    */
   private async followLink(): Promise<void> {
     const linked = /^#printer=(\w+)$/.exec(location.hash)?.[1];
@@ -150,7 +152,8 @@ export class PrinterPanel {
     history.replaceState(null, '', location.pathname);
     byId<HTMLDetailsElement>('printer').open = true;
     if (linked === this.secret) return;
-    // A stranger can create a printer in the member's name, so a link never replaces the one on this device.
+    // Never replace this device's printer from a link, because a stranger can create a printer in the member's
+    // name.
     if (await this.hasPrinter()) {
       this.problem = problem('printer-kept');
       return;

@@ -20,7 +20,7 @@ export interface PrintService {
   readonly api: PrintApi;
   readonly limits: PrintConfiguration;
   owner(): Owner | null;
-  /** Called when the API has accepted the owner. */
+  /** Called when the API has confirmed that the owner is a member. */
   onOwnerAccepted(owner: Owner): void;
   isHidden(): boolean;
 }
@@ -44,7 +44,8 @@ const retryableProblems: readonly string[] = [
 /** Returns a file's polling interval in milliseconds, or null while the page is hidden. */
 export function getPollIntervalMs(job: Job | null, isHidden: boolean): number | null {
   if (isHidden) return null;
-  // Jobs on terminals that do not report progress stay in 'taken'.
+  // Poll every second during printing. Exclude 'taken', because a job stays in that state if its terminal does not
+  // report progress.
   if (isInProgress(job) && job?.state !== 'taken') return 1_000;
   // Keep polling, because the PIN may be typed at a terminal at any time.
   return job?.state === 'done' ? 15_000 : 3_000;
@@ -63,7 +64,7 @@ export class SentFile {
   isSelected = false;
   /** Whether the converted document awaits the user's approval. The PIN is hidden until then. */
   isProof = false;
-  /** Whether a photo fills the page. */
+  /** Whether a photo is cropped to fill the page instead of being scaled to fit inside it. */
   fill = false;
   /** The name under which the API stores the content. */
   storedName: string | null = null;
@@ -77,7 +78,7 @@ export class SentFile {
   constructor(
     private readonly service: PrintService,
     readonly name: string,
-    /** Null for a file that was uploaded earlier. */
+    /** The local file, or null if it was not selected during this page visit. */
     readonly file: File | null,
     public pin: string | null = null,
   ) {
@@ -94,7 +95,7 @@ export class SentFile {
     return file;
   }
 
-  /** Null for a file that was uploaded earlier or has an unsupported format. */
+  /** The format of the local file, or null if there is no local file or its format is unsupported. */
   get format(): string | null {
     return this.file && detectFormat(this.file, this.service.limits.formats);
   }
@@ -158,7 +159,8 @@ export class SentFile {
   }
 
   /**
-   * Releases the PIN so that the photo can be uploaded with another fit. A file's content cannot be replaced.
+   * Switches a photo between filling and fitting the page. An uploaded file cannot be changed, so this deletes the
+   * upload and its PIN. The caller must then call `send` again.
    */
   refit(fill: boolean): void {
     this.release();
@@ -171,7 +173,7 @@ export class SentFile {
     this.setPhase('waiting');
   }
 
-  /** Cancels the upload and releases the PIN. */
+  /** Cancels the upload and deletes the file and its PIN. */
   stop(): void {
     this.transfer.abort();
     this.release();
@@ -254,10 +256,10 @@ export class SentFile {
     if (info.job && info.job.id !== this.job?.id) this.isSelected = false;
     this.job = info.job;
     this.expiresAt = Date.parse(info.expiresAt);
-    // Keep options that are unsaved or were changed during the request.
+    // Adopt the API's print options, unless the user has unsaved changes or made changes during the request.
     if (this.options === savedBefore) this.options = this.saved = info.options;
-    // Save it only once, so that it does not reappear after the user clears the list, possibly in another
-    // tab.
+    // Add the file to the saved list only once. Otherwise, it would reappear after the user clears the list,
+    // possibly in another tab.
     if (!this.isRemembered)
       rememberFile({ pin: info.pin, name: this.name, expiresAt: this.expiresAt }, Date.now());
     this.isRemembered = true;

@@ -18,7 +18,7 @@ export function isInProgress(job: Job | null): boolean {
 }
 
 export interface PrintConfiguration {
-  /** The path prefix of the print-api compatible routes. */
+  /** The path prefix of the routes that are compatible with the older print-api service. */
   readonly prefix: string;
   readonly maxSize: number;
   readonly maxSheets: number;

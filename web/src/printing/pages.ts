@@ -1,18 +1,16 @@
 export interface PrintOptions {
-  /** Page numbers and ranges from 1, in any order and with repeats; empty for all. */
+  /** The pages to print, such as `1-3,7`. Any order and repeats are allowed. An empty string means all pages. */
   readonly pages: string;
   readonly copies: number;
   readonly twoSided: boolean;
 }
 
+/** Why a page range is invalid: bad syntax (`form`), or a page number above the page count (`beyond`). */
 export type PagesProblem = 'form' | 'beyond';
 
 const part = /^([1-9]\d{0,8})(?:-([1-9]\d{0,8}))?$/;
 
-/**
- * Parses a page range into page numbers in print order, or returns the error. Ranges are validated before
- * they are expanded.
- */
+/** Expands a page range such as `1-3,7` into page numbers in print order, or returns why it is invalid. */
 export function pageNumbers(text: string, count: number): readonly number[] | PagesProblem {
   const parts = text.replace(/\s/g, '');
   if (parts === '') return Array.from({ length: count }, (_, i) => i + 1);

@@ -1,7 +1,7 @@
 import type { PDFDocumentProxy } from 'pdfjs-dist';
 
 const pointsPerInch = 72;
-/** A larger canvas is rejected by browsers or exhausts a phone's memory. */
+/** The maximum canvas area. Browsers reject a larger canvas, or it exhausts a phone's memory. */
 const maxPixels = 16_000_000;
 
 /** Opens a PDF, loading pdf.js on first use. Rejects if the file is unreadable. */

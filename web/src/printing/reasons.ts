@@ -23,6 +23,6 @@ const reasons = dictionaries(['ru', 'fr', 'en'], {
   ],
 });
 
-/** Translates a reason. Returns an unknown reason unchanged. */
+/** Translates the reason for a stopped or failed job. Returns an unknown reason unchanged. */
 export const describeReason = (reason: string, language: PrintLanguage): string =>
   (reasons[language] as Readonly<Record<string, string>>)[reason] ?? reason;

@@ -34,8 +34,8 @@ export interface Subscribed {
 let foreignDevice: string | null = null;
 
 /**
- * Returns the push state for the user of the last `update`. On iOS the site must first be added to the home
- * screen.
+ * Returns the push state for the user whose token was last passed to `update`. `install` means that the site must
+ * first be added to the home screen (iOS).
  */
 export async function state(): Promise<PushState> {
   if (!('serviceWorker' in navigator) || !('Notification' in window) || !('PushManager' in window)) {
@@ -55,7 +55,8 @@ export async function subscribe(options: PushOptions): Promise<Subscribed> {
   if (!(await hasStorage())) throw new ApiError('unsupported', 'The browser blocks site data.');
   const own = await ownDevice();
   if (own && (await fetchDeviceStatus(own.id, options)) !== 'listed') {
-    // Get a new endpoint, so that pushes in flight to the previous user are not delivered.
+    // The existing subscription is no longer this user's. End it, so that pushes in flight to its previous user are
+    // not delivered.
     await endSubscription(options);
   }
   return renew(options);
@@ -73,7 +74,7 @@ export async function update(options: PushOptions): Promise<Subscribed | undefin
   await flush();
   const status = await fetchDeviceStatus(own.id, options);
   if (status === 'listed') return renew(options);
-  // Renew an expired subscription, but not one that the user removed from another device.
+  // Renew a subscription that has expired. Do not renew one that the user removed using another device.
   const subscription = await (await getWorker(options)).pushManager.getSubscription();
   if (!subscription || status === 'expired') {
     await subscription?.unsubscribe();
@@ -127,7 +128,10 @@ async function renew(options: PushOptions): Promise<Subscribed> {
   return device;
 }
 
-/** Returns whether a device belongs to this user, or did until the push service expired it. */
+/**
+ * Returns `listed` if the device is registered for this user, `expired` if the push service ended its subscription,
+ * and otherwise `unknown`.
+ */
 async function fetchDeviceStatus(
   id: string,
   options: PushOptions,
@@ -145,7 +149,8 @@ async function endSubscription(options: Partial<PushOptions>): Promise<void> {
   await (await worker.pushManager.getSubscription())?.unsubscribe();
   await closeNotifications(worker);
   const own = await ownDevice();
-  // Ignore a failure. The push service reports the ended subscription to the API at the next push.
+  // Ignore a failure of this request. At the next push, the push service tells the API that the subscription has
+  // ended.
   if (own)
     await request(`${own.base}/push/subscriptions/${encodeURIComponent(own.id)}`, {
       method: 'DELETE',

@@ -5,12 +5,11 @@ import { translator } from './messages';
 const dismissAfterMs = 2_500;
 const localDismissAfterMs = 4_000;
 const metadataDismissAfterMs = 6_000;
-/** A kiosk is unattended, so every result is dismissed automatically. */
+/** How long a warning or error stays on the screen in kiosk mode, where no operator can dismiss it. */
 const kioskDismissAfterMs = 5_000;
-/**
- * The minimum display times. An accepted scan yields quickly to the next, while other results need reading.
- */
+/** The minimum time for which an accepted scan is displayed before the next result replaces it. */
 const holdMs = 700;
+/** The minimum display time for other results, which the operator needs time to read. */
 const problemHoldMs = 2_000;
 
 /**
@@ -96,7 +95,10 @@ export class ScanResultView {
     else this.dismissAfter(this.isKiosk ? kioskDismissAfterMs : null);
   }
 
-  /** Shows the certificate's metadata, or an offline notice if it is null, and extends the display time. */
+  /**
+   * Adds a certificate's metadata to the displayed result and extends the display time. If `metadata` is null,
+   * shows an offline notice instead.
+   */
   showMetadata(certificate: string, metadata: Readonly<Record<string, string>> | null): void {
     if (this.answer?.certificate?.certificate !== certificate) return;
     const entries = Object.entries(metadata ?? {});
@@ -181,7 +183,10 @@ export function splitData(data: Readonly<Record<string, string>> | null | undefi
   return { name: parts.join(' '), entries: all.filter((entry) => entry !== given && entry !== family) };
 }
 
-/** Returns a UUID prefix that identifies a certificate without a name. The prefix grants no access. */
+/**
+ * Returns the start of a certificate's UUID, for display when there is no name. It is too short to be used as a
+ * credential.
+ */
 export const shortId = ({ certificate }: { readonly certificate: string }): string =>
   `${certificate.slice(0, 8)}…`;
 

@@ -17,7 +17,10 @@ import { listenToWedge } from './wedge';
 
 const tickMs = 1_000;
 const undoneMs = 4_000;
-/** The rejections that are logged. Unrelated codes that the camera happens to see are not. */
+/**
+ * The rejection reasons that are reported to the API. Unrelated QR codes that the camera happens to see are not
+ * reported.
+ */
 const recordedProblems: readonly string[] = ['forged', 'foreign', 'expired', 'early', 'revoked'];
 
 /** Connects a session to the page's views. */
@@ -37,7 +40,7 @@ export class Controller {
   private readonly reviews: ReviewList;
   private readonly search: SearchPanel;
   private readonly selectTab: ReturnType<typeof listenToTabs>;
-  /** Loaded lazily, so that it does not delay the first scan. */
+  /** The view of the other doors. It is loaded lazily, so that it does not delay the first scan. */
   private doors: DoorsView | null = null;
   private snapshot: Snapshot | null = null;
   private isRefreshing = false;
@@ -71,7 +74,7 @@ export class Controller {
       for (const dialog of document.querySelectorAll('dialog')) dialog.close();
     });
     listenToWedge((text) => {
-      // Ignore hardware scanners too while the reader is expired or rejected.
+      // Ignore hardware scanners while an error screen replaces the reader.
       if (byId('app').hidden) return;
       unlockSound();
       this.read(text);
@@ -142,7 +145,7 @@ export class Controller {
   }
 
   private tick(): void {
-    // A running sync may have found that more pages remain to be downloaded.
+    // Reload the state during a sync, because each downloaded page may change the sync status.
     if (this.session.loop.isRunning && !this.isRefreshing) void this.refresh();
     else this.render();
   }
@@ -158,7 +161,7 @@ export class Controller {
       );
       await this.doors.peers.wake();
     } catch (error) {
-      // The network was lost during the first load. The import is retried when it returns.
+      // The module could not be downloaded. The import is retried when the network returns.
       console.warn(error);
     }
   }

@@ -10,7 +10,7 @@ import type { Stage } from './stage';
 const maxVisibleDoors = 3;
 const activeWithinSeconds = 600;
 
-/** Shows how each other door is connected and how current its data is, as a summary and a details dialog. */
+/** Shows the connection to each other door and how recent its data is, in a summary and a details dialog. */
 export class DoorsView {
   readonly peers: Peers;
   readonly pairing: Pairing;
@@ -54,7 +54,7 @@ export class DoorsView {
     return doors.some(({ way }) => way === 'linked') && !doors.some(isMissing);
   }
 
-  /** The time up to which all other doors' scans are known, or null if no peer links are involved. */
+  /** The time up to which this phone has every other door's scans, or null if no door uses peer links. */
   get knownAt(): number | null {
     if (!this.doors.some(({ way }) => way !== 'server' && way !== 'silent')) return null;
     return Math.min(...this.doors.map((door) => door.knownAt));

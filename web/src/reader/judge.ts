@@ -25,34 +25,39 @@ type ProblemReason = ScanProblem | 'malformed' | 'too-large' | 'not-saved';
 interface CertificateContext {
   /** The newest known version of the certificate. */
   readonly certificate: StoredCertificate;
-  /** Whether the scanned code is older than that version. */
+  /** Whether the scanned QR code holds an older version than `certificate`. */
   readonly outdated: boolean;
-  /** This device lacked scans or revocations when it looked the certificate up. */
+  /** Whether this device had not yet downloaded all scans and revocations when it looked the certificate up. */
   readonly incomplete?: boolean;
 }
 
 interface Scan extends CertificateContext {
   readonly event: string;
-  /** The time of the original scan, if the code was presented again because that scan was unconfirmed. */
+  /** If the certificate was scanned again after an unconfirmed scan, the time of that first scan. Otherwise null. */
   readonly ownScanAt: number | null;
   /** Whether this is a re-entry after an exit. */
   readonly returning: boolean;
 }
 
+/** The earlier entry of an attendee who is already checked in. */
 interface SeenBefore {
   readonly time: number;
   readonly readerName: string;
+  /** Whether this reader made the earlier scan. */
   readonly mine: boolean;
-  /** Whether that scan has not reached the API yet. */
+  /** Whether the earlier scan has not reached the API yet. */
   readonly pending: boolean;
 }
 
+/** The result shown to the operator. `tone` selects the colour, icon and sound. */
 export type ScanResult =
-  /** The certificate is valid. Nothing is recorded, because the reader does not tally. */
+  /** The certificate is valid. Nothing is recorded, because this reader only verifies certificates. */
   | (CertificateContext & { readonly tone: 'valid' })
-  /** An accepted entry or exit. `local` means that this device decided without the API. */
+  /** An accepted entry (`first`) or exit (`left`). `local` means that this device decided without the API. */
   | (Scan & { readonly tone: 'first' | 'left'; readonly local: boolean })
+  /** The scan is stored, but the API has not confirmed it yet. */
   | (Scan & { readonly tone: 'unconfirmed' })
+  /** The attendee is already checked in. */
   | (CertificateContext & { readonly tone: 'seen'; readonly first: SeenBefore | null })
   | (Partial<CertificateContext> & {
       readonly tone: 'refused';
@@ -61,7 +66,7 @@ export type ScanResult =
       readonly detail?: string;
     });
 
-/** Returns whether this device accepted a scan locally while it lacked scans or revocations. */
+/** Returns whether this device accepted a scan without the API before it had downloaded all scans and revocations. */
 export function isUnreliableAccept(answer: ScanResult): boolean {
   const isLocalAccept = answer.tone === 'valid' || (answer.tone === 'first' && answer.local);
   return isLocalAccept && answer.incomplete === true;
@@ -74,7 +79,7 @@ export type Submission =
   /** The request timed out, but may have been processed. */
   | { readonly kind: 'unknown' };
 
-/** The part of a reader's session that evaluating a scan depends on. */
+/** The members of `Session` that `ScanEvaluator` uses. */
 export interface JudgeSession {
   readonly reader: StoredReader;
   readonly direction: Direction;
@@ -110,9 +115,10 @@ export class Judge {
     });
   }
 
-  /** Evaluates a certificate that was verified, or found by typed code or by name. */
+  /** Evaluates a trusted certificate: one from a verified QR code, a short code lookup or a name search. */
   async judge(shown: StoredCertificate): Promise<ScanResult> {
-    // Check before the lookups, which would not include a download that finishes in the meantime.
+    // Check this before the lookups. Otherwise, a download that finished in between would make their stale results
+    // look complete.
     const incomplete = await this.isIncomplete();
     const certificate = await this.remember(shown);
     const { reader, direction } = this.session;
@@ -170,7 +176,8 @@ export class Judge {
     try {
       return await rememberCertificate(await this.database(), shown);
     } catch {
-      // Verification works without storage. Tallying reports its own storage error.
+      // Continue, because verification works without storage. If the scan must be recorded, that step reports the
+      // error.
       return shown;
     }
   }
@@ -218,8 +225,8 @@ function answerFromServer(event: Scan, decision: EventOutcome, reader: StoredRea
 }
 
 /**
- * Decides without the API. When offline, a new scan is accepted and marked as local. After a timeout it is
- * unconfirmed.
+ * Returns the result of a scan that the API has not decided. A new scan made offline is accepted and marked as
+ * local. A scan that timed out or repeats an unconfirmed scan is unconfirmed.
  */
 function answerLocally(event: Scan, submission: 'offline' | 'unknown', direction: Direction): ScanResult {
   return submission === 'offline' && event.ownScanAt === null
@@ -236,7 +243,7 @@ const refused = (reason: ProblemReason, about?: CertificateContext): Refused => 
   ...about,
 });
 
-/** Returns when an expired certificate ended or an early one starts. Returns null for other reasons. */
+/** Returns the end of validity for `expired`, the start of validity for `early`, and otherwise null. */
 export function getProblemTime(reason: ProblemReason, certificate?: StoredCertificate | null): number | null {
   if (reason === 'expired') return certificate?.validityEnd ?? null;
   return reason === 'early' ? (certificate?.validityStart ?? null) : null;

@@ -19,7 +19,8 @@ interface StoredLock {
 type UnlockResult = 'unlocked' | 'wrong' | { readonly waitSeconds: number };
 
 /**
- * The kiosk's unlock code, stored as a PBKDF2 hash. Failed attempts cause a backoff that survives a reload.
+ * Stores and checks the code that unlocks a reader in kiosk (unattended) mode. The code is stored as a PBKDF2 hash.
+ * Repeated wrong codes cause a backoff that survives a reload.
  */
 export class KioskLock {
   get isLocked(): boolean {

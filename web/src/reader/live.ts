@@ -3,8 +3,9 @@ import { backoffMs, type SyncResult } from '../shared/sync';
 export type Link = 'online' | 'offline' | 'slow';
 
 const timeoutsUntilDown = 2;
+/** How long scans skip the API after repeated timeouts. */
 const downMs = 15_000;
-/** How long to assume the network is down. The sync after each scan usually detects recovery sooner. */
+/** How long scans skip the API after a network error. A successful sync ends this period early. */
 const lostMs = 10_000;
 
 /** Tracks API connectivity as a circuit breaker, so that scans do not wait for repeated timeouts. */

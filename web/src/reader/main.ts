@@ -77,7 +77,7 @@ async function open(uuid: string): Promise<void> {
   }
 }
 
-/** On first use, downloads SignalR and the decoder in parallel with the configuration. */
+/** Downloads SignalR and the QR decoder in advance. Called on the first visit, while the configuration loads. */
 function preload(): void {
   const urls = 'BarcodeDetector' in self ? [] : [decoderUrl, wasmUrl];
   const files = urls.map(async (url) => (await fetch(url, { priority: 'low' })).arrayBuffer());

@@ -11,7 +11,7 @@ export function setLanguage(language: Language): void {
   byId('language').lang = byId('opening-language').lang = language === 'fr' ? 'en' : 'fr';
 }
 
-/** The level of each notice, in order of priority. */
+/** The severity of each notice. The notices are listed in order of display priority. */
 const levels = {
   database: 'error',
   refused: 'error',
@@ -36,8 +36,8 @@ export interface Notice {
 }
 
 /**
- * Shows notices above the camera. To leave room for it, at most two are visible, and at most one is
- * informational.
+ * Shows notices above the camera view. To leave room for the camera, at most two notices are visible, of which at
+ * most one is informational.
  */
 class Notices {
   private readonly shown = new Map<NoticeId, Notice>();

@@ -8,12 +8,10 @@ import type { Peers } from './peers';
 import type { Stage } from './stage';
 
 const unreachableMs = 15_000;
-/** How long the panel stays open after pairing, because the other phone may still be pointed at it. */
+/** How long the panel stays open after pairing, because the other phone may still be scanning this screen. */
 const doneMs = 4_000;
 
-/**
- * Pairs two phones manually. Shows this phone's code above the camera, which scans the other phone's code.
- */
+/** Links two phones without the API. Each phone shows its connection details as a QR code and scans the other's. */
 export class Pairing {
   private link: Link | null = null;
   private scannedAt = 0;
@@ -22,7 +20,10 @@ export class Pairing {
   private isFailed = false;
   private isTooEarly = false;
   private queue: Promise<void> = Promise.resolve();
-  /** The fingerprint of the last accepted or rejected code. It is ignored while it remains in view. */
+  /**
+   * The fingerprint of the last pairing code that led to a link or a rejection. Further scans of that code are
+   * ignored, because it may still be in front of the camera.
+   */
   private handledFingerprint: string | null = null;
 
   constructor(
@@ -34,7 +35,7 @@ export class Pairing {
     byId('pairing-retry').addEventListener('click', () => void this.open());
   }
 
-  /** Opens the pairing panel with a new code. */
+  /** Opens the pairing panel with a new pairing code. */
   open(): Promise<void> {
     return this.enqueue(() => {
       this.handledFingerprint = null;
@@ -48,7 +49,7 @@ export class Pairing {
     this.render();
   }
 
-  /** Handles the other phone's code, opening the panel if necessary. */
+  /** Handles a pairing code scanned from the other phone, opening the panel if necessary. */
   handleCode(text: string): Promise<void> {
     return this.enqueue(async () => {
       const step = pairingStep(text, this.link && !this.link.isEnded ? this.link.connection : null);

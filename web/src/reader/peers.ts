@@ -10,18 +10,21 @@ import type { Session } from './session';
 import { isInMemory } from './storage';
 
 /**
- * After this long, the user is asked to pair again, although retries continue. Only pairing helps after a
- * router restart.
+ * How long a lost link is shown as reconnecting before the user is asked to pair the phones again. Retries
+ * continue, but they cannot succeed after a router restart.
  */
 const reconnectGraceMs = 20_000;
 const contactsEveryMs = 25_000;
 const pruneEveryMs = 3_600_000;
-/** The maximum jitter before relaying, so that one phone uploads a scan and the others find it in the log. */
+/**
+ * The maximum random delay before uploading other phones' scans. It lets one phone upload a scan first, so that the
+ * others find it in the API's log and skip it.
+ */
 const maxRelayJitterMs = 3_000;
 
 /** Manages a session's links to other phones. Does not access the DOM. */
 export class Peers {
-  /** Null if the browser lacks WebRTC or another tab of this reader owns the links. */
+  /** The open links. Null if the browser lacks WebRTC or another tab of this reader manages the links. */
   mesh: Mesh | null = null;
   private rendezvous: Rendezvous | null = null;
   private contacts: readonly ReaderContact[] = [];
@@ -42,8 +45,9 @@ export class Peers {
   }
 
   /**
-   * Called when the network may have returned or the tab becomes visible. Takes over the links from another
-   * tab only if the API is reachable to set them up again.
+   * Starts or refreshes the links when the network may have returned or the tab becomes visible. If another tab
+   * manages them, this tab takes over only while the API is reachable, because new links are set up through the
+   * API.
    */
   async wake(): Promise<void> {
     this.rendezvous?.request();
@@ -53,7 +57,7 @@ export class Peers {
       await this.acquireLinks({ steal: true });
   }
 
-  /** Requests the lock on this reader's links. Resolves when it is acquired or known to be unavailable. */
+  /** Requests the Web Lock that allows one tab to manage this reader's links, and starts the links if it is granted. */
   async acquireLinks(options: LockOptions): Promise<void> {
     await this.acquiring;
     if (this.mesh || !this.canLink) return;
@@ -77,6 +81,7 @@ export class Peers {
     void this.mesh?.share();
   }
 
+  /** Returns the campaign's other readers, each with the state of its connection to this phone. */
   doors(lastSync: number | null): Door[] {
     const { reader, now, link } = this.session;
     const { ledger, joined = [] } = this.mesh ?? {};
@@ -89,12 +94,12 @@ export class Peers {
         let state: 'up' | 'down' | null = null;
         if (links.some(({ isUp }) => isUp)) state = 'up';
         else if (links.some(isReconnecting)) state = 'down';
-        // A working link that has caught up delivers scans immediately.
+        // If the link is up and no scans are outstanding, this phone's copy is current.
         const isLive = state === 'up' && log.count >= (log.head?.count ?? 0);
         return { ...log.pass, knownAt: isLive ? now : log.knownAt, link: state } as const;
       })
-      // Another phone of the same reader counts as a door only while linked. This hides this browser's old
-      // keys.
+      // List another phone of the same reader only while it has a link. Otherwise, this browser's own earlier
+      // identities would appear as doors.
       .filter((phone) => phone.link !== null || !isOwn(reader, phone.reader));
     const contacts = this.contacts.filter((contact) => !isOwn(reader, contact.reader));
     const doors = listDoors(phones, contacts, {

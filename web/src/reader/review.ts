@@ -10,7 +10,8 @@ import type { Session } from './session';
 
 const minPauseMs = 250;
 /**
- * The delay is a multiple of the last check's duration, so that a large database does not slow down scanning.
+ * The pause between refreshes, as a multiple of the last refresh's duration. This keeps refreshes of a large
+ * database from slowing down scanning.
  */
 const pauseFactor = 20;
 const maxRows = 200;
@@ -49,7 +50,7 @@ export class ReviewList {
     try {
       this.items = await this.session.review();
     } catch {
-      // Storage failures are reported by the code that writes.
+      // Ignore a failed read. The code that writes to the database already reports storage failures.
       return;
     } finally {
       this.pauseMs = Math.max(minPauseMs, (performance.now() - startedAt) * pauseFactor);

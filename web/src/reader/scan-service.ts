@@ -6,8 +6,8 @@ import type { Session } from './session';
 const maxWaiting = 8;
 
 /**
- * Processes codes from the camera, a hardware scanner, the code field and the search, one at a time and in
- * order.
+ * Queues scans and evaluates them one at a time. They come from the camera, a hardware scanner, the short code
+ * field or the name search.
  */
 export class ScanService {
   private readonly waiting: (string | StoredCertificate)[] = [];
@@ -25,7 +25,7 @@ export class ScanService {
     if (!this.isRunning) void this.run();
   }
 
-  /** Evaluates the displayed unconfirmed scan again if the API has since decided it. */
+  /** Updates the displayed result if it is unconfirmed and the API has since decided the scan. */
   async recheck(): Promise<void> {
     const { answer } = this.view;
     if (this.isRunning || answer?.tone !== 'unconfirmed') return;

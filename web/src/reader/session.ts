@@ -57,7 +57,8 @@ export type Snapshot = Awaited<ReturnType<Session['snapshot']>>;
 
 export type CodeProblem = 'invalid' | 'not-found' | 'offline' | 'limited';
 
-// Keep this short, because the connection may be dead. The HTTP fallback is idempotent by event ID.
+// The timeout for a scan sent over the hub. It is short, because the connection may be dead. Resending over HTTP is
+// safe, because the API deduplicates by event ID.
 const hubTimeoutMs = 800;
 const httpTimeoutMs = 2_000;
 /** A scan is shared with peers when the API responds, or after this delay. */
@@ -65,14 +66,14 @@ const shareAfterMs = 250;
 const certificatesEveryMs = 60_000;
 const pruneEveryMs = 3_600_000;
 
-/** The state of an open reader: its storage, API connection and scan evaluation. Does not access the DOM. */
+/** Holds the state of an open reader: its storage, API connection and scan evaluation. Does not access the DOM. */
 export class Session {
   readonly judge = new Judge(this);
   readonly link: LinkState;
   readonly loop: SyncLoop;
-  /** The direction selected by the operator of a bidirectional reader. */
+  /** The direction that the operator selected. Used only if the reader scans both entries and exits. */
   chosen: Direction = 'entry';
-  /** The API's latest rejection of this reader, or null if it is accepted. */
+  /** The error with which the API last rejected this reader, or null if the API accepts the reader. */
   problem: Extract<Failure, { kind: 'refused' }> | null = null;
   /** The links to other phones, or null until that module has loaded. */
   doors: { share(): void; readonly areAllReachable: boolean } | null = null;
@@ -125,7 +126,7 @@ export class Session {
     return serverNow(this.reader);
   }
 
-  /** Resolves when `now` is reliable. That is immediately, unless the device clock has just changed. */
+  /** Detects a jump of the device clock and waits until `now` has been corrected for it. */
   async checkClock(): Promise<void> {
     const jump = this.clock.takeJump();
     if (jump !== 0) this.clockChecked = this.followClock(jump).catch(console.error);
@@ -143,6 +144,7 @@ export class Session {
     this.start();
   }
 
+  /** Returns the sync state, the number of unsent scans and the occupancy, including scans that the API lacks. */
   async snapshot() {
     const db = await openDatabase();
     const [cursor, pending, counters, heard] = await Promise.all([
@@ -209,7 +211,7 @@ export class Session {
     this.changed();
   }
 
-  /** Records a locally rejected code for the campaign log. */
+  /** Records that this device rejected a scanned code, and queues that event for the API. */
   async refused(certificate: string, reason: string): Promise<void> {
     if (!this.reader.tally) return;
     await recordRefused(await openDatabase(), this.reader, certificate, reason);
@@ -267,7 +269,7 @@ export class Session {
 
   private async sendScan(db: ActorsDb, record: TallyRecord): Promise<Submission> {
     if (this.link.isKnownToBeDown || (await awaitsRelay(db, record))) return { kind: 'offline' };
-    // A scan sent ahead of older ones needs the `more` flag, which only the HTTP endpoint supports.
+    // If other scans are unsent, use HTTP. Only its `more` flag can tell the API that older scans will follow.
     const overtakes = (await countPending(db, this.reader.uuid)) > 1;
     const answer = overtakes ? null : await this.sendScanOverHub(record);
     if (answer) {
@@ -279,7 +281,7 @@ export class Session {
     if (reply.kind !== 'refused') this.link.record(reply.kind);
     if (reply.kind === 'offline') return reply;
     if (reply.kind === 'ok' && reply.value.more) this.loop.request();
-    // The router may have lost its uplink. If peer links cover all doors, it is safe to decide locally.
+    // The Wi-Fi may have lost its internet connection. If peer links reach all doors, it is safe to decide locally.
     if (reply.kind === 'unknown' && this.doors?.areAllReachable) return { kind: 'offline' };
     const outcome = reply.kind === 'ok' ? reply.value.outcomes.get(record.event_uuid) : undefined;
     return outcome ? { kind: 'decided', outcome } : { kind: 'unknown' };

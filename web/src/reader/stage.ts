@@ -6,7 +6,7 @@ import { isSoundOn, toggleSound, unlockSound } from './feedback';
 import { translator } from './messages';
 import { askForPersistence } from './storage';
 
-/** The delay after which a pending scan shows a progress hint. */
+/** How long a scan may take before the "checking" hint appears. */
 const slowMs = 400;
 
 /** The camera view and its controls. */
@@ -110,7 +110,7 @@ export class Stage {
     this.root.dataset.camera = 'starting';
     try {
       const decoder = (this.decoder ??= createDecoder());
-      // The decoder loads while the camera starts. A failure is handled where it is awaited below.
+      // Suppress the unhandled rejection while the camera starts. A failure is handled by `await decoder` below.
       decoder.catch(() => {});
       await start();
       this.loop ??= new ScanLoop(this.video, await decoder, this.onCode);

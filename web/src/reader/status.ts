@@ -45,7 +45,7 @@ export class StatusBar {
     this.renderDirection();
   }
 
-  /** @param lastSync Null while this device lacks scans or revocations. */
+  /** Shows the time since the last sync. `lastSync` is null until all scans and revocations are downloaded. */
   private renderSync(lastSync: number | null, isSyncing: boolean): void {
     const age = lastSync === null ? null : Math.max(0, this.session.now - lastSync);
     const isStale = age === null || (age > staleSeconds && !this.session.doors?.areAllReachable);
@@ -80,9 +80,9 @@ export class StatusBar {
   }
 }
 
-/** Older counters are shown as estimates. */
+/** Occupancy counters older than this are shown as estimates. */
 const freshSeconds = 60;
-/** A door that has been silent for longer is flagged as possibly disconnected. */
+/** A door that has not been in contact for longer than this is flagged as possibly disconnected. */
 const silentSeconds = 300;
 
 /** Shows the occupancy, with a dialog for the totals per gate. */
@@ -103,7 +103,8 @@ export class CounterView {
   }
 
   /**
-   * @param doorsKnownAt The time up to which all other doors' scans are known, or null without peer links.
+   * Renders the occupancy, and shows a notice when the capacity is reached.
+   * @param doorsKnownAt The time up to which this phone has every other door's scans, or null without peer links.
    */
   render(counters: KnownCounters | null, doorsKnownAt: number | null): void {
     this.counters = counters;
@@ -185,7 +186,10 @@ export class CounterView {
   }
 }
 
-/** @param age The age of an estimate in seconds, or null if the count is current. */
+/**
+ * Formats the number of attendees inside.
+ * @param age The age of an estimated count in seconds, or null if the count is current.
+ */
 export function insideText(counters: KnownCounters, age: number | null, words = translator): string {
   const number = words.number(counters.inside);
   const inside = age === null ? number : words.text('counter.about', { number });

@@ -8,6 +8,7 @@ interface Character {
   /** The character in the US layout. Most scanners emulate a US keyboard, which other layouts garble. */
   readonly asUs: string;
   readonly time: number;
+  /** The value of the focused field before this character was typed. */
   readonly fieldBefore: string;
 }
 
@@ -17,7 +18,7 @@ export interface WedgeScan {
   readonly fieldBefore: string;
 }
 
-/** Wireless scanners and busy phones stall in the middle of a code. */
+/** The longest pause within one code. It is generous, because wireless scanners and busy phones can stall. */
 const maxPauseMs = 5_000;
 const maxBurstGapMs = 50;
 const minBurstLength = 6;
@@ -26,8 +27,8 @@ const maxLength = 8_192;
 const carriageReturn = 13;
 
 /**
- * Detects input from a keyboard-wedge scanner: certificates by their content, and other codes by typing
- * speed.
+ * Detects input from a keyboard-wedge scanner, which types what it scans. Certificates are recognised by their
+ * prefix, and other codes by the typing speed.
  */
 export class WedgeDetector {
   private characters: Character[] = [];
@@ -39,14 +40,16 @@ export class WedgeDetector {
     if (pauseMs > maxPauseMs || this.characters.length >= maxLength) this.characters = [];
     let asUs = usCharacter(code, shiftKey);
     if (altKey && /^Numpad\d$/.test(code)) {
-      // "Alt mode" types each character as its decimal code. A number below 13 is still incomplete.
+      // In "Alt mode", a scanner types each character as Alt plus its decimal code. Wait for another digit while
+      // the code is below 13 (carriage return).
       this.altCode = this.altCode * 10 + Number(asUs);
       if (this.altCode < carriageReturn) return null;
       key = asUs = String.fromCharCode(this.altCode);
     }
     this.altCode = 0;
     if (['Enter', 'Tab', '\r'].includes(key) || code === 'Enter') return this.finish(time);
-    // Dead keys and input methods report a name instead of a character. Caps Lock inverts the case.
+    // For dead keys and input methods, `key` is a name, so use the US-layout character. Convert to upper case,
+    // because Caps Lock may be on.
     const typed = key.length === 1 ? key.toUpperCase().charAt(0) : asUs;
     if (typed) this.characters.push({ typed, asUs: asUs ?? typed, time, fieldBefore });
     return null;
@@ -66,8 +69,8 @@ export class WedgeDetector {
   }
 
   /**
-   * Returns every suffix that starts like a certificate, in either layout. This skips scanner prefixes and
-   * partial scans.
+   * Returns each part of the buffer that runs from a certificate prefix to the end, in both keyboard layouts. This
+   * skips any prefix that the scanner adds and the remains of an interrupted scan.
    */
   private candidates(): WedgeScan[] {
     return (['typed', 'asUs'] as const).flatMap((reading) => {
@@ -88,18 +91,19 @@ export class WedgeDetector {
   }
 }
 
-/** Captures keyboard-wedge scans anywhere on the page and keeps them out of fields and buttons. */
+/** Captures keyboard-wedge scans anywhere on the page, and removes the typed text from the focused field. */
 export function listenToWedge(onScan: (text: string) => void): void {
   const detector = new WedgeDetector();
   document.addEventListener(
     'keydown',
     (event) => {
-      // Windows reports AltGr as Ctrl+Alt
+      // Ignore shortcuts and repeats. Ctrl+Alt is let through, because that is how Windows reports AltGr.
       if (event.metaKey || (event.ctrlKey && !event.altKey) || event.repeat) return;
       const field = event.target instanceof HTMLInputElement ? event.target : null;
       const scan = detector.press(event, field?.value);
       if (!scan) {
-        // A space would press the focused button, and the other two keys open Firefox's quick find.
+        // During a scan, stop Space from pressing the focused button, and / and ' from opening Firefox's quick
+        // find.
         const acts = event.code === 'Space' || [' ', '/', "'"].includes(event.key);
         if (acts && !field && detector.isScanning) event.preventDefault();
         return;

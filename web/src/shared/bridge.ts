@@ -10,7 +10,9 @@ function openChannel(): BroadcastChannel | null {
   }
 }
 
+/** The message with which a page tells a waiting service worker to activate. */
 export const skipWaiting = 'skip-waiting';
+/** The Background Sync tag for sending unsent scans. */
 export const outboxTag = 'tally-outbox';
 
 /** Notifies other tabs and the service worker that the database has changed. */
@@ -19,7 +21,7 @@ export const announceChange = (): void => channel?.postMessage('events');
 export const onChangeAnnounced = (listener: () => void): void =>
   channel?.addEventListener('message', listener);
 
-/** Parses a reader URL path. The UUID in it is the reader's secret credential. */
+/** Extracts the campaign slug and the reader's secret UUID from a reader page's path, or returns null. */
 export function parseReaderPath(pathname: string): { campaign: string; reader: string } | null {
   const [, campaign, reader] = /^\/qrcode\/([^/]+)\/open-reader\/([\da-f-]{32,36})\/?$/i.exec(pathname) ?? [];
   const uuid = reader?.replaceAll('-', '').toLowerCase();

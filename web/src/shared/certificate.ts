@@ -13,6 +13,7 @@ export interface Claims {
   readonly data: Record<string, string>;
 }
 
+/** The result of verifying a QR code. `forged` has a bad signature, and `foreign` is signed with an unknown key. */
 export type Reading =
   | { readonly kind: 'signed'; readonly claims: Claims }
   | { readonly kind: 'malformed' | 'too-large' | 'forged' | 'foreign' };
@@ -128,7 +129,7 @@ export function parseCoseSign1(bytes: Uint8Array) {
   }
   const header = decodeCbor(protectedHeader);
   if (!(header instanceof Map) || header.get(cose.algorithm) !== cose.es256) return null;
-  // Reject unknown headers, because they may be critical (RFC 9052 §3.1).
+  // Reject unknown headers, because one of them may be marked as mandatory to process (RFC 9052 §3.1).
   if ([...header.keys()].some((label) => label !== cose.algorithm && label !== cose.keyId)) return null;
   const keyId = header.get(cose.keyId);
   return keyId instanceof Uint8Array ? { protectedHeader, keyId, payload, signature } : null;

@@ -1,16 +1,19 @@
 import type { StoredReader } from './database';
 
 const minJumpSeconds = 2;
-/** A manually set clock is accurate to a minute or two. */
+/** How close to the true time a user is assumed to set the clock by hand. */
 const correctedWithinSeconds = 120;
 
 /** Returns the estimated API time, in Unix seconds. */
 export const serverNow = (reader: StoredReader): number => Date.now() / 1000 + reader.clockOffset;
 
-/** Returns when this page or worker started, in Unix seconds according to the current device clock. */
+/**
+ * Returns when this page or worker started, in Unix seconds (device clock). The value changes only if the device
+ * clock jumps, so it is used to detect such jumps.
+ */
 export const origin = (): number => (Date.now() - performance.now()) / 1000;
 
-/** Returns whether a clock origin belongs to this page and the clock has not jumped since. */
+/** Returns whether a saved `getClockOrigin()` value still holds: same page, and no clock jump since. */
 export const isCurrentOrigin = (known: number | undefined): boolean =>
   known !== undefined && Math.abs(origin() - known) < minJumpSeconds;
 
@@ -28,9 +31,10 @@ export class ClockWatch {
 }
 
 /**
- * Estimates the clock offset after a jump, until the API can be reached. The monotonic clock stops while a
- * phone sleeps, which looks like a forward jump, so a forward jump counts only if it corrects a wrong clock.
- * A backward jump counts unless it reverses one of the `ignored` jumps.
+ * Estimates the new offset (API clock minus device clock) after the device clock jumps. All values are seconds.
+ * - A forward jump is usually just the phone waking from sleep. It changes the offset only if it corrects a slow
+ *   clock.
+ * - A backward jump changes the offset, unless it reverses one of the `ignored` forward jumps.
  */
 export function offsetAfterJump(offset: number, jump: number, ignored: readonly number[] = []): number {
   if (ignored.some((forward) => Math.abs(forward + jump) < Math.min(correctedWithinSeconds, forward / 4)))

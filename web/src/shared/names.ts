@@ -1,9 +1,9 @@
-/** Letters that Unicode does not decompose. */
+/** Replacements for letters, such as ß and ø, that Unicode normalisation does not reduce to a base letter. */
 const plain = new Map(
   'ß:ss æ:ae œ:oe ø:o ł:l đ:d ð:d þ:th ħ:h ı:i ς:σ'.split(' ').map((pair) => [pair[0], pair.slice(2)]),
 );
 
-/** Splits a name into words without case or accents. Joined, they compare like `NameKey` in the C# code. */
+/** Splits a name into lower-case words without accents. The rules match those of `NameKey` in the C# code. */
 export const nameWords = (text: string): string[] =>
   text
     .normalize('NFKD')
@@ -15,8 +15,8 @@ export const nameWords = (text: string): string[] =>
     .filter(Boolean);
 
 /**
- * Returns whether the typed words, separately or joined, match word prefixes of the text. For example,
- * `obrien`, `Smith, Anna` and `Mc Donald` all find the expected name.
+ * Returns whether every typed word starts a word of `text`. Case, accents and the spaces inside a name are ignored,
+ * so `obrien` finds "O'Brien" and `Mc Donald` finds "McDonald".
  */
 export function matchesName(text: string, typed: readonly string[]): boolean {
   const words = nameWords(text);

@@ -28,6 +28,7 @@ export type Outcome = (typeof decisions)[number] | 'unconfirmed';
 export const isScanProblem = (outcome: unknown): outcome is ScanProblem =>
   scanProblems.includes(outcome as ScanProblem);
 
+/** The earlier entry that makes a scan a duplicate. */
 export interface FirstScan {
   readonly event: string | null;
   readonly reader: string;

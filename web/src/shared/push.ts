@@ -1,11 +1,11 @@
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
 
-/** This browser's device registration. */
+/** This browser's registration with the API as a device that receives push notifications. */
 export interface OwnDevice {
   /** The API's base URL, without a trailing slash. */
   readonly base: string;
   readonly id: string;
-  /** A token for this device only, valid for as long as the device is registered. */
+  /** The bearer token for this device's requests. It is valid for as long as the device is registered. */
   readonly token: string;
   /** The VAPID public key used for the subscription. */
   readonly key: string;
@@ -22,7 +22,7 @@ interface PushSchema extends DBSchema {
   outbox: { key: number; value: Report };
 }
 
-/** The Background Sync tag that wakes the service worker when the network returns. */
+/** The Background Sync tag for sending the push outbox when the network returns. */
 export const pushSyncTag = 'actors-push';
 
 const maxReports = 500;
@@ -66,11 +66,14 @@ export async function forgetDevice(): Promise<void> {
   ]);
 }
 
-/** Reports a notification's status through the outbox. Returns whether the outbox was fully sent. */
+/**
+ * Tells the API that a notification was shown, read (`ack`) or deleted (`forget`). The request goes through the
+ * outbox. Returns false if a retry is needed.
+ */
 export const reportNotification = (id: string, verb: 'shown' | 'ack' | 'forget'): Promise<boolean> =>
   report({ path: `/push/notifications/${encodeURIComponent(id)}/${verb}`, body: null });
 
-/** Reports a new push subscription for the existing device. */
+/** Sends this device's new push subscription to the API. Returns false if a retry is needed. */
 export const reportSubscription = (subscription: PushSubscriptionJSON): Promise<boolean> =>
   report({ path: '/push/subscriptions', body: JSON.stringify(subscription) });
 
@@ -89,7 +92,8 @@ export async function enqueueReport(next: Report): Promise<void> {
 }
 
 /**
- * Sends the outbox in order, under a lock shared by pages and the worker. Returns false if a retry is needed.
+ * Sends the requests in the outbox, oldest first. Returns false if a retry is needed. A Web Lock prevents pages and
+ * the service worker from sending concurrently.
  */
 export async function flush(): Promise<boolean> {
   return navigator.locks.request('actors-push-outbox', async () => {
@@ -132,17 +136,16 @@ export async function closeNotifications(worker: ServiceWorkerRegistration, id?:
   }
 }
 
-/** Decodes base64url. */
 export const decodeBase64Url = (text: string): Uint8Array<ArrayBuffer> =>
   Uint8Array.from(atob(text.replace(/-/g, '+').replace(/_/g, '/')), (character) => character.charCodeAt(0));
 
-/** Whether a subscription was made with this key. */
+/** Returns whether a subscription was created with this VAPID public key. */
 export function usesKey(subscription: PushSubscription, key: string): boolean {
   const made = subscription.options.applicationServerKey;
   return made !== null && new Uint8Array(made).join() === decodeBase64Url(key).join();
 }
 
-/** The payload of a push message. If `remove` is set, it only closes a notification. */
+/** The payload of a push message. If `remove` is true, the message closes a notification instead of showing one. */
 export type PushPayload = NonNullable<ReturnType<typeof readPayload>>;
 
 /** Parses a push payload. Returns null if it is not an Actors notification. */

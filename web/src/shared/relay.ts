@@ -4,12 +4,16 @@ import { postRelay } from './server';
 
 const batchSize = 500;
 const maxBatches = 400;
-/** Retry delays by outcome. `reader_ended` is retried because staff may reopen the reader. */
+/**
+ * The delay before a scan is relayed again, by the outcome that the API returned. `reader_ended` is retried because
+ * staff may reopen the reader.
+ */
 const retrySeconds = { reader_ended: 600, unconfirmed: 20 } as Readonly<Record<string, number>>;
 
 const getDueRange = (reader: StoredReader) =>
   IDBKeyRange.bound([reader.campaign.slug, 0], [reader.campaign.slug, serverNow(reader)]);
 
+/** Returns the keys of the signed scans that are due for relaying: all of them, and those made on this phone. */
 async function listDue(db: ActorsDb, reader: StoredReader) {
   const own = (await db.get('meta', `identity-${reader.uuid}`)) as { phone?: string } | undefined;
   const due = await db.getAllKeysFromIndex('peerScans', 'due', getDueRange(reader));
@@ -22,7 +26,7 @@ export async function hasScansToRelay(db: ActorsDb, reader: StoredReader): Promi
   return all.length > own.length;
 }
 
-/** Marks this phone's scans as delivered if the outbox has already sent them. */
+/** Removes this phone's own scans from the relay queue if the outbox has already delivered them. */
 export async function settleOwnScans(db: ActorsDb, reader: StoredReader): Promise<void> {
   const { own } = await listDue(db, reader);
   if (own.length === 0) return;
@@ -36,9 +40,10 @@ export async function settleOwnScans(db: ActorsDb, reader: StoredReader): Promis
 }
 
 /**
- * Uploads peer scans that are missing from the campaign log, oldest first. This phone's scans are included,
- * so that an exit cannot overtake the entry at another door. The next sync retries failures. Returns whether
- * any scans were uploaded.
+ * Uploads the scans that were shared between phones but are missing from the API's log, oldest first. Returns
+ * whether any were uploaded. The next sync retries failures.
+ * This phone's own scans are included to keep the order. Otherwise, an exit at one door could reach the API before
+ * the matching entry at another.
  */
 export async function relayScans(db: ActorsDb, reader: StoredReader): Promise<boolean> {
   let hasSent = false;
@@ -59,8 +64,8 @@ export async function relayScans(db: ActorsDb, reader: StoredReader): Promise<bo
       const wait = retrySeconds[outcome];
       const due = wait === undefined ? undefined : serverNow(reader) + wait;
       await tx.objectStore('peerScans').put({ ...row, due });
-      // Decided scans come back through the log. A rejected scan must not block later scans or affect the
-      // count.
+      // If the API gave no outcome or the reader has ended, stop counting the scan and stop holding back later
+      // scans for it. Other scans are updated when they arrive through the API's log.
       const record =
         outcome === '' || outcome === 'reader_ended' ? await tx.objectStore('pointage').get(row.event) : null;
       if (record?.peerChange !== undefined)

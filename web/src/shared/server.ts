@@ -3,7 +3,7 @@ import type { SigningKey } from './certificate';
 import type { Signed, StoredCertificate, StoredReader, TallyRecord } from './database';
 import { decisions, type FirstScan, type Outcome } from './outcomes';
 
-/** The result of an API request. Rejections and outages are returned as values, and only bugs throw. */
+/** The result of an API request. Error responses and network failures are returned as values, not thrown. */
 export type Reply<T> = { readonly kind: 'ok'; readonly value: T } | Failure;
 export type Failure =
   | { readonly kind: 'refused'; readonly status: number; readonly code: string; readonly description: string }
@@ -12,13 +12,16 @@ export type Failure =
   /** The request may have been processed, but there was no usable response. */
   | { readonly kind: 'unknown'; readonly retryAfterSeconds: number | null };
 
+/** The API's decision on one scan event. */
 export interface EventOutcome {
   readonly outcome: Outcome;
+  /** For a duplicate, the earlier entry with the same certificate. */
   readonly first: FirstScan | null;
+  /** Whether this is a re-entry after an exit. */
   readonly returning?: boolean;
 }
 
-/** An event of the campaign's log. */
+/** A scan event from the API's log of the campaign. */
 export type LoggedEvent = Omit<TallyRecord, 'campaign'>;
 
 export interface SyncResponse {
@@ -58,29 +61,33 @@ export interface CertificatePage {
 
 export interface SyncOptions {
   readonly limit: number;
-  /** Whether older scans follow in another request, so that the API does not treat them as late. */
+  /** Whether this device has more unsent scans. It stops the API from treating those older scans as late. */
   readonly more: boolean;
   /** The number of unsent scans that are not in this request. It is shown to staff. */
   readonly unsent?: number;
   readonly timeoutMs?: number;
 }
 
-/** A link code that the API relays between two phones. */
+/** A connection offer or answer that the API forwards from one phone to another. */
 export interface PeerCall {
-  /** The recipient in a request, or the sender in a response. */
+  /** The ID of the other phone: the recipient in a request, or the sender in a response. */
   readonly phone: string;
+  /** The sender's WebRTC connection details, as a formatted `LinkCode`. */
   readonly code: string;
-  /** The code of the call that this one answers, if any. */
+  /** In an answer, the `code` of the offer being answered. It is not set in an offer. */
   readonly answers?: string | null | undefined;
   /** The public ID of the sender's reader. Set only in responses. */
   readonly reader?: string | null;
 }
 
+/** The response to `POST /pointage/peers`, which phones poll to set up direct links to each other. */
 export interface PeersResponse {
+  /** The credential with which this phone authenticates to other phones. */
   readonly pass: Signed;
+  /** The public key that verifies the API's signature on passes and revocation lists. */
   readonly passKey: string;
   readonly revocations: Signed;
-  /** The phones that this phone may call, best candidates first. */
+  /** The IDs of the phones that this phone may connect to, best candidates first. */
   readonly phones: readonly string[];
   readonly calls: readonly PeerCall[];
 }
@@ -135,7 +142,7 @@ export async function postSync(
       type,
       related,
       reason: reason || undefined,
-      // Lets other readers know that the operator got a result without the API's decision.
+      // Flag scans whose result was shown to the operator without a decision from the API.
       offline: answer === 'local' || answer === 'unconfirmed' || undefined,
     }),
   );
@@ -152,7 +159,10 @@ export async function postSync(
   return request(`/pointage/?uuid=${reader}`, parseSyncResponse, timeoutMs, { ...post(body), keepalive });
 }
 
-/** @param key This phone's public key, for which the API issues a pass. */
+/**
+ * Renews this phone's pass and exchanges connection offers with other phones through the API.
+ * @param key This phone's public key, for which the API issues the pass.
+ */
 export const postPeers = (
   reader: string,
   key: string,
@@ -165,7 +175,7 @@ export const postPeers = (
     post({ key, calls }),
   );
 
-/** Uploads peer scans. Returns the outcomes by event ID for the scans whose signatures are valid. */
+/** Uploads scans shared between phones. Returns the outcome of each validly signed scan, by event ID. */
 export const postRelay = (
   reader: string,
   passes: readonly Signed[],
@@ -239,7 +249,7 @@ function textMap(value: unknown): Record<string, string> | null {
   return Object.fromEntries(pairs.map(([key, entry]) => [key, String(entry)]));
 }
 
-/** Cursors are opaque and are sent back unchanged. */
+/** Returns a cursor as an opaque string, or null if it is missing. */
 const parseCursor = (value: unknown): string | null =>
   typeof value === 'number' ? String(value) : text(value) || null;
 
@@ -265,8 +275,8 @@ function parseConfiguration(body: unknown, deviceNow: number): StoredReader | nu
 }
 
 /**
- * For compatibility with older pages, the API reports a wrong direction as "absent" with the reason
- * "direction".
+ * Returns a scan's outcome. To support older pages, the API encodes the `direction` outcome as `absent` with the
+ * reason `direction`, which this function reverses.
  */
 const getRawOutcome = ({ outcome, reason }: Json): unknown => (reason === 'direction' ? reason : outcome);
 
@@ -276,7 +286,7 @@ export function parseOutcome(value: unknown): EventOutcome | null {
   return outcome ? { outcome, first: parseFirst(value.first), returning: value.returning === true } : null;
 }
 
-/** Accepts the property names of both the hub and the HTTP API. */
+/** Parses the earlier entry of a duplicate scan. The hub and the HTTP API use different property names. */
 function parseFirst(value: unknown): FirstScan | null {
   if (!isJson(value)) return null;
   const time = seconds(value.timestamp ?? value.time);

@@ -5,7 +5,7 @@ export const sharePath = '/print/share';
 
 const nameHeader = 'x-name';
 
-/** Caches shared files until the page collects them. */
+/** Stores files that another app shared with the print page, until the page calls `takeSharedFiles`. */
 export async function saveSharedFiles(files: readonly File[]): Promise<void> {
   const cache = await caches.open(cacheName);
   for (const file of files) {

@@ -29,7 +29,7 @@ export type SyncResult =
 
 const batchSize = 500;
 const maxRounds = 400;
-/** The tolerance between two clock offset measurements over a slow network. */
+/** Smaller timestamp differences are treated as measurement error from a slow network and are not corrected. */
 const offsetErrorSeconds = 15;
 const baseDelayMs = 2_000;
 const maxDelayMs = 120_000;
@@ -43,14 +43,14 @@ export function backoffMs(failures: number, random: () => number = Math.random):
   return Math.round(ceiling * (0.5 + random() / 2));
 }
 
-/** Sends the outbox and fetches other readers' events until both are exhausted. */
+/** Sends the reader's unsent scans and fetches other readers' scan events, until none of either remain. */
 export async function syncReader(db: ActorsDb, reader: StoredReader): Promise<SyncResult> {
   return navigator.locks.request(`actors-sync-${reader.uuid}`, { ifAvailable: true }, (lock) =>
     lock ? exchangeAll(db, reader) : { kind: 'busy' as const },
   );
 }
 
-/** Syncs without taking the lock. Call it directly only for a database that no other tab or worker shares. */
+/** Does the work of `syncReader` without its Web Lock. Use it only if no other tab or worker shares the database. */
 export async function exchangeAll(db: ActorsDb, reader: StoredReader): Promise<SyncResult> {
   const retimed = await correctTimestamps(db, reader.uuid);
   if (retimed.kind === 'offline' || retimed.kind === 'unknown') return retimed;
@@ -72,7 +72,7 @@ export async function exchangeAll(db: ActorsDb, reader: StoredReader): Promise<S
     const more = untried.length > size;
     const reply = await exchange(db, reader, batch, { limit: batchSize, more });
     if (reply.kind === 'refused' && [400, 413, 422].includes(reply.status)) {
-      // One invalid scan must not block the outbox. Isolate it with smaller batches and finally an empty one.
+      // One invalid scan must not block the outbox. Retry with smaller batches until that scan is found.
       if (batch.length > 1) {
         size = Math.ceil(batch.length / 4);
         continue;
@@ -93,7 +93,7 @@ export async function exchangeAll(db: ActorsDb, reader: StoredReader): Promise<S
   return { kind: 'synced', unconfirmed };
 }
 
-/** Relays peer scans. Reads the log first, to skip scans that another phone has already uploaded. */
+/** Uploads other phones' scans. Reads the API's log first, to skip scans that another phone has uploaded. */
 async function relay(db: ActorsDb, reader: StoredReader): Promise<Reply<unknown>> {
   if (!(await hasScansToRelay(db, reader))) return { kind: 'ok', value: null };
   const read = await readLog(db, reader);
@@ -122,7 +122,7 @@ async function correctTimestamps(db: ActorsDb, reader: string): Promise<Reply<un
   return reply;
 }
 
-/** Removes undo and resolve events whose target is neither in this batch nor already sent. */
+/** Returns the batch without the undo and resolve events that refer to an unsent scan outside the batch. */
 async function withTargets(db: ActorsDb, batch: readonly TallyRecord[]): Promise<TallyRecord[]> {
   const sent = new Set(batch.map(({ event_uuid }) => event_uuid));
   const kept: TallyRecord[] = [];
@@ -135,8 +135,9 @@ async function withTargets(db: ActorsDb, batch: readonly TallyRecord[]): Promise
 }
 
 /**
- * Determines whether a request was rejected for its only scan or for its cursor, and then marks the scan as
- * rejected or resets the cursor. Returns whether it did either.
+ * Finds out why the API rejected a sync request with at most one scan, by repeating it without the scan. If that
+ * succeeds, marks the scan as rejected. If it is rejected too, resets the cursor. Returns whether it changed
+ * either.
  */
 async function diagnoseRejection(
   db: ActorsDb,

@@ -35,7 +35,7 @@ self.addEventListener('fetch', (event) => {
   if (request.mode === 'navigate' && parseReaderPath(pathname)) {
     // Serve the page from the cache, so that it opens immediately and offline.
     event.respondWith(cacheFirst('/reader.html', request));
-    // For browsers without Background Sync, use this opportunity to send the outbox.
+    // Send unsent scans whenever a reader page opens, because some browsers lack Background Sync.
     event.waitUntil(sendPending());
   } else if (request.mode === 'navigate' && pathname === '/') {
     event.respondWith(networkFirst('/index.html', request));
@@ -50,7 +50,7 @@ self.addEventListener('sync', ((event: SyncEvent) => {
 
 listenToPushes();
 
-/** Precaches all files atomically. Revalidates the HTTP cache, so that no stale file enters this version. */
+/** Precaches all files atomically. `no-cache` keeps stale files in the HTTP cache out of this version. */
 async function precache(): Promise<void> {
   const cache = await caches.open(cacheName);
   await cache.addAll(__PRECACHE__.urls.map((url) => new Request(url, { cache: 'no-cache' })));
@@ -79,7 +79,8 @@ async function networkFirst(path: string, request: Request): Promise<Response> {
 }
 
 /**
- * Sends the outbox of every tallying reader. With `failIfPending`, throws so that Background Sync retries.
+ * Sends the unsent scans of every reader on this device. With `failIfPending`, throws if any remain, so that
+ * Background Sync retries.
  */
 async function sendPending({ failIfPending = false } = {}): Promise<void> {
   const db = await openDatabase();

@@ -51,8 +51,8 @@ async function onPush(text: string): Promise<void> {
 }
 
 /**
- * Closes a notification. Only Chromium allows a push that displays nothing, so other browsers show a
- * placeholder. They receive this push only if the API failed to identify them.
+ * Handles a `remove` push by closing the notification. Only Chromium allows a push to display nothing, so other
+ * browsers show a placeholder. The API sends them a `remove` push only if it misjudges the browser type.
  */
 async function remove(id: string): Promise<void> {
   await closeNotifications(self.registration, id);
@@ -61,7 +61,10 @@ async function remove(id: string): Promise<void> {
   await self.registration.showNotification(title, { tag: 'actors', silent: true });
 }
 
-/** Always displays a notification, because browsers revoke subscriptions that receive silent pushes. */
+/**
+ * Displays a notification, even for an invalid payload. Browsers revoke a subscription whose pushes display
+ * nothing.
+ */
 async function show(payload: PushPayload | null): Promise<void> {
   const base = (await ownDevice())?.base ?? '';
   const options = {
@@ -93,7 +96,7 @@ async function open(url: string): Promise<void> {
   else await self.clients.openWindow(url);
 }
 
-/** Reports the device's new subscription, subscribing again with the same key if the browser has not. */
+/** Sends the device's new push subscription to the API. If the browser did not create one, subscribes again first. */
 async function onSubscriptionChange(event: PushSubscriptionChangeEvent): Promise<void> {
   const device = await ownDevice();
   if (!device) return;
@@ -106,7 +109,7 @@ async function onSubscriptionChange(event: PushSubscriptionChangeEvent): Promise
   await retryIfUnsent(reportSubscription(subscription.toJSON()));
 }
 
-/** Schedules Background Sync if a report was not sent. The next push or page load also retries it. */
+/** Schedules a Background Sync if `report` resolves to false. The next push or page load also retries the outbox. */
 async function retryIfUnsent(report: Promise<boolean>): Promise<void> {
   if (await report) return;
   try {

@@ -35,6 +35,7 @@ export interface QrToken {
   readonly expires: string;
 }
 
+/** The state of the hub connection. `elsewhere` means that another page is connected with the same token. */
 export type Connection = 'connecting' | 'connected' | 'lost' | 'elsewhere';
 
 /** Returns the error code of a hub exception, or 'offline' if it has none. */
@@ -48,7 +49,7 @@ export class TerminalHub {
   private readonly unsent = new Map<string, Report>();
   private timer = 0;
 
-  /** @param onRefused Called when the API no longer accepts the token. */
+  /** Connects to the hub. `onRefused` is called when the API no longer accepts the terminal's token. */
   constructor(
     token: string,
     methods: HubMethods,
@@ -100,7 +101,8 @@ export class TerminalHub {
       try {
         await this.hub.invoke('Progress', report);
       } catch (error) {
-        // Resend after reconnecting, or later if the API is unavailable. Drop a report that was rejected.
+        // Keep the report for a retry if the hub is disconnected or the API is unavailable. Drop it after any other
+        // error.
         if (getErrorCode(error) === 'offline') return;
         if (getErrorCode(error) === 'unavailable') return this.sendLater();
       }

@@ -11,13 +11,13 @@ export interface Identity {
   readonly name: string;
   /** Whether sheets are displayed on the screen instead of printed. */
   readonly simulate: boolean;
-  /** The printer uses both sides of every sheet. */
+  /** Whether the printer always prints on both sides of a sheet. */
   readonly duplex: boolean;
 }
 
 /**
- * Saves the identity. If site data is blocked, uses the history entry, which survives a reload but not a
- * restart.
+ * Saves the identity in local storage. If that is blocked, uses `history.state`, which survives a reload but not a
+ * browser restart.
  */
 export function saveIdentity(identity: Identity): void {
   if (!localData.setItem(storageKey, JSON.stringify(identity))) history.replaceState(identity, '');
@@ -64,7 +64,10 @@ export function takeIdentity(): Identity | null {
   return identity;
 }
 
-/** Shows a pairing code, renewing it when it expires, until staff confirm it. */
+/**
+ * Pairs this terminal with the API and returns its token and name. Shows a pairing code until staff confirm it, and
+ * replaces the code whenever it expires.
+ */
 export async function pair(
   show: (code: string | null) => void,
   wait = pause,

@@ -72,8 +72,8 @@ function serve({ token, simulate, duplex }: Identity, configuration: PrintConfig
     render();
   });
   let isRebootRequested = false;
-  // The launcher calls this to report printer status and check for a reboot request. A page can neither query
-  // the printer nor reboot the machine.
+  // The launcher script in deploy/kiosk calls this to report the printer's status and check for a reboot request. A
+  // web page can neither query the printer nor reboot the machine.
   window.actorsMachine = (alerts, waiting = 0, newest = 0) => {
     if (alerts !== undefined) printer.update(alerts, waiting, newest);
     return isRebootRequested ? 'reboot' : '';

@@ -3,7 +3,7 @@ import { button, byId, create, setText } from '../ui/dom';
 import type { TerminalTexts, TextKey } from './texts';
 
 const idleResetMs = 30_000;
-/** Accepts more than PIN_SYMBOLS, because a PIN may have been issued before that setting changed. */
+/** Matches any letter or digit, not only those in PIN_SYMBOLS, because a PIN may predate a change to that setting. */
 const symbol = /^[a-z0-9]$/i;
 const allSymbols = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ';
 
@@ -53,8 +53,8 @@ export class PinEntry {
 }
 
 /**
- * Returns the typed Latin letter or digit, falling back to the physical key (Russian layouts, AZERTY's top
- * row).
+ * Returns the Latin letter or digit for a key press. If the layout produces another character, as Russian layouts
+ * and AZERTY's top row do, uses the physical key instead.
  */
 const getKey = ({ key, code }: KeyboardEvent): string =>
   symbol.test(key) ? key : (/^(?:Key|Digit|Numpad)(.)$/.exec(code)?.[1] ?? key);
@@ -111,7 +111,7 @@ export class PinView {
     this.showMessage('accepted');
   }
 
-  /** Clears the "accepted" message, but not a message about the next user's PIN. */
+  /** Clears the "accepted" message. Leaves other messages, which may concern the next user's PIN. */
   clearAccepted(): void {
     if (this.message === 'accepted') this.showMessage(null);
   }

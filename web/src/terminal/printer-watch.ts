@@ -3,16 +3,17 @@ import { PrintFailure } from './printer';
 declare global {
   interface Window {
     /**
-     * Called by deploy/kiosk/actors-kiosk every few seconds. It passes no arguments if there is no printer.
+     * Called every few seconds by the launcher script, deploy/kiosk/actors-kiosk, to report the printer's status.
+     * The arguments are omitted if there is no printer. Returning `reboot` restarts the machine.
      */
     actorsMachine?: (alerts?: string, waiting?: number, newest?: number) => 'reboot' | '';
   }
 }
 
 /**
- * Maps the CUPS alerts that users can fix to reasons. The severity suffix is unreliable: `-report` is used
- * for both fatal conditions and notes, and only `-warning` means that printing continues. An empty tray may
- * be one of several.
+ * Maps CUPS alerts that users can fix to stop reasons. The patterns mostly ignore the severity suffix, because
+ * printers use `-report` for fatal conditions too. `media-empty-report` is not matched, because another tray may
+ * still have paper.
  */
 const reasons: readonly (readonly [RegExp, string])[] = [
   [/^(offline|paused|shutdown|timed-out)/, 'offline'],
@@ -28,15 +29,15 @@ export function parseStopReason(alerts: string): string | null {
   return reasons.find(([pattern]) => serious.some((alert) => pattern.test(alert)))?.[1] ?? null;
 }
 
-/** After this many idle updates without a new job, the printer is assumed to have rejected it. */
+/** A job counts as rejected if it has not appeared in CUPS after this many updates that show an empty queue. */
 const idleUpdatesUntilRejected = 8;
 const launcherTimeoutMs = 30_000;
-/** How long a newly loaded page waits for the launcher's first update. */
+/** How long a newly loaded page waits for the first status update from the launcher script. */
 const launcherStartMs = 10_000;
 
 /**
- * Tracks the printer's status as reported by the launcher in deploy/kiosk. Without a launcher, a job counts
- * as printed once the browser has spooled it.
+ * Tracks the printer's status as reported by the launcher script in deploy/kiosk, which runs the browser. Without
+ * that script, a job counts as printed once the browser has spooled it.
  */
 export class PrinterWatch {
   reason: string | null = null;
@@ -70,7 +71,7 @@ export class PrinterWatch {
    * @param before The newest job number before printing, or null if it was unknown.
    */
   async finished(before: number | null): Promise<void> {
-    // Require two idle updates, because the first may predate the job.
+    // Wait for two updates that show an empty queue, because the first may predate the job.
     for (let idleUpdates = 0; idleUpdates < 2 || (before !== null && this.newest === before);) {
       const waiting = await this.nextUpdate();
       if (waiting === null) return;

@@ -44,8 +44,8 @@ export function toBatches<T>(all: readonly T[], size: number): readonly (readonl
 }
 
 /**
- * Returns the page number of each side, with null for a blank. A duplex printer needs a back for every sheet,
- * or it would print the next front there.
+ * Returns the page number to print on each side, with null for a blank side. On a duplex printer, one-sided sheets
+ * get a blank back. Otherwise, the next page would be printed there.
  */
 export function toSides(sheets: readonly Sheet[], isDuplex: boolean): readonly (number | null)[] {
   const sides = sheets.flatMap(({ front, back }) => (isDuplex || back !== null ? [front, back] : [front]));
@@ -123,7 +123,7 @@ async function draw(
 
 /** Prints through `window.print()`. A browser started with --kiosk-printing shows no dialog. */
 export class BrowserPrinter implements PrintTarget {
-  /** Limits the number of rendered images in memory. */
+  /** The number of sheets per `window.print()` call. It limits the rendered images held in memory. */
   readonly batchSize = 10;
   readonly dotsPerInch = 200;
 

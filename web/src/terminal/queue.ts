@@ -23,8 +23,8 @@ export class PrintedJobs {
   }
 
   /**
-   * Records a job. If storage is blocked, this is lost on reload, but the API does not redeliver acknowledged
-   * jobs.
+   * Records that a job has started. If storage is blocked, the record is lost on reload. That is safe, because the
+   * API does not redeliver acknowledged jobs.
    */
   remember(id: string): void {
     this.ids = [...this.ids, id].slice(-maxStoredJobs);
@@ -128,7 +128,8 @@ export class JobQueue {
       console.error(error);
       const reason = error instanceof PrintFailure ? error.reason : 'file-unreadable';
       notify('failed', reason);
-      // A late `afterprint` event from this job would be mistaken for the end of the next one.
+      // After a timeout, restart the page. Otherwise, a late `afterprint` event from this job would be mistaken for
+      // the end of the next job.
       if (reason === 'no-answer') await this.handlers.restart();
     }
   }

@@ -3,7 +3,7 @@ import { qrPicture } from '../ui/qr-picture';
 import type { KioskJob, QrToken, Report } from './hub';
 import type { TerminalTexts } from './texts';
 
-/** How long an expired code stays on the screen. After that, the API would reject it. */
+/** How long a QR token stays on the screen after it expires. The API would reject it after that. */
 const graceMs = 3_000;
 const maxLifetimeMs = 600_000;
 const resultDisplayMs = 15_000;
@@ -15,7 +15,7 @@ export class QrView {
   private timer = 0;
   private animation: Animation | null = null;
 
-  /** @param length The number of trailing characters displayed for manual entry. */
+  /** Creates the view. `length` is the number of trailing characters of the QR token shown for typing by hand. */
   constructor(private readonly length: number) {}
 
   show({ qrToken, expires }: QrToken): void {

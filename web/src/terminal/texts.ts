@@ -117,7 +117,7 @@ export const words = dictionaries(['ru', 'fr', 'en'], {
 
 export type TextKey = keyof (typeof words)['fr'];
 
-/** The failures that do not need a member of staff. */
+/** The failure reasons that users can recover from without help from staff. */
 const transientReasons = ['file-missing', 'file-unreadable', 'pages-missing', 'no-answer'];
 
 export class TerminalTexts extends PageTexts<TextKey, PrintLanguage> {

@@ -12,7 +12,7 @@ export interface InstallOffer {
 
 const laterMs = 7 * 86_400_000;
 
-/** Offers installation if the browser supports it. Choosing "later" hides the offer for a week. */
+/** Offers to install the page as an app if the browser supports it. Choosing "later" hides the offer for a week. */
 export function whenInstallable(storageKey: string, offer: InstallOffer): void {
   self.addEventListener('beforeinstallprompt', (event) => {
     event.preventDefault();

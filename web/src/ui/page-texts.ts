@@ -10,9 +10,7 @@ type Dictionaries<Lang extends string, Key extends string> = Readonly<
   Record<Lang, Readonly<Record<Key, string>>>
 >;
 
-/**
- * Builds one dictionary per language from entries that list their translations in the order of the languages.
- */
+/** Builds one dictionary per language. Each entry of `texts` lists its translations in the order of `languages`. */
 export function dictionaries<const Lang extends readonly string[], Key extends string>(
   languages: Lang,
   texts: Readonly<Record<Key, { readonly [Index in keyof Lang]: string }>>,
@@ -38,9 +36,8 @@ export class Texts<Key extends string, Lang extends string = Language> {
   }
 
   /**
-   * The locale for dates and times: the language plus the visitor's region. `Intl` treats plain `en` as
-   * American, and browsers in other languages list `en-US` as a fallback, so American formats apply only if
-   * that is the first preference.
+   * The locale for dates and times: the page's language plus the visitor's region. English defaults to `en-GB`.
+   * `en-US` is used only if it is the browser's first preference, because many browsers list it as a fallback.
    */
   get locale(): string {
     const own = (globalThis.navigator?.languages ?? []).filter(
@@ -74,7 +71,7 @@ export class Texts<Key extends string, Lang extends string = Language> {
   }
 }
 
-/** Adds date and time formatting. Used by all pages except the reader. */
+/** Extends `Texts` with date and time formatting. The reader page has its own formatting in `Translator`. */
 export class PageTexts<Key extends string, Lang extends string = Language> extends Texts<Key, Lang> {
   /** Formats a date without a time. */
   date(iso: string): string {

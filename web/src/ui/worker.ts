@@ -27,7 +27,8 @@ export async function registerWorker(
   const watch = (worker: ServiceWorker | null): void =>
     worker?.addEventListener('statechange', () => {
       if (worker.state === 'installed' && isControlled) offer(worker);
-      // One failed download fails the first installation, and browsers retry only at the next visit.
+      // Retry a failed first installation, which one failed download can cause. Browsers would otherwise wait for
+      // the next visit.
       if (worker.state === 'redundant' && !isControlled) reinstall();
     });
   const register = () => container.register('/sw.js', { scope: '/', updateViaCache: 'none' });

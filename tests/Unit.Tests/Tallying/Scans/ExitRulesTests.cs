@@ -30,7 +30,7 @@ public sealed class ExitRulesTests
         Assert.Equal(ScanOutcome.First, Decide(Event(20)));
         Assert.Equal(ScanOutcome.Duplicate, Decide(Event(21)));
 
-        // Repeated events keep their outcomes, although another stay has begun.
+        // Resent events keep their original outcomes, even though the attendee has entered again since.
         Assert.Equal(ScanOutcome.First, Decide(entry));
         Assert.Equal(ScanOutcome.Left, Decide(exit));
     }
