@@ -55,6 +55,7 @@ builder.AddKestrel();
 builder.AddApiTelemetry();
 builder.AddGrains(arguments.StartsServer());
 builder.Services.AddHttpPipeline();
+builder.Services.AddHealth();
 builder.Services.AddProblems();
 builder.Services.AddTokens();
 builder.Services.AddAudit();

@@ -1,8 +1,24 @@
+using System.Runtime.ExceptionServices;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+
 namespace Actors.Api.Hosting;
 
 /// <summary>The liveness probe /healthz and the readiness probe /readyz.</summary>
+/// <remarks>
+/// These are route handlers, because <c>MapHealthChecks</c> accepts every HTTP method and is missing from OpenAPI.
+/// </remarks>
 internal static class HealthEndpoints
 {
+    private const string StorageCheck = "storage";
+    private const string GrainsCheck = "grains";
+
+    public static void AddHealth(this IServiceCollection services)
+    {
+        services.AddSingleton<DatabaseHealthCheck>();
+        services.AddSingleton<GrainsHealthCheck>();
+        services.AddHealthChecks().AddCheck<DatabaseHealthCheck>(StorageCheck).AddCheck<GrainsHealthCheck>(GrainsCheck);
+    }
+
     public static void MapHealth(this IEndpointRouteBuilder app)
     {
         app.MapGet("/healthz", () => Results.Ok(new Liveness("ok")))
@@ -13,21 +29,16 @@ internal static class HealthEndpoints
         app.MapGet(
                 "/readyz",
                 async (
-                    ReadinessChecks checks,
+                    HealthCheckService checks,
                     Printing.DocumentConverter converter,
                     HttpContext http,
                     CancellationToken cancellationToken
                 ) =>
                 {
-                    var storage = await checks.CheckStorageAsync(cancellationToken);
-                    var grains = await checks.CheckGrainsAsync(cancellationToken);
-                    ReadinessResult[] results =
-                    [
-                        new("storage", storage is null, storage),
-                        new("grains", grains is null, grains),
-                    ];
+                    var report = await checks.CheckHealthAsync(cancellationToken);
+                    ReadinessResult[] results = [GetResult(report, StorageCheck), GetResult(report, GrainsCheck)];
                     var printable = await converter.DescribeAsync();
-                    if (Array.TrueForAll(results, result => result.Ok))
+                    if (report.Status is HealthStatus.Healthy)
                     {
                         return Results.Ok(new Readiness("ready", results, printable));
                     }
@@ -44,6 +55,18 @@ internal static class HealthEndpoints
             .WithSummary("Readiness probe. Checks that the database accepts writes and that grains respond.")
             .Produces<Readiness>()
             .Produces<Readiness>(StatusCodes.Status503ServiceUnavailable);
+    }
+
+    private static ReadinessResult GetResult(HealthReport report, string name)
+    {
+        var entry = report.Entries[name];
+        if (entry.Exception is { } unexpected)
+        {
+            // The description is now the exception's message, which anonymous callers must not see.
+            ExceptionDispatchInfo.Throw(unexpected);
+        }
+
+        return new ReadinessResult(name, entry.Status is HealthStatus.Healthy, entry.Description);
     }
 }
 

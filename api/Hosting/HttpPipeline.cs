@@ -76,7 +76,6 @@ internal static partial class HttpPipeline
         services.AddCors();
         services.AddSingleton<BodyBudget>();
         services.AddSingleton<PublicAddress>();
-        services.AddSingleton<ReadinessChecks>();
         services.AddSingleton(provider =>
         {
             var data = services.Find<DataOptions>();

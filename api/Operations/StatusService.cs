@@ -12,7 +12,7 @@ internal sealed partial class StatusService(
     ProcessStore processes,
     StatusStore store,
     RunStore runs,
-    ReadinessChecks readiness,
+    DatabaseHealthCheck database,
     DataOptions data,
     AuditTrail audit,
     TimeProvider time,
@@ -31,8 +31,8 @@ internal sealed partial class StatusService(
     public async Task<StatusReport> ReadStatusAsync(CancellationToken cancellationToken)
     {
         var ping = TryAsync(_ => PingAsync(), fallback: false, cancellationToken);
-        var write = TryAsync(
-            token => readiness.CheckStorageAsync(token).AsTask(),
+        var write = TryAsync<string?>(
+            database.FindProblemAsync,
             $"no response within {s_timeout.TotalSeconds} s",
             cancellationToken
         );

@@ -76,6 +76,7 @@ internal static partial class ClusterHosting
         silo.Services.AddSingleton<DatabaseWitnessClient>();
         silo.Services.AddSingleton<DatabaseWatch>();
         silo.Services.AddHostedService(services => services.GetRequiredService<DatabaseWatch>());
+        silo.Services.AddHealthChecks().AddCheck<DatabaseWatch>("database");
         silo.AddStartupTask(
             (services, _) =>
             {

@@ -1,3 +1,5 @@
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+
 namespace Actors.Silo.Hosting;
 
 /// <summary>
@@ -12,7 +14,7 @@ internal sealed partial class DatabaseWatch(
     ILocalSiloDetails self,
     IHostApplicationLifetime lifetime,
     ILogger<DatabaseWatch> logger
-) : BackgroundService
+) : BackgroundService, IHealthCheck
 {
     private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_outageTimeout = TimeSpan.FromSeconds(5);
@@ -22,6 +24,17 @@ internal sealed partial class DatabaseWatch(
     /// <summary>Whether a database check has succeeded within the last 2.5 seconds.</summary>
     public bool IsDatabaseReachable =>
         TimeProvider.System.GetElapsedTime(Volatile.Read(ref _lastSuccessAt)) < s_interval * 2.5;
+
+    /// <summary>Reports the result of the recent pings, without accessing the database.</summary>
+    public Task<HealthCheckResult> CheckHealthAsync(
+        HealthCheckContext context,
+        CancellationToken cancellationToken = default
+    ) =>
+        Task.FromResult(
+            IsDatabaseReachable
+                ? HealthCheckResult.Healthy()
+                : HealthCheckResult.Unhealthy("The database is unreachable.")
+        );
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {

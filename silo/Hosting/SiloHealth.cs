@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Actors.Silo.Hosting;
 
@@ -20,23 +21,24 @@ internal sealed class SiloHealth(IServiceProvider services)
             HandleRequestAsync
         );
 
-    private Task HandleRequestAsync(HttpContext context)
+    private async Task HandleRequestAsync(HttpContext context)
     {
         var (status, text) = context.Request.Path.Value switch
         {
             "/healthz" => (StatusCodes.Status200OK, "alive"),
-            "/readyz" => GetReadinessProblem() is { } problem
+            "/readyz" => await FindReadinessProblemAsync(context.RequestAborted) is { } problem
                 ? (StatusCodes.Status503ServiceUnavailable, problem)
                 : (StatusCodes.Status200OK, "ready"),
             _ => (StatusCodes.Status404NotFound, "A silo serves only /healthz and /readyz."),
         };
         context.Response.StatusCode = status;
         context.Response.ContentType = "text/plain";
-        return context.Response.WriteAsync(text, context.RequestAborted);
+        await context.Response.WriteAsync(text, context.RequestAborted);
     }
 
-    private string? GetReadinessProblem()
+    private async Task<string?> FindReadinessProblemAsync(CancellationToken cancellationToken)
     {
+        // Health checks need the host's services, which block during startup and are disposed during shutdown.
         if (_lifetime.ApplicationStopping.IsCancellationRequested)
         {
             return "The silo is stopping.";
@@ -47,6 +49,10 @@ internal sealed class SiloHealth(IServiceProvider services)
             return "The silo has not joined the cluster yet.";
         }
 
-        return services.GetRequiredService<DatabaseWatch>().IsDatabaseReachable ? null : "The database is unreachable.";
+        var report = await services.GetRequiredService<HealthCheckService>().CheckHealthAsync(cancellationToken);
+        return report
+            .Entries.Where(check => check.Value.Status is not HealthStatus.Healthy)
+            .Select(check => check.Value.Description ?? check.Key)
+            .FirstOrDefault();
     }
 }

@@ -27,6 +27,8 @@ public static class Logs
         ["Logging:LogLevel:Actors.Api.Auth.TokenAuthenticationHandler"] = "Warning",
         // Suppress warnings about rejected requests, which the response and the request log already report.
         ["Logging:LogLevel:Microsoft.AspNetCore.Diagnostics"] = "Error",
+        // Would log an error for every failed probe. The causes of a failure are logged where they occur.
+        ["Logging:LogLevel:Microsoft.Extensions.Diagnostics.HealthChecks"] = "Critical",
         ["Logging:Console:FormatterName"] = LineFormatter.FormatterName,
     };
 

@@ -68,6 +68,24 @@ public sealed class LayerTests
     }
 
     [Fact]
+    public void Api_RunsNoSql()
+    {
+        var databaseAccess = Types(includeReferenced: true)
+            .That()
+            .HaveFullNameMatching(
+                @"^(Actors\.Storage\.\w*Tables$|Dapper\.|(System\.Data|Npgsql|Microsoft\.Data)\.[\w.]*(Connection|Command|DataSource)$)"
+            );
+
+        Types()
+            .That()
+            .ResideInAssembly(s_api)
+            .Should()
+            .NotDependOnAny(databaseAccess)
+            .Because("tables are accessed through the queries and commands of their capability")
+            .Check(s_architecture);
+    }
+
+    [Fact]
     public void Internals_AreHiddenFromOtherProductAssemblies()
     {
         var friends = s_product.SelectMany(assembly => assembly.GetCustomAttributes<InternalsVisibleToAttribute>());

@@ -1,18 +1,16 @@
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+
 namespace Actors.Api.Hosting;
 
-/// <summary>
-/// Checks the dependencies of this process. Each check returns null if it passes, or else a reason without secrets.
-/// </summary>
-internal sealed partial class ReadinessChecks(
-    Tables storage,
+/// <summary>Checks the silos with a real call to an idle grain. It keeps state, so it must be a singleton.</summary>
+internal sealed partial class GrainsHealthCheck(
     IGrainFactory grains,
     IHostApplicationLifetime lifetime,
     TimeProvider time,
-    ILogger<ReadinessChecks> logger
-)
+    ILogger<GrainsHealthCheck> logger
+) : IHealthCheck
 {
     private const string ProbeGrainKey = "readyz";
-    private static readonly TimeSpan s_probeInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_grainTimeout = TimeSpan.FromMilliseconds(500);
 
     /// <summary>
@@ -21,45 +19,33 @@ internal sealed partial class ReadinessChecks(
     /// </summary>
     private static readonly TimeSpan s_gracePeriod = TimeSpan.FromSeconds(6);
 
-    private DateTimeOffset _probedAt = DateTimeOffset.MinValue;
     private DateTimeOffset _grainRespondedAt = DateTimeOffset.MinValue;
 
-    /// <summary>Checks the database with a real write. A successful result is cached for one second.</summary>
-    public async ValueTask<string?> CheckStorageAsync(CancellationToken cancellationToken)
-    {
-        var now = time.GetUtcNow();
-        if (now - _probedAt >= s_probeInterval || storage.Problem is not null)
-        {
-            _probedAt = now;
-            await storage.ProbeAsync(cancellationToken);
-        }
-
-        return storage.Problem;
-    }
-
-    /// <summary>Checks the silos with a real call to an idle grain.</summary>
-    public async ValueTask<string?> CheckGrainsAsync(CancellationToken cancellationToken)
+    public async Task<HealthCheckResult> CheckHealthAsync(
+        HealthCheckContext context,
+        CancellationToken cancellationToken = default
+    )
     {
         if (lifetime.ApplicationStopping.IsCancellationRequested)
         {
-            return "The process is stopping.";
+            return HealthCheckResult.Unhealthy("The process is stopping.");
         }
 
         try
         {
             await grains.GetCampaignGrain(ProbeGrainKey).GetAsync().WaitAsync(s_grainTimeout, time, cancellationToken);
             _grainRespondedAt = time.GetUtcNow();
-            return null;
+            return HealthCheckResult.Healthy();
         }
         catch (Exception exception) when (exception is not OperationCanceledException)
         {
             if (time.GetUtcNow() - _grainRespondedAt < s_gracePeriod)
             {
-                return null;
+                return HealthCheckResult.Healthy();
             }
 
             LogProbeFailed(logger, exception);
-            return "Grains are not responding.";
+            return HealthCheckResult.Unhealthy("Grains are not responding.");
         }
     }
 
