@@ -14,10 +14,10 @@ internal static class RequestBodies
     /// <summary>The maximum size of a request that contains one certificate or reader.</summary>
     public const int MaxEntityBytes = 256 << 10;
 
-    /// <summary>
-    /// The options for reading snake_case JSON. They reject duplicate properties and accept the names declared with
-    /// <see cref="AlternativeNamesAttribute"/>.
-    /// </summary>
+    /// <summary>The error message for a body whose connection or HTTP/2 stream was reset by the client.</summary>
+    public const string BrokenMessage = "The connection broke before the request body was complete.";
+
+    /// <summary>Reads snake_case JSON. Rejects duplicates and accepts <see cref="AlternativeNamesAttribute"/> names.</summary>
     public static readonly JsonSerializerOptions SnakeCaseOptions = new()
     {
         PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower,
@@ -57,7 +57,16 @@ internal static class RequestBodies
 
         http.HoldBodyBytes(http.Request.ContentLength ?? 0);
         var reader = http.Request.BodyReader;
-        var result = await FillAsync(http, reader, maxBytes);
+        ReadResult result;
+        try
+        {
+            result = await FillAsync(http, reader, maxBytes);
+        }
+        catch (IOException exception) when (exception is not BadHttpRequestException)
+        {
+            throw new BadHttpRequestException(BrokenMessage, exception);
+        }
+
         try
         {
             if (result.IsCanceled)

@@ -27,7 +27,16 @@ internal sealed class TimedBody(PipeReader reader, HttpContext http, bool isBuff
 
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
-        var result = await reader.ReadAsync(cancellationToken);
+        ReadResult result;
+        try
+        {
+            result = await reader.ReadAsync(cancellationToken);
+        }
+        catch (IOException exception) when (exception is not BadHttpRequestException)
+        {
+            throw new BadHttpRequestException(RequestBodies.BrokenMessage, exception);
+        }
+
         if (result.IsCanceled && deadline.IsCancellationRequested)
         {
             reader.AdvanceTo(result.Buffer.Start);

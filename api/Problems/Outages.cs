@@ -5,5 +5,5 @@ internal static class Outages
 {
     /// <summary>Returns true if the exception is not caused by the request, so the client can retry.</summary>
     public static bool IsOutage(Exception exception) =>
-        exception is (IOException and not BadHttpRequestException) or TimeoutException or OrleansException;
+        Failures.IsDependencyUnavailable(exception) || exception is TimeoutException or OrleansException;
 }

@@ -11,7 +11,7 @@ public sealed class MeetingSecrets(SettingStore settings)
     private byte[]? _key;
 
     /// <summary>Derives a meeting's secret for one purpose, as 32 lowercase hexadecimal digits.</summary>
-    /// <exception cref="IOException">The master key cannot be read.</exception>
+    /// <exception cref="DependencyUnavailableException">The master key cannot be read.</exception>
     internal async ValueTask<string> DeriveAsync(string purpose, Guid meeting, CancellationToken cancellationToken)
     {
         var hash = await HashAsync($"{purpose}\n{meeting:D}", cancellationToken);
@@ -19,7 +19,7 @@ public sealed class MeetingSecrets(SettingStore settings)
     }
 
     /// <summary>Derives an unguessable meeting GUID from a slug and the caller's idempotency key.</summary>
-    /// <exception cref="IOException">The master key cannot be read.</exception>
+    /// <exception cref="DependencyUnavailableException">The master key cannot be read.</exception>
     public async ValueTask<Guid> DeriveGuidAsync(string slug, string idempotentId, CancellationToken cancellationToken)
     {
         var bytes = (await HashAsync($"guid\n{slug}\n{idempotentId}", cancellationToken)).AsSpan(0, SecretBytes);

@@ -78,7 +78,7 @@ internal sealed partial class MailSender(
                 // An email that cannot be built fails permanently, so that it does not block the queue.
                 result = new SmtpResult(SmtpVerdict.Refused, exception.GetType().Name);
             }
-            catch (IOException exception)
+            catch (DependencyUnavailableException exception)
             {
                 // The connection broke while sending, possibly because of this email. Defer only this email. The next
                 // one opens a new connection.

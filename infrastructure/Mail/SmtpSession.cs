@@ -33,7 +33,7 @@ public sealed class SmtpSession : IDisposable
     public bool ConnectFailed { get; private set; }
 
     /// <summary>Sends an email to one recipient.</summary>
-    /// <exception cref="IOException">
+    /// <exception cref="DependencyUnavailableException">
     /// The connection failed, or the mail server does not support the configured encryption or authentication.
     /// </exception>
     public async Task<SmtpResult> SendAsync(
@@ -70,23 +70,24 @@ public sealed class SmtpSession : IDisposable
         }
         catch (NotSupportedException exception)
         {
-            throw new IOException(
+            throw new DependencyUnavailableException(
                 "The mail server offers no STARTTLS or no supported authentication mechanism. Check Mail:Security.",
                 exception
             );
         }
         catch (SslHandshakeException exception)
         {
-            throw new IOException(
+            throw new DependencyUnavailableException(
                 "The mail server's certificate is not trusted, or the port does not use TLS. "
                     + "Check Mail:Authority and Mail:Security.",
                 exception
             );
         }
-        // MailKit throws many unrelated exception types for connection problems. Wrap them all in IOException.
+        // MailKit throws many unrelated exception types for connection problems. They are all outages.
         catch (Exception exception)
             when (exception
                     is ProtocolException
+                        or (IOException and not DependencyUnavailableException)
                         or System.Security.Authentication.AuthenticationException
                         or MailKit.Security.AuthenticationException
                         or System.Net.Sockets.SocketException
@@ -95,7 +96,7 @@ public sealed class SmtpSession : IDisposable
                         or ServiceNotAuthenticatedException
             )
         {
-            throw new IOException(exception.Message, exception);
+            throw new DependencyUnavailableException(exception.Message, exception);
         }
     }
 
@@ -129,9 +130,8 @@ public sealed class SmtpSession : IDisposable
         }
         catch (SmtpCommandException exception)
         {
-            // The mail server rejected the connection, not the email. Throw an IOException, so that the email is
-            // retried.
-            throw new IOException(exception.Message, exception);
+            // The mail server rejected the connection itself, so the email must not fail permanently.
+            throw new DependencyUnavailableException(exception.Message, exception);
         }
     }
 

@@ -10,8 +10,9 @@ namespace Actors.Storage;
 /// scripts (Schema/tables).
 /// </summary>
 /// <remarks>
-/// Database errors are thrown as <see cref="IOException"/>. A failed write is normally rolled back. However, if the
-/// connection was lost before the response arrived, the write may have been committed.
+/// Database errors are thrown as <see cref="DependencyUnavailableException"/>, except that rejected data is thrown as
+/// <see cref="RowRefusedException"/>. A failed write was rolled back, unless the connection was lost before the
+/// response arrived, in which case its outcome is unknown.
 /// </remarks>
 public abstract class Tables(StorageHealth health)
 {
@@ -80,7 +81,8 @@ public abstract class Tables(StorageHealth health)
     /// Throws because the database was restored from a backup and has lost rows that this process wrote. On PostgreSQL,
     /// it also blocks all further reads and writes, and shuts down the process.
     /// </summary>
-    public virtual void FailAsReplaced(string reason) => throw new IOException($"The database was replaced: {reason}.");
+    public virtual void FailAsReplaced(string reason) =>
+        throw new DependencyUnavailableException($"The database was replaced: {reason}.");
 
     public ValueTask<ImmutableArray<T>> ListAsync<T>(
         string sql,

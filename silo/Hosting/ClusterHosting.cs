@@ -72,6 +72,8 @@ internal static partial class ClusterHosting
             }
         });
         silo.AddStartupTask(CheckClockAsync, ServiceLifecycleStage.RuntimeInitialize + 1);
+        silo.AddIncomingGrainCallFilter<OutageCallFilter>();
+        silo.AddOutgoingGrainCallFilter<OutageCallFilter>();
         silo.AddGrainService<DatabaseWitness>();
         silo.Services.AddSingleton<DatabaseWitnessClient>();
         silo.Services.AddSingleton<DatabaseWatch>();
@@ -109,6 +111,7 @@ internal static partial class ClusterHosting
             );
         client.Services.AddSingleton<IClientConnectionRetryFilter, RetryForeverFilter>();
         client.Services.AddSingleton<SiloLossMonitor>();
+        client.AddOutgoingGrainCallFilter<OutageCallFilter>();
         client.AddOutgoingGrainCallFilter<CallRetry>();
         client.Services.AddSingleton<IOutgoingGrainCallFilter>(services =>
             services.GetRequiredService<SiloLossMonitor>()

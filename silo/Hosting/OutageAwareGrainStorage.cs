@@ -5,8 +5,8 @@ using Orleans.Storage;
 namespace Actors.Silo.Hosting;
 
 /// <summary>
-/// Decorates grain storage so that database errors surface as <see cref="IOException"/>, as in all other stores. Reads
-/// are retried, because the pool may still hold broken connections after an outage.
+/// Decorates grain storage so that database errors surface as <see cref="IOException"/>, without addresses or secrets.
+/// Reads are retried, because the pool may still hold broken connections after an outage.
 /// </summary>
 internal sealed class OutageAwareGrainStorage(IGrainStorage storage, OrleansDatabase database) : IGrainStorage
 {
@@ -65,6 +65,7 @@ internal sealed class OutageAwareGrainStorage(IGrainStorage storage, OrleansData
             (database.Source as NpgsqlDataSource)?.Clear();
         }
 
-        return PostgresFailure.ToIOException(exception);
+        // Orleans wraps this in an OrleansException, which counts as an outage and may be sent to an older process.
+        return OutageCallFilter.ToPlainIOException(PostgresFailure.ToIOException(exception));
     }
 }

@@ -244,7 +244,10 @@ internal sealed class AuditTrail(AuditLog store, AuditOptions options, TimeProvi
 
         if (!isWritable)
         {
-            throw new IOException("Audit events are waiting for the database.", _writer.LastException);
+            throw new DependencyUnavailableException(
+                "Audit events are waiting for the database.",
+                _writer.LastException
+            );
         }
 
         if (now >= _cleanUpAt)

@@ -91,7 +91,7 @@ internal sealed partial class DocumentConverter(
     }
 
     /// <summary>Returns whether the converter supports a format.</summary>
-    /// <exception cref="IOException">Print:Converter is set, but that service has never responded.</exception>
+    /// <exception cref="DependencyUnavailableException">The service at Print:Converter has never responded.</exception>
     public async Task<bool> SupportsAsync(string format, CancellationToken cancellationToken)
     {
         await RefreshFormatsAsync().WaitAsync(cancellationToken);
@@ -102,7 +102,7 @@ internal sealed partial class DocumentConverter(
 
         if (options.Value.Converter is not null)
         {
-            throw new IOException("The service at Print:Converter is not responding.");
+            throw new DependencyUnavailableException("The service at Print:Converter is not responding.");
         }
 
         return false;
@@ -113,7 +113,7 @@ internal sealed partial class DocumentConverter(
     /// </summary>
     /// <returns>The length of the PDF in bytes, or 0 if the file could not be converted within the limits.</returns>
     /// <exception cref="TimeoutException">The sender's queue is full, or the timeout has elapsed.</exception>
-    /// <exception cref="IOException">The converter is unavailable.</exception>
+    /// <exception cref="DependencyUnavailableException">The converter is unavailable.</exception>
     public async Task<long> ConvertAsync(
         SpoolFile spool,
         string format,
@@ -189,7 +189,9 @@ internal sealed partial class DocumentConverter(
 
             if (digits >= MaxLengthDigits || !char.IsAsciiDigit((char)buffer[0]))
             {
-                throw new IOException("The converter's response does not start with a valid length.");
+                throw new DependencyUnavailableException(
+                    "The converter's response does not start with a valid length."
+                );
             }
 
             length = (length * 10) + buffer[0] - '0';
@@ -301,9 +303,12 @@ internal sealed partial class DocumentConverter(
                 sandbox.Kill(entireProcessTree: true);
             }
         }
-        catch (Exception exception) when (exception is SocketException or Win32Exception)
+        catch (Exception exception)
+            when (exception is SocketException or Win32Exception or IOException
+                && !Failures.IsDependencyUnavailable(exception)
+            )
         {
-            throw new IOException("The converter cannot be reached.", exception);
+            throw new DependencyUnavailableException("The converter cannot be reached.", exception);
         }
     }
 

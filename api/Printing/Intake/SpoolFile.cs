@@ -129,7 +129,7 @@ internal sealed class SpoolFile(
                     return;
                 }
             }
-            catch (IOException)
+            catch (DependencyUnavailableException)
             {
                 // The database is unavailable. The next poll retries.
             }

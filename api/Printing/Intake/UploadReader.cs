@@ -136,10 +136,7 @@ internal static class UploadReader
         return length;
     }
 
-    /// <summary>
-    /// Runs a read of the request body, and converts an <see cref="IOException"/> to an
-    /// <see cref="InvalidDataException"/>. Otherwise a broken upload would be reported as a service outage.
-    /// </summary>
+    /// <summary>Reports a failed read as invalid data. The multipart reader throws IOException for it.</summary>
     /// <exception cref="InvalidDataException">The body is malformed or incomplete.</exception>
     private static async Task<T> ReadFromClientAsync<T>(Func<Task<T>> read)
     {

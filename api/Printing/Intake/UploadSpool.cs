@@ -39,13 +39,14 @@ internal sealed class UploadSpool(
         return new SpoolFile(path, quotaEntry, origin.Abort, this, kept, options.Value, time);
     }
 
-    /// <summary>Reserves disk space for an unfinished upload.</summary>
-    /// <exception cref="IOException">The budget is used up. The request may be retried.</exception>
+    /// <exception cref="DependencyUnavailableException">The budget is used up. Retry later.</exception>
     public void Acquire(string? address, long bytes)
     {
         if (!_budget.TryAdd(address, bytes))
         {
-            throw new IOException("Unfinished uploads have used up Print:SpoolBytes, or one address's share of it.");
+            throw new DependencyUnavailableException(
+                "Unfinished uploads have used up Print:SpoolBytes, or one address's share of it."
+            );
         }
     }
 

@@ -35,7 +35,7 @@ internal sealed partial class TerminalConnections(
     /// Returns whether an exception means that the connection was closed by either side or lost in an outage.
     /// </summary>
     public static bool IsDisconnect(Exception exception) =>
-        exception is WebSocketException or OperationCanceledException or ObjectDisposedException
+        exception is WebSocketException or IOException or OperationCanceledException or ObjectDisposedException
         || Outages.IsOutage(exception);
 
     /// <summary>

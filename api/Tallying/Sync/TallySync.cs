@@ -80,7 +80,7 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
             if (request.NumericCursor && results.Any(static result => result.Outcome == ScanOutcome.Unconfirmed))
             {
                 // Legacy clients treat any successful response as confirmation that every scan was stored.
-                throw new IOException("Not every scan could be stored.");
+                throw new DependencyUnavailableException("Not every scan could be stored.");
             }
 
             return outcome with

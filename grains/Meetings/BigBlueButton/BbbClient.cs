@@ -63,7 +63,7 @@ public sealed class BbbClient(BbbHttp http, BbbServers servers) : IBbbApi
     private BbbServerOptions GetServer(string name) =>
         servers.Cached.All.TryGetValue(name, out var server)
             ? server
-            : throw new IOException($"The BigBlueButton server {name} is not configured.");
+            : throw new DependencyUnavailableException($"The BigBlueButton server {name} is not configured.");
 
     /// <summary>Returns a server's current and previous secrets, with the last accepted one first.</summary>
     private string[] GetSecrets(string name)

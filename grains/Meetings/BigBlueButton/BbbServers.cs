@@ -29,7 +29,8 @@ public sealed class BbbServers(BbbServerStore store, IOptions<MeetingOptions> op
             return await ReadAsync(CancellationToken.None)
                 .WaitAsync(_cached is null ? Timeout.InfiniteTimeSpan : s_readTimeout, time);
         }
-        catch (Exception exception) when (exception is IOException or TimeoutException && _cached is not null)
+        catch (Exception exception)
+            when (exception is DependencyUnavailableException or TimeoutException && _cached is not null)
         {
             return Cached;
         }

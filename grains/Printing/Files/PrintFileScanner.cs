@@ -10,7 +10,7 @@ internal sealed class PrintFileScanner(OrleansDatabase database, TimeProvider ti
         ListAsync(file => file.ExpiresAt <= time.GetUtcNow(), cancellationToken);
 
     /// <summary>Returns the PINs of the files that match a predicate.</summary>
-    /// <exception cref="IOException">The database is unavailable.</exception>
+    /// <exception cref="DependencyUnavailableException">The database is unavailable.</exception>
     public async Task<ImmutableArray<string>> ListAsync(
         Func<StoredPrintFile, bool> predicate,
         CancellationToken cancellationToken

@@ -4,8 +4,8 @@ namespace Actors.Printing;
 public sealed class StorageUsageStore(Tables tables, TimeProvider time)
 {
     /// <summary>Records an entry and returns the resulting totals for its member and its IP address.</summary>
-    /// <remarks>An existing entry is updated. Its expiry changes only when the upload has finished.</remarks>
-    /// <exception cref="IOException">The database is unavailable.</exception>
+    /// <remarks>An existing entry is updated, but an unfinished upload never extends its expiry.</remarks>
+    /// <exception cref="DependencyUnavailableException">The database is unavailable.</exception>
     public async ValueTask<StorageUsage> RecordAsync(StorageUsageEntry file, CancellationToken cancellationToken)
     {
         await tables.WriteAsync(

@@ -129,7 +129,8 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
             ReadJob,
             cancellationToken
         );
-        return job ?? throw new IOException("The job was evicted by newer jobs of the same printer.");
+        return job
+            ?? throw new DependencyUnavailableException("The job was evicted by newer jobs of the same printer.");
     }
 
     public ValueTask<PrinterJob?> FindJobAsync(string printer, int id, CancellationToken cancellationToken) =>

@@ -34,7 +34,7 @@ public class CertificateStore : IDisposable
 
     /// <summary>Inserts or updates a certificate.</summary>
     /// <returns>False if another activation has revoked the certificate or stored a newer version.</returns>
-    /// <exception cref="IOException">The certificate may or may not be stored.</exception>
+    /// <exception cref="DependencyUnavailableException">The certificate may or may not be stored.</exception>
     internal Task<bool> SaveAsync(CertificateInfo certificate, string code) => _saves.AddAsync((certificate, code));
 
     /// <summary>Returns the certificates that changed after a cursor, in order of change. Pass 0 to get all.</summary>

@@ -284,7 +284,7 @@ internal sealed partial class CampaignGossip
             _cursor = await _services.TallyLog.FindStartAsync(_campaign, _cursor, _services.Options.RecentEvents);
             _start = _cursor;
         }
-        catch (IOException)
+        catch (DependencyUnavailableException)
         {
             // The database is unavailable. Keep the initial cursor, so that all events cached by other silos are
             // loaded.
@@ -301,7 +301,7 @@ internal sealed partial class CampaignGossip
         {
             return await _services.TallyLog.ReadAsync(_campaign, _cursor, PageSize, CancellationToken.None);
         }
-        catch (IOException) when (_peers is { IsEmpty: false } others)
+        catch (DependencyUnavailableException) when (_peers is { IsEmpty: false } others)
         {
             return await PickReaderGrain(others[Random.Shared.Next(others.Length)])
                 .ReadCachedEventsAsync(_cursor, PageSize);

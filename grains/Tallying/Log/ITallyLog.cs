@@ -12,7 +12,9 @@ internal interface ITallyLog
     /// The row's position, in microseconds since the Unix epoch. Null if another row already has the same event ID, or
     /// the same certificate and sequence number.
     /// </returns>
-    /// <exception cref="IOException">The row may or may not be stored. Retry with the same event ID.</exception>
+    /// <exception cref="DependencyUnavailableException">
+    /// The row may or may not be stored. Retry with the same event ID.
+    /// </exception>
     Task<long?> AppendAsync(TallyRow row);
 
     /// <summary>Returns the row of an event, or null if there is none.</summary>

@@ -198,7 +198,7 @@ internal sealed partial class ReaderGrain(
                 .ReadSinceAsync(reader.Campaign, list.After, list.Limit, since)
                 .WaitAsync(s_logReadTimeout, time);
         }
-        catch (Exception exception) when (exception is IOException or TimeoutException)
+        catch (Exception exception) when (exception is DependencyUnavailableException or TimeoutException)
         {
             LogServedFromCache(exception, new MaskedUuid(Id));
             return _gossip!.Read(list.After > 0 ? list.After : LogHead.PositionAt(since), list.Limit);

@@ -8,6 +8,7 @@ public sealed class FolderFileStore(string folder) : IFileStore
     /// <summary>The subfolder of the data folder that is used unless an upload folder is configured.</summary>
     public const string DefaultName = "files";
     private const int MaxNameLength = 200;
+    private const string UnavailableMessage = "The upload folder is unavailable.";
 
     /// <summary>
     /// How much longer than stored files a temporary upload file is kept. A temporary file that is still there after
@@ -59,12 +60,18 @@ public sealed class FolderFileStore(string folder) : IFileStore
     public async ValueTask SaveAsync(string name, string path, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();
-        // Move the file before flushing it. One file system commit then covers both its content and its name, which
-        // makes the folder flush cheap. Do not cancel after the move, because the caller would not know that the file
-        // was stored.
-        File.Move(path, GetPath(name), overwrite: false);
-        await FileFlush.FlushFileAsync(GetPath(name));
-        FileFlush.FlushFolder(folder);
+        // Move before flushing: one file system commit then covers content and name, which makes the second flush
+        // cheap. Cancellation is ignored after the move, because the caller would not know that the file was stored.
+        try
+        {
+            File.Move(path, GetPath(name), overwrite: false);
+            await FileFlush.FlushFileAsync(GetPath(name));
+            FileFlush.FlushFolder(folder);
+        }
+        catch (IOException exception) when (exception is not FileNotFoundException)
+        {
+            throw new DependencyUnavailableException(UnavailableMessage, exception);
+        }
     }
 
     public ValueTask<Stream?> OpenAsync(string name, CancellationToken cancellationToken)
@@ -91,12 +98,23 @@ public sealed class FolderFileStore(string folder) : IFileStore
         {
             return ValueTask.FromResult<Stream?>(null);
         }
+        catch (IOException exception)
+        {
+            throw new DependencyUnavailableException(UnavailableMessage, exception);
+        }
     }
 
     public ValueTask DeleteAsync(string name, CancellationToken cancellationToken)
     {
-        File.Delete(GetPath(name));
-        return ValueTask.CompletedTask;
+        try
+        {
+            File.Delete(GetPath(name));
+            return ValueTask.CompletedTask;
+        }
+        catch (IOException exception)
+        {
+            throw new DependencyUnavailableException(UnavailableMessage, exception);
+        }
     }
 
     public ValueTask<int> DeleteOldAsync(DateTimeOffset before, CancellationToken cancellationToken)

@@ -5,7 +5,7 @@ namespace Actors.Storage;
 /// in-memory state no longer matches what is stored.
 /// </summary>
 public sealed class DatabaseRestoredException(string reason, Exception? inner = null)
-    : IOException(
+    : DependencyUnavailableException(
         $"The database was replaced while this process was running: {reason}. "
             + "Stop every silo and API process of the cluster before restoring a backup, then start them again.",
         inner

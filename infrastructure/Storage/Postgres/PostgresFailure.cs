@@ -44,41 +44,42 @@ public static class PostgresFailure
             }
         || (exception is not PostgresException && IsConnectionLost(exception));
 
-    /// <summary>Wraps an error in an <see cref="IOException"/> whose message contains no address or secret.</summary>
+    /// <summary>
+    /// Wraps an error in a <see cref="DependencyUnavailableException"/> or a <see cref="RowRefusedException"/> whose
+    /// message contains no address or secret.
+    /// </summary>
     public static IOException ToIOException(Exception exception) =>
         exception switch
         {
-            IOException known
-            and not EndOfStreamException when known.InnerException is not System.Net.Sockets.SocketException => known,
-            PostgresException { SqlState: PostgresErrorCodes.DiskFull } => new IOException(
+            DependencyUnavailableException outage => outage,
+            RowRefusedException refused => refused,
+            PostgresException { SqlState: PostgresErrorCodes.DiskFull } => new DependencyUnavailableException(
                 "Nothing was written: the database server's disk is full.",
                 exception
             ),
-            PostgresException { SqlState: PostgresErrorCodes.TooManyConnections } => new IOException(
+            PostgresException { SqlState: PostgresErrorCodes.TooManyConnections } => new DependencyUnavailableException(
                 "The database server has reached its connection limit.",
                 exception
             ),
-            PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction } => new IOException(
-                "Nothing was written: the database server is read-only.",
-                exception
-            ),
-            PostgresException { SqlState: PostgresErrorCodes.LockNotAvailable } => new IOException(
+            PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction } =>
+                new DependencyUnavailableException("Nothing was written: the database server is read-only.", exception),
+            PostgresException { SqlState: PostgresErrorCodes.LockNotAvailable } => new DependencyUnavailableException(
                 "Nothing was written: another transaction has locked the row.",
                 exception
             ),
-            PostgresException { SqlState: PostgresErrorCodes.QueryCanceled } => new IOException(
+            PostgresException { SqlState: PostgresErrorCodes.QueryCanceled } => new DependencyUnavailableException(
                 "Nothing was written: the statement timed out.",
                 exception
             ),
-            PostgresException { SqlState: ['2', '8', ..] } => new IOException(
+            PostgresException { SqlState: ['2', '8', ..] } => new DependencyUnavailableException(
                 "The database server rejected the user name or password.",
                 exception
             ),
-            PostgresException { SqlState: PostgresErrorCodes.InvalidCatalogName } => new IOException(
+            PostgresException { SqlState: PostgresErrorCodes.InvalidCatalogName } => new DependencyUnavailableException(
                 "The database does not exist on this server.",
                 exception
             ),
-            PostgresException { SqlState: ['5', '7', 'P', ..] } => new IOException(
+            PostgresException { SqlState: ['5', '7', 'P', ..] } => new DependencyUnavailableException(
                 "The database server is stopping or starting.",
                 exception
             ),
@@ -86,15 +87,16 @@ public static class PostgresFailure
                 $"Database error: {row.MessageText} ({row.SqlState}).",
                 exception
             ),
-            PostgresException server => new IOException(
+            PostgresException server => new DependencyUnavailableException(
                 $"Database error: {server.MessageText} ({server.SqlState}).",
                 exception
             ),
-            TimeoutException or NpgsqlException { InnerException: TimeoutException } => new IOException(
-                "The database server did not respond in time.",
+            TimeoutException or NpgsqlException { InnerException: TimeoutException } =>
+                new DependencyUnavailableException("The database server did not respond in time.", exception),
+            _ when IsConnectionLost(exception) => new DependencyUnavailableException(
+                "The database server cannot be reached.",
                 exception
             ),
-            _ when IsConnectionLost(exception) => new IOException("The database server cannot be reached.", exception),
-            _ => new IOException($"Database error: {exception.Message}", exception),
+            _ => new DependencyUnavailableException($"Database error: {exception.Message}", exception),
         };
 }

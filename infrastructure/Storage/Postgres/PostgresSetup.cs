@@ -16,7 +16,7 @@ internal static partial class PostgresSetup
     /// <see cref="PostgresOptions.StartupTimeout"/> while the database is starting. Other errors are not retried.
     /// </summary>
     /// <exception cref="InvalidDataException">The database's version, settings or schema are not supported.</exception>
-    /// <exception cref="IOException">The database is unreachable or rejects the connection.</exception>
+    /// <exception cref="DependencyUnavailableException">The database is unreachable or rejects the login.</exception>
     public static NpgsqlDataSource Open(PostgresOptions options, GenerationGuard? guard = null, ILogger? logger = null)
     {
         guard ??= new GenerationGuard();

@@ -151,7 +151,7 @@ internal sealed class PostgresTables : Tables, IDisposable
             Health.Report(problem: null);
             return result;
         }
-        catch (IOException exception) when (exception is not RowRefusedException)
+        catch (DependencyUnavailableException exception)
         {
             Health.Report(exception.Message);
             throw;

@@ -78,7 +78,7 @@ internal sealed class SqliteOrleansDatabase : OrleansDatabase, IDisposable
         _needsCheckpoint = await connection.ExecuteScalarAsync<long>("PRAGMA wal_checkpoint(TRUNCATE)") != 0;
         if (_needsCheckpoint)
         {
-            throw new IOException("Grain state could not be flushed to disk.");
+            throw new DependencyUnavailableException("Grain state could not be flushed to disk.");
         }
     }
 

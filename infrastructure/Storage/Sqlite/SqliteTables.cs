@@ -174,21 +174,27 @@ internal sealed class SqliteTables : Tables, IDisposable
     private static IOException ToIOException(SqliteException exception) =>
         exception.SqliteErrorCode switch
         {
-            raw.SQLITE_FULL => new IOException(
+            raw.SQLITE_FULL => new DependencyUnavailableException(
                 "Nothing was written: the disk or the database file is full.",
                 exception
             ),
-            raw.SQLITE_BUSY => new IOException(
+            raw.SQLITE_BUSY => new DependencyUnavailableException(
                 "Nothing was written: another process has locked the database.",
                 exception
             ),
-            raw.SQLITE_READONLY => new IOException("Nothing was written: the database file is read-only.", exception),
-            raw.SQLITE_CORRUPT or raw.SQLITE_NOTADB => new IOException("The database file is damaged.", exception),
+            raw.SQLITE_READONLY => new DependencyUnavailableException(
+                "Nothing was written: the database file is read-only.",
+                exception
+            ),
+            raw.SQLITE_CORRUPT or raw.SQLITE_NOTADB => new DependencyUnavailableException(
+                "The database file is damaged.",
+                exception
+            ),
             raw.SQLITE_TOOBIG => new RowRefusedException("Nothing was written: the row is too large.", exception),
             raw.SQLITE_CONSTRAINT or raw.SQLITE_MISMATCH or raw.SQLITE_ERROR => new RowRefusedException(
                 $"Database error: {exception.Message}",
                 exception
             ),
-            _ => new IOException($"Database error: {exception.Message}", exception),
+            _ => new DependencyUnavailableException($"Database error: {exception.Message}", exception),
         };
 }

@@ -1,3 +1,5 @@
+using System.IO.Pipelines;
+using Actors.Api.Limits;
 using Microsoft.AspNetCore.Http;
 
 namespace Actors.Api.Tests.Problems;
@@ -78,7 +80,11 @@ public sealed class ProblemTests(SharedApiFactory api)
     public static TheoryData<Exception, int> Failures =>
         new()
         {
-            { new IOException("Nothing was written."), 503 },
+            { new DependencyUnavailableException("Nothing was written."), 503 },
+            { new DatabaseRestoredException("its tables are empty"), 503 },
+            { new IOException("No space left on device", hresult: 28), 503 },
+            { new IOException("The file was deleted while it was being read."), 500 },
+            { new RowRefusedException("The row is too large.", inner: null), 500 },
             { new TimeoutException(), 503 },
             { new OrleansException("stopping"), 503 },
             { new SiloUnavailableException("gone"), 503 },
@@ -90,6 +96,27 @@ public sealed class ProblemTests(SharedApiFactory api)
     [MemberData(nameof(Failures))]
     public void Status_ForAnException_ReturnsTheMatchingStatusCode(Exception exception, int status) =>
         Assert.Equal(status, Api.Problems.ProblemServices.GetStatusCode(exception));
+
+    [Fact]
+    public void Status_ForAMissingOrTruncatedFile_IsAnInternalError()
+    {
+        Assert.Equal(500, Api.Problems.ProblemServices.GetStatusCode(new FileNotFoundException()));
+        Assert.Equal(500, Api.Problems.ProblemServices.GetStatusCode(new EndOfStreamException()));
+    }
+
+    [Fact]
+    public async Task Status_ForABrokenRequestBody_IsBadRequest()
+    {
+        var pipe = new Pipe();
+        await pipe.Writer.CompleteAsync(new IOException("The client reset the request stream."));
+        await using var body = new TimedBody(pipe.Reader, new DefaultHttpContext(), isBuffered: false, Stop);
+
+        var exception = await Assert.ThrowsAnyAsync<IOException>(() =>
+            body.ReadExactlyAsync(new byte[1], Stop).AsTask()
+        );
+
+        Assert.Equal(400, Api.Problems.ProblemServices.GetStatusCode(exception));
+    }
 
     [Fact]
     public async Task Post_NonJsonMediaType_IsUnsupported()

@@ -146,7 +146,9 @@ public sealed class WatchedClusterTests
             Assert.NotEmpty(await prometheus.FindUnknownAsync("""sum by (misspelt) (up{job="actors"})""", ""));
             var secrets = string.Join('|', _secrets);
             Assert.DoesNotMatch(secrets, (await prometheus.GetAsync("series?match[]={job='actors'}")).ToJsonString());
-            Assert.Contains(collector.Spans, span => span.Text.Contains("IOException", StringComparison.Ordinal));
+            Assert.Contains(collector.Spans, span =>
+                span.Text.Contains(nameof(DependencyUnavailableException), StringComparison.Ordinal)
+            );
             Assert.All(collector.Spans, span => Assert.DoesNotMatch($"{secrets}|cannot be reached", span.Text));
             Assert.All(collector.Spans.Where(span => span.Parent is ""), root =>
                 Assert.Matches("^(GET|PUT|POST) /(?!readyz|hubs)|Hub/", root.Name)

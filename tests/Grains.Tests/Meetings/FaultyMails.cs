@@ -32,7 +32,7 @@ internal sealed class FaultyMails
         {
             if (fails)
             {
-                throw new IOException("No space left on device.");
+                throw new DependencyUnavailableException("No space left on device.");
             }
         }
     }

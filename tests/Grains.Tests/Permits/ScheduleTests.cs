@@ -107,7 +107,7 @@ public sealed class ScheduleTests
             if (id.StartsWith("123-100002", StringComparison.Ordinal) && isFirst)
             {
                 isFirst = false;
-                throw new IOException("No space left on device.");
+                throw new DependencyUnavailableException("No space left on device.");
             }
         };
 

@@ -45,7 +45,7 @@ internal sealed class Faults : WatchedStorage
     {
         if (fails)
         {
-            throw new IOException("No space left on device.");
+            throw new DependencyUnavailableException("No space left on device.");
         }
     }
 

@@ -15,7 +15,7 @@ public sealed class PostgresConnectionStringTests
 
         Assert.DoesNotContain(
             "secret",
-            Assert.Throws<IOException>(() => PostgresSetup.Open(options)).ToString(),
+            Assert.Throws<DependencyUnavailableException>(() => PostgresSetup.Open(options)).ToString(),
             StringComparison.Ordinal
         );
     }

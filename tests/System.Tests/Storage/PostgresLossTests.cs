@@ -34,7 +34,7 @@ public sealed class PostgresLossTests : IDisposable
         await server.StopAsync("immediate");
         await Poll.UntilAsync(() => health.Problem is not null, Cancel);
 
-        await Assert.ThrowsAsync<IOException>(() => log.FindAsync(Guid.Empty));
+        await Assert.ThrowsAsync<DependencyUnavailableException>(() => log.FindAsync(Guid.Empty));
         var beforeRestart = acknowledged.Count;
         await server.StartAgainAsync();
         await Poll.UntilAsync(async () => await health.ProbeAsync(Cancel), Cancel);
@@ -58,7 +58,7 @@ public sealed class PostgresLossTests : IDisposable
                     Assert.NotNull(await log.AppendAsync(row));
                     acknowledged.Add(row.Scan.EventId);
                 }
-                catch (IOException exception)
+                catch (DependencyUnavailableException exception)
                 {
                     failed.Add(exception);
                     await Task.Delay(s_retryDelay, TimeProvider.System, Cancel);
@@ -78,7 +78,7 @@ public sealed class PostgresLossTests : IDisposable
         await using var transaction = await other.BeginTransactionAsync(Cancel);
         await ExecuteAsync(other, "UPDATE log_head SET place = place");
 
-        var exception = await Assert.ThrowsAsync<IOException>(() => log.AppendAsync(Rows.Create()));
+        var exception = await Assert.ThrowsAsync<DependencyUnavailableException>(() => log.AppendAsync(Rows.Create()));
 
         Assert.Contains("another transaction", exception.Message, StringComparison.Ordinal);
     }
@@ -139,7 +139,7 @@ public sealed class PostgresLossTests : IDisposable
         async Task<bool> IsRefusedAsync()
         {
             exception = await Record.ExceptionAsync(() => log.AppendAsync(Rows.Create()));
-            return exception is DatabaseRestoredException or not (null or IOException);
+            return exception is DatabaseRestoredException or not (null or DependencyUnavailableException);
         }
     }
 
@@ -155,7 +155,7 @@ public sealed class PostgresLossTests : IDisposable
                 Assert.NotNull(await log.AppendAsync(row));
                 return true;
             }
-            catch (IOException)
+            catch (DependencyUnavailableException)
             {
                 return false;
             }

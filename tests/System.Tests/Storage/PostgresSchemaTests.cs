@@ -121,7 +121,7 @@ public sealed class PostgresSchemaTests
             ConnectTimeoutSeconds = 60,
         };
 
-        Assert.Throws<IOException>(() => PostgresSetup.Open(options));
+        Assert.Throws<DependencyUnavailableException>(() => PostgresSetup.Open(options));
     }
 
     [Fact]

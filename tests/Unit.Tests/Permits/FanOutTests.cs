@@ -57,7 +57,7 @@ public sealed class FanOutTests
             {
                 Interlocked.Increment(ref attempts);
                 await Task.Yield();
-                throw new IOException("No space left on device.");
+                throw new DependencyUnavailableException("No space left on device.");
             },
             TestContext.Current.CancellationToken
         );
@@ -77,6 +77,25 @@ public sealed class FanOutTests
             {
                 reached |= item == 500;
                 return item < 500 ? throw new FormatException() : Task.FromResult(true);
+            },
+            TestContext.Current.CancellationToken
+        );
+
+        await Assert.ThrowsAsync<InvalidOperationException>(() => calls);
+        Assert.True(reached);
+    }
+
+    [Fact]
+    public async Task Run_WithManyMissingFilesFirst_ReachesTheOthers()
+    {
+        var reached = false;
+        var calls = FanOut.CountAsync(
+            [.. Enumerable.Range(0, 501)],
+            MaxConcurrency,
+            item =>
+            {
+                reached |= item == 500;
+                return item < 500 ? throw new FileNotFoundException() : Task.FromResult(true);
             },
             TestContext.Current.CancellationToken
         );

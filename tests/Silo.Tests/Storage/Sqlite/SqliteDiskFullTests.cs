@@ -35,7 +35,7 @@ public sealed class SqliteDiskFullTests : IDisposable
                     await log.AppendAsync(row);
                     written.Add(row.Scan.EventId);
                 }
-                catch (IOException exception)
+                catch (DependencyUnavailableException exception)
                 {
                     Assert.Contains("Nothing was written", exception.Message, StringComparison.Ordinal);
                 }

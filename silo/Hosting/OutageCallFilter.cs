@@ -1,0 +1,48 @@
+namespace Actors.Silo.Hosting;
+
+/// <summary>
+/// Sends an outage between the processes of a cluster as a plain <see cref="IOException"/>, and turns it back into a
+/// <see cref="DependencyUnavailableException"/> for the caller.
+/// </summary>
+/// <remarks>
+/// Version 0.1.0 reports outages as plain I/O errors and cannot deserialize the newer type. Without this filter, an
+/// outage during a rolling upgrade would cause 500 responses, and queues would skip items instead of retrying them.
+/// </remarks>
+internal sealed class OutageCallFilter : IIncomingGrainCallFilter, IOutgoingGrainCallFilter
+{
+    /// <summary>Returns an equivalent exception that every version can deserialize.</summary>
+    public static IOException ToPlainIOException(IOException exception)
+    {
+        var cause = exception.InnerException;
+        while (cause is DependencyUnavailableException)
+        {
+            cause = cause.InnerException;
+        }
+
+        return new IOException(exception.Message, cause);
+    }
+
+    public async Task Invoke(IIncomingGrainCallContext context)
+    {
+        try
+        {
+            await context.Invoke();
+        }
+        catch (DependencyUnavailableException exception)
+        {
+            throw ToPlainIOException(exception);
+        }
+    }
+
+    public async Task Invoke(IOutgoingGrainCallContext context)
+    {
+        try
+        {
+            await context.Invoke();
+        }
+        catch (IOException exception) when (exception.GetType() == typeof(IOException))
+        {
+            throw new DependencyUnavailableException(exception.Message, exception);
+        }
+    }
+}
