@@ -24,6 +24,7 @@ internal static class PrintingExtensions
         services.AddSingleton<HelpDeskService>();
         services.AddSingleton<UploadQuota>();
         services.AddSingleton<UploadSpool>();
+        services.AddHostedService<SpoolCleanUp>();
         services.AddSingleton<DocumentConverter>();
         services.AddSingleton<FileIntake>();
         services.AddSingleton<PrinterService>();

@@ -15,7 +15,11 @@ internal static class TallyingExtensions
         services.AddSingleton<BulkLimiter>();
         services.AddSingleton<PeopleImport>();
         services.AddSingleton<CodeService>();
-        services.AddHostedService<CodeMailer>();
+        if (services.Find<MailOptions>().Sends)
+        {
+            services.AddHostedService<CodeMailer>();
+        }
+
         services.AddSingleton<TallySync>();
         services.AddSingleton<PeerService>();
         services.AddSingleton<PollCache>();

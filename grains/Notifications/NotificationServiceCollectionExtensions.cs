@@ -5,12 +5,13 @@ namespace Actors.Notifications;
 /// <summary>Registers the notification services.</summary>
 public static class NotificationServiceCollectionExtensions
 {
-    /// <summary>
-    /// Adds the notification metrics and background job to a silo. The host must also register the options, the storage
-    /// and <see cref="IPushSender"/>.
-    /// </summary>
+    /// <summary>Adds the metrics and the jobs to a silo. The host must add options, storage and the sender.</summary>
     internal static IServiceCollection AddNotifications(this IServiceCollection services) =>
-        services.AddSingleton<PushInstruments>().AddHostedService<NotificationCleanUp>();
+        services
+            .AddSingleton<PushInstruments>()
+            .AddHostedService<PushMetricsPublisher>()
+            .AddHostedService<NotificationSweep>()
+            .AddHostedService<NotificationCleanUp>();
 
     /// <summary>Adds the services that silos and API processes share: keys, endpoint rules and the sender.</summary>
     public static IServiceCollection AddPushSending(this IServiceCollection services)

@@ -4,9 +4,10 @@ namespace Actors.Webhooks;
 internal sealed class WebhookActivator(
     IGrainFactory grains,
     WebhookStore hooks,
+    JobScheduler scheduler,
     TimeProvider time,
     ILogger<WebhookActivator> logger
-) : PeriodicService(TimeSpan.FromSeconds(5), time, logger)
+) : ClusterJob(TimeSpan.FromSeconds(5), scheduler, time, logger)
 {
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {

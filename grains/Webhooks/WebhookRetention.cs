@@ -4,9 +4,10 @@ namespace Actors.Webhooks;
 internal sealed class WebhookRetention(
     WebhookQueue queue,
     IOptions<WebhookOptions> options,
+    JobScheduler scheduler,
     TimeProvider time,
     ILogger<WebhookRetention> logger
-) : PeriodicService(TimeSpan.FromHours(1), time, logger)
+) : ClusterJob(TimeSpan.FromHours(1), scheduler, time, logger)
 {
     protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
         Tables.DeleteInBatchesAsync(limit =>

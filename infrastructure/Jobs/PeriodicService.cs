@@ -2,6 +2,7 @@ namespace Actors.Jobs;
 
 /// <summary>
 /// The base class for background jobs that run on a timer. A failed run is logged and the job continues.
+/// The job runs in every process that hosts it. For work on shared data, derive from <see cref="ClusterJob"/>.
 /// </summary>
 /// <param name="initialDelay">The delay before the first run, or null to wait for one interval.</param>
 public abstract partial class PeriodicService(
@@ -38,6 +39,8 @@ public abstract partial class PeriodicService(
 
     protected abstract Task RunOnceAsync(CancellationToken cancellationToken);
 
+    private protected virtual Task OnTickAsync(CancellationToken cancellationToken) => RunOnceAsync(cancellationToken);
+
     protected sealed override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         using var timer = new PeriodicTimer(initialDelay ?? interval, time);
@@ -47,7 +50,7 @@ public abstract partial class PeriodicService(
             try
             {
                 _currentRun = new(GetType().Name, JobProblemKind.Stalled, time.GetUtcNow(), Count: 0, Error: null);
-                await RunOnceAsync(stoppingToken);
+                await OnTickAsync(stoppingToken);
                 _failing = null;
             }
             catch (Exception exception)

@@ -1,3 +1,4 @@
+using Actors.Jobs;
 using Actors.Mail;
 using Actors.Silo.Telemetry;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -52,6 +53,7 @@ public static class SiloHosting
         else
         {
             builder.AddClusterClient(builder.Services.Find<ClusterOptions>(), connections.Redis);
+            builder.Services.AddSingleton<IJobLeader, LeaseJobLeader>().AddSingleton<JobScheduler>();
         }
 
         builder.Services.AddMail(sends: connections.Actors is null);
@@ -84,6 +86,7 @@ public static class SiloHosting
         silo.Services.TryAddSingleton<SiloLossMonitor>();
         silo.Services.AddExceptionTypes();
         silo.AddIncomingGrainCallFilter<EmptyActivationLimiter>();
+        silo.Services.AddSingleton<IJobLeader, SiloJobLeader>().AddSingleton<JobScheduler>();
         silo.Services.AddCapabilities();
         silo.Services.AddGrainStorage(ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME, (services, _) =>
             new OutageAwareGrainStorage(

@@ -10,6 +10,7 @@ internal static class AuditExtensions
     {
         services.AddSingleton<AuditTrail>();
         services.AddHostedService(provider => provider.GetRequiredService<AuditTrail>());
+        services.AddHostedService<AuditRetention>();
     }
 
     public static void MapAudit(this IEndpointRouteBuilder app)

@@ -4,10 +4,10 @@ using Actors.Silo.Telemetry;
 namespace Actors.Api.Auth;
 
 /// <summary>
-/// Writes the audit log and deletes old events. Each administrative action gets its own row. Repeated rejections and
-/// repeated reads of personal data are counted and written as summary rows.
+/// Writes the audit log. Each administrative action gets its own row. Rejected requests and routine access are
+/// summarized when they repeat.
 /// </summary>
-internal sealed class AuditTrail(AuditLog store, AuditOptions options, TimeProvider time, ILogger<AuditTrail> logger)
+internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<AuditTrail> logger)
     : PeriodicService(TimeSpan.FromSeconds(2), time, logger)
 {
     /// <summary>
@@ -22,7 +22,6 @@ internal sealed class AuditTrail(AuditLog store, AuditOptions options, TimeProvi
     private const int MaxBacklog = 20_000;
 
     private static readonly TimeSpan s_summaryPeriod = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan s_cleanUpPeriod = TimeSpan.FromHours(1);
 
     private readonly AuditWriter _writer = new(store, time, logger);
     private readonly AuditSummaries _failedAttempts = new(allowance: 100, maxKinds: 500);
@@ -30,7 +29,6 @@ internal sealed class AuditTrail(AuditLog store, AuditOptions options, TimeProvi
     private readonly AuditSummaries _failedActions = new(allowance: 1_000, maxKinds: 10_000);
     private readonly AuditSummaries _routine = new(allowance: 0, maxKinds: 10_000);
     private readonly AuditSummaries _overflow = new(allowance: 0, maxKinds: 10_000);
-    private DateTimeOffset _cleanUpAt = time.GetUtcNow() + s_cleanUpPeriod;
     private volatile bool _isStopped;
 
     /// <summary>
@@ -248,12 +246,6 @@ internal sealed class AuditTrail(AuditLog store, AuditOptions options, TimeProvi
                 "Audit events are waiting for the database.",
                 _writer.LastException
             );
-        }
-
-        if (now >= _cleanUpAt)
-        {
-            await store.DeleteBeforeAsync(now - options.Retention, cancellationToken);
-            _cleanUpAt = now + s_cleanUpPeriod;
         }
     }
 

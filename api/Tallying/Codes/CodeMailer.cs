@@ -1,28 +1,23 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>
-/// Moves requested QR code emails into the mail queue in small batches, so that a large campaign does not delay other
-/// email. Every API process runs this service, which is safe because the queue deduplicates by ID.
+/// Moves pending code emails into the mail queue in small batches, so that a large campaign does not delay other
+/// email. The queue deduplicates by ID.
 /// </summary>
 internal sealed class CodeMailer(
     CodeMailStore mails,
     MailQueue queue,
     CertificateLinks links,
-    MailOptions mailOptions,
     SkippedItems skipped,
+    JobScheduler scheduler,
     TimeProvider time,
     ILogger<CodeMailer> logger
-) : PeriodicService(TimeSpan.FromSeconds(1), time, logger)
+) : ClusterJob(TimeSpan.FromSeconds(1), scheduler, time, logger)
 {
     private const int BatchSize = 200;
 
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        if (mailOptions is not { Host: not null, Enabled: true })
-        {
-            return;
-        }
-
         var ordered = await mails.ListRequestedAsync(BatchSize, cancellationToken);
         foreach (var mail in ordered)
         {

@@ -4,9 +4,10 @@ namespace Actors.Meetings;
 internal sealed class ServerWatch(
     IGrainFactory grains,
     BbbServers servers,
+    JobScheduler scheduler,
     TimeProvider time,
     ILogger<ServerWatch> logger
-) : PeriodicService(TimeSpan.FromSeconds(30), time, logger)
+) : ClusterJob(TimeSpan.FromSeconds(30), scheduler, time, logger)
 {
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {

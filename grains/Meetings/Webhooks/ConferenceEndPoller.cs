@@ -7,9 +7,10 @@ namespace Actors.Meetings;
 internal sealed class ConferenceEndPoller(
     IGrainFactory grains,
     MeetingEvents events,
+    JobScheduler scheduler,
     TimeProvider time,
     ILogger<ConferenceEndPoller> logger
-) : PeriodicService(TimeSpan.FromSeconds(30), time, logger)
+) : ClusterJob(TimeSpan.FromSeconds(30), scheduler, time, logger)
 {
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {

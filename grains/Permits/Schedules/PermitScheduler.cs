@@ -1,17 +1,15 @@
 namespace Actors.Permits;
 
-/// <summary>
-/// Periodically starts due schedules and re-evaluates dossiers whose deadline has passed. It runs on every silo, which
-/// is safe because the calls are idempotent.
-/// </summary>
+/// <summary>Periodically starts due schedules and re-evaluates dossiers whose deadline has passed.</summary>
 internal sealed class PermitScheduler(
     IGrainFactory grains,
     DossierStore dossiers,
     AlertStore alerts,
     IOptions<PermitOptions> options,
+    JobScheduler scheduler,
     TimeProvider time,
     ILogger<PermitScheduler> logger
-) : PeriodicService(options.Value.SweepInterval, time, logger)
+) : ClusterJob(options.Value.SweepInterval, scheduler, time, logger)
 {
     private const int BatchSize = 2_000;
 

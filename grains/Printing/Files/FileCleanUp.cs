@@ -3,19 +3,17 @@ namespace Actors.Printing;
 /// <summary>
 /// Deletes expired files, old printer jobs, and content that was orphaned by a crash during an upload.
 /// </summary>
-/// <remarks>
-/// The cleanup runs hourly, because one Orleans reminder per file reduced throughput by a quarter. It is idempotent, so
-/// every silo runs it.
-/// </remarks>
+/// <remarks>This is an hourly sweep because a reminder per file cost a quarter of the throughput.</remarks>
 internal sealed partial class FileCleanUp(
     PrintFileScanner stored,
     IFileStore files,
     PrinterStore printers,
     IGrainFactory grains,
     IOptions<PrintingOptions> options,
+    JobScheduler scheduler,
     TimeProvider time,
     ILogger<FileCleanUp> logger
-) : PeriodicService(TimeSpan.FromHours(1), time, logger, initialDelay: TimeSpan.FromMinutes(1))
+) : ClusterJob(TimeSpan.FromHours(1), scheduler, time, logger)
 {
     private const int MaxConcurrency = 16;
 

@@ -9,9 +9,10 @@ internal sealed class PrintBackfill(
     PrintFileScanner stored,
     PrintFileList list,
     IGrainFactory grains,
+    JobScheduler scheduler,
     TimeProvider time,
     ILogger<PrintBackfill> logger
-) : PeriodicService(TimeSpan.FromHours(1), time, logger, initialDelay: TimeSpan.FromSeconds(10))
+) : ClusterJob(TimeSpan.FromHours(1), scheduler, time, logger)
 {
     private const int MaxConcurrency = 8;
 

@@ -3,10 +3,11 @@ namespace Actors.Tallying;
 /// <summary>Deletes expired scan log rows every hour. Check-in states and campaign counts are preserved.</summary>
 internal sealed partial class LogRetention(
     ITallyLog tallyLog,
+    JobScheduler scheduler,
     TimeProvider time,
     IOptions<TallyingOptions> options,
     ILogger<LogRetention> logger
-) : PeriodicService(TimeSpan.FromHours(1), time, logger)
+) : ClusterJob(TimeSpan.FromHours(1), scheduler, time, logger)
 {
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {

@@ -10,12 +10,6 @@ public sealed class FolderFileStore(string folder) : IFileStore
     private const int MaxNameLength = 200;
     private const string UnavailableMessage = "The upload folder is unavailable.";
 
-    /// <summary>
-    /// How much longer than stored files a temporary upload file is kept. A temporary file that is still there after
-    /// this time was left by an interrupted upload.
-    /// </summary>
-    private static readonly TimeSpan s_spoolAge = TimeSpan.FromDays(1);
-
     private static readonly SearchValues<char> s_allowed = SearchValues.Create(
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_."
     );
@@ -117,13 +111,8 @@ public sealed class FolderFileStore(string folder) : IFileStore
         }
     }
 
-    public ValueTask<int> DeleteOldAsync(DateTimeOffset before, CancellationToken cancellationToken)
-    {
-        var spoolBefore = before > DateTimeOffset.MinValue + s_spoolAge ? before - s_spoolAge : before;
-        return ValueTask.FromResult(
-            DeleteOld(folder, before, cancellationToken) + DeleteOld(Spool, spoolBefore, cancellationToken)
-        );
-    }
+    public ValueTask<int> DeleteOldAsync(DateTimeOffset before, CancellationToken cancellationToken) =>
+        ValueTask.FromResult(DeleteOld(folder, before, cancellationToken));
 
     private string GetPath(string name) =>
         IsSafeName(name)

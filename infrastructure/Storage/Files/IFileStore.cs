@@ -19,7 +19,7 @@ public interface IFileStore
     /// <summary>Deletes stored content if it exists.</summary>
     ValueTask DeleteAsync(string name, CancellationToken cancellationToken);
 
-    /// <summary>Deletes content saved before a given time, and spooled files left by an earlier run.</summary>
+    /// <summary>Deletes content saved before a given time.</summary>
     /// <returns>The number of deleted items.</returns>
     ValueTask<int> DeleteOldAsync(DateTimeOffset before, CancellationToken cancellationToken);
 }

@@ -102,7 +102,6 @@ internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvide
             "DELETE FROM print_chunk WHERE (name, ordinal) IN "
                 + "(SELECT name, ordinal FROM print_chunk WHERE saved_at < @before LIMIT @limit)"
         );
-        FolderFileStore.DeleteOld(Spool, before, cancellationToken);
         return contents;
 
         Task<int> DeleteAllAsync(string sql) =>

@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+
 namespace Actors.Grains.Tests.Tallying;
 
 /// <summary>Injects failures into the tally log, the certificate store and grain state storage.</summary>
@@ -23,6 +25,9 @@ internal sealed class Faults : WatchedStorage
 
     /// <summary>The name of a grain state whose writes are committed but then reported as failed.</summary>
     public string? LostWriteResponses { get; set; }
+
+    /// <summary>The cutoff of each deletion from the log, on any silo.</summary>
+    public ConcurrentQueue<DateTimeOffset> Deletions { get; } = new();
 
     /// <summary>Wraps the registered stores with the fault-injecting ones.</summary>
     public new void Install(IServiceCollection services)
@@ -94,8 +99,11 @@ internal sealed class Faults : WatchedStorage
 
         public Task<long> FindEndAsync(CancellationToken cancellationToken) => log.FindEndAsync(cancellationToken);
 
-        public Task<long> DeleteBeforeAsync(DateTimeOffset before, CancellationToken cancellationToken) =>
-            log.DeleteBeforeAsync(before, cancellationToken);
+        public Task<long> DeleteBeforeAsync(DateTimeOffset before, CancellationToken cancellationToken)
+        {
+            faults.Deletions.Enqueue(before);
+            return log.DeleteBeforeAsync(before, cancellationToken);
+        }
     }
 
     private sealed class FaultyCertificates(Tables tables, TimeProvider time, Faults faults)

@@ -1,0 +1,38 @@
+namespace Actors.Notifications;
+
+/// <summary>Wakes the messages and queues that have due work, either scheduled or left over after a crash.</summary>
+internal sealed class NotificationSweep(
+    IGrainFactory grains,
+    MessageStore messages,
+    DeliveryStore deliveries,
+    IOptions<PushOptions> options,
+    JobScheduler scheduler,
+    TimeProvider time,
+    ILogger<NotificationSweep> logger
+) : ClusterJob(options.Value.SweepInterval, scheduler, time, logger)
+{
+    private const int SweepBatchSize = 100;
+
+    protected override Task RunOnceAsync(CancellationToken cancellationToken)
+    {
+        var now = Time.GetUtcNow();
+        return FanOut.RunStepsAsync(
+            [() => WakeMessagesAsync(now, cancellationToken), () => WakeQueuesAsync(now, cancellationToken)],
+            cancellationToken
+        );
+    }
+
+    private async Task WakeMessagesAsync(DateTimeOffset now, CancellationToken cancellationToken) =>
+        await FanOut.ForEachAsync(
+            await messages.ListUnfinishedAsync(now, SweepBatchSize, cancellationToken),
+            message => grains.GetMessageGrain(message).WakeAsync().WaitAsync(cancellationToken),
+            cancellationToken
+        );
+
+    private async Task WakeQueuesAsync(DateTimeOffset now, CancellationToken cancellationToken)
+    {
+        var queues = await deliveries.ListDueQueuesAsync(now, SweepBatchSize, cancellationToken);
+        await Task.WhenAll(queues.Select(queue => grains.GetPushQueueGrain(queue).WakeAsync()))
+            .WaitAsync(cancellationToken);
+    }
+}

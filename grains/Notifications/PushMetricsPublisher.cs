@@ -1,0 +1,46 @@
+namespace Actors.Notifications;
+
+/// <summary>Publishes the push statistics that this silo has buffered, and refreshes its queue gauges.</summary>
+internal sealed class PushMetricsPublisher(
+    IGrainFactory grains,
+    DeliveryStore deliveries,
+    PushInstruments instruments,
+    IOptions<PushOptions> options,
+    TimeProvider time,
+    ILogger<PushMetricsPublisher> logger
+) : PeriodicService(options.Value.SweepInterval, time, logger)
+{
+    private const int MaxQueues = 100;
+
+    protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
+        FanOut.RunStepsAsync(
+            [() => RefreshGaugesAsync(cancellationToken), () => PublishStatisticsAsync(cancellationToken)],
+            cancellationToken
+        );
+
+    private async Task RefreshGaugesAsync(CancellationToken cancellationToken)
+    {
+        var queues = await deliveries.ListQueueLengthsAsync(Time.GetUtcNow(), MaxQueues, cancellationToken);
+        instruments.SetQueueLengths(queues);
+    }
+
+    private async Task PublishStatisticsAsync(CancellationToken cancellationToken)
+    {
+        var statistics = instruments.Statistics.Drain();
+        if (statistics.IsEmpty)
+        {
+            return;
+        }
+
+        try
+        {
+            await grains.GetPushStatisticsGrain().AddAsync(statistics).WaitAsync(cancellationToken);
+        }
+        catch
+        {
+            // Retry in the next run. If only the response was lost, these entries are counted twice.
+            instruments.Statistics.Add(statistics);
+            throw;
+        }
+    }
+}

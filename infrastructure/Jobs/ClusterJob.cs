@@ -1,0 +1,31 @@
+namespace Actors.Jobs;
+
+/// <summary>
+/// The base class for background jobs that run once per cluster and interval. Every process that hosts the job has a
+/// timer, and <see cref="JobScheduler"/> decides on each tick whether this process runs the job.
+/// </summary>
+/// <remarks>The job must be idempotent, because two runs can overlap while the leader changes.</remarks>
+public abstract class ClusterJob : PeriodicService
+{
+    /// <summary>Gives the silo time to join the cluster before an overdue job runs.</summary>
+    private static readonly TimeSpan s_firstCheckDelay = TimeSpan.FromSeconds(10);
+
+    private readonly TimeSpan _interval;
+    private readonly JobScheduler _scheduler;
+
+    protected ClusterJob(TimeSpan interval, JobScheduler scheduler, TimeProvider time, ILogger logger)
+        : base(GetTickInterval(interval), time, logger, GetFirstDelay(interval))
+    {
+        _interval = interval;
+        _scheduler = scheduler;
+    }
+
+    private protected sealed override Task OnTickAsync(CancellationToken cancellationToken) =>
+        _scheduler.RunIfDueAsync(GetType().Name, _interval, RunOnceAsync, cancellationToken);
+
+    private static TimeSpan GetTickInterval(TimeSpan interval) =>
+        JobScheduler.StoresLastRun(interval) ? JobScheduler.CheckInterval : interval;
+
+    private static TimeSpan GetFirstDelay(TimeSpan interval) =>
+        JobScheduler.StoresLastRun(interval) ? s_firstCheckDelay : interval;
+}

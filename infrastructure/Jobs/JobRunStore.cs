@@ -1,0 +1,24 @@
+namespace Actors.Jobs;
+
+/// <summary>Stores when the last successful run of each job started.</summary>
+public sealed class JobRunStore(Tables tables)
+{
+    /// <summary>Returns null if the job has never completed a run.</summary>
+    internal ValueTask<DateTimeOffset?> FindLastRunAsync(string job, CancellationToken cancellationToken) =>
+        tables.FindAsync<DateTimeOffset?>(
+            "SELECT started_at FROM job_run WHERE job = @job",
+            new { job },
+            row => row.Time(row.GetOrdinal("started_at")),
+            cancellationToken
+        );
+
+    internal async Task SaveLastRunAsync(string job, DateTimeOffset startedAt, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            """
+            INSERT INTO job_run (job, started_at) VALUES (@job, @startedAt)
+            ON CONFLICT (job) DO UPDATE SET started_at = excluded.started_at
+            """,
+            new { job, startedAt },
+            cancellationToken
+        );
+}
