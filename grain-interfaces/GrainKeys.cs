@@ -52,7 +52,11 @@ public static class GrainKeys
     public static ITerminalGrain GetTerminalGrain(this IGrainFactory grains, string id) =>
         grains.GetGrain<ITerminalGrain>("terminal:" + id);
 
-    /// <summary>Gets the grain of a print terminal's QR token. Pass the token without its configured prefix.</summary>
+    /// <summary>Gets the grain that submits print jobs to a terminal.</summary>
+    public static IPrintSubmissionGrain GetPrintSubmissionGrain(this IGrainFactory grains, string terminal) =>
+        grains.GetGrain<IPrintSubmissionGrain>("print-submission:" + terminal);
+
+    /// <summary>Gets a QR token by its text, without the configured prefix.</summary>
     public static IQrTokenGrain GetQrTokenGrain(this IGrainFactory grains, string text) =>
         grains.GetGrain<IQrTokenGrain>("qr-token:" + text);
 

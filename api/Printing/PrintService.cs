@@ -62,32 +62,23 @@ internal sealed partial class PrintService(
                 file.Name
             )),
         ];
-        if (await ReserveAsync(queued) is { } rejection)
+        var command = new QueuePrint(Guid.NewGuid(), token, queued);
+        var (status, exceededQuota) = await Retry.ExecuteAsync(
+            _ => grains.GetPrintSubmissionGrain(terminal).SubmitAsync(command),
+            RetryTimeout,
+            time,
+            cancellationToken
+        );
+        if (exceededQuota is not null)
         {
-            return rejection;
+            return PrintProblems.QuotaExceeded(exceededQuota.Limit, exceededQuota.Left);
         }
 
-        var command = new QueuePrint(Guid.NewGuid(), token, queued);
-        // Link the files to the job before queuing it. Otherwise a failure in between could print a job that the owner
-        // cannot track or cancel.
-        var place = new PrintJobLocation(command.Id, terminal);
-        var areBound = await Task.WhenAll(
-            queued.Select(file => grains.GetPrintFileGrain(file.Pin).BindJobAsync(file.File, place))
-        );
-        var status = areBound.Contains(false)
-            ? QueueStatus.Full
-            : await Retry.ExecuteAsync(
-                _ => grains.GetTerminalGrain(terminal).PrintAsync(command),
-                RetryTimeout,
-                time,
-                cancellationToken
-            );
         if (status is QueueStatus.Queued)
         {
             return new(Problem: null, Job: new PrintedJob(command.Id, queued.Length, queued.Sum(file => file.Sheets)));
         }
 
-        await grains.ReleaseSheetsAsync(queued);
         return new(status is QueueStatus.UnknownToken ? PrintProblems.UnknownQr : PrintProblems.TerminalFull);
     }
 
@@ -147,28 +138,4 @@ internal sealed partial class PrintService(
     /// </summary>
     public static bool MatchesSurname(PrintFileInfo file, string? surname) =>
         surname is null || (file.Owner is { } owner && NameKey.AreSame(owner.Surname, surname));
-
-    /// <summary>
-    /// Reserves sheets from each file owner's quota. If any quota is exceeded, releases the reservations and returns
-    /// the error. Returns null on success.
-    /// </summary>
-    private async Task<PrintResult?> ReserveAsync(ImmutableArray<QueuedFile> files)
-    {
-        var reserved = new List<QueuedFile>();
-        foreach (var owner in files.Where(file => file.Owner is not null).GroupBy(file => file.Owner!.Value))
-        {
-            var outcome = await grains
-                .GetPrintQuotaGrain(owner.Key)
-                .ReserveAsync([.. owner.Select(file => new SheetReservation(file.Print, file.Sheets))]);
-            if (!outcome.IsReserved)
-            {
-                await grains.ReleaseSheetsAsync(reserved);
-                return PrintProblems.QuotaExceeded(outcome.Limit, outcome.Left);
-            }
-
-            reserved.AddRange(owner);
-        }
-
-        return null;
-    }
 }

@@ -29,7 +29,7 @@ public interface IPrintFileGrain : IGrainWithStringKey
     [Alias("take"), Idempotent]
     Task<TakeOutcome> TakeAsync(string terminal);
 
-    /// <summary>Records the job that will print the file. Call this before queuing the job.</summary>
+    /// <summary>Records the file's latest job. Call this after the terminal has accepted the job.</summary>
     /// <returns>False if the PIN has no uploaded file or a different one.</returns>
     [Alias("bind-job"), Idempotent]
     Task<bool> BindJobAsync(Guid file, PrintJobLocation job);

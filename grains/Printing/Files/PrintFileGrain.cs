@@ -14,6 +14,9 @@ internal sealed class PrintFileGrain(
     /// <summary>Requests from the same terminal within this time count as one print.</summary>
     private static readonly TimeSpan s_deduplicationWindow = TimeSpan.FromMinutes(1);
 
+    /// <summary>A print by PIN holds its sheets only until it is counted. This limit applies after a crash.</summary>
+    private static readonly TimeSpan s_reservationLifetime = TimeSpan.FromMinutes(2);
+
     private readonly PrintingOptions _options = options.Value;
 
     /// <summary>The last persisted file. Interleaved calls read this copy, so they never see a pending write.</summary>
@@ -101,20 +104,28 @@ internal sealed class PrintFileGrain(
             var quota = print.Member is { } member ? GrainFactory.GetPrintQuotaGrain(member) : null;
             if (quota is not null)
             {
-                var reservation = await quota.ReserveAsync([new SheetReservation(print.Id, print.Sheets)]);
+                var reservation = await quota.ReserveAsync([
+                    new SheetReservation(print.Id, print.Sheets, s_reservationLifetime),
+                ]);
                 if (!reservation.IsReserved)
                 {
                     return new(IsInQuota: false, file.Describe(Pin), reservation.Limit);
                 }
             }
 
-            // Charge the print before returning the file. If the state write below fails, the terminal retries and the
-            // print is charged twice. That is preferable to not charging it at all.
-            await facts.AddAsync(print, CancellationToken.None);
-            instruments.Sheets.Add(print.Sheets);
-            if (quota is not null)
+            // Count the print before returning the file. If the state write below fails, the terminal's retry is
+            // counted again, which is preferable to a print that is not counted.
+            try
             {
-                await quota.ReleaseAsync([print.Id]);
+                await facts.AddAsync(print, CancellationToken.None);
+                instruments.Sheets.Add(print.Sheets);
+            }
+            finally
+            {
+                if (quota is not null)
+                {
+                    await quota.ReleaseAsync([print.Id]);
+                }
             }
 
             await StoreAsync(file with { Terminal = terminal, TakenAt = now });

@@ -50,9 +50,14 @@ internal sealed class PrintQuotaGrain(
 
         if (!added.IsEmpty)
         {
-            // Let the reservation expire after the file retention time, in case the job never finishes.
-            var until = now.AddHours(_options.StorageTime);
-            await StoreAsync([.. held, .. added.Select(print => new HeldSheets(print.Print, print.Sheets, until))]);
+            // If a job never ends, its reservation expires after the files' retention time.
+            var retention = TimeSpan.FromHours(_options.StorageTime);
+            var reservations = added.Select(print => new HeldSheets(
+                print.Print,
+                print.Sheets,
+                now + (print.Lifetime ?? retention)
+            ));
+            await StoreAsync([.. held, .. reservations]);
         }
 
         return new(IsReserved: true, left - requested, _limit);

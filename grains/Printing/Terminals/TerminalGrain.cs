@@ -77,7 +77,6 @@ internal sealed partial class TerminalGrain(
         await StoreAsync(
             _state.End(found with { Progress = found.Progress with { State = PrintState.Cancelled, Reason = null } })
         );
-        await GrainFactory.ReleaseSheetsAsync(found.Item.Files);
         if (IsConnected)
         {
             await _connection!.Observer.OnPushAsync(new CancelledPush(job));
@@ -115,7 +114,6 @@ internal sealed partial class TerminalGrain(
 
         await RecordPrintAsync(file);
         await StoreAsync(_state.MarkFetched(item, file));
-        await GrainFactory.ReleaseSheetsAsync([file]);
     }
 
     public async Task<bool> AcknowledgeAsync(Guid connection, Guid item)
@@ -166,7 +164,6 @@ internal sealed partial class TerminalGrain(
         if (progress.State is PrintState.Done or PrintState.Failed)
         {
             await StoreAsync(reported.End(next));
-            await GrainFactory.ReleaseSheetsAsync(found.Item.Files);
         }
         else if (progress.State != found.Progress.State || hasPrinterChanged)
         {
@@ -248,6 +245,7 @@ internal sealed partial class TerminalGrain(
     private async Task StoreAsync(TerminalState next)
     {
         await StoreStateAsync(next);
+        await ReleaseSheetsAsync();
         await UpdateListAsync();
     }
 
@@ -266,6 +264,28 @@ internal sealed partial class TerminalGrain(
 
         static IEnumerable<(Guid, PrintState)> GetJobStates(TerminalState terminal) =>
             terminal.GetJobs().Select(job => (job.Id, job.Progress.State));
+    }
+
+    private async Task ReleaseSheetsAsync()
+    {
+        var releases = _state.Releases ?? [];
+        foreach (var member in releases.GroupBy(release => release.Member))
+        {
+            try
+            {
+                await GrainFactory
+                    .GetPrintQuotaGrain(member.Key)
+                    .ReleaseAsync([.. member.Select(release => release.Print)]);
+
+                // Persisted with the next change. If this is lost, the sheets are released twice, which is harmless.
+                _state = _state.RemoveReleases(member.Key);
+            }
+            catch (Exception exception) when (exception is not OutOfMemoryException)
+            {
+                // The next state change, such as a token rotation, retries the release.
+                LogReleaseFailed(exception, Id);
+            }
+        }
     }
 
     private async Task UpdateListAsync()
@@ -290,6 +310,9 @@ internal sealed partial class TerminalGrain(
         Message = "Failed to write the job progress of terminal {Terminal} to the file list."
     )]
     private partial void LogListUpdateFailed(Exception exception, string terminal);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Failed to release the sheets of a job at terminal {Terminal}.")]
+    private partial void LogReleaseFailed(Exception exception, string terminal);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Queued a job of {Files} files for terminal {Terminal}.")]
     private partial void LogQueued(string terminal, int files);

@@ -50,6 +50,10 @@ internal sealed record TerminalState
     [Id(6)]
     public bool IsRemoved { get; init; }
 
+    /// <summary>The outbox of quota releases. An entry is written together with the change that causes it.</summary>
+    [Id(7)]
+    public ImmutableArray<PendingRelease>? Releases { get; init; }
+
     /// <summary>Replaces the <c>default</c> arrays that deserialization can produce with empty ones.</summary>
     public TerminalState Normalize() =>
         this with
@@ -117,7 +121,7 @@ internal sealed record TerminalState
             Fetched = item.Fetched.Add(file.Print),
             Progress = item.Progress with { State = PrintState.Taken },
         };
-        return next.Rest.Files.IsEmpty ? End(next) : Replace(next);
+        return next.Rest.Files.IsEmpty ? End(next) : Replace(next).AddReleases([file]);
     }
 
     /// <summary>Marks a job as acknowledged. An acknowledged command is complete.</summary>
@@ -126,9 +130,9 @@ internal sealed record TerminalState
             ? Replace(item with { TakenAt = now, Progress = item.Progress with { State = PrintState.Taken } })
             : End(item);
 
-    /// <summary>Removes an item from the queue. A job is moved to <see cref="Ended"/>.</summary>
+    /// <summary>Removes an item from the queue. A job moves to <see cref="Ended"/> and releases its sheets.</summary>
     public TerminalState End(StoredItem item) =>
-        this with
+        AddReleases(item.Item.Files) with
         {
             Items = Items.RemoveAll(existing => existing.Item.Id == item.Item.Id),
             Ended = item.Item.Command is null ? [item.Describe(), .. Ended.Take(MaxEndedJobs - 1)] : Ended,
@@ -167,5 +171,21 @@ internal sealed record TerminalState
         return lost
             .Items.Where(item => item.TakenAt + s_reportTimeout < now)
             .Aggregate(lost, static (next, item) => next.End(item));
+    }
+
+    /// <summary>Removes a member's entries from <see cref="Releases"/>.</summary>
+    public TerminalState RemoveReleases(long member) =>
+        this with
+        {
+            Releases = Releases?.RemoveAll(release => release.Member == member),
+        };
+
+    private TerminalState AddReleases(ImmutableArray<QueuedFile> files)
+    {
+        var existing = Releases ?? [];
+        var added = files
+            .Where(file => file.Owner is not null)
+            .Select(file => new PendingRelease(file.Owner!.Value, file.Print));
+        return this with { Releases = existing.Union(added).ToImmutableArray() };
     }
 }

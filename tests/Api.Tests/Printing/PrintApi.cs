@@ -28,6 +28,8 @@ public class PrintApi : PrintClient, IAsyncLifetime
 
     internal ManualConverter Converter { get; } = new();
 
+    internal GrainFaults Faults { get; } = new();
+
     /// <summary>Whether the API runs convert.sh instead of using <see cref="Converter"/>.</summary>
     protected virtual bool UsesRealConverter => false;
 
@@ -78,7 +80,11 @@ public class PrintApi : PrintClient, IAsyncLifetime
     {
         string[] converter = UsesRealConverter ? [] : [Converter.Setting];
         Server = await ApiServer.StartAsync(
-            services => services.AddSingleton<TimeProvider>(_clock).AddSingleton<IIncomingGrainCallFilter>(_calls),
+            services =>
+                services
+                    .AddSingleton<TimeProvider>(_clock)
+                    .AddSingleton<IIncomingGrainCallFilter>(_calls)
+                    .AddSingleton<IIncomingGrainCallFilter>(Faults),
             [
                 $"--Print:QR_TOKEN_TTL={s_codeLifetime.TotalSeconds}",
                 "--QR_TOKEN_DELAY=300",

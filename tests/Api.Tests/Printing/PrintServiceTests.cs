@@ -1,0 +1,75 @@
+using Actors.Api.Printing;
+
+namespace Actors.Api.Tests.Printing;
+
+/// <summary>Tests that a print request that is rejected or fails leaves nothing behind.</summary>
+[Collection(PrintCollection.Name)]
+public sealed class PrintServiceTests(PrintApi api)
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    private IGrainFactory Grains => api.Server.Services.GetRequiredService<IGrainFactory>();
+
+    private PrintingOptions Settings => api.Server.Services.GetRequiredService<IOptions<PrintingOptions>>().Value;
+
+    [Fact]
+    public async Task Print_SubmittedTwice_KeepsTheFirstJobVisibleAndCancellable()
+    {
+        var (terminal, secret) = await api.NewTerminalAsync();
+        var pin = await api.NewFileAsync(number: await api.NewMemberAsync());
+        await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, secret);
+        var link = (string)(await kiosk.NextAsync("Token"))["qrToken"]!;
+        var token = link[^Settings.QrTokenLength..];
+
+        var first = await PrintAsync(terminal, token, pin);
+        var second = await PrintAsync(terminal, token, pin);
+
+        Assert.Equal(PrintProblems.UnknownQr, second.Problem);
+        await AssertVisibleAndCancellableAsync(pin, first.Job!.Id);
+    }
+
+    [Fact]
+    public async Task Print_AtAFullTerminal_KeepsTheEarlierJobVisibleAndCancellable()
+    {
+        var (terminal, _) = await api.NewTerminalAsync();
+        var pin = await api.NewFileAsync(number: await api.NewMemberAsync());
+        var first = await PrintAsync(terminal, token: null, pin);
+        for (var waiting = 1; waiting < Settings.MaxWaiting; waiting++)
+        {
+            await Grains.GetTerminalGrain(terminal).QueueCommandAsync(Guid.NewGuid(), TerminalCommand.Reboot);
+        }
+
+        var second = await PrintAsync(terminal, token: null, pin);
+
+        Assert.Equal(PrintProblems.TerminalFull, second.Problem);
+        await AssertVisibleAndCancellableAsync(pin, first.Job!.Id);
+    }
+
+    [Fact]
+    public async Task Print_TerminalThrows_ReleasesTheSheets()
+    {
+        var (terminal, _) = await api.NewTerminalAsync();
+        var pin = await api.NewFileAsync(number: await api.NewMemberAsync());
+        var file = await Grains.GetPrintFileGrain(pin).GetAsync();
+        var quota = Grains.GetPrintQuotaGrain(file!.Owner!.Id);
+        await quota.SetLimitAsync(5);
+        api.Faults.FailNext(Grains.GetTerminalGrain(terminal), nameof(ITerminalGrain.PrintAsync));
+
+        await Assert.ThrowsAsync<InvalidOperationException>(() => PrintAsync(terminal, token: null, pin));
+
+        Assert.Equal(0, await quota.GetHeldAsync());
+    }
+
+    private Task<PrintResult> PrintAsync(string terminal, string? token, string pin) =>
+        api
+            .Server.Services.GetRequiredService<PrintService>()
+            .PrintAsync(terminal, token, [pin], surname: null, Cancel);
+
+    private async Task AssertVisibleAndCancellableAsync(string pin, Guid job)
+    {
+        var (file, _) = await api.FetchAsync(pin);
+        Assert.Equal(job.ToString(), (string?)file["job"]?["id"]);
+        using var cancelled = await api.Anonymous.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
+        Assert.Equal(HttpStatusCode.NoContent, cancelled.StatusCode);
+    }
+}

@@ -1,0 +1,49 @@
+namespace Actors.Grains.Tests.Printing;
+
+/// <summary>A cluster with one member who has a monthly limit, and one uploaded file of that member.</summary>
+internal sealed class PrintWorld(GrainCluster cluster, GrainFaults faults) : IAsyncDisposable
+{
+    public const string TerminalId = "hall";
+    public const int Sheets = 3;
+
+    private const string Pin = "AB12CD";
+    private const string StoredName = "stored.pdf";
+    private const long Member = 7;
+    private const int MonthlySheets = 10;
+
+    private readonly Guid _fileId = Guid.NewGuid();
+
+    public GrainCluster Cluster => cluster;
+
+    public GrainFaults Faults => faults;
+
+    public IPrintFileGrain File => cluster.Grains.GetPrintFileGrain(Pin);
+
+    public IPrintQuotaGrain Quota => cluster.Grains.GetPrintQuotaGrain(Member);
+
+    public ITerminalGrain Terminal => cluster.Grains.GetTerminalGrain(TerminalId);
+
+    public static async Task<PrintWorld> StartAsync()
+    {
+        var filter = new GrainFaults();
+        var started = await GrainCluster.StartAsync(options =>
+            options.Services = services => services.AddSingleton<IIncomingGrainCallFilter>(filter)
+        );
+        var world = new PrintWorld(started, filter);
+        var owner = new PrintOwner(Member, "ADA", UnionNumber: "1815", StudentNumber: null);
+        await world.Quota.SetLimitAsync(MonthlySheets);
+        await world.File.ReserveAsync(new(world._fileId, "a.pdf", Source: "", owner, PrintOptions.Default));
+        await world.File.AcceptAsync(new(StoredName, Pages: Sheets, Bytes: 3));
+        return world;
+    }
+
+    /// <summary>Creates a request to print the file, with new IDs.</summary>
+    public QueuePrint NewJob() =>
+        new(
+            Guid.NewGuid(),
+            Token: null,
+            [new QueuedFile(_fileId, Pin, StoredName, PrintOptions.Default, Sheets, Member, Guid.NewGuid(), "a.pdf")]
+        );
+
+    public ValueTask DisposeAsync() => cluster.DisposeAsync();
+}

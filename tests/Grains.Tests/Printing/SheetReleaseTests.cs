@@ -1,0 +1,39 @@
+namespace Actors.Grains.Tests.Printing;
+
+/// <summary>Tests that reserved sheets become available again after a failed attempt to release them.</summary>
+public sealed class SheetReleaseTests
+{
+    [Fact]
+    public async Task Take_ReleaseFails_HoldsTheSheetsOnlyForMinutes()
+    {
+        await using var world = await PrintWorld.StartAsync();
+        world.Faults.FailNext(world.Quota, nameof(IPrintQuotaGrain.ReleaseAsync));
+        await Assert.ThrowsAsync<InvalidOperationException>(() => world.File.TakeAsync(PrintWorld.TerminalId));
+
+        world.Cluster.Clock.Advance(TimeSpan.FromMinutes(3));
+
+        Assert.Equal(0, await world.Quota.GetHeldAsync());
+    }
+
+    [Fact]
+    public async Task Cancel_ReleaseFails_ReleasesTheSheetsWithTheTerminalsNextChange()
+    {
+        await using var world = await PrintWorld.StartAsync();
+        var job = world.NewJob();
+        await world.Quota.ReserveAsync([new SheetReservation(job.Files[0].Print, PrintWorld.Sheets)]);
+        await world.Terminal.PrintAsync(job);
+        world.Faults.FailNext(world.Quota, nameof(IPrintQuotaGrain.ReleaseAsync));
+        _ = await Record.ExceptionAsync(() => world.Terminal.CancelAsync(job.Id));
+        Assert.Equal(PrintWorld.Sheets, await world.Quota.GetHeldAsync());
+        await world.Cluster.DeactivateAllAsync();
+
+        var screen = new TerminalScreen();
+        await world.Terminal.ConnectAsync(
+            new ConnectTerminal(Guid.NewGuid(), IsRepeated: false, TerminalAbilities.None),
+            world.Cluster.Grains.CreateObjectReference<IPushObserver>(screen)
+        );
+
+        Assert.Equal(0, await world.Quota.GetHeldAsync());
+        GC.KeepAlive(screen);
+    }
+}
