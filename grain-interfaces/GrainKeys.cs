@@ -24,6 +24,9 @@ public static class GrainKeys
     public static ICampaignGrain GetCampaignGrain(this IGrainFactory grains, string slug) =>
         grains.GetGrain<ICampaignGrain>("campaign:" + slug);
 
+    public static ICampaignAdminGrain GetCampaignAdminGrain(this IGrainFactory grains, string slug) =>
+        grains.GetGrain<ICampaignAdminGrain>("campaign:" + slug);
+
     /// <summary>Gets the directory of a campaign's readers.</summary>
     public static IReaderDirectoryGrain GetReaderDirectoryGrain(this IGrainFactory grains, string slug) =>
         grains.GetGrain<IReaderDirectoryGrain>("campaign:" + slug);
@@ -38,11 +41,17 @@ public static class GrainKeys
     public static ICertificateGrain GetCertificateGrain(this IGrainFactory grains, Guid id) =>
         grains.GetGrainCached<ICertificateGrain>($"certificate:{id:N}");
 
+    public static IAttendeeGrain GetAttendeeGrain(this IGrainFactory grains, Guid certificate) =>
+        grains.GetGrain<IAttendeeGrain>($"certificate:{certificate:N}");
+
     public static IProbeGrain GetProbeGrain(this IGrainFactory grains, Guid id) =>
         grains.GetGrain<IProbeGrain>($"probe:{id:N}");
 
     public static IReaderGrain GetReaderGrain(this IGrainFactory grains, Guid id) =>
         grains.GetGrainCached<IReaderGrain>($"reader:{id:N}");
+
+    public static IReaderAdminGrain GetReaderAdminGrain(this IGrainFactory grains, Guid id) =>
+        grains.GetGrain<IReaderAdminGrain>($"reader:{id:N}");
 
     /// <summary>Gets a print file by its pin, ignoring case.</summary>
     public static IPrintFileGrain GetPrintFileGrain(this IGrainFactory grains, string pin) =>

@@ -50,6 +50,12 @@ internal static class TallyProblems
         "The certificate is revoked and cannot be changed any more.",
         "Ce code est révoqué. Remplacez-le avant de modifier la personne."
     );
+    public static readonly Problem CertificateChanged = new(
+        "certificate_changed",
+        409,
+        "This attendee was edited in the meantime. Close the form and open it again.",
+        "Ce participant a été modifié entre-temps. Fermez le formulaire et rouvrez-le."
+    );
     public static readonly Problem CertificateTooLarge = new(
         "certificate_too_large",
         400,
@@ -79,6 +85,7 @@ internal static class TallyProblems
             SaveCertificateStatus.OtherCampaign => OtherCampaign,
             SaveCertificateStatus.Revoked => CertificateRevoked,
             SaveCertificateStatus.TooLarge => CertificateTooLarge,
+            SaveCertificateStatus.Changed => CertificateChanged,
             _ => null,
         };
 

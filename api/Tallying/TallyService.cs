@@ -38,12 +38,9 @@ internal sealed class TallyService(
             async () =>
             {
                 var slug = Texts.ToSlug(campaign.Name);
-                if (await GetCampaignGrain(slug).GetAsync() is not null)
-                {
-                    throw new ProblemException(TallyProblems.CampaignExists);
-                }
-
-                return await StoreAsync(slug, campaign);
+                ThrowIfInvalidSlug(slug);
+                return await grains.GetCampaignAdminGrain(slug).CreateAsync(Guid.NewGuid(), ToChange(campaign))
+                    ?? throw new ProblemException(TallyProblems.CampaignExists);
             },
             static created => created.Slug
         );
@@ -51,6 +48,26 @@ internal sealed class TallyService(
     /// <summary>Creates a campaign with a signing key, or updates its name and settings.</summary>
     public Task<CampaignInfo> SaveCampaignAsync(Caller caller, string slug, SaveCampaign campaign) =>
         audit.DoAsync(caller, Scopes.TallyAdmin, slug, () => StoreAsync(slug, campaign));
+
+    /// <summary>Sets what the campaign's readers may see, and leaves its name and other settings unchanged.</summary>
+    public Task<CampaignInfo> RestrictReadersAsync(
+        Caller caller,
+        string slug,
+        string[] readableMetadata,
+        bool offlineRoster
+    ) =>
+        audit.DoAsync(
+            caller,
+            Scopes.TallyAdmin,
+            slug,
+            async () =>
+            {
+                var fields = ValidateNames(readableMetadata, "fields", "champs");
+                return await GetCampaignGrain(slug).ConfigureAsync(new DoorSettings(Gates: null, fields, offlineRoster))
+                    ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+            },
+            action: nameof(SaveCampaignAsync)
+        );
 
     public async Task<CampaignInfo> GetCampaignAsync(Caller caller, string slug)
     {
@@ -116,17 +133,19 @@ internal sealed class TallyService(
     }
 
     /// <summary>Creates or updates a certificate.</summary>
+    /// <param name="expected">The content on which an edit is based, or null to overwrite any content.</param>
     public Task<(Guid Id, CertificateLink Link)> SaveCertificateAsync(
         Caller caller,
         string campaign,
         string uuid,
-        CertificateBody certificate
+        CertificateBody certificate,
+        CertificateContent? expected = null
     ) => audit.DoCountedAsync(caller, Scopes.TallyWrite, campaign, uuid, async () =>
         {
             ThrowIfInvalidSlug(campaign);
             ProblemException.ThrowIfInvalid(certificate);
             var id = ParseUuid(uuid, TallyProblems.CertificateUnknown);
-            var outcome = await grains.GetCertificateGrain(id).SaveAsync(certificate.ToCommand(campaign));
+            var outcome = await grains.GetCertificateGrain(id).SaveAsync(certificate.ToCommand(campaign, expected));
             cache.Invalidate(caller);
             if (TallyProblems.FromStatus(outcome.Status) is { } problem)
             {
@@ -240,20 +259,18 @@ internal sealed class TallyService(
             throw new ProblemException(new() { ["slug"] = ["Use 1 to 64 characters from a-z, 0-9, - and _."] });
         }
 
+        return await grains.GetCampaignAdminGrain(slug).ApplyAsync(ToChange(campaign));
+    }
+
+    private static CampaignChange ToChange(SaveCampaign campaign)
+    {
         ProblemException.ThrowIfInvalid(campaign);
         var doors = new DoorSettings(
             ValidateNames(campaign.Gates, "gates", "portes"),
             ValidateNames(campaign.ReadableMetadata, "fields", "champs"),
             campaign.OfflineRoster
         );
-        var grain = grains.GetCampaignGrain(slug);
-        await grain.SaveAsync(campaign.Name);
-        if (campaign.Capacity is { } capacity)
-        {
-            await grain.SetCapacityAsync(capacity == 0 ? null : capacity);
-        }
-
-        return (await grain.ConfigureAsync(doors))!;
+        return new CampaignChange(campaign.Name, campaign.Capacity, doors);
     }
 
     private static string[]? ValidateNames(string[]? names, string english, string french)

@@ -12,11 +12,16 @@ namespace Actors.Tallying;
 /// </param>
 /// <param name="ValidityStart">The inclusive start of the validity period, or null for no limit.</param>
 /// <param name="ValidityEnd">The exclusive end of the validity period, or null for no limit.</param>
+/// <param name="Expected">
+/// The content on which an edit is based, or null to overwrite any content. The command is rejected if the certificate
+/// has changed since.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.save-certificate")]
 public sealed record SaveCertificate(
     string Campaign,
     ImmutableArray<TextPair> Data,
     ImmutableArray<TextPair> Metadata,
     DateTimeOffset? ValidityStart,
-    DateTimeOffset? ValidityEnd
+    DateTimeOffset? ValidityEnd,
+    CertificateContent? Expected = null
 );

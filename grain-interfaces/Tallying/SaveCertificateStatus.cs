@@ -15,4 +15,7 @@ public enum SaveCertificateStatus
 
     /// <summary>The data or metadata exceeds a limit or contains a duplicate key.</summary>
     TooLarge,
+
+    /// <summary>The certificate no longer has the content in <see cref="SaveCertificate.Expected"/>.</summary>
+    Changed,
 }

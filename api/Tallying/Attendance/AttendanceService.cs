@@ -12,8 +12,7 @@ internal sealed class AttendanceService(
     PollCache cache,
     AuditTrail audit,
     IOptions<TallyingOptions> options,
-    PublicOptions organisation,
-    TimeProvider time
+    PublicOptions organisation
 )
 {
     public static IReadOnlyList<string> Filters { get; } =
@@ -32,7 +31,7 @@ internal sealed class AttendanceService(
     )
     {
         caller.EnsureScope(Scopes.TallyRead);
-        await GetCampaignSecretAsync(slug);
+        await EnsureCampaignExistsAsync(slug);
         status = status is "" ? null : status;
         if (status is not null && !Filters.Contains(status))
         {
@@ -80,7 +79,7 @@ internal sealed class AttendanceService(
     )
     {
         caller.EnsureScope(Scopes.TallyRead);
-        await GetCampaignSecretAsync(slug);
+        await EnsureCampaignExistsAsync(slug);
         return [.. (await store.ListMetadataNamesAsync(slug, cancellationToken)).Take(SaveCampaign.MaxNames)];
     }
 
@@ -182,43 +181,27 @@ internal sealed class AttendanceService(
                 throw new ProblemException(TallyProblems.ScanNotLast);
             }
 
-            await UndoAsync(target.Certificate, target.Scan);
-            await MoveCheckInAsync(slug, uuid);
+            await grains.GetAttendeeGrain(target.Certificate).UndoAsync(Guid.NewGuid(), target.Scan);
             cache.Invalidate(caller);
             return true;
         });
 
     /// <summary>
     /// Revokes a certificate and creates a replacement with the same content. The operation is idempotent: a retry
-    /// completes an interrupted replacement and returns the same UUID.
+    /// returns the same UUID.
     /// </summary>
     public Task<Guid> ReplaceCertificateAsync(Caller caller, string slug, string uuid) =>
         audit.DoAsync(caller, Scopes.TallyWrite, uuid, async () =>
         {
-            var secret = await GetCampaignSecretAsync(slug);
+            await EnsureCampaignExistsAsync(slug);
             if (
                 !Uuids.TryParse(uuid, out var id)
-                || await grains.GetCertificateGrain(id).RevokeAsync(slug) is not { } lost
+                || await grains.GetAttendeeGrain(id).ReplaceAsync(slug) is not { } replacement
             )
             {
                 throw new ProblemException(TallyProblems.CertificateUnknown);
             }
 
-            var replacement = secret.GetReplacementId(id);
-            var grain = grains.GetCertificateGrain(replacement);
-            if (await grain.GetAsync() is null)
-            {
-                await store.SaveReplacementAsync(id, replacement, CancellationToken.None);
-                var saved = await grain.SaveAsync(
-                    new SaveCertificate(slug, lost.Data, lost.Metadata, lost.ValidityStart, lost.ValidityEnd)
-                );
-                if (TallyProblems.FromStatus(saved.Status) is { } problem)
-                {
-                    throw new ProblemException(problem);
-                }
-            }
-
-            await MoveCheckInAsync(slug, uuid);
             cache.Invalidate(caller);
             return replacement;
         });
@@ -245,62 +228,6 @@ internal sealed class AttendanceService(
         return matches is [var match] ? match : null;
     }
 
-    /// <summary>
-    /// Moves an attendee's check-in from a replaced certificate to its replacement, if the attendee is inside. The
-    /// attendee can then check out with the new QR code, and cannot use it to admit a second person.
-    /// </summary>
-    private async Task MoveCheckInAsync(string slug, string uuid)
-    {
-        // The old certificate can have several entry scans. Undoing one can make another the check-in, so repeat.
-        for (var step = 0; step <= VisitState.MaxDisplacements; step++)
-        {
-            var person = await FindAsync(slug, uuid, CancellationToken.None);
-            var current = person.Certificate.Id;
-            if (
-                person.Certificate.Revoked
-                || person.OpenEntryOnReplacedCertificate is not { Scan: var entry, Certificate: var lost }
-            )
-            {
-                return;
-            }
-
-            if ((await certificates.FindAsync(current)).Visit is { First: null, Closed: [] })
-            {
-                // The event ID is deterministic, so concurrent callers create a single event.
-                var id = HashedUuid.Create(Encoding.UTF8.GetBytes($"moved:{entry.EventId}:{current}"));
-                var moved = entry with { EventId = id, RelatedEventId = entry.EventId, ReceivedAt = time.GetUtcNow() };
-                if ((await grains.GetCertificateGrain(current).ScanAsync(moved)).Decision.First is null)
-                {
-                    return;
-                }
-            }
-
-            await UndoAsync(lost, entry);
-        }
-    }
-
-    /// <summary>
-    /// Records an undo of a scan. The undo has the scan's time and gate, so that it decrements the counters that the
-    /// scan incremented. Readers learn of the undo when their silo polls the scan log.
-    /// </summary>
-    private Task<ScanResponse> UndoAsync(Guid certificate, Scan scan) =>
-        grains
-            .GetCertificateGrain(certificate)
-            .ScanAsync(
-                new Scan(
-                    Guid.NewGuid(),
-                    Guid.Empty,
-                    "",
-                    scan.Campaign,
-                    scan.Time,
-                    TallyEventType.Undo,
-                    scan.EventId,
-                    scan.Time,
-                    ReceivedAt: time.GetUtcNow(),
-                    Gate: scan.Gate
-                )
-            );
-
     private async Task<T> ReadCachedAsync<T>(
         Caller caller,
         string slug,
@@ -310,7 +237,7 @@ internal sealed class AttendanceService(
     )
     {
         caller.EnsureScope(Scopes.TallyRead);
-        await GetCampaignSecretAsync(slug);
+        await EnsureCampaignExistsAsync(slug);
         return await cache.ReadAsync(
             caller,
             (slug, key),
@@ -333,11 +260,13 @@ internal sealed class AttendanceService(
         throw new ProblemException(TallyProblems.CertificateUnknown);
     }
 
-    /// <summary>Returns the campaign's secret. Callers also use this to check that the campaign exists.</summary>
     /// <exception cref="ProblemException">The campaign does not exist.</exception>
-    private async Task<CertificateSecret> GetCampaignSecretAsync(string slug)
+    private async Task EnsureCampaignExistsAsync(string slug)
     {
-        var secret = Texts.IsSlug(slug) ? await secrets.FindAsync(slug) : null;
-        return secret ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+        // Secrets are cached, so this rarely calls the grain.
+        if (!Texts.IsSlug(slug) || await secrets.FindAsync(slug) is null)
+        {
+            throw new ProblemException(TallyProblems.CampaignUnknown);
+        }
     }
 }

@@ -13,7 +13,8 @@ internal sealed class CertificateBody : ValidityBody
     [JsonConverter(typeof(TextPairsConverter))]
     public ImmutableArray<TextPair> Metadata { get; set; } = [];
 
-    public SaveCertificate ToCommand(string campaign) => new(campaign, Data, Metadata, ValidityStart, ValidityEnd);
+    public SaveCertificate ToCommand(string campaign, CertificateContent? expected = null) =>
+        new(campaign, Data, Metadata, ValidityStart, ValidityEnd, expected);
 
     protected override IEnumerable<string> GetErrors()
     {

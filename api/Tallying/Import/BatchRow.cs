@@ -17,6 +17,11 @@ internal sealed record BatchRow(int Line, Guid Id, SaveCertificate? Command, str
     public static BatchRow Invalid(int line, string error, string code = "invalid") =>
         new(line, default, Command: null, error, code);
 
-    public static BatchRow Create(int line, Guid id, CertificateBody body, string campaign) =>
-        new(line, id, body.ToCommand(campaign), RequestBodies.GetValidationError(body));
+    public static BatchRow Create(
+        int line,
+        Guid id,
+        CertificateBody body,
+        string campaign,
+        CertificateContent? expected = null
+    ) => new(line, id, body.ToCommand(campaign, expected), RequestBodies.GetValidationError(body));
 }

@@ -27,6 +27,14 @@ internal sealed class PeopleImport(
         "Le code de cette personne a été révoqué et le reste."
     );
 
+    private static readonly ImportProblem s_changed = new(
+        TallyProblems.CertificateChanged.Code,
+        "This attendee was edited during the import. Import the file again.",
+        "Ce participant a été modifié pendant l’import. Importez à nouveau le fichier."
+    );
+
+    private static readonly ImportProblem[] s_saveProblems = [s_revoked, s_changed];
+
     private static readonly ImportProblem s_ambiguous = new(
         "ambiguous",
         "Several people could be meant. Give each their own mail address or ticket number, in the file and under People.",
@@ -98,12 +106,15 @@ internal sealed class PeopleImport(
     {
         var changed = rows.Index()
             .Where(row => row.Item.Result.Outcome is ImportOutcome.New or ImportOutcome.Updated)
-            .Select(row => BatchRow.Create(row.Index, row.Item.Id, row.Item.ToBody(), slug));
+            .Select(row =>
+                BatchRow.Create(row.Index, row.Item.Id, row.Item.ToBody(), slug, row.Item.Existing?.Content)
+            );
         var import = new BatchImport(grains, links, caller);
         var report = await import.RunAsync(changed.ToAsyncEnumerable(), CancellationToken.None);
         foreach (var (index, code, reason) in report.Refused)
         {
-            var problem = code == s_revoked.Code ? s_revoked : new ImportProblem(code, reason, reason);
+            var translated = Array.Find(s_saveProblems, known => known.Code == code);
+            var problem = translated ?? new ImportProblem(code, reason, reason);
             rows[index].Result = rows[index].Result.Refuse(problem);
         }
 

@@ -9,7 +9,6 @@ namespace Actors.Api.Tallying;
 internal sealed class ReaderService(
     IGrainFactory grains,
     CampaignStore store,
-    CertificateSecrets secrets,
     PollCache cache,
     AuditTrail audit,
     TimeProvider time
@@ -57,96 +56,92 @@ internal sealed class ReaderService(
                     throw new ProblemException(Problem.Invalid, "'uuid' must not be all zeros.");
                 }
 
-                var id = uuid ?? Guid.NewGuid();
+                var campaign = ValidateSlug(slug);
+                var (name, gate, direction) = Parse(settings);
                 var reader = new ReaderInfo(
-                    ValidateSlug(slug),
-                    "",
+                    campaign,
+                    name,
                     [],
                     Tally: true,
                     OfflineRoster: false,
                     ValidityStart: null,
                     ValidityEnd: null,
+                    gate,
+                    direction,
                     FollowsCampaign: true
                 );
-                return await CreateAsync(caller, Apply(settings, reader with { Id = id }));
+                var id = uuid ?? Guid.NewGuid();
+                var status = await grains.GetReaderAdminGrain(id).CreateAsync(reader);
+                cache.Invalidate(caller);
+                if (TallyProblems.FromStatus(status) is { } problem)
+                {
+                    throw new ProblemException(problem);
+                }
+
+                return ToLink(caller, await grains.GetReaderGrain(id).GetAsync());
             },
             Describe
         );
 
     /// <summary>Returns the URL that opens a reader. The call is audited because the URL is a credential.</summary>
     public Task<ReaderLink> GetReaderLinkAsync(Caller caller, string slug, string readerId) =>
-        WithReaderAsync(caller, slug, readerId, reader => Task.FromResult(ToLink(caller, reader)));
+        WithReaderAsync(caller, slug, readerId, id => grains.GetReaderGrain(id).GetAsync());
 
     public Task<ReaderLink> UpdateReaderAsync(Caller caller, string slug, string readerId, ReaderSettings settings) =>
-        WithReaderAsync(caller, slug, readerId, reader => SaveAsync(caller, Apply(settings, reader)));
+        WithReaderAsync(caller, slug, readerId, id =>
+        {
+            var (name, gate, direction) = Parse(settings);
+            return grains.GetReaderAdminGrain(id).UpdateAsync(name, gate, direction);
+        });
 
     public Task<ReaderLink> EndReaderAsync(Caller caller, string slug, string readerId) =>
-        WithReaderAsync(caller, slug, readerId, reader => SaveAsync(caller, AsEnded(reader)));
+        WithReaderAsync(caller, slug, readerId, id => grains.GetReaderAdminGrain(id).EndAsync());
 
     /// <summary>Reactivates an expired reader, so that a recovered phone can upload its remaining scans.</summary>
     public Task<ReaderLink> ReopenReaderAsync(Caller caller, string slug, string readerId) =>
-        WithReaderAsync(caller, slug, readerId, reader => SaveAsync(caller, AsReopened(reader)));
+        WithReaderAsync(caller, slug, readerId, id => grains.GetReaderAdminGrain(id).ReopenAsync());
 
     /// <summary>
     /// Expires a reader and creates a replacement with the same settings. A retry returns the same replacement, unless
     /// the replacement has expired too.
     /// </summary>
     public Task<ReaderLink> ReplaceReaderAsync(Caller caller, string slug, string readerId) =>
-        WithReaderAsync(caller, slug, readerId, async reader =>
-        {
-            var secret = (await secrets.FindAsync(slug))!;
-            var id = secret.GetReplacementId(reader.Id);
-            while (await grains.GetReaderGrain(id).GetAsync() is { } earlier && HasEnded(earlier))
-            {
-                id = secret.GetReplacementId(id);
-            }
-
-            var link = await CreateAsync(caller, AsReopened(reader) with { Id = id });
-            await SaveAsync(caller, AsEnded(reader));
-            return link;
-        });
+        WithReaderAsync(caller, slug, readerId, id => grains.GetReaderAdminGrain(id).ReplaceAsync());
 
     private static string Describe(ReaderLink link) => $"reader {link.ReaderId} {link.Name}";
 
     private static string ValidateSlug(string slug) =>
         Texts.IsSlug(slug) ? slug : throw new ProblemException(TallyProblems.CampaignUnknown);
 
-    private static ReaderLink ToLink(Caller caller, ReaderInfo reader) =>
-        new(
-            ReaderRules.GetPublicId(reader.Id),
-            reader.Name,
-            ReaderEndpoints.GetUrl(caller, reader.Campaign, reader.Id)
-        );
+    private static ReaderLink ToLink(Caller caller, ReaderInfo? reader)
+    {
+        if (reader is null)
+        {
+            throw new ProblemException(TallyProblems.ReaderUnknown);
+        }
 
-    private static ReaderInfo Apply(ReaderSettings settings, ReaderInfo reader)
+        var url = ReaderEndpoints.GetUrl(caller, reader.Campaign, reader.Id);
+        return new(ReaderRules.GetPublicId(reader.Id), reader.Name, url);
+    }
+
+    private static (string Name, string? Gate, ReaderDirection Direction) Parse(ReaderSettings settings)
     {
         ProblemException.ThrowIfInvalid(settings);
         var gate = string.IsNullOrWhiteSpace(settings.Gate) ? null : settings.Gate;
-        return reader with
-        {
-            Name = settings.Name.Trim(),
-            Gate = gate,
-            Direction = WireNames.ParseDirection(settings.Direction)!.Value,
-        };
+        return (settings.Name.Trim(), gate, WireNames.ParseDirection(settings.Direction)!.Value);
     }
 
     private bool HasEnded(ReaderInfo reader) =>
         ReaderRules.GetOpenStatus(reader, time.GetUtcNow()) == ReaderStatus.Expired;
 
-    private ReaderInfo AsEnded(ReaderInfo reader) =>
-        HasEnded(reader) ? reader : reader with { ValidityEnd = time.GetUtcNow() };
-
-    private ReaderInfo AsReopened(ReaderInfo reader) => HasEnded(reader) ? reader with { ValidityEnd = null } : reader;
-
     /// <summary>Looks up a reader and runs an audited operation on it.</summary>
-    /// <param name="readerId">
-    /// The reader's public ID or its UUID. Both are accepted because API responses can contain either.
-    /// </param>
+    /// <param name="readerId">The reader's public ID or its UUID. Events and statistics can return either.</param>
+    /// <param name="act">Takes the reader's UUID and returns the reader whose link is the result.</param>
     private Task<ReaderLink> WithReaderAsync(
         Caller caller,
         string slug,
         string readerId,
-        Func<ReaderInfo, Task<ReaderLink>> act,
+        Func<Guid, Task<ReaderInfo?>> act,
         [CallerMemberName] string action = ""
     ) =>
         audit.DoAsync(
@@ -155,39 +150,25 @@ internal sealed class ReaderService(
             slug,
             async () =>
             {
-                var readers = Uuids.TryParse(readerId, out var id)
-                    ? await store.ListReadersAsync(ValidateSlug(slug), CancellationToken.None)
-                    : [];
-                var found = readers.FirstOrDefault(reader =>
-                    reader.Id == id || ReaderRules.GetPublicId(reader.Id) == id
-                );
-                return await act(found ?? throw new ProblemException(TallyProblems.ReaderUnknown));
+                var id = await FindUuidAsync(slug, readerId) ?? throw new ProblemException(TallyProblems.ReaderUnknown);
+                var reader = await act(id);
+                cache.Invalidate(caller);
+                return ToLink(caller, reader);
             },
             Describe,
             action
         );
 
-    private async Task<ReaderLink> CreateAsync(Caller caller, ReaderInfo reader)
+    /// <summary>Returns the UUID of the campaign's reader that has this public ID or UUID, or null.</summary>
+    private async Task<Guid?> FindUuidAsync(string slug, string readerId)
     {
-        var existing = await grains.GetReaderGrain(reader.Id).GetAsync();
-        if (existing is not null && existing.Campaign == reader.Campaign)
+        if (!Uuids.TryParse(readerId, out var id))
         {
-            return ToLink(caller, existing);
+            return null;
         }
 
-        return await SaveAsync(caller, reader);
-    }
-
-    private async Task<ReaderLink> SaveAsync(Caller caller, ReaderInfo reader)
-    {
-        var status = await grains.GetReaderGrain(reader.Id).SaveAsync(reader);
-        cache.Invalidate(caller);
-        if (TallyProblems.FromStatus(status) is { } problem)
-        {
-            throw new ProblemException(problem);
-        }
-
-        return ToLink(caller, reader);
+        var readers = await store.ListReadersAsync(ValidateSlug(slug), CancellationToken.None);
+        return readers.FirstOrDefault(reader => reader.Id == id || ReaderRules.GetPublicId(reader.Id) == id)?.Id;
     }
 
     private async Task<List<ReaderLine>> ReadLinesAsync(string slug, CancellationToken cancellationToken)

@@ -63,7 +63,7 @@ public sealed class AttendanceStore(Tables tables)
     /// Records that a certificate has been replaced. Call this method before saving the new certificate. Saving it
     /// makes <see cref="AttendanceIndex"/> update the attendee, and the index needs this record to merge the two.
     /// </summary>
-    public async Task SaveReplacementAsync(Guid certificate, Guid replacement, CancellationToken cancellationToken) =>
+    internal async Task SaveReplacementAsync(Guid certificate, Guid replacement, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             """
             UPDATE tally_replacement SET replacement = @replacement WHERE replacement = @certificate;

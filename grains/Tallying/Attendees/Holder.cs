@@ -21,6 +21,8 @@ public sealed record Holder(
 {
     public const string CategoryField = "category";
 
+    public CertificateContent Content => new(Data, Metadata, ValidityStart, ValidityEnd);
+
     public string Name => Attendee.GetDisplayName(Id, Data);
 
     public string Category => Get(Data, CategoryField);

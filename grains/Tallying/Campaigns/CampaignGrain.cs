@@ -10,7 +10,7 @@ internal sealed partial class CampaignGrain(
     IOptions<TallyingOptions> options,
     TallyingInstruments instruments,
     ILogger<CampaignGrain> logger
-) : Grain, ICampaignGrain, IMayBeEmpty
+) : Grain, ICampaignGrain, ICampaignAdminGrain, IMayBeEmpty
 {
     private const int MaxConflictsPerCertificate = 1_000;
 
@@ -42,46 +42,30 @@ internal sealed partial class CampaignGrain(
 
     public Task<CampaignInfo?> GetAsync() => Task.FromResult(_current?.Describe(Slug));
 
-    public async Task<CampaignInfo> SaveAsync(string name)
-    {
-        if (_current?.Name != name)
-        {
-            await StoreAsync(_current is null ? new CampaignState(name, [CreateKey()]) : _current with { Name = name });
-        }
-
-        return _current!.Describe(Slug);
-    }
-
-    public async Task<CampaignInfo?> SetCapacityAsync(int? capacity)
-    {
-        if (_current is not null && _current.Capacity != capacity)
-        {
-            await StoreAsync(_current with { Capacity = capacity });
-        }
-
-        return _current?.Describe(Slug);
-    }
-
-    public async Task<CampaignInfo?> ConfigureAsync(DoorSettings change)
+    public async Task<CampaignInfo?> CreateAsync(Guid requestId, CampaignChange change)
     {
         if (_current is null)
         {
-            return null;
+            var created = new CampaignState(change.Name, [CreateKey()], CreationRequestId: requestId);
+            return await StoreIfChangedAsync(created.Apply(change));
         }
 
-        if (change is not (null, null, null))
-        {
-            var previous = _current.Doors;
-            var doors = new DoorSettings(
-                change.Gates ?? previous?.Gates,
-                change.ReadableMetadata ?? previous?.ReadableMetadata,
-                change.OfflineRoster ?? previous?.OfflineRoster
-            );
-            await StoreAsync(_current with { Doors = doors });
-        }
-
-        return _current.Describe(Slug);
+        return _current.CreationRequestId == requestId ? _current.Describe(Slug) : null;
     }
+
+    public Task<CampaignInfo> ApplyAsync(CampaignChange change)
+    {
+        var campaign = _current ?? new CampaignState(change.Name, [CreateKey()]);
+        return StoreIfChangedAsync(campaign.Apply(change));
+    }
+
+    public Task<CampaignInfo> SaveAsync(string name) => ApplyAsync(new CampaignChange(name));
+
+    public async Task<CampaignInfo?> SetCapacityAsync(int? capacity) =>
+        _current is null ? null : await StoreIfChangedAsync(_current with { Capacity = capacity });
+
+    public async Task<CampaignInfo?> ConfigureAsync(DoorSettings change) =>
+        _current is null ? null : await ApplyAsync(new CampaignChange(_current.Name, Doors: change));
 
     public async Task<RotateKeyOutcome> RotateKeyAsync()
     {
@@ -225,6 +209,16 @@ internal sealed partial class CampaignGrain(
         }
 
         await this.StoreAsync(counts, _tally.ToState());
+    }
+
+    private async Task<CampaignInfo> StoreIfChangedAsync(CampaignState next)
+    {
+        if (next != _current)
+        {
+            await StoreAsync(next);
+        }
+
+        return next.Describe(Slug);
     }
 
     private async Task StoreAsync(CampaignState next)

@@ -3,12 +3,14 @@ namespace Actors.Tallying;
 /// <summary>The stored state of a campaign.</summary>
 /// <param name="Keys">The signing keys, oldest first. The last key signs new certificates.</param>
 /// <param name="Capacity">The maximum number of attendees inside, or null for no limit.</param>
+/// <param name="CreationRequestId">The ID passed to <see cref="ICampaignAdminGrain.CreateAsync"/>, if any.</param>
 [GenerateSerializer, Alias("actors.tallying.campaign-state")]
 internal sealed record CampaignState(
     string Name,
     List<StoredKey> Keys,
     int? Capacity = null,
-    DoorSettings? Doors = null
+    DoorSettings? Doors = null,
+    Guid? CreationRequestId = null
 )
 {
     /// <summary>The number of keys is limited because every reader downloads all of them.</summary>
@@ -22,6 +24,28 @@ internal sealed record CampaignState(
             outputLength: 32,
             info: "actors certificate secret"u8.ToArray()
         );
+
+    /// <summary>Returns the state with the new name and with the settings that the change specifies.</summary>
+    public CampaignState Apply(CampaignChange change)
+    {
+        var next = this with { Name = change.Name };
+        if (change.Capacity is { } capacity)
+        {
+            next = next with { Capacity = capacity == 0 ? null : capacity };
+        }
+
+        if (change.Doors is { } doors && doors is not (null, null, null))
+        {
+            var merged = new DoorSettings(
+                doors.Gates ?? Doors?.Gates,
+                doors.ReadableMetadata ?? Doors?.ReadableMetadata,
+                doors.OfflineRoster ?? Doors?.OfflineRoster
+            );
+            next = next with { Doors = merged };
+        }
+
+        return next;
+    }
 
     public CampaignInfo Describe(string slug) =>
         new(

@@ -48,8 +48,13 @@ internal sealed partial class CertificateGrain(
             return new(problem, Certificate: null);
         }
 
-        if (!IsUnchanged(command))
+        if (!HasContent(new(command.Data, command.Metadata, command.ValidityStart, command.ValidityEnd)))
         {
+            if (command.Expected is { } expected && !HasContent(expected))
+            {
+                return new(SaveCertificateStatus.Changed, Certificate: null);
+            }
+
             if (await SignAsync(command) is not { } next)
             {
                 return new(SaveCertificateStatus.UnknownCampaign, Certificate: null);
@@ -210,12 +215,12 @@ internal sealed partial class CertificateGrain(
             _ => null,
         };
 
-    private bool IsUnchanged(SaveCertificate command) =>
+    private bool HasContent(CertificateContent content) =>
         _cached.State is { } stored
-        && stored.Data.SequenceEqual(command.Data)
-        && stored.Metadata.SequenceEqual(command.Metadata)
-        && stored.ValidityStart == command.ValidityStart
-        && stored.ValidityEnd == command.ValidityEnd;
+        && stored.Data.SequenceEqual(content.Data)
+        && stored.Metadata.SequenceEqual(content.Metadata)
+        && stored.ValidityStart == content.ValidityStart
+        && stored.ValidityEnd == content.ValidityEnd;
 
     private async Task<CertificateInfo?> SignAsync(SaveCertificate command)
     {

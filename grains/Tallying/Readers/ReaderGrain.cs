@@ -8,12 +8,13 @@ internal sealed partial class ReaderGrain(
     [PersistentState("reader")] IPersistentState<ReaderInfo> state,
     ITallyLog tallyLog,
     CampaignStore campaigns,
+    CertificateSecrets secrets,
     GossipService gossip,
     TimeProvider time,
     IOptions<TallyingOptions> options,
     TallyingInstruments instruments,
     ILogger<ReaderGrain> logger
-) : Grain, IReaderGrain, IMayBeEmpty
+) : Grain, IReaderGrain, IReaderAdminGrain, IMayBeEmpty
 {
     private const int MaxScans = 1_000;
 

@@ -104,6 +104,23 @@ public sealed class DossierTests
     }
 
     [Fact]
+    public async Task Issue_InAnUnknownCampaign_KeepsTheExistingCertificate()
+    {
+        await using var world = await PermitWorld.StartAsync();
+        var dossier = new SampleDossier().WithState("closed", world.Now).WithDates(s_first, s_first.AddDays(300));
+        await world.SaveAsync(dossier);
+        await world.Cluster.Grains.GetCampaignGrain("permits").SaveAsync("Permis");
+        var grain = world.GetDossierGrain(dossier);
+        var issued = (await grain.IssueAsync("permits")).Certificate!;
+
+        var refused = await grain.IssueAsync("misspelled");
+
+        Assert.Equal(IssueStatus.UnknownCampaign, refused.Status);
+        Assert.False((await world.Cluster.Grains.GetCertificateGrain(issued.Id).GetAsync())!.Revoked);
+        Assert.Equal(issued, (await grain.GetAsync())!.Certificate);
+    }
+
+    [Fact]
     public async Task Delete_RemovesAlertsAndPermit()
     {
         await using var world = await PermitWorld.StartAsync();

@@ -118,6 +118,48 @@ public sealed class FaultTests
     }
 
     [Fact]
+    public async Task Replace_InterruptedAfterTheRevocation_IsCompletedWithoutAnotherCall()
+    {
+        await using var world = await StartAsync();
+        var lost = await world.NewCertificateAsync();
+        await world.ScanAsync(await world.NewReaderAsync(), world.Scan(lost));
+        var secret = new CertificateSecret((await world.CampaignGrain.GetSecretAsync())!.Value);
+        var attendee = world.Cluster.Grains.GetAttendeeGrain(lost);
+        _faults.Append = true;
+        await Assert.ThrowsAnyAsync<Exception>(() => attendee.ReplaceAsync(TallyWorld.Campaign));
+        _faults.Append = false;
+        Assert.True((await world.Certificate(lost).GetAsync())!.Revoked);
+        await world.Cluster.DeactivateAllAsync();
+
+        await world.Cluster.AdvanceUntilAsync(
+            async () => !await world.Cluster.IsStoredAsync(attendee, "attendee-intent"),
+            TimeSpan.FromSeconds(5),
+            TestContext.Current.CancellationToken
+        );
+
+        var replacement = await world
+            .Cluster.Services.GetRequiredService<CertificateStore>()
+            .FindAsync(secret.GetReplacementId(lost));
+        Assert.False(replacement.State!.Revoked);
+        Assert.NotNull(replacement.Visit.First);
+    }
+
+    [Fact]
+    public async Task CreateCampaign_WriteResponseLost_OnlyTheSameRequestSucceeds()
+    {
+        await using var world = await StartAsync();
+        var campaign = world.Cluster.Grains.GetCampaignAdminGrain("gala");
+        var request = Guid.NewGuid();
+        var change = new CampaignChange("Gala", Capacity: 5);
+        _faults.LostWriteResponses = "campaign";
+        await Assert.ThrowsAnyAsync<Exception>(() => campaign.CreateAsync(request, change));
+        _faults.LostWriteResponses = null;
+
+        Assert.Null(await campaign.CreateAsync(Guid.NewGuid(), change));
+        Assert.Equal(5, (await campaign.CreateAsync(request, change))!.Capacity);
+    }
+
+    [Fact]
     public async Task Sync_UndoWhileTheLogFails_IsDecidedLater()
     {
         await using var world = await StartAsync();

@@ -1,0 +1,64 @@
+namespace Actors.Tallying;
+
+// The staff commands of IReaderAdminGrain.
+internal sealed partial class ReaderGrain
+{
+    public async Task<SaveReaderStatus> CreateAsync(ReaderInfo reader)
+    {
+        if (_reader?.Campaign == reader.Campaign)
+        {
+            return SaveReaderStatus.Saved;
+        }
+
+        return await SaveAsync(reader);
+    }
+
+    public Task<ReaderInfo?> UpdateAsync(string name, string? gate, ReaderDirection direction) =>
+        ChangeAsync(reader => reader with { Name = name, Gate = gate, Direction = direction });
+
+    public Task<ReaderInfo?> EndAsync() => ChangeAsync(AsEnded);
+
+    public Task<ReaderInfo?> ReopenAsync() => ChangeAsync(AsReopened);
+
+    public async Task<ReaderInfo?> ReplaceAsync()
+    {
+        if (_reader is not { } reader || await secrets.FindAsync(reader.Campaign) is not { } secret)
+        {
+            return null;
+        }
+
+        var id = secret.GetReplacementId(Id);
+        while (await GrainFactory.GetReaderGrain(id).GetAsync() is { } earlier && HasEnded(earlier))
+        {
+            id = secret.GetReplacementId(id);
+        }
+
+        // No intent is stored. An interruption leaves only an unused reader, and a retry returns that same reader.
+        var status = await GrainFactory.GetReaderAdminGrain(id).CreateAsync(AsReopened(reader));
+        if (status != SaveReaderStatus.Saved)
+        {
+            throw new InvalidOperationException($"The replacement reader was rejected: {status}.");
+        }
+
+        await EndAsync();
+        return await GrainFactory.GetReaderGrain(id).GetAsync();
+    }
+
+    private async Task<ReaderInfo?> ChangeAsync(Func<ReaderInfo, ReaderInfo> change)
+    {
+        if (_reader is { } reader)
+        {
+            await SaveAsync(change(reader));
+        }
+
+        return _reader;
+    }
+
+    private bool HasEnded(ReaderInfo reader) =>
+        ReaderRules.GetOpenStatus(reader, time.GetUtcNow()) == ReaderStatus.Expired;
+
+    private ReaderInfo AsEnded(ReaderInfo reader) =>
+        HasEnded(reader) ? reader : reader with { ValidityEnd = time.GetUtcNow() };
+
+    private ReaderInfo AsReopened(ReaderInfo reader) => HasEnded(reader) ? reader with { ValidityEnd = null } : reader;
+}

@@ -1,0 +1,157 @@
+using Orleans.Concurrency;
+
+namespace Actors.Api.Tests.Tallying;
+
+/// <summary>Tests staff operations that overlap with another one, or whose API process fails halfway.</summary>
+public sealed class InterruptedCommandTests(InterruptedCommandTests.InterceptedApi api)
+    : IClassFixture<InterruptedCommandTests.InterceptedApi>
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task RenameReader_EndedMeanwhile_StaysEnded()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var readers = $"/api/campaigns/{campaign.Slug}/readers";
+        var reader = $"{readers}/{await campaign.NewReaderAsync()}";
+        api.Commands.RunBeforeNext(() => PostAsync(campaign, $"{reader}/end"));
+
+        using var renamed = await campaign.Staff.PutAsJsonAsync(reader, new { name = "North" }, Cancel);
+
+        var line = (await GetAsync(campaign, readers))["items"]![0]!;
+        Assert.Equal("North", (string?)line["name"]);
+        Assert.Equal("ended", (string?)line["status"]);
+    }
+
+    [Fact]
+    public async Task CreateCampaign_CreatedMeanwhile_IsRefused()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        api.Commands.RunBeforeNext(() => PostAsync(campaign, "/api/campaigns", new { name = "Gala" }));
+
+        using var second = await campaign.Staff.PostAsJsonAsync("/api/campaigns", new { name = "GALA" }, Cancel);
+
+        Assert.Equal(HttpStatusCode.Conflict, second.StatusCode);
+        Assert.Equal("Gala", (string?)(await GetAsync(campaign, "/api/campaigns/gala"))["name"]);
+    }
+
+    [Fact]
+    public async Task SaveCampaign_ApiFailsAfterOneCommand_SavesEverything()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var body = new
+        {
+            name = "Market",
+            capacity = 5,
+            offlineRoster = true,
+        };
+
+        await api.Commands.AllowOnlyOneAsync(async () =>
+        {
+            using var response = await campaign.Staff.PutAsJsonAsync($"/api/campaigns/{campaign.Slug}", body, Cancel);
+        });
+
+        var saved = await api.Services.GetRequiredService<IGrainFactory>().GetCampaignGrain(campaign.Slug).GetAsync();
+        Assert.Equal("Market", saved!.Name);
+        Assert.Equal(5, saved.Capacity);
+        Assert.True(saved.Doors?.OfflineRoster);
+    }
+
+    [Fact]
+    public async Task ReplaceCertificate_ApiFailsAfterOneCommand_LeavesTheAttendeeATicket()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var certificates = $"/api/campaigns/{campaign.Slug}/certificates";
+        var lost = await campaign.NewCertificateAsync();
+
+        await api.Commands.AllowOnlyOneAsync(() => PostAsync(campaign, $"{certificates}/{lost}/replace"));
+
+        var attendee = Assert.Single((await GetAsync(campaign, certificates))["items"]!.AsArray())!;
+        Assert.Equal("expected", (string?)attendee["status"]);
+        Assert.NotEqual(lost, (string?)attendee["uuid"]);
+    }
+
+    [Fact]
+    public async Task Import_AttendeeEditedMeanwhile_KeepsTheEdit()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var ada = await campaign.NewCertificateAsync();
+        var edit = new { data = new { name = "Ada" }, metadata = new { seat = "14" } };
+        api.Commands.RunBeforeNext(() => PostAsync(campaign, $"/qrcode/{campaign.Slug}/save-certificate/{ada}", edit));
+        using var file = TallyCampaign.Json("Name;E-mail\nAda;ada@example.org\n", "text/csv");
+
+        using var imported = await campaign.Staff.PostAsync(
+            $"/api/campaigns/{campaign.Slug}/import".ToUri(),
+            file,
+            Cancel
+        );
+
+        var certificate = await GetAsync(campaign, $"/api/campaigns/{campaign.Slug}/certificates/{ada}");
+        Assert.Equal("14", (string?)certificate["metadata"]!["seat"]);
+    }
+
+    private static async Task<JsonNode> GetAsync(TallyCampaign campaign, string path) =>
+        (await campaign.Staff.GetFromJsonAsync<JsonNode>(path, Cancel))!;
+
+    private static async Task PostAsync(TallyCampaign campaign, string path, object? body = null)
+    {
+        using var response = await campaign.Staff.PostAsJsonAsync(path, body, Cancel);
+    }
+
+    /// <summary>An API whose commands to grains can be intercepted.</summary>
+    public sealed class InterceptedApi : TallyApi
+    {
+        public InterceptedApi() =>
+            ConfigureServices = services => services.AddSingleton<IOutgoingGrainCallFilter>(Commands);
+
+        internal CommandFilter Commands { get; } = new();
+    }
+
+    /// <summary>Intercepts the commands that the API sends to tallying grains, but not calls between grains.</summary>
+    internal sealed class CommandFilter : IOutgoingGrainCallFilter
+    {
+        private Func<Task>? _beforeCommand;
+
+        public async Task Invoke(IOutgoingGrainCallContext context)
+        {
+            var isFromApi = context.SourceId is not { } source || source.IsClient();
+            if (isFromApi && _beforeCommand is { } beforeCommand && IsTallyingCommand(context))
+            {
+                await beforeCommand();
+            }
+
+            await context.Invoke();
+        }
+
+        /// <summary>Delays the next command until another operation has completed.</summary>
+        public void RunBeforeNext(Func<Task> operation) =>
+            _beforeCommand = () =>
+            {
+                _beforeCommand = null;
+                return operation();
+            };
+
+        /// <summary>Runs an operation and fails all of its commands except the first.</summary>
+        public async Task AllowOnlyOneAsync(Func<Task> operation)
+        {
+            var count = 0;
+            _beforeCommand = () =>
+                Interlocked.Increment(ref count) == 1
+                    ? Task.CompletedTask
+                    : Task.FromException(new IOException("The API process failed."));
+            try
+            {
+                await operation();
+            }
+            finally
+            {
+                _beforeCommand = null;
+            }
+        }
+
+        /// <summary>In tallying, queries interleave and the commands of staff do not.</summary>
+        private static bool IsTallyingCommand(IOutgoingGrainCallContext context) =>
+            context.InterfaceMethod is { DeclaringType.Namespace: "Actors.Tallying" } method
+            && !method.IsDefined(typeof(AlwaysInterleaveAttribute), inherit: false);
+    }
+}
