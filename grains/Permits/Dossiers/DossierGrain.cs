@@ -151,6 +151,12 @@ internal sealed partial class DossierGrain(
         var certificate = stored.Certificate;
         if (certificate?.Campaign != campaign)
         {
+            // A revocation is permanent, so check the campaign first. Campaigns are never deleted.
+            if (await GrainFactory.GetCampaignGrain(campaign).GetAsync() is null)
+            {
+                return new(IssueStatus.UnknownCampaign, Certificate: null);
+            }
+
             if (certificate is not null)
             {
                 await RevokeAsync(certificate);
