@@ -21,6 +21,8 @@ internal static class TallyingServiceCollectionExtensions
             .AddSingleton<ITallyLog, TallyLog>()
             .AddSingleton<CertificateStore>()
             .AddSingleton<CampaignStore>()
+            .AddSingleton<ListMigration>()
+            .AddHostedService(provider => provider.GetRequiredService<ListMigration>())
             .AddSingleton<AttendanceStore>()
             .AddSingleton<AttendanceIndex>()
             .AddSingleton<HolderStore>()

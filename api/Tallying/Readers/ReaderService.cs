@@ -168,7 +168,14 @@ internal sealed class ReaderService(
         }
 
         var readers = await store.ListReadersAsync(ValidateSlug(slug), CancellationToken.None);
-        return readers.FirstOrDefault(reader => reader.Id == id || ReaderRules.GetPublicId(reader.Id) == id)?.Id;
+        if (readers.FirstOrDefault(reader => ReaderRules.GetPublicId(reader.Id) == id) is { } listed)
+        {
+            return listed.Id;
+        }
+
+        // Look up a UUID in the grain, so that a reader can be ended even if it is missing from the list.
+        var stored = await grains.GetReaderGrain(id).GetAsync();
+        return stored?.Campaign == slug ? id : null;
     }
 
     private async Task<List<ReaderLine>> ReadLinesAsync(string slug, CancellationToken cancellationToken)

@@ -6,6 +6,7 @@ internal sealed partial class CampaignGrain(
     [PersistentState("campaign-counts")] IPersistentState<CampaignCounts> counts,
     ITallyLog tallyLog,
     CertificateStore certificates,
+    CampaignStore campaigns,
     TimeProvider time,
     IOptions<TallyingOptions> options,
     TallyingInstruments instruments,
@@ -27,11 +28,19 @@ internal sealed partial class CampaignGrain(
 
     bool IMayBeEmpty.IsEmpty => _current is null;
 
-    public override Task OnActivateAsync(CancellationToken cancellationToken)
+    public override async Task OnActivateAsync(CancellationToken cancellationToken)
     {
         ApplyState(state.RecordExists ? state.State : null);
         _tally = new CampaignTally(counts.RecordExists ? counts.State : null);
-        return Task.CompletedTask;
+        try
+        {
+            // Repair the row if its last write failed, or if an older silo changed the state during an upgrade.
+            await UpdateListAsync();
+        }
+        catch (Exception exception) when (exception is not OutOfMemoryException)
+        {
+            LogListNotRepaired(exception, Slug);
+        }
     }
 
     public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken)
@@ -50,7 +59,7 @@ internal sealed partial class CampaignGrain(
             return await StoreIfChangedAsync(created.Apply(change));
         }
 
-        return _current.CreationRequestId == requestId ? _current.Describe(Slug) : null;
+        return _current.CreationRequestId == requestId ? await StoreIfChangedAsync(_current) : null;
     }
 
     public Task<CampaignInfo> ApplyAsync(CampaignChange change)
@@ -217,6 +226,11 @@ internal sealed partial class CampaignGrain(
         {
             await StoreAsync(next);
         }
+        else
+        {
+            // This may be the retry of a command that stored the state but not the row.
+            await UpdateListAsync();
+        }
 
         return next.Describe(Slug);
     }
@@ -226,6 +240,15 @@ internal sealed partial class CampaignGrain(
         await this.StoreAsync(state, next);
         ApplyState(next);
         GrainFactory.GetReaderDirectoryGrain(Slug).NotifyConfigurationAsync().Ignore();
+        await this.WriteOrDeactivateAsync(UpdateListAsync);
+    }
+
+    private async Task UpdateListAsync()
+    {
+        if (_current is { } campaign)
+        {
+            await campaigns.PutCampaignAsync(Slug, campaign, long.Parse(state.Etag!), CancellationToken.None);
+        }
     }
 
     private void ApplyState(CampaignState? stored)
@@ -246,6 +269,9 @@ internal sealed partial class CampaignGrain(
         var info = SigningKeys.Describe(key, time.GetUtcNow());
         return new StoredKey(key.ExportPkcs8PrivateKey(), info.KeyId, info.X, info.Y, info.CreatedAt);
     }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Failed to check the list entry of campaign {Campaign}.")]
+    private partial void LogListNotRepaired(Exception exception, string campaign);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Campaign {Campaign} rotated its signing key to {KeyId}.")]
     private partial void LogRotated(string campaign, string keyId);

@@ -1,13 +1,10 @@
-using System.Data.Common;
-using Dapper;
-
 namespace Actors.Tallying;
 
 /// <summary>
-/// Lists campaigns and readers by querying the grain state table directly. This is fast enough because there are few of
-/// them. The class also stores when each reader was last online.
+/// Stores the lists of campaigns and readers, and each reader's last contact. The lists are copies of grain state
+/// without private keys, and each grain keeps its own row up to date.
 /// </summary>
-public sealed class CampaignStore(OrleansDatabase database, Tables tables)
+public sealed class CampaignStore(Tables tables)
 {
     private const string ContactColumns = "reader uuid, seen_at bigint, unsent int";
 
@@ -15,16 +12,105 @@ public sealed class CampaignStore(OrleansDatabase database, Tables tables)
 
     /// <summary>Returns all campaigns, newest first.</summary>
     public async Task<IEnumerable<CampaignLine>> ListAsync(CancellationToken cancellationToken) =>
-        (await ReadStatesAsync<CampaignState>("campaign", "%", cancellationToken))
-            .Select(row => new CampaignLine(row.Id, row.State.Name, row.State.Capacity, row.State.Keys[0].CreatedAt))
-            .OrderByDescending(campaign => campaign.CreatedAt);
+        await tables.ListAsync(
+            "SELECT slug, name, capacity, created_at FROM tally_campaign_list ORDER BY created_at DESC, slug",
+            parameters: null,
+            row => new CampaignLine(
+                row.GetString(row.GetOrdinal("slug")),
+                row.GetString(row.GetOrdinal("name")),
+                (int?)row.NumberOrNull(row.GetOrdinal("capacity")),
+                row.Time(row.GetOrdinal("created_at"))
+            ),
+            cancellationToken
+        );
 
     public async Task<IEnumerable<ReaderInfo>> ListReadersAsync(string campaign, CancellationToken cancellationToken)
     {
-        var readers = (await ReadStatesAsync<ReaderInfo>("reader", $"%\"{campaign}\"%", cancellationToken))
-            .Where(row => row.State.Campaign == campaign)
-            .Select(row => row.State with { Id = Guid.ParseExact(row.Id, "N") });
+        var readers = await tables.ListAsync(
+            "SELECT reader, settings FROM tally_reader_list WHERE campaign = @campaign",
+            new { campaign },
+            row =>
+            {
+                var settings = BinaryData.FromString(row.GetString(row.GetOrdinal("settings")));
+                return s_serializer.Deserialize<ReaderInfo>(settings) with { Id = row.Uuid(row.GetOrdinal("reader")) };
+            },
+            cancellationToken
+        );
         return await UpgradeReadersAsync(campaign, [.. readers], cancellationToken);
+    }
+
+    /// <summary>Copies a campaign into the list. Writes nothing if the list has this version or a newer one.</summary>
+    /// <param name="version">The version of the grain state, which is its ETag.</param>
+    internal async Task PutCampaignAsync(
+        string slug,
+        CampaignState campaign,
+        long version,
+        CancellationToken cancellationToken
+    )
+    {
+        var isCurrent = await tables.FindAsync(
+            "SELECT 1 FROM tally_campaign_list WHERE slug = @slug AND version >= @version",
+            new { slug, version },
+            _ => true,
+            cancellationToken
+        );
+        if (isCurrent)
+        {
+            return;
+        }
+
+        await tables.WriteAsync(
+            """
+            INSERT INTO tally_campaign_list (slug, version, name, capacity, created_at)
+            VALUES (@slug, @version, @name, @capacity, @createdAt)
+            ON CONFLICT (slug) DO UPDATE
+            SET version = excluded.version, name = excluded.name, capacity = excluded.capacity
+            WHERE tally_campaign_list.version < excluded.version
+            """,
+            new
+            {
+                slug,
+                version,
+                name = campaign.Name,
+                capacity = campaign.Capacity,
+                createdAt = ColumnTypes.ToTicks(campaign.Keys[0].CreatedAt),
+            },
+            cancellationToken
+        );
+    }
+
+    /// <summary>Copies a reader into the list. Writes nothing if the list has this version or a newer one.</summary>
+    /// <param name="reader">The reader, with its ID set.</param>
+    /// <param name="version">The version of the grain state, which is its ETag.</param>
+    internal async Task PutReaderAsync(ReaderInfo reader, long version, CancellationToken cancellationToken)
+    {
+        var isCurrent = await tables.FindAsync(
+            "SELECT 1 FROM tally_reader_list WHERE reader = @id AND version >= @version",
+            new { id = reader.Id, version },
+            _ => true,
+            cancellationToken
+        );
+        if (isCurrent)
+        {
+            return;
+        }
+
+        await tables.WriteAsync(
+            """
+            INSERT INTO tally_reader_list (reader, campaign, version, settings)
+            VALUES (@id, @campaign, @version, @settings)
+            ON CONFLICT (reader) DO UPDATE SET version = excluded.version, settings = excluded.settings
+            WHERE tally_reader_list.version < excluded.version
+            """,
+            new
+            {
+                id = reader.Id,
+                campaign = reader.Campaign,
+                version,
+                settings = s_serializer.Serialize(reader).ToString(),
+            },
+            cancellationToken
+        );
     }
 
     /// <summary>
@@ -94,33 +180,4 @@ public sealed class CampaignStore(OrleansDatabase database, Tables tables)
             row => new ReaderContact(row.Uuid(0), "", row.Time(1), (int?)row.NumberOrNull(2)),
             cancellationToken
         );
-
-    private async Task<IEnumerable<(string Id, T State)>> ReadStatesAsync<T>(
-        string type,
-        string pattern,
-        CancellationToken cancellationToken
-    )
-    {
-        try
-        {
-            await using var connection = await database.Source.OpenConnectionAsync(cancellationToken);
-            var rows = await connection.QueryAsync<(string Key, string Payload)>(
-                new CommandDefinition(
-                    $"""
-                    SELECT key, payload FROM grain_state
-                    WHERE service = '{OrleansDatabase.ServiceId}' AND grain_type = @type AND payload LIKE @pattern
-                    """,
-                    new { type, pattern },
-                    cancellationToken: cancellationToken
-                )
-            );
-            return rows.Select(row =>
-                (row.Key.Split(':')[1], s_serializer.Deserialize<T>(BinaryData.FromString(row.Payload)))
-            );
-        }
-        catch (DbException exception)
-        {
-            throw PostgresFailure.ToIOException(exception);
-        }
-    }
 }

@@ -1,12 +1,14 @@
 namespace Actors.Tallying;
 
-// The staff commands of IReaderAdminGrain.
+// The staff commands of IReaderAdminGrain, and the reader's row in the list of readers.
 internal sealed partial class ReaderGrain
 {
     public async Task<SaveReaderStatus> CreateAsync(ReaderInfo reader)
     {
         if (_reader?.Campaign == reader.Campaign)
         {
+            // This may be the retry of a command that stored the state but not the row.
+            await UpdateListAsync();
             return SaveReaderStatus.Saved;
         }
 
@@ -52,6 +54,30 @@ internal sealed partial class ReaderGrain
         }
 
         return _reader;
+    }
+
+    private async Task UpdateListAsync()
+    {
+        if (_reader is { } reader)
+        {
+            await campaigns.PutReaderAsync(reader, long.Parse(state.Etag!), CancellationToken.None);
+        }
+    }
+
+    /// <summary>
+    /// Repairs the row if its last write failed, or if an older silo changed the state during an upgrade. A failure
+    /// must not prevent scans, so it is only logged.
+    /// </summary>
+    private async Task RepairListAsync()
+    {
+        try
+        {
+            await UpdateListAsync();
+        }
+        catch (Exception exception) when (exception is not OutOfMemoryException)
+        {
+            LogListNotRepaired(exception, new MaskedUuid(Id));
+        }
     }
 
     private bool HasEnded(ReaderInfo reader) =>

@@ -51,6 +51,7 @@ internal sealed partial class ReaderGrain(
             var stored = state.State with { Id = Id };
             var upgraded = await campaigns.UpgradeReadersAsync(stored.Campaign, [stored], cancellationToken);
             ApplyState(upgraded[0]);
+            await RepairListAsync();
         }
     }
 
@@ -83,6 +84,7 @@ internal sealed partial class ReaderGrain(
         await this.StoreAsync(state, reader);
         ApplyState(reader);
         await _watchers.NotifyAsync(new ConfigurationPush());
+        await this.WriteOrDeactivateAsync(UpdateListAsync);
         return SaveReaderStatus.Saved;
     }
 
@@ -303,4 +305,7 @@ internal sealed partial class ReaderGrain(
         Message = "The scan log could not be read. Reader {Reader} is serving events from the cache."
     )]
     private partial void LogServedFromCache(Exception exception, MaskedUuid reader);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Failed to check the list entry of reader {Reader}.")]
+    private partial void LogListNotRepaired(Exception exception, MaskedUuid reader);
 }

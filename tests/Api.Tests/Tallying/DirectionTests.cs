@@ -215,17 +215,17 @@ public sealed class DirectionTests(SharedApiFactory api)
         }
     }
 
-    /// <summary>
-    /// Rewrites the database as version 0.1.0 stored it: every reader is an entry reader, and migration 017 has not
-    /// run.
-    /// </summary>
+    /// <summary>Stores all readers as entry readers of version 0.1.0, and reverts the schema scripts.</summary>
     private static async Task RevertToReleasedStorageAsync(string dataPath)
     {
         await using var tables = new SqliteConnection($"Data Source={dataPath}/actors.db;Pooling=false");
         await tables.ExecuteAsync(
             """
             DROP TABLE IF EXISTS tally_exit_reader;
-            DELETE FROM schemaversions WHERE scriptname LIKE 'tables/017-%'
+            DROP TABLE tally_campaign_list;
+            DROP TABLE tally_reader_list;
+            DELETE FROM setting WHERE name = 'tally-lists-migrated';
+            DELETE FROM schemaversions WHERE scriptname LIKE 'tables/017-%' OR scriptname LIKE 'tables/021-%'
             """
         );
         await using var states = new SqliteConnection($"Data Source={dataPath}/state.db;Pooling=false");

@@ -56,6 +56,8 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
         );
         var reader = new ReaderInfo(Slug, name, [], Tally: true, OfflineRoster: false, null, null, null, direction);
         await storage.WriteStateAsync("reader", grain.GetGrainId(), new GrainState<ReaderInfo>(reader));
+        // The activation adds the reader to the list of readers.
+        await grain.GetAsync();
         return id.ToString();
     }
 

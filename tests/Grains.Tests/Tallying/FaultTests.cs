@@ -160,6 +160,24 @@ public sealed class FaultTests
     }
 
     [Fact]
+    public async Task EndReader_FailsBeforeTheListIsWritten_IsListedAfterTheNextActivation()
+    {
+        await using var world = await StartAsync();
+        var reader = await world.NewReaderAsync();
+        _faults.LostWriteResponses = "reader";
+        await Assert.ThrowsAnyAsync<Exception>(() => world.Cluster.Grains.GetReaderAdminGrain(reader).EndAsync());
+        _faults.LostWriteResponses = null;
+        await world.Cluster.DeactivateAllAsync();
+
+        await world.Reader(reader).GetAsync();
+
+        var listed = await world
+            .Cluster.Services.GetRequiredService<CampaignStore>()
+            .ListReadersAsync(TallyWorld.Campaign, TestContext.Current.CancellationToken);
+        Assert.NotNull(Assert.Single(listed).ValidityEnd);
+    }
+
+    [Fact]
     public async Task Sync_UndoWhileTheLogFails_IsDecidedLater()
     {
         await using var world = await StartAsync();

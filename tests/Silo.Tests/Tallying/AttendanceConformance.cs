@@ -81,7 +81,7 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
     }
 
     [Fact]
-    public async Task Readers_AreListedFromTheirState_WithTheirNewestContact()
+    public async Task Readers_AreMigratedFromTheirState_WithTheirNewestContact()
     {
         var (campaigns, contact) = (
             Storage.Service<CampaignStore>(),
@@ -94,12 +94,65 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
                 '{"Campaign":"expo","Name":"gala","ReadableMetadata":[]}', 1)
             """;
         await insert.ExecuteNonQueryAsync(Cancel);
+        await Storage.Service<ListMigration>().StartingAsync(Cancel);
         await campaigns.SaveContactsAsync("expo", [contact]);
         await campaigns.SaveContactsAsync("expo", [contact with { At = contact.At.AddSeconds(-1), Unsent = null }]);
 
         Assert.Equal(contact.Reader, Assert.Single(await campaigns.ListReadersAsync("expo", Cancel)).Id);
         Assert.Empty(await campaigns.ListReadersAsync("gala", Cancel));
         Assert.Equal(contact, Assert.Single(await campaigns.ListContactsAsync("expo", Cancel)));
+    }
+
+    [Fact]
+    public async Task Migration_OneStateIsUnreadable_ListsTheOtherCampaigns()
+    {
+        await using var connection = await Storage.Service<OrleansDatabase>().Source.OpenConnectionAsync(Cancel);
+        await using var insert = connection.CreateCommand();
+        insert.CommandText = """
+            INSERT INTO grain_state VALUES ('actors', 'campaign', 0, 0, 'campaign:damaged', 'damaged', 1),
+                ('actors', 'campaign', 0, 0, 'campaign:expo',
+                    '{"Name":"Expo","Capacity":5,"Keys":[{"CreatedAt":"1970-01-01T00:00:00Z"}]}', 1)
+            """;
+        await insert.ExecuteNonQueryAsync(Cancel);
+
+        await Storage.Service<ListMigration>().StartingAsync(Cancel);
+
+        var listed = Assert.Single(await Storage.Service<CampaignStore>().ListAsync(Cancel));
+        Assert.Equal(new CampaignLine("expo", "Expo", 5, DateTimeOffset.UnixEpoch), listed);
+    }
+
+    [Fact]
+    public async Task PutReader_OlderVersion_IsIgnored()
+    {
+        var campaigns = Storage.Service<CampaignStore>();
+        var reader = new ReaderInfo("expo", "A", [], Tally: true, OfflineRoster: false, null, null, Id: Guid.NewGuid());
+
+        await campaigns.PutReaderAsync(reader, version: 1, Cancel);
+        await campaigns.PutReaderAsync(reader with { Name = "C" }, version: 3, Cancel);
+        await campaigns.PutReaderAsync(reader with { Name = "B" }, version: 2, Cancel);
+
+        Assert.Equal("C", Assert.Single(await campaigns.ListReadersAsync("expo", Cancel)).Name);
+    }
+
+    [Fact]
+    public async Task ListCampaignsAndReaders_UnreadableGrainState_DoesNotReadIt()
+    {
+        var campaigns = Storage.Service<CampaignStore>();
+        await using var connection = await Storage.Service<OrleansDatabase>().Source.OpenConnectionAsync(Cancel);
+        await using var insert = connection.CreateCommand();
+        insert.CommandText = """
+            INSERT INTO grain_state VALUES ('actors', 'campaign', 0, 0, 'campaign:expo', 'damaged', 1),
+                ('actors', 'reader', 0, 0, 'reader:damaged', '["expo"', 1)
+            """;
+        await insert.ExecuteNonQueryAsync(Cancel);
+
+        var exception = await Record.ExceptionAsync(async () =>
+        {
+            Assert.Empty(await campaigns.ListAsync(Cancel));
+            Assert.Empty(await campaigns.ListReadersAsync("expo", Cancel));
+        });
+
+        Assert.Null(exception);
     }
 
     private async Task<IEnumerable<string>> ListAsync(ListQuery query, string? status = null, Guid? certificate = null)
