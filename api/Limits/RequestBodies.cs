@@ -17,7 +17,10 @@ internal static class RequestBodies
     /// <summary>The error message for a body whose connection or HTTP/2 stream was reset by the client.</summary>
     public const string BrokenMessage = "The connection broke before the request body was complete.";
 
-    /// <summary>Reads snake_case JSON. Rejects duplicates and accepts <see cref="AlternativeNamesAttribute"/> names.</summary>
+    /// <summary>
+    /// The options for reading snake_case JSON. They reject duplicate properties and accept the names declared with
+    /// <see cref="AlternativeNamesAttribute"/>.
+    /// </summary>
     public static readonly JsonSerializerOptions SnakeCaseOptions = new()
     {
         PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower,
