@@ -10,25 +10,36 @@ namespace Actors;
 public static class Failures
 {
     /// <summary>
-    /// The <see cref="Exception.HResult"/> values of a disk that is full, read-only or failing. On Unix, .NET stores
-    /// the errno value there.
+    /// The <see cref="Exception.HResult"/> values of a file system that is full, read-only, failing or unreachable. On
+    /// Unix, .NET stores the errno value there.
     /// </summary>
     private static readonly int[] s_diskFailures =
     [
         5, // EIO
+        23, // ENFILE
+        24, // EMFILE
         28, // ENOSPC
         30, // EROFS
+        107, // ENOTCONN on Linux
+        110, // ETIMEDOUT on Linux
+        112, // EHOSTDOWN on Linux
+        113, // EHOSTUNREACH on Linux
+        116, // ESTALE on Linux
         122, // EDQUOT on Linux
         unchecked((int)0x80070027), // ERROR_HANDLE_DISK_FULL
+        unchecked((int)0x80070035), // ERROR_BAD_NETPATH
+        unchecked((int)0x8007003B), // ERROR_UNEXP_NET_ERR
+        unchecked((int)0x80070040), // ERROR_NETNAME_DELETED
         unchecked((int)0x80070070), // ERROR_DISK_FULL
     ];
 
     /// <summary>
-    /// Returns whether a dependency is unavailable. That includes the local disk, whose failures any file operation can
-    /// report. Other I/O errors, such as a missing file, concern only one item.
+    /// Returns whether a dependency is unavailable. That includes the file system, whose failures any file operation
+    /// can report. A missing folder is such a failure, because it is how an unmounted volume appears. Other I/O errors,
+    /// such as a missing file, concern only one item.
     /// </summary>
     public static bool IsDependencyUnavailable(Exception exception) =>
-        exception is DependencyUnavailableException
+        exception is DependencyUnavailableException or DirectoryNotFoundException
         || (exception is IOException && Array.IndexOf(s_diskFailures, exception.HResult) >= 0);
 
     /// <summary>Returns whether the item would fail again even with healthy storage, network and silos.</summary>
