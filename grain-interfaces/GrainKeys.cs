@@ -13,6 +13,11 @@ namespace Actors;
 /// <remarks>
 /// Keys have the form <c>kind:id</c>. Without the prefix, a storage provider could read a key as a hexadecimal number,
 /// and two keys could collide. The prefix also lets the log formatter recognize and mask PINs and codes.
+/// <para>
+/// For an interface that the last release lacks, pass a <see cref="GrainId"/> with the grain type: the class name in
+/// lower case, without "Grain". Otherwise Orleans looks the type up in a manifest that an API process refreshes only
+/// once a minute, and calls keep failing for that long after the silos are upgraded.
+/// </para>
 /// </remarks>
 public static class GrainKeys
 {
@@ -25,7 +30,7 @@ public static class GrainKeys
         grains.GetGrain<ICampaignGrain>("campaign:" + slug);
 
     public static ICampaignAdminGrain GetCampaignAdminGrain(this IGrainFactory grains, string slug) =>
-        grains.GetGrain<ICampaignAdminGrain>("campaign:" + slug);
+        grains.GetGrain<ICampaignAdminGrain>(GrainId.Create("campaign", "campaign:" + slug));
 
     /// <summary>Gets the directory of a campaign's readers.</summary>
     public static IReaderDirectoryGrain GetReaderDirectoryGrain(this IGrainFactory grains, string slug) =>
@@ -42,7 +47,7 @@ public static class GrainKeys
         grains.GetGrainCached<ICertificateGrain>($"certificate:{id:N}");
 
     public static IAttendeeGrain GetAttendeeGrain(this IGrainFactory grains, Guid certificate) =>
-        grains.GetGrain<IAttendeeGrain>($"certificate:{certificate:N}");
+        grains.GetGrain<IAttendeeGrain>(GrainId.Create("attendee", $"certificate:{certificate:N}"));
 
     public static IProbeGrain GetProbeGrain(this IGrainFactory grains, Guid id) =>
         grains.GetGrain<IProbeGrain>($"probe:{id:N}");
@@ -51,7 +56,7 @@ public static class GrainKeys
         grains.GetGrainCached<IReaderGrain>($"reader:{id:N}");
 
     public static IReaderAdminGrain GetReaderAdminGrain(this IGrainFactory grains, Guid id) =>
-        grains.GetGrain<IReaderAdminGrain>($"reader:{id:N}");
+        grains.GetGrain<IReaderAdminGrain>(GrainId.Create("reader", $"reader:{id:N}"));
 
     /// <summary>Gets a print file by its pin, ignoring case.</summary>
     public static IPrintFileGrain GetPrintFileGrain(this IGrainFactory grains, string pin) =>
@@ -63,7 +68,7 @@ public static class GrainKeys
 
     /// <summary>Gets the grain that submits print jobs to a terminal.</summary>
     public static IPrintSubmissionGrain GetPrintSubmissionGrain(this IGrainFactory grains, string terminal) =>
-        grains.GetGrain<IPrintSubmissionGrain>("print-submission:" + terminal);
+        grains.GetGrain<IPrintSubmissionGrain>(GrainId.Create("printsubmission", "print-submission:" + terminal));
 
     /// <summary>Gets a QR token by its text, without the configured prefix.</summary>
     public static IQrTokenGrain GetQrTokenGrain(this IGrainFactory grains, string text) =>
