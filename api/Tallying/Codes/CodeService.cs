@@ -151,6 +151,7 @@ internal sealed class CodeService(
             ProblemException.ThrowIfInvalid(request);
             RequireMailServer();
             var holder = await FindHolderAsync(slug, uuid, CancellationToken.None);
+            var expected = holder.Content;
             holder = holder with
             {
                 Metadata = Holder.Set(holder.Metadata, Attendee.EmailField, request.Email?.Trim() ?? holder.Email),
@@ -170,7 +171,7 @@ internal sealed class CodeService(
 
             var saved = await grains
                 .GetCertificateGrain(uuid)
-                .SaveAsync(new(slug, holder.Data, holder.Metadata, holder.ValidityStart, holder.ValidityEnd));
+                .SaveAsync(new(slug, holder.Data, holder.Metadata, holder.ValidityStart, holder.ValidityEnd, expected));
             if (TallyProblems.FromStatus(saved.Status) is { } problem)
             {
                 throw new ProblemException(problem);

@@ -43,6 +43,12 @@ internal sealed partial class CertificateGrain(
             ValidityStart = ToSeconds(command.ValidityStart),
             ValidityEnd = ToSeconds(command.ValidityEnd),
         };
+        if (command.Expected is not null && !HasContent(command.Expected))
+        {
+            // Another activation may have changed the certificate, so reload it before rejecting the edit.
+            _cached = await store.FindAsync(Id);
+        }
+
         if (Validate(command) is { } problem)
         {
             return new(problem, Certificate: null);

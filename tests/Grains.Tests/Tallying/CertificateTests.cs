@@ -45,6 +45,21 @@ public sealed class CertificateTests
     }
 
     [Fact]
+    public async Task Save_BasedOnAChangeByAnotherActivation_IsAccepted()
+    {
+        await using var world = await TallyWorld.StartAsync();
+        var certificate = world.Certificate(Guid.NewGuid());
+        var first = (await certificate.SaveAsync(s_command)).Certificate!;
+        var newer = first with { Data = [new("name", "Grace")], Version = first.Version + 1 };
+        Assert.True(await world.Cluster.Services.GetRequiredService<CertificateStore>().SaveAsync(newer, "ABCD1234"));
+        var expected = new CertificateContent(newer.Data, newer.Metadata, ValidityStart: null, ValidityEnd: null);
+
+        var saved = await certificate.SaveAsync(s_command with { Data = [new("name", "Lin")], Expected = expected });
+
+        Assert.Equal(SaveCertificateStatus.Saved, saved.Status);
+    }
+
+    [Fact]
     public async Task Save_InvalidCommand_IsRejected()
     {
         await using var world = await TallyWorld.StartAsync();
