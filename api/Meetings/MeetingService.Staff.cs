@@ -18,7 +18,6 @@ internal sealed partial class MeetingService
         caller.EnsureScope(Scopes.MeetingsManage);
         await audit.AddAccessAsync(caller);
         var zone = organisation.Zone;
-        await list.BackfillAsync(zone, cancellationToken);
         var names = (await servers.ReadAsync(cancellationToken)).All.Keys;
         var conferences = await Task.WhenAll(names.Select(name => grains.GetBbbServerGrain(name).GetRunningAsync()));
         var participants = conferences

@@ -1,18 +1,13 @@
 using System.Data.Common;
-using Dapper;
 
 namespace Actors.Meetings;
 
 /// <summary>The searchable table of all meetings. Each meeting's grain keeps its own row up to date.</summary>
-public sealed class MeetingList(Tables tables, OrleansDatabase states, SettingStore settings)
+public sealed class MeetingList(Tables tables)
 {
     private const string Columns = "number, id, slug, name, created, starts, closed";
     private const string InsertColumns =
         "id text, slug text, name text, search_key text, created bigint, starts bigint, closed bigint";
-    private const string BackfilledSetting = "meetings-listed";
-    private const int BackfillBatchSize = 500;
-
-    private static readonly JsonStateSerializer s_serializer = new();
 
     /// <summary>Inserts meetings. If a meeting already has a row, only its closing time is updated.</summary>
     internal async Task PutAsync(
@@ -111,47 +106,6 @@ public sealed class MeetingList(Tables tables, OrleansDatabase states, SettingSt
             cancellationToken
         );
         return [.. mails.DistinctBy(mail => mail.Link)];
-    }
-
-    /// <summary>Adds the meetings that were created before this table existed. Runs once.</summary>
-    /// <remarks>
-    /// Grain state can be in a different database, so the meetings cannot be copied with one SQL statement.
-    /// </remarks>
-    public async Task BackfillAsync(TimeZoneInfo zone, CancellationToken cancellationToken)
-    {
-        if (await settings.ReadAsync(BackfilledSetting, cancellationToken) is not null)
-        {
-            return;
-        }
-
-        await using var connection = await states.Source.OpenConnectionAsync(cancellationToken);
-        var rows = connection.QueryUnbufferedAsync<(string Key, string State)>(
-            $"""
-            SELECT key, payload FROM grain_state
-            WHERE service = '{OrleansDatabase.ServiceId}' AND grain_type = 'meeting'
-            """
-        );
-        await foreach (var chunk in rows.Chunk(BackfillBatchSize).WithCancellation(cancellationToken))
-        {
-            await PutAsync(chunk.SelectMany(row => Parse(row.Key, row.State)), zone, cancellationToken);
-        }
-
-        await settings.GetOrCreateAsync(BackfilledSetting, () => [1], cancellationToken);
-    }
-
-    private static (Guid, StoredMeeting)[] Parse(string key, string state)
-    {
-        try
-        {
-            return s_serializer.Deserialize<MeetingState>(BinaryData.FromString(state)).Meeting is { } meeting
-                ? [(Guid.Parse(key.Split(':')[1]), meeting)]
-                : [];
-        }
-        catch (JsonException)
-        {
-            // Skip corrupt state, which the grain cannot load either.
-            return [];
-        }
     }
 
     private static ListedMeeting Read(DbDataReader row) =>

@@ -3,13 +3,15 @@ namespace Actors.Meetings;
 /// <summary>Registers the services for meetings.</summary>
 public static class MeetingServiceCollectionExtensions
 {
-    /// <summary>Adds metrics and BigBlueButton monitoring to a silo.</summary>
+    /// <summary>Adds metrics, the list migration and BigBlueButton monitoring to a silo.</summary>
     /// <remarks>The host must register the options, the storage and <see cref="IBbbApi"/>.</remarks>
     internal static IServiceCollection AddMeetings(this IServiceCollection services)
     {
         services.TryAddSingleton<BbbServers>();
         return services
             .AddSingleton<MeetingInstruments>()
+            .AddSingleton<MeetingListMigration>()
+            .AddHostedService(provider => provider.GetRequiredService<MeetingListMigration>())
             .AddHostedService<ServerWatch>()
             .AddHostedService<ConferenceEndPoller>();
     }

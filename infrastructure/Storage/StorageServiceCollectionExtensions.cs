@@ -73,6 +73,7 @@ public static class StorageServiceCollectionExtensions
             .AddSingleton<SettingStore>()
             .AddSingleton<ProcessStore>()
             .AddSingleton<SkippedItems>()
+            .AddSingleton<GrainStateReader>()
             .AddSingleton<JobRunStore>()
             .AddSingleton<MailStore>()
             .AddSingleton<Leases>();

@@ -5,7 +5,8 @@ namespace Actors.Printing;
 /// </summary>
 /// <remarks>This is an hourly sweep because a reminder per file cost a quarter of the throughput.</remarks>
 internal sealed partial class FileCleanUp(
-    PrintFileScanner stored,
+    FileExpiryStore expiries,
+    FileExpiryMigration migration,
     IFileStore files,
     PrinterStore printers,
     IGrainFactory grains,
@@ -19,7 +20,11 @@ internal sealed partial class FileCleanUp(
 
     protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
         FanOut.RunStepsAsync(
-            [() => DeleteFilesAsync(cancellationToken), () => DeletePrinterJobsAsync(cancellationToken)],
+            [
+                () => migration.RunAsync(cancellationToken),
+                () => DeleteFilesAsync(cancellationToken),
+                () => DeletePrinterJobsAsync(cancellationToken),
+            ],
             cancellationToken
         );
 
@@ -41,7 +46,7 @@ internal sealed partial class FileCleanUp(
 
         async Task<long> ExpireAsync() =>
             await FanOut.CountAsync(
-                await stored.ListExpiredAsync(cancellationToken),
+                await expiries.ListExpiredAsync(cancellationToken),
                 MaxConcurrency,
                 pin => grains.GetPrintFileGrain(pin).ExpireAsync().WaitAsync(cancellationToken),
                 cancellationToken

@@ -6,8 +6,7 @@ namespace Actors.Printing;
 /// </summary>
 internal sealed class PrintBackfill(
     MemberDirectory members,
-    PrintFileScanner stored,
-    PrintFileList list,
+    FileExpiryStore expiries,
     IGrainFactory grains,
     JobScheduler scheduler,
     TimeProvider time,
@@ -24,11 +23,7 @@ internal sealed class PrintBackfill(
 
     private async Task AddFilesAsync(CancellationToken cancellationToken)
     {
-        var listed = (await list.ListIdsAsync(cancellationToken)).ToHashSet();
-        var pins = await stored.ListAsync(
-            file => file.StoredName is not null && !listed.Contains(file.Id),
-            cancellationToken
-        );
+        var pins = await expiries.ListUnlistedAsync(cancellationToken);
         await FanOut.CountAsync(
             pins,
             MaxConcurrency,

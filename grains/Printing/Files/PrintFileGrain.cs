@@ -6,6 +6,7 @@ internal sealed class PrintFileGrain(
     IFileStore files,
     PrintFacts facts,
     PrintFileList list,
+    FileExpiryStore expiries,
     PrintingInstruments instruments,
     IOptions<PrintingOptions> options,
     TimeProvider time
@@ -42,6 +43,10 @@ internal sealed class PrintFileGrain(
         }
 
         await ClearAsync();
+
+        // Record the expiry before the state, so that the cleanup job finds the file even after a crash.
+        var expiresAt = time.GetUtcNow() + TimeSpan.FromHours(_options.StorageTime);
+        await expiries.AddAsync([(Pin, expiresAt)], CancellationToken.None);
         await StoreAsync(
             new StoredPrintFile(
                 command.Id,
@@ -49,7 +54,7 @@ internal sealed class PrintFileGrain(
                 command.Source,
                 command.Member,
                 command.Options,
-                time.GetUtcNow() + TimeSpan.FromHours(_options.StorageTime),
+                expiresAt,
                 StoredName: null,
                 Pages: 0,
                 Bytes: 0,
@@ -185,12 +190,15 @@ internal sealed class PrintFileGrain(
     public async Task<bool> ExpireAsync()
     {
         // Check the expiry again. Since the cleanup job listed this PIN, it may have been reused for another file.
-        var isExpired = _file is not null && Unexpired is null;
+        var now = time.GetUtcNow();
+        var isExpired = _file is { } file && file.ExpiresAt <= now;
         if (isExpired)
         {
             await ClearAsync();
         }
 
+        // Use the same time as above. A later time could remove the row of a file that has expired in between.
+        await expiries.RemoveExpiredAsync(Pin, now, CancellationToken.None);
         return isExpired;
     }
 

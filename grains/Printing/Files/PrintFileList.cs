@@ -81,9 +81,6 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
     public ValueTask<ListedFile?> FindAsync(Guid id, CancellationToken cancellationToken) =>
         tables.FindAsync($"SELECT {Columns} FROM print_file WHERE id = @id", new { id }, Read, cancellationToken);
 
-    internal ValueTask<ImmutableArray<Guid>> ListIdsAsync(CancellationToken cancellationToken) =>
-        tables.ListAsync("SELECT id FROM print_file", parameters: null, row => row.Uuid(0), cancellationToken);
-
     /// <summary>Returns a page of unexpired files, newest first by default.</summary>
     /// <param name="stage"><c>waiting</c>, <c>printed</c> or <c>failed</c>, or null for all files.</param>
     public Task<ListPage<ListedFile>> SearchAsync(

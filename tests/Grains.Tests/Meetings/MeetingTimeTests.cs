@@ -68,7 +68,7 @@ public sealed class MeetingTimeTests
         Assert.Equal(MeetingStatus.Unavailable, await world.Meeting.EndAsync(close: true));
 
         await list.RemoveAsync(world.Id, cancel);
-        await list.BackfillAsync(TimeZoneInfo.Utc, cancel);
+        await world.Cluster.Services.GetRequiredService<MeetingListMigration>().MigrateAsync(cancel);
         Assert.Equal(
             world.Now,
             Assert.Single((await list.ListAsync(new(), [world.Id], from: null, cancel)).Items).Closed

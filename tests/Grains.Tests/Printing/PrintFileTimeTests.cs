@@ -31,6 +31,29 @@ public sealed class PrintFileTimeTests
     }
 
     [Fact]
+    public async Task CleanUp_ReservationsWithoutAnUpload_LeavesNoStateOrRow()
+    {
+        await using var cluster = await GrainCluster.StartAsync();
+        var expiries = cluster.Services.GetRequiredService<FileExpiryStore>();
+        var grain = cluster.Grains.GetPrintFileGrain("AB12CD");
+        var file = await grain.ReserveAsync(CreateReservation());
+        Assert.NotNull(file);
+        Assert.Equal("AB12CD", Assert.Single(await expiries.ListUnlistedAsync(Cancel)));
+
+        // A crash before the state write leaves only the row.
+        await expiries.AddAsync([("CRASH1", file.ExpiresAt)], Cancel);
+
+        cluster.Clock.Advance(TimeSpan.FromHours(169));
+
+        await cluster.AdvanceUntilAsync(
+            async () => (await expiries.ListExpiredAsync(Cancel)).IsEmpty,
+            TimeSpan.FromMinutes(1),
+            Cancel
+        );
+        Assert.False(await cluster.IsStoredAsync(grain, PrintFileState.Name));
+    }
+
+    [Fact]
     public async Task Files_MissingInTheList_AreAddedWithTheirPrints()
     {
         await using var cluster = await GrainCluster.StartAsync();

@@ -4,7 +4,7 @@ public abstract class ExpiredFilesConformance<THarness> : StorageConformance<THa
     where THarness : IStorageHarness, new()
 {
     [Fact]
-    public async Task List_FilesInGrainState_ReturnsTheExpiredOnes()
+    public async Task Migration_FilesInGrainState_ListsThemWhenTheyExpire()
     {
         var now = Storage.Clock.GetUtcNow();
         await WriteAsync("print-file", "print-file:OLD001", now.AddSeconds(-1));
@@ -12,12 +12,42 @@ public abstract class ExpiredFilesConformance<THarness> : StorageConformance<THa
         await WriteAsync("meeting", "meeting:OLD002", now.AddSeconds(-1));
         await WriteAsync("print-file", "print-file:ODD001", "no time");
 
-        Assert.Equal(["OLD001"], await Storage.Service<PrintFileScanner>().ListExpiredAsync(Cancel));
+        await Storage.Service<FileExpiryMigration>().RunAsync(Cancel);
+
+        var expiries = Storage.Service<FileExpiryStore>();
+        Assert.Equal("OLD001", Assert.Single(await expiries.ListExpiredAsync(Cancel)));
+        Assert.Equal("NEW001", Assert.Single(await expiries.ListUnlistedAsync(Cancel)));
         Storage.Clock.Advance(TimeSpan.FromSeconds(2));
-        Assert.Equal(
-            ["NEW001", "OLD001"],
-            (await Storage.Service<PrintFileScanner>().ListExpiredAsync(Cancel)).Order()
-        );
+        Assert.Equal(["NEW001", "OLD001"], (await expiries.ListExpiredAsync(Cancel)).Order());
+    }
+
+    [Fact]
+    public async Task Migration_OldSiloWritesAfterTheFirstPass_AddsTheFileAndThenStopsReading()
+    {
+        var migration = Storage.Service<FileExpiryMigration>();
+        await migration.RunAsync(Cancel);
+        await WriteAsync("print-file", "print-file:LATE01", Storage.Clock.GetUtcNow());
+        Storage.Clock.Advance(TimeSpan.FromHours(1));
+
+        await migration.RunAsync(Cancel);
+        await WriteAsync("print-file", "print-file:UNREAD", Storage.Clock.GetUtcNow());
+        await migration.RunAsync(Cancel);
+
+        Assert.Equal("LATE01", Assert.Single(await Storage.Service<FileExpiryStore>().ListExpiredAsync(Cancel)));
+    }
+
+    [Fact]
+    public async Task RemoveExpired_PinWasReused_KeepsTheRowOfTheNewFile()
+    {
+        var expiries = Storage.Service<FileExpiryStore>();
+        var now = Storage.Clock.GetUtcNow();
+        await expiries.AddAsync([("REUSED", now), ("REUSED", now.AddSeconds(1))], Cancel);
+
+        await expiries.RemoveExpiredAsync("REUSED", now, Cancel);
+
+        Assert.Empty(await expiries.ListExpiredAsync(Cancel));
+        Storage.Clock.Advance(TimeSpan.FromSeconds(1));
+        Assert.Equal("REUSED", Assert.Single(await expiries.ListExpiredAsync(Cancel)));
     }
 
     /// <summary>Inserts grain state in the format that Orleans stores.</summary>

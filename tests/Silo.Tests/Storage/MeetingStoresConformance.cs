@@ -34,7 +34,13 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
             }
         );
 
-        await list.BackfillAsync(TimeZoneInfo.Utc, Cancel);
+        var migration = new MeetingListMigration(
+            Storage.Service<GrainStateReader>(),
+            list,
+            Storage.Service<SettingStore>(),
+            new OptionsWrapper<PublicOptions>(new PublicOptions())
+        );
+        await migration.StartingAsync(Cancel);
 
         var listed = Assert.Single((await list.ListAsync(new("mediation form-7", "start"), [id], now, Cancel)).Items);
         Assert.Equal((id, 2099), (listed.Guid, listed.Start!.Value.Year));

@@ -112,7 +112,7 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
         Assert.Equal(1, (await list.CountAsync(Cancel))["waiting"]);
         await list.DeleteAsync(other.Id, Cancel);
         Assert.Null(await list.FindAsync(other.Id, Cancel));
-        Assert.Equal(file.Id, Assert.Single(await list.ListIdsAsync(Cancel)));
+        Assert.NotNull(await list.FindAsync(file.Id, Cancel));
         Storage.Clock.Advance(TimeSpan.FromSeconds(1));
         Assert.Equal(0, (await list.SearchAsync(new(), stage: null, Cancel)).Total);
     }

@@ -1,0 +1,26 @@
+namespace Actors.Meetings;
+
+/// <summary>Adds the meetings that were created before the table of <see cref="MeetingList"/> existed.</summary>
+internal sealed class MeetingListMigration(
+    GrainStateReader states,
+    MeetingList list,
+    SettingStore settings,
+    IOptions<PublicOptions> organisation
+) : StartupMigration(settings, "meetings-listed")
+{
+    public override Task MigrateAsync(CancellationToken cancellationToken) =>
+        states.CopyAsync<MeetingState>(
+            nameof(MeetingListMigration),
+            "meeting",
+            batch => PutAsync(batch, cancellationToken),
+            cancellationToken
+        );
+
+    private Task PutAsync(IReadOnlyList<StoredGrainState<MeetingState>> batch, CancellationToken cancellationToken)
+    {
+        var meetings = batch
+            .Where(stored => stored.State.Meeting is not null)
+            .Select(stored => (Guid.Parse(stored.Id), stored.State.Meeting!));
+        return list.PutAsync(meetings, organisation.Value.Zone, cancellationToken);
+    }
+}

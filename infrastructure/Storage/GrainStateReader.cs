@@ -1,0 +1,88 @@
+using System.Data.Common;
+using Actors.Jobs;
+using Dapper;
+
+namespace Actors.Storage;
+
+/// <summary>
+/// Reads Orleans' table of grain state. Only one-time migrations may use it, to fill a table of their own. They cannot
+/// be schema scripts, because SQLite keeps grain state in another file.
+/// </summary>
+public sealed class GrainStateReader(OrleansDatabase database, SkippedItems skipped)
+{
+    private const int BatchSize = 500;
+
+    private static readonly JsonStateSerializer s_serializer = new();
+
+    /// <summary>
+    /// Passes all states with a given name to a callback, in batches. A state that cannot be deserialized or copied is
+    /// logged and skipped. Only grains with a key of the form <c>kind:id</c> are supported.
+    /// </summary>
+    /// <param name="migration">The name under which skipped states are reported.</param>
+    /// <param name="copy">Must be idempotent, because a failed batch is retried one state at a time.</param>
+    /// <exception cref="DependencyUnavailableException">The database is unavailable.</exception>
+    public async Task CopyAsync<TState>(
+        string migration,
+        string stateName,
+        Func<IReadOnlyList<StoredGrainState<TState>>, Task> copy,
+        CancellationToken cancellationToken
+    )
+    {
+        var rows = await ReadBatchAsync(stateName, after: "", cancellationToken);
+        while (rows.Count > 0)
+        {
+            try
+            {
+                await copy(rows.ConvertAll(row => Parse<TState>(row)));
+            }
+            catch (Exception exception) when (Failures.IsBadItem(exception))
+            {
+                foreach (var row in rows)
+                {
+                    // The key is not logged, because it can be a credential, such as a PIN.
+                    await skipped.RunOrSkipAsync(migration, $"a {stateName}", () => copy([Parse<TState>(row)]));
+                }
+            }
+
+            rows = await ReadBatchAsync(stateName, rows[^1].Key, cancellationToken);
+        }
+    }
+
+    private static StoredGrainState<TState> Parse<TState>((string Key, string Payload, long Version) row)
+    {
+        var id = row.Key[(row.Key.IndexOf(':', StringComparison.Ordinal) + 1)..];
+        var state = s_serializer.Deserialize<TState>(BinaryData.FromString(row.Payload));
+        return new StoredGrainState<TState>(id, state, row.Version);
+    }
+
+    private async Task<List<(string Key, string Payload, long Version)>> ReadBatchAsync(
+        string stateName,
+        string after,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            await using var connection = await database.Source.OpenConnectionAsync(cancellationToken);
+
+            // key_0 and key_1 are 0 for string keys. With them, the query reads a range of the primary key.
+            var rows = await connection.QueryAsync<(string Key, string Payload, long Version)>(
+                new CommandDefinition(
+                    $"""
+                    SELECT key, payload, CAST(version AS bigint) FROM grain_state
+                    WHERE service = '{OrleansDatabase.ServiceId}' AND grain_type = @stateName
+                      AND key_0 = 0 AND key_1 = 0 AND key > @after
+                    ORDER BY key LIMIT {BatchSize}
+                    """,
+                    new { stateName, after },
+                    cancellationToken: cancellationToken
+                )
+            );
+            return [.. rows];
+        }
+        catch (DbException exception)
+        {
+            throw PostgresFailure.ToIOException(exception);
+        }
+    }
+}
