@@ -6,9 +6,9 @@ namespace Actors.Api;
 /// Prevents formula injection in CSV exports by inserting an apostrophe before formula characters such as <c>=</c>.
 /// </summary>
 /// <remarks>
-/// The apostrophe is inserted at the start of a value, and also after any separator or line break inside it. A
-/// spreadsheet that expects a different separator ignores the quotes around the value, and starts a new cell there.
-/// Workbooks need no escaping, because <see cref="Workbook.CreateTextCell"/> writes text cells.
+/// The apostrophe is inserted at the start of a value, and after any separator or line break inside it. For example,
+/// <c>a;=1</c> becomes <c>a;'=1</c>, because a spreadsheet that splits at semicolons would start a new cell there.
+/// Excel workbooks need no escaping, because their cells are marked as text.
 /// </remarks>
 internal static class CsvFormulas
 {
@@ -61,8 +61,9 @@ internal static class CsvFormulas
         char.IsControl(character) || Separators.Contains(character, StringComparison.Ordinal);
 
     /// <summary>
-    /// Returns true for characters that a spreadsheet may strip from the start of a cell. Apostrophes are included to
-    /// keep escaping reversible.
+    /// Returns whether a spreadsheet may strip this character from the start of a cell, which would expose a formula
+    /// after it. Apostrophes count too, so that a value that already starts with <c>'=</c> survives escaping and
+    /// unescaping.
     /// </summary>
     private static bool IsPadding(char character) =>
         character is '"' or '\''

@@ -37,7 +37,8 @@ string[] https = arguments.Parsed.GetResult(Commands.Https) is { Implicit: false
     ? [$"--Https:Enabled={arguments.Parsed.GetValue(Commands.Https)}"]
     : [];
 
-// Turn off configuration reload. Its file watcher would fire on every write to a database in the same folder.
+// Turn off configuration reload. Its file watcher would fire on every write if the SQLite database is in the watched
+// folder.
 var builder = WebApplication.CreateSlimBuilder(
     new WebApplicationOptions
     {

@@ -10,7 +10,7 @@ internal static class SnakeJson
     public static readonly JsonSerializerOptions Options = new()
     {
         PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower,
-        // Request JSON may be 64 levels deep, and a response nests it inside an envelope.
+        // Allow more than the default of 64 levels, because a response can wrap request JSON that is already 64 deep.
         MaxDepth = 128,
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };

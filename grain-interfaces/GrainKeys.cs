@@ -14,15 +14,16 @@ namespace Actors;
 /// Keys have the form <c>kind:id</c>. Without the prefix, a storage provider could read a key as a hexadecimal number,
 /// and two keys could collide. The prefix also lets the log formatter recognize and mask PINs and codes.
 /// <para>
-/// For an interface that the last release lacks, pass a <see cref="GrainId"/> with the grain type: the class name in
-/// lower case, without "Grain". Otherwise Orleans looks the type up in a manifest that an API process refreshes only
-/// once a minute, and calls keep failing for that long after the silos are upgraded.
+/// When you add a grain interface, pass a <see cref="GrainId"/> that names the grain type explicitly (<c>foo</c> for
+/// <c>FooGrain</c>). Otherwise calls fail for up to a minute after a rolling upgrade, because an API process refreshes
+/// its list of grain types only once a minute.
 /// </para>
 /// </remarks>
 public static class GrainKeys
 {
     /// <summary>
-    /// The number of attempt counter grains across which callers are spread. One more grain holds the global count.
+    /// How many grains share the counting of failed attempts. Each caller is assigned to one of them. A separate grain
+    /// counts the total for all callers.
     /// </summary>
     private const int Shards = 16;
 
@@ -62,7 +63,9 @@ public static class GrainKeys
     public static IPrintFileGrain GetPrintFileGrain(this IGrainFactory grains, string pin) =>
         grains.GetGrainCached<IPrintFileGrain>("print-file:" + pin.ToUpperInvariant());
 
-    /// <summary>Gets a terminal by the public id of the token that it authenticates with.</summary>
+    /// <summary>
+    /// Gets a terminal's grain. A terminal's id is the id of the API token that it authenticates with.
+    /// </summary>
     public static ITerminalGrain GetTerminalGrain(this IGrainFactory grains, string id) =>
         grains.GetGrain<ITerminalGrain>("terminal:" + id);
 
@@ -70,7 +73,9 @@ public static class GrainKeys
     public static IPrintSubmissionGrain GetPrintSubmissionGrain(this IGrainFactory grains, string terminal) =>
         grains.GetGrain<IPrintSubmissionGrain>(GrainId.Create("printsubmission", "print-submission:" + terminal));
 
-    /// <summary>Gets a QR token by its text, without the configured prefix.</summary>
+    /// <summary>
+    /// Gets the grain of a QR token. Pass the token without the prefix that is configured for QR codes.
+    /// </summary>
     public static IQrTokenGrain GetQrTokenGrain(this IGrainFactory grains, string text) =>
         grains.GetGrain<IQrTokenGrain>("qr-token:" + text);
 
@@ -116,7 +121,7 @@ public static class GrainKeys
     public static IReportGrain GetReportGrain(this IGrainFactory grains, ReportKey key) =>
         grains.GetGrain<IReportGrain>(key.ToString());
 
-    /// <summary>Gets the shard that counts a caller's failed attempts.</summary>
+    /// <summary>Gets the grain that counts a caller's failed attempts.</summary>
     /// <param name="kind">The kind of secret that is being guessed.</param>
     /// <param name="caller">Identifies the caller, or null for the global count across all callers.</param>
     public static IAttemptCounterGrain GetAttemptCounterGrain(this IGrainFactory grains, string kind, string? caller)

@@ -1,7 +1,7 @@
 namespace Actors;
 
 /// <summary>
-/// Counts failed guesses for one shard of callers, so that rate limits apply across all API processes. The counts are
+/// Counts the wrong guesses of a subset of callers, so that rate limits apply across all API processes. The counts are
 /// kept only in memory and are reset if the silo fails.
 /// </summary>
 [Alias("actors.limits.attempt-counter")]

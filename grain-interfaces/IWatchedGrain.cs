@@ -9,8 +9,8 @@ public interface IWatchedGrain : IGrainWithStringKey
     /// </summary>
     /// <param name="observer">The observer. An API process has one for each grain that its pages watch.</param>
     /// <param name="known">
-    /// The activation id that the previous call returned, or an empty GUID. If the grain's current activation id is
-    /// different, the grain pushes its state immediately.
+    /// The activation id that the previous call returned, or an empty GUID on the first call. If it is not the grain's
+    /// current activation id, the grain pushes its state immediately.
     /// </param>
     /// <returns>
     /// The grain's current activation id. If it has changed, updates may have been lost, and pages must reload their

@@ -4,7 +4,7 @@ namespace Actors;
 /// The key of a Web Push delivery queue. Each browser vendor's push service has several queues, partitioned by user, so
 /// that deliveries run concurrently.
 /// </summary>
-/// <param name="Origin">The origin of the service's endpoints, such as <c>https://push.example.org</c>.</param>
+/// <param name="Origin">The push service's scheme and host, such as <c>https://push.example.org</c>.</param>
 /// <param name="Part">The zero-based partition number.</param>
 public readonly record struct PushQueueKey(string Origin, int Part)
 {

@@ -36,8 +36,8 @@ public sealed class AttemptTable(TimeProvider time, int capacity)
     {
         foreach (var (caller, entry) in _entries)
         {
-            // Remove expired entries, and also unexpired ones while the table is full. Losing a caller's count is
-            // acceptable, because with this many failing callers the limit on the total already applies.
+            // Remove expired entries. If the table is still full, remove others too, which resets those callers'
+            // counts. The pinned total for all callers is kept, so the limit on that total still applies.
             var isExpired = entry.Window < window - 1;
             if (isExpired || (_entries.Count >= capacity && !entry.IsPinned))
             {

@@ -8,7 +8,10 @@ using Actors.Webhooks;
 
 namespace Actors;
 
-/// <summary>Registers all capabilities. A new capability is added here.</summary>
+/// <summary>
+/// Registers the services of every capability (a feature area, such as tallying or printing). Add new capabilities
+/// here.
+/// </summary>
 public static class CapabilityServiceCollectionExtensions
 {
     /// <summary>Adds the stores of all capabilities. Call it after registering the database.</summary>

@@ -5,9 +5,8 @@ namespace Actors;
 /// <see cref="Capacity"/>, the oldest is deactivated. Otherwise Orleans would keep each one for 15 minutes.
 /// </summary>
 /// <remarks>
-/// An empty grain is not deactivated immediately, for two reasons. The next call often stores its first state. Also,
-/// concurrent calls for one unknown key would be forwarded from one short-lived activation to the next, until Orleans
-/// rejects them.
+/// Deactivating an empty grain immediately would be worse. The next call often stores its first state. Also, concurrent
+/// calls to the grain would be forwarded from one short-lived activation to the next, until Orleans rejects them.
 /// </remarks>
 public sealed class EmptyActivationLimiter : IIncomingGrainCallFilter
 {

@@ -21,7 +21,8 @@ var root = new RootCommand(
     status,
 };
 
-// An action makes the subcommand optional. Without a subcommand, the code below runs the silo.
+// Give the root command an empty action, so that the parser accepts a command line without a subcommand. In that case,
+// the code below runs the silo.
 root.SetAction(static _ => Exit.Done);
 if (Arguments.Read(root, args, out var code) is not { } arguments)
 {

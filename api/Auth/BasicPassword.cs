@@ -6,8 +6,8 @@ internal sealed record BasicPassword
     private const string Scheme = "Basic ";
 
     /// <summary>
-    /// Returns whether another site caused the request, so that a password that the browser added automatically cannot
-    /// be trusted. Following a link does not count, because the user chose to do it.
+    /// Returns whether another site caused the request. Such a request may be a CSRF attack, because browsers add
+    /// cached credentials automatically. Returns false if the user followed a link.
     /// </summary>
     /// <remarks>The check uses the Sec-Fetch headers, or the Origin header for older browsers.</remarks>
     public static bool IsCrossSite(HttpRequest request)

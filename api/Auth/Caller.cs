@@ -18,12 +18,12 @@ internal sealed record Caller(
 {
     private const string ScopeClaim = "scope";
 
-    /// <summary>Whether the call comes from a console page. <see cref="Via"/> is then the page's path.</summary>
+    /// <summary>Whether the call comes from a console page instead of an API request.</summary>
     public bool IsConsole { get; init; }
 
     /// <summary>
-    /// The HTTP method and route template, such as <c>DELETE /api/tokens/{id}</c>. Unlike <see cref="Via"/>, it
-    /// contains no values from the request.
+    /// The HTTP method and route template, such as <c>DELETE /api/tokens/{id}</c>. It contains no values from the
+    /// request.
     /// </summary>
     public string Route { get; init; } = "";
 

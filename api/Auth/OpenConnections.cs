@@ -3,8 +3,8 @@ using System.Collections.Concurrent;
 namespace Actors.Api.Auth;
 
 /// <summary>
-/// Tracks the long-lived hub and terminal connections of this process. A request is authenticated only when it arrives,
-/// so this service revalidates each connection's credential once a second and closes the connection if it is invalid.
+/// Closes long-lived hub and terminal connections whose credential has expired or been revoked. ASP.NET Core
+/// authenticates a connection only when it opens, so this service checks each credential again once a second.
 /// </summary>
 internal sealed partial class OpenConnections(
     TokenService tokens,

@@ -5,14 +5,16 @@ using System.Runtime.InteropServices;
 namespace Actors.Api.Chaos;
 
 /// <summary>
-/// The <c>api chaos</c> command. It runs a scan load against a deployment while operator-supplied shell commands inject
-/// faults. It then checks every response against the scan log. The API itself has no fault injection endpoints.
+/// The <c>api chaos</c> command. It keeps sending scans to a deployment while it runs the operator's shell commands,
+/// which inject faults such as killing a silo. It then checks every response against the scan log.
 /// </summary>
 internal static class ChaosCommand
 {
     private const string TokenVariable = "ACTORS_TOKEN";
 
-    /// <summary>The number of acknowledged scans per reader after which the cluster counts as recovered.</summary>
+    /// <summary>
+    /// How many scans each reader must get acknowledged after a fault to show that the cluster has recovered.
+    /// </summary>
     private const int ScansForRecovery = 20;
 
     private static readonly Option<string[]> s_urls = new("--url")
@@ -149,8 +151,8 @@ internal static class ChaosCommand
     }
 
     /// <summary>
-    /// Runs each fault command, prints its statistics, and records the longest time that a reader went without a
-    /// successful response. Returns the reason if the run stopped early, otherwise null.
+    /// Runs the fault commands one by one and prints statistics for each. Returns null if all of them ran, or else the
+    /// reason for stopping early.
     /// </summary>
     private static async Task<string?> RunFaultsAsync(
         ScanLoad load,
@@ -202,7 +204,9 @@ internal static class ChaosCommand
         }
     }
 
-    /// <summary>Runs a shell command with its output redirected to stderr, so stdout has only the report.</summary>
+    /// <summary>
+    /// Runs a shell command and returns its exit code. Its output goes to stderr, to keep it out of the report.
+    /// </summary>
     private static async Task<int> ExecuteAsync(string command, CancellationToken cancellationToken)
     {
         using var shell = Process.Start("/bin/sh", ["-c", $"exec >&2\n{command}"]);

@@ -24,7 +24,7 @@ internal sealed class GapTracker
     /// <summary>Returns whether every client has had a successful response after the given time.</summary>
     public bool AllServedSince(DateTimeOffset time) => _served.Values.All(served => served > time);
 
-    /// <summary>Returns the longest gap since the previous call, including ongoing gaps, and resets it.</summary>
+    /// <summary>Returns the longest gap since the previous call. A gap that has not ended yet counts too.</summary>
     public Gap TakeLongest()
     {
         var now = TimeProvider.System.GetUtcNow();

@@ -1,14 +1,15 @@
 namespace Actors.Api.Chaos;
 
 /// <summary>
-/// Checks the responses that clients received against the scan log, without using the production check-in rules. It
-/// verifies three invariants: a certificate is admitted by at most one online scan, every acknowledged scan is in the
-/// log exactly once, and a retried scan keeps its outcome.
+/// Compares the responses that clients received with the scan log. It checks three invariants: at most one online scan
+/// admits each certificate, every acknowledged scan is in the log exactly once, and a retried scan keeps its outcome.
 /// </summary>
 internal static class HistoryChecker
 {
     /// <summary>Returns the violations of the invariants.</summary>
-    /// <param name="responses">Every response that a client received, excluding unconfirmed ones.</param>
+    /// <param name="responses">
+    /// The responses that clients received, except those with the outcome "unconfirmed".
+    /// </param>
     /// <param name="log">Every scan in the log, read after the last response.</param>
     public static ImmutableArray<Violation> Check(
         IReadOnlyCollection<ObservedScan> responses,

@@ -12,7 +12,7 @@ internal sealed class LoadClient(IReadOnlyList<Uri> servers, int first, ScanHist
     private const int MaxAttempts = 25;
     private const int MaxExcerptLength = 300;
 
-    /// <summary>The same request timeout that the reader page uses.</summary>
+    /// <summary>The request timeout. It is the same as the reader page's.</summary>
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan s_retryDelay = TimeSpan.FromMilliseconds(200);
 

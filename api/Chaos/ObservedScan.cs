@@ -1,9 +1,9 @@
 namespace Actors.Api.Chaos;
 
-/// <summary>A response that a client received for a scan. A retried scan can have several.</summary>
+/// <summary>A response that a client received for a scan. A retried scan can have several responses.</summary>
 /// <param name="Certificate">The scanned certificate.</param>
 /// <param name="Event">The scan's event ID, which stays the same across retries.</param>
-/// <param name="Outcome">The wire name of the outcome.</param>
+/// <param name="Outcome">The outcome as it appears in the JSON response, such as "first" or "duplicate".</param>
 /// <param name="IsOnline">True for a live scan, false for an offline scan that was uploaded later.</param>
 internal sealed record ObservedScan(Guid Certificate, Guid Event, string Outcome, bool IsOnline)
 {

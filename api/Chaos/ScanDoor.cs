@@ -31,8 +31,8 @@ internal sealed class ScanDoor(Venue venue, Guid reader, LoadClient client, Scan
         }
     }
 
-    // Picks the next request: a repeat of a recent scan, as after a lost response (10%), a batch of offline scans (5%),
-    // or a new online scan.
+    // Chooses the scans for the next request: a new online scan (85%), a repeat of a recent scan (10%), or a batch of
+    // offline scans (5%). A repeat simulates a retry after a lost response.
     private DoorScan[] ChooseScans() =>
         Random.Shared.Next(20) switch
         {

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 
 namespace Actors.Api.Chaos;
 
-/// <summary>A thread-safe record of the responses and failures that load clients observe.</summary>
+/// <summary>Collects the responses and failures that the simulated readers observe. It is thread-safe.</summary>
 internal sealed class ScanHistory
 {
     private readonly ConcurrentQueue<ObservedScan> _responses = new();
@@ -10,7 +10,7 @@ internal sealed class ScanHistory
     private readonly ConcurrentQueue<string> _failures = new();
     private long _requests;
 
-    /// <summary>The confirmed responses to scans that have been received so far.</summary>
+    /// <summary>The scan responses received so far, except those with the outcome "unconfirmed".</summary>
     public IReadOnlyCollection<ObservedScan> Responses => _responses;
 
     /// <summary>The number of requests sent, including retries.</summary>
@@ -19,13 +19,15 @@ internal sealed class ScanHistory
     /// <summary>The time and reason of each failed request.</summary>
     public IReadOnlyCollection<string> Failures => _failures;
 
-    /// <summary>Tracks the time between consecutive acknowledgements for each reader.</summary>
+    /// <summary>Tracks the longest time that any reader went without an acknowledged scan.</summary>
     public GapTracker Gaps { get; } = new();
 
     public void CountRequest() => Interlocked.Increment(ref _requests);
 
     /// <summary>Records a failed request.</summary>
-    /// <param name="violation">The kind of violation, or null if the failure is acceptable during an outage.</param>
+    /// <param name="violation">
+    /// The invariant that the failure violates, or null if the failure is expected during an outage.
+    /// </param>
     public void RecordFailure(string reason, ViolationKind? violation = null)
     {
         _failures.Enqueue($"{TimeProvider.System.GetUtcNow():HH:mm:ss.fff}Z {reason}");
@@ -35,7 +37,9 @@ internal sealed class ScanHistory
         }
     }
 
-    /// <summary>Records the response to a scan. Returns false, and records nothing, if it is unconfirmed.</summary>
+    /// <summary>
+    /// Records the response to a scan. If its outcome is "unconfirmed", records nothing and returns false.
+    /// </summary>
     public bool RecordResponse(ObservedScan response)
     {
         if (response.Outcome == ObservedScan.Unconfirmed)
@@ -48,8 +52,8 @@ internal sealed class ScanHistory
     }
 
     /// <summary>
-    /// Compares the responses with the scan log and returns all violations. Read the log after the last response has
-    /// arrived.
+    /// Compares the responses with the scan log and returns all violations. The caller must have read <paramref
+    /// name="log"/> after the last response arrived.
     /// </summary>
     public ImmutableArray<Violation> Check(IEnumerable<(Guid Certificate, Guid Event, string Outcome)> log) =>
         [

@@ -1,6 +1,6 @@
 namespace Actors.Api.Chaos;
 
-/// <summary>Generates scan load until it is stopped. Each reader is simulated by a <see cref="ScanDoor"/>.</summary>
+/// <summary>Sends scans from several simulated readers until it is stopped.</summary>
 internal sealed class ScanLoad : IAsyncDisposable
 {
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(20);
@@ -26,17 +26,17 @@ internal sealed class ScanLoad : IAsyncDisposable
         );
     }
 
-    /// <summary>The responses and failures that the doors observed.</summary>
+    /// <summary>The responses and failures that the simulated readers observed.</summary>
     public ScanHistory History { get; }
 
-    /// <summary>Starts scanning at every door.</summary>
+    /// <summary>Starts scanning with every reader of the test campaign.</summary>
     public static ScanLoad Start(Venue venue, IReadOnlyList<Uri> servers, ScanHistory history) =>
         new(venue, servers, history);
 
-    /// <summary>Waits until every door has received a number of additional acknowledgements.</summary>
-    /// <param name="scans">The number of acknowledgements to wait for at each door.</param>
+    /// <summary>Waits until each reader has had <paramref name="scans"/> more scans acknowledged.</summary>
+    /// <param name="scans">The number of scans per reader.</param>
     /// <param name="cancellationToken">Cancels the wait.</param>
-    /// <param name="server">If set, waits only for the doors that currently use this API process.</param>
+    /// <param name="server">If set, waits only for the readers that currently use this API process.</param>
     public async Task WaitForAcknowledgementsAsync(int scans, CancellationToken cancellationToken, Uri? server = null)
     {
         var goals = _doors
@@ -72,7 +72,7 @@ internal sealed class ScanLoad : IAsyncDisposable
         }
         catch (OperationCanceledException)
         {
-            // Requests in flight are abandoned.
+            // Expected: requests in flight were cancelled above.
         }
 
         Array.ForEach(_doors, door => door.Client.Dispose());

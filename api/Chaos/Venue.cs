@@ -1,6 +1,6 @@
 namespace Actors.Api.Chaos;
 
-/// <summary>A test campaign with its readers and a continuously replenished supply of certificates.</summary>
+/// <summary>A test campaign and its readers. It keeps creating certificates for the readers to scan.</summary>
 internal sealed class Venue
 {
     private const int BatchSize = 100;
@@ -99,7 +99,7 @@ internal sealed class Venue
         }
     }
 
-    /// <summary>Creates certificates as they are used up, until the load is stopped.</summary>
+    /// <summary>Creates more certificates whenever few unscanned ones are left, until the test stops.</summary>
     public async Task SupplyAsync(
         IReadOnlyList<Uri> servers,
         ScanHistory history,

@@ -1,6 +1,6 @@
 namespace Actors.Api.Chaos;
 
-/// <summary>An observed violation of an invariant.</summary>
+/// <summary>A correctness error that a fault test found, such as a lost scan.</summary>
 /// <param name="Kind">The kind of violation.</param>
 /// <param name="Details">The details needed to diagnose it.</param>
 internal sealed record Violation(ViolationKind Kind, string Details)

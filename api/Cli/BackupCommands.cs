@@ -46,8 +46,8 @@ internal static class BackupCommands
         IConfiguration configuration
     )
     {
-        // Reject a blank passphrase instead of treating it as unset, as other settings do. Otherwise a script that
-        // failed to read its secret file would silently make unencrypted backups.
+        // Reject a blank passphrase, although other blank settings count as unset. Otherwise a script that failed to
+        // read its secret file would silently make unencrypted backups.
         if (configuration["Backup:Passphrase"] is { } configured && string.IsNullOrWhiteSpace(configured))
         {
             return Exit.With(Exit.Refused, "Backup:Passphrase is set but empty. Give it a value, or remove it.");
@@ -199,7 +199,7 @@ internal static class BackupCommands
     {
         if (file == Pipe)
         {
-            // Console's own stream is not used, because it ignores a broken pipe.
+            // Do not use Console.OpenStandardOutput(), because that stream ignores a broken pipe.
             await using var pipe = new FileStream(
                 new Microsoft.Win32.SafeHandles.SafeFileHandle(1, ownsHandle: false),
                 FileAccess.Write

@@ -33,7 +33,8 @@ internal static class ConsoleExtensions
             .AddOptions<KeyManagementOptions>()
             .Configure<SettingStore>((keys, store) => keys.XmlRepository = new SharedKey(store));
 
-        // Suppress the warning that the data protection key is stored unencrypted. So are the database's other keys.
+        // Suppress the warning that the data protection key is stored unencrypted. Encrypting it would gain little,
+        // because the same database holds other unencrypted keys.
         services.AddLogging(logging => logging.AddFilter(typeof(XmlKeyManager).FullName, LogLevel.Error));
 
         // Load the data protection key when the first page is opened, instead of at startup.

@@ -7,7 +7,8 @@ using Microsoft.AspNetCore.Components.Server.Circuits;
 namespace Actors.Api.StaffConsole;
 
 /// <summary>
-/// The state of one browser tab of the console (a Blazor circuit): its user, language, notice and live components.
+/// The state of one browser tab of the console (a Blazor circuit): its user, its language, the result message that it
+/// shows, and the components that refresh periodically.
 /// </summary>
 internal sealed partial class ConsoleState(
     AuthenticationStateProvider authentication,
@@ -21,8 +22,8 @@ internal sealed partial class ConsoleState(
     private const int MaxPollSeconds = 30;
 
     /// <summary>
-    /// How many times longer a console waits than its refresh took. The wait is also multiplied by the number of open
-    /// consoles in this process.
+    /// The pause between two refreshes, as a multiple of the time that a refresh takes. With three open consoles and a
+    /// refresh of 0.2 s, each pauses for 5 × 3 × 0.2 s = 3 s.
     /// </summary>
     private const int WaitToRefreshRatio = 5;
 
@@ -109,8 +110,8 @@ internal sealed partial class ConsoleState(
         SelectText(PageLanguage, english, french, russian);
 
     /// <summary>
-    /// Returns the HTML <c>lang</c> attribute for a text: <c>en</c> if a Russian user sees it in English because it has
-    /// no translation, otherwise null.
+    /// Returns the HTML <c>lang</c> attribute for a text. It is <c>en</c> if the user's language is Russian and the
+    /// text has no Russian translation, and null otherwise.
     /// </summary>
     public string? GetFallbackLanguage(string? russian) => Language == "ru" && russian is null ? "en" : null;
 
@@ -120,7 +121,7 @@ internal sealed partial class ConsoleState(
         Changed?.Invoke();
     }
 
-    /// <summary>Refreshes the page after a successful action, then shows its notice, if any.</summary>
+    /// <summary>Refreshes the page after a successful action, then shows the success message, if any.</summary>
     public async Task SucceedAsync(string? notice)
     {
         await RefreshAsync();
@@ -134,8 +135,8 @@ internal sealed partial class ConsoleState(
     public Task RefreshAsync() => Task.WhenAll(Live.ToList().Select(component => component.RefreshAsync()));
 
     /// <summary>
-    /// Refreshes the page every two seconds. If refreshes are slow, the interval grows to at most thirty seconds. The
-    /// aim is that all open consoles together spend at most a fifth of the time refreshing.
+    /// Refreshes the page every two seconds. If refreshes are slow or many consoles are open, the interval grows to at
+    /// most thirty seconds, to limit the load.
     /// </summary>
     public async Task PollAsync(CancellationToken cancellationToken)
     {

@@ -29,7 +29,8 @@ public abstract class LiveComponent : ConsoleComponent
     }
 
     /// <summary>
-    /// Loads the data on initialization, every few seconds and after each action. It must not overwrite form fields.
+    /// Loads the component's data. It is called on initialization, every few seconds and after each action, so it must
+    /// not overwrite what the user has typed into a form.
     /// </summary>
     protected abstract Task LoadAsync();
 

@@ -7,7 +7,9 @@ namespace Actors.Api.Demo;
 internal sealed class DemoApiClient(HttpClient client, CancellationToken cancellationToken)
 {
     /// <summary>Sends a request and returns the JSON response.</summary>
-    /// <param name="expectedError">An expected error status, for which the method returns null. Other errors throw.</param>
+    /// <param name="expectedError">
+    /// An HTTP error status for which to return null. Any other error status throws an exception.
+    /// </param>
     public async Task<JsonNode?> SendAsync(
         HttpMethod method,
         string path,

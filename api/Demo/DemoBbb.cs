@@ -7,7 +7,7 @@ namespace Actors.Api.Demo;
 /// <param name="real">The client for real BigBlueButton servers that are added at run time.</param>
 internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
 {
-    /// <summary>The name and slug of the simulated server.</summary>
+    /// <summary>The name of the simulated BigBlueButton server. It is also the slug in meeting URLs.</summary>
     public const string Server = "demo";
 
     public const string Path = "/demo/bbb/api/join";
@@ -21,12 +21,12 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
     private static readonly TimeSpan s_emptyRoomTimeout = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// How long after their page's last poll a participant is removed. The page polls every few seconds, but browsers
-    /// throttle background tabs to once a minute.
+    /// A participant is removed if their page has not polled for this long. It exceeds one minute because browsers let
+    /// a background tab poll only once a minute.
     /// </summary>
     private static readonly TimeSpan s_participantTimeout = TimeSpan.FromSeconds(90);
 
-    // The secret need not be persisted, because conferences and their links do not outlive the process.
+    // Signs join links. It is not persisted, because simulated conferences end when the process exits.
     private readonly string _secret = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(32));
     private readonly Lock _lock = new();
     private readonly Dictionary<string, DemoRoom> _rooms = new(StringComparer.Ordinal);
@@ -187,7 +187,8 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
     }
 
     /// <summary>
-    /// Marks a participant as still connected and returns their room, or null if they are no longer in one.
+    /// Marks a participant as still connected and returns their conference's name and participants. Returns null if the
+    /// participant has left or the conference has ended.
     /// </summary>
     public (string Name, DemoPerson Self, IReadOnlyList<DemoPerson> People)? Poll(string person)
     {
@@ -218,8 +219,8 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
     }
 
     /// <summary>
-    /// Ends the conference of the given participant and returns its end callback URL. Returns null, and does nothing,
-    /// if the participant is not a moderator.
+    /// Ends the conference that a moderator is in, and returns the callback URL for reporting that it ended. Returns
+    /// null, and does nothing, if <paramref name="person"/> is not a moderator.
     /// </summary>
     public string? End(string person)
     {

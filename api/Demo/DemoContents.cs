@@ -3,10 +3,7 @@ using System.Net;
 
 namespace Actors.Api.Demo;
 
-/// <summary>
-/// Creates the demo data for printing, meetings, notifications and permits. The methods for meetings and notifications
-/// return null if the simulator that they need is disabled.
-/// </summary>
+/// <summary>Creates the demo data for printing, meetings, notifications and permits.</summary>
 internal static class DemoContents
 {
     public const string Surname = "Lovelace";
@@ -19,7 +16,9 @@ internal static class DemoContents
     private const string BirthDate = "1990-12-10";
     private static readonly string[] s_instructors = ["agent@direccte.gouv.fr"];
 
-    /// <summary>Creates a member and a print terminal. Returns the links, including the terminal's token.</summary>
+    /// <summary>
+    /// Creates a print member and a terminal. Returns <paramref name="links"/> with the terminal's token added.
+    /// </summary>
     public static async Task<DemoLinks> SeedPrintingAsync(DemoApiClient server, DataOptions data, DemoLinks links)
     {
         var configuration = await server.SendAsync(HttpMethod.Get, "/api/print/configuration");
@@ -61,7 +60,10 @@ internal static class DemoContents
         return next;
     }
 
-    /// <summary>Creates a simulated meeting and returns the links for its lobby, an agent and a participant.</summary>
+    /// <summary>
+    /// Creates a simulated meeting and returns its waiting room, agent and participant links. Returns null if the
+    /// BigBlueButton simulator is disabled.
+    /// </summary>
     public static async Task<IReadOnlyList<(string Url, string Text)>?> SeedMeetingAsync(
         DemoApiClient server,
         string url
@@ -105,7 +107,10 @@ internal static class DemoContents
         static string GetPath(object link) => new Uri(link.ToString()!).AbsolutePath;
     }
 
-    /// <summary>Subscribes a simulated device to the demo user's notifications and sends a notification.</summary>
+    /// <summary>
+    /// Subscribes a simulated device to the demo user's notifications and sends a notification. Returns the links to
+    /// print, or null if simulated devices are disabled.
+    /// </summary>
     public static async Task<IReadOnlyList<(string Url, string Text)>?> SeedNotificationsAsync(
         DemoApiClient server,
         string url,

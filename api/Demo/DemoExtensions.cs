@@ -2,7 +2,10 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace Actors.Api.Demo;
 
-/// <summary>Registers the simulated BigBlueButton server and push devices, in single-node mode only.</summary>
+/// <summary>
+/// Registers the simulated BigBlueButton server and simulated Web Push devices. They are available only in single-node
+/// mode.
+/// </summary>
 internal static class DemoExtensions
 {
     /// <summary>Adds the demo services.</summary>
@@ -37,8 +40,8 @@ internal static class DemoExtensions
     }
 
     /// <summary>
-    /// Returns 404 for the simulators' routes while they are disabled. A real BigBlueButton server named "demo" is
-    /// not affected.
+    /// Adds middleware that returns 404 for the routes of a disabled simulator. It does not block the routes of a real
+    /// BigBlueButton server that is named "demo".
     /// </summary>
     public static void UseDemoSwitch(this WebApplication app)
     {

@@ -1,8 +1,8 @@
 namespace Actors.Api.Demo;
 
 /// <summary>
-/// The demo's IDs and tokens. They are random because they are credentials, and saved so that every run prints the
-/// same links.
+/// The IDs and tokens in the links that the <c>demo</c> command prints. They are random because they act as
+/// credentials. They are saved to a file so that every run prints the same links.
 /// </summary>
 internal sealed record DemoLinks(
     IReadOnlyList<Guid> Readers,

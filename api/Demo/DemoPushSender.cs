@@ -1,6 +1,6 @@
 namespace Actors.Api.Demo;
 
-/// <summary>Delivers pushes to simulated devices and delegates all other pushes to the real sender.</summary>
+/// <summary>Delivers Web Push messages to simulated devices. Messages for real devices go to the real sender.</summary>
 internal sealed class DemoPushSender(PushSender sender, DemoDevices devices, DemoSwitch demo) : IPushSender
 {
     /// <summary>The host of simulated push endpoints. The <c>.invalid</c> domain is reserved (RFC 2606).</summary>

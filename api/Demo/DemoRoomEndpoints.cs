@@ -110,8 +110,8 @@ internal static class DemoRoomEndpoints
     }
 
     /// <summary>
-    /// Returns a query string with the meeting ID, so that pages can link back to the meeting after the room has
-    /// closed. Returns an empty string if the ID is not a GUID.
+    /// Returns <c>?meeting={id}</c>, or an empty string if the ID is not a GUID. Pages use this parameter to link back
+    /// to the meeting after the conference has ended.
     /// </summary>
     private static string GetMeetingQuery(string meeting) =>
         MeetingEndpoints.ParseGuid(meeting) is { } guid ? $"?{Meeting}={guid:D}" : "";

@@ -1,8 +1,8 @@
 namespace Actors.Api.Demo;
 
 /// <summary>
-/// Decides whether the simulators are enabled. Unless a setting overrides it, they are enabled once the <c>demo</c>
-/// command has been run on the data directory.
+/// Decides whether the BigBlueButton and Web Push simulators are enabled. By default, running the <c>demo</c> command
+/// enables them. The settings <c>Bbb:Demo</c> and <c>Push:Demo</c> override the default.
 /// </summary>
 internal sealed class DemoSwitch(DataOptions data, MeetingOptions meetings, PushOptions notifications)
 {

@@ -1,8 +1,8 @@
 namespace Actors.Api.Formats;
 
 /// <summary>
-/// Formats and parses paging cursors. A cursor encodes a log position, in microseconds since the Unix epoch. Most
-/// clients get an opaque base-36 string. Clients of the legacy check-in API (Passerelle) get a number of seconds.
+/// Formats and parses paging cursors. A cursor encodes a log position, which is a time in microseconds since the Unix
+/// epoch. Most clients get it as an opaque base-36 string. Clients of the legacy check-in API get it in Unix seconds.
 /// </summary>
 internal static class Cursors
 {
@@ -51,7 +51,7 @@ internal static class Cursors
         return text.Length > 1;
     }
 
-    /// <summary>Parses a number of seconds, clamping the position to between 0 and <c>long.MaxValue</c>.</summary>
+    /// <summary>Parses a cursor that is given in Unix seconds. A value that is out of range is clamped.</summary>
     public static bool TryParseSeconds(ReadOnlySpan<char> text, out long position)
     {
         position = 0;
@@ -66,8 +66,8 @@ internal static class Cursors
             return false;
         }
 
-        // Use the double only to check the range, because it lacks microsecond precision. Parse the exact value as a
-        // decimal.
+        // Use the double only to check the range, because it lacks microsecond precision. For the exact value, parse
+        // the text again as a decimal.
         if (rough >= long.MaxValue / 1_000_000d)
         {
             position = long.MaxValue;

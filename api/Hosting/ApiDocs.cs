@@ -49,8 +49,8 @@ internal static class ApiDocs
                         operation.Security = Secured(TokenAuthenticationHandler.SchemeName, scopes);
                     }
 
-                    // Convert query parameter names to camelCase. Those of a ListQuery would have its PascalCase
-                    // property names.
+                    // Convert query parameter names to camelCase. Otherwise parameters that are bound to ListQuery
+                    // properties would be documented in PascalCase.
                     var parameters = operation.Parameters?.OfType<OpenApiParameter>() ?? [];
                     foreach (var parameter in parameters.Where(item => item.In is ParameterLocation.Query))
                     {

@@ -8,8 +8,8 @@ internal static class Dashboard
     private const string Prefix = "/orleans";
 
     /// <summary>
-    /// The dashboard routes that are blocked. Grain state contains signing keys and personal data, and the trace shows
-    /// unmasked logs.
+    /// The dashboard routes that are not served. /GrainState would reveal signing keys and personal data, and /Trace
+    /// would show logs with their secrets unmasked.
     /// </summary>
     private static readonly PathString[] s_blockedPaths = [$"{Prefix}/GrainState", $"{Prefix}/Trace"];
 
@@ -23,8 +23,8 @@ internal static class Dashboard
     }
 
     /// <summary>
-    /// Builds the dashboard's pipeline on the first request. ASP.NET Core compiles the package's handlers at run time,
-    /// which would add 0.6 s and 60 MB to every startup.
+    /// Builds the dashboard's request pipeline. This is deferred until the first request, because compiling its
+    /// handlers would add 0.6 s and 60 MB to every startup.
     /// </summary>
     private static RequestDelegate Build(IApplicationBuilder app)
     {
@@ -53,7 +53,7 @@ internal static class Dashboard
                 && !http.Response.HasStarted
             )
         {
-            // Return 404 for an invalid route value. The dashboard does not validate them, and throws instead.
+            // The dashboard throws if a route value is invalid. Respond with 404 instead of 500.
             http.Response.StatusCode = StatusCodes.Status404NotFound;
         }
     }

@@ -2,7 +2,10 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Actors.Api.Hosting;
 
-/// <summary>Checks the silos with a real call to an idle grain. It keeps state, so it must be a singleton.</summary>
+/// <summary>
+/// Checks that the silos respond, by calling a grain. Register it as a singleton, because it remembers the last
+/// successful call.
+/// </summary>
 internal sealed partial class GrainsHealthCheck(
     IGrainFactory grains,
     IHostApplicationLifetime lifetime,
@@ -14,8 +17,8 @@ internal sealed partial class GrainsHealthCheck(
     private static readonly TimeSpan s_grainTimeout = TimeSpan.FromMilliseconds(500);
 
     /// <summary>
-    /// How long failed grain calls are ignored after the last successful one. The probed grain may be on a hung silo
-    /// while the other silos work. The cluster evicts a hung silo within this time.
+    /// How long the check still reports healthy after its last successful grain call. This gives the cluster time to
+    /// evict one hung silo, which may happen to host the probed grain.
     /// </summary>
     private static readonly TimeSpan s_gracePeriod = TimeSpan.FromSeconds(6);
 

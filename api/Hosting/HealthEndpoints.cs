@@ -62,7 +62,8 @@ internal static class HealthEndpoints
         var entry = report.Entries[name];
         if (entry.Exception is { } unexpected)
         {
-            // The description is now the exception's message, which anonymous callers must not see.
+            // Rethrow instead of reporting the result. When a check throws, its description is the exception's message,
+            // which anonymous callers must not see.
             ExceptionDispatchInfo.Throw(unexpected);
         }
 
@@ -76,7 +77,9 @@ internal sealed record Liveness(string Status);
 
 /// <summary>The response of the readiness probe.</summary>
 /// <param name="Status"><c>ready</c> or <c>unready</c>.</param>
-/// <param name="Printing">The printable formats. A missing converter does not affect readiness.</param>
+/// <param name="Printing">
+/// Which file formats can be printed. A missing document converter does not make the process unready.
+/// </param>
 internal sealed record Readiness(
     string Status,
     IReadOnlyList<ReadinessResult> Checks,

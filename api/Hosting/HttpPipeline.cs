@@ -13,7 +13,7 @@ namespace Actors.Api.Hosting;
 /// <summary>Configures what all routes share: JSON, compression, CORS, proxies and request logging.</summary>
 internal static partial class HttpPipeline
 {
-    /// <summary>The length of the longest dot segment, <c>%2E%2E</c>.</summary>
+    /// <summary>The length of the longest way to write the path segment <c>..</c>, which is <c>%2E%2E</c>.</summary>
     private const int MaxDotSegmentLength = 6;
     private static readonly object s_headRequestKey = new();
 
@@ -40,8 +40,8 @@ internal static partial class HttpPipeline
                     )
             );
 
-        // Compression over HTTPS is safe here. The BREACH attack needs another site to make the browser send its
-        // credentials. Browsers do that only for console pages, and those get all their data over an uncompressed
+        // Compression over HTTPS is safe here. The BREACH attack needs cross-site requests that carry the user's
+        // credentials. Only console pages accept such requests, and they load all their data over an uncompressed
         // WebSocket.
         services.AddResponseCompression(compression =>
         {
@@ -131,8 +131,8 @@ internal static partial class HttpPipeline
         );
 
     /// <summary>
-    /// Enables HSTS, unless the certificate comes from the local CA. With HSTS, a browser that stopped trusting that CA
-    /// could not open the plain HTTP page that explains how to trust it again.
+    /// Enables HSTS, unless the certificate comes from the local CA. The instructions for installing that CA are served
+    /// over plain HTTP, which HSTS would block.
     /// </summary>
     public static void UseStrictTransport(this WebApplication app)
     {

@@ -10,9 +10,8 @@ internal static class KestrelSetup
     public const int DefaultPort = 5080;
 
     /// <summary>
-    /// The number of bytes that Kestrel buffers per connection before the application reads them. These buffers do not
-    /// count against the <see cref="BodyBudget"/>, so the default of 1 MiB would use too much memory with many
-    /// connections.
+    /// How many bytes Kestrel buffers per connection before the application reads them. The default of 1 MiB would use
+    /// too much memory with many connections, because the <see cref="BodyBudget"/> does not cover these buffers.
     /// </summary>
     private const int ReadAheadBytes = 64 << 10;
 

@@ -14,8 +14,9 @@ internal static class SecurityHeaders
         + "base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
     /// <summary>
-    /// Relaxes two headers for the console. It allows a <c>base</c> element, which Blazor needs. It also allows
-    /// same-origin referrers, because with <c>no-referrer</c> browsers post forms with <c>Origin: null</c>.
+    /// Relaxes two security headers for the console. The Content Security Policy allows the <c>base</c> element, which
+    /// Blazor needs. The referrer policy becomes <c>same-origin</c>, because <c>no-referrer</c> makes browsers post
+    /// forms with <c>Origin: null</c>.
     /// </summary>
     public static void SetForConsole(IHeaderDictionary headers)
     {
@@ -40,8 +41,8 @@ internal static class SecurityHeaders
                     {
                         var headers = ((HttpContext)state).Response.Headers;
                         headers.TryAdd("Content-Security-Policy", Policy);
-                        // Most responses contain personal data or keys. Static files and public routes opt out by
-                        // setting the header.
+                        // Forbid caching by default, because most responses contain personal data or keys. Static files
+                        // and public routes set their own Cache-Control header.
                         headers.TryAdd("Cache-Control", "no-store");
                         headers.TryAdd("X-Content-Type-Options", "nosniff");
                         // The UUIDs in page URLs are secrets and must not leak through the Referer header.

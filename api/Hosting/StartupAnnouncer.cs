@@ -90,8 +90,8 @@ internal sealed class StartupAnnouncer(
     }
 
     /// <summary>
-    /// Returns the base URL for links. This is Public:Url if it is set. Otherwise it is an HTTPS URL that phones can
-    /// open if <c>--https</c> is given, or else the first listen address.
+    /// Returns the base URL for links. In order of preference, this is Public:Url, an HTTPS URL that phones can open
+    /// (with <c>--https</c>), or the first listen address.
     /// </summary>
     private string GetPublicUrl(BindingAddress[] bindings)
     {

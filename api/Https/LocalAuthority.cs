@@ -19,7 +19,10 @@ internal sealed class LocalAuthority(string folder, TimeProvider time)
 
     private string KeyPath => Path.Combine(folder, "ca.key");
 
-    /// <summary>Loads the CA, or creates one if it is missing, expires soon or does not permit these names.</summary>
+    /// <summary>
+    /// Loads the CA certificate. Creates a new one if it is missing, expires soon, or may not issue certificates for
+    /// these host names and IP addresses.
+    /// </summary>
     public X509Certificate2 OpenOrCreate(MachineNames names)
     {
         if (File.Exists(KeyPath) && File.Exists(CertificatePath))

@@ -6,9 +6,8 @@ using Microsoft.AspNetCore.SignalR.Protocol;
 namespace Actors.Api.Hubs;
 
 /// <summary>
-/// Wraps SignalR's JSON protocol so that every error message starts with an error code, such as <c>invalid:</c>. It
-/// removes the text that SignalR puts before a <see cref="HubException"/> message, and adds a code to SignalR's own
-/// errors.
+/// Wraps SignalR's JSON protocol so that every error message starts with an error code, such as <c>invalid:</c>. For a
+/// <see cref="HubException"/>, it removes the prefix that SignalR adds. For SignalR's own errors, it adds a code.
 /// </summary>
 internal sealed class CodedHubProtocol(IOptions<JsonHubProtocolOptions> options) : IHubProtocol
 {

@@ -8,8 +8,8 @@ namespace Actors.Api.Hubs;
 internal sealed class HubCallBudget(BodyBudget budget) : IHubFilter
 {
     /// <summary>
-    /// The worst-case memory per byte of JSON. A JsonElement keeps the text plus 12 bytes per JSON token, so the two
-    /// bytes <c>0,</c> take 14.
+    /// The most memory that one byte of JSON can take once parsed. A JsonElement stores the text plus 12 bytes per
+    /// value. In the array <c>[0,0,…]</c>, every 2 bytes therefore take 14.
     /// </summary>
     private const int ParsedBytesPerByte = 7;
 

@@ -21,7 +21,8 @@ internal static class HubExtensions
         );
         services.AddSignalR(hubs =>
         {
-            // ErrorCodeHubProtocol enforces the actual, lower limit and reports it with an error code.
+            // Set SignalR's limit higher than needed, so that ErrorCodeHubProtocol rejects an oversized message first
+            // and can report an error code.
             hubs.MaximumReceiveMessageSize = CodedHubProtocol.MaxMessageBytes * 2;
             hubs.MaximumParallelInvocationsPerClient = 4;
             hubs.AddFilter<HubExceptionFilter>();
@@ -34,8 +35,8 @@ internal static class HubExtensions
     }
 
     /// <summary>
-    /// Maps a hub, and limits the memory that clients can use before they are connected. Negotiate requests are
-    /// rate-limited, and each connection's buffer is small.
+    /// Maps a hub, and limits the memory that half-open connections can use. It does so by rate-limiting negotiate
+    /// requests and keeping each connection's buffer small.
     /// </summary>
     public static HubEndpointConventionBuilder MapLimitedHub<THub>(this IEndpointRouteBuilder app, string path)
         where THub : Hub

@@ -1,6 +1,9 @@
 namespace Actors.Api.Hubs;
 
-/// <summary>Creates hub exceptions whose message starts with the same error code as the HTTP problem.</summary>
+/// <summary>
+/// Creates hub exceptions. Each message starts with the error code that an HTTP response would have for the same
+/// problem.
+/// </summary>
 internal static class HubProblems
 {
     public static HubException CreateException(Problem problem, string? detail = null) =>

@@ -22,7 +22,7 @@ internal sealed class SubscriptionRenewer(SiloLossMonitor losses, TimeProvider t
         CancellationToken cancellationToken
     )
     {
-        // A capacity of one coalesces triggers that arrive during a round.
+        // With a capacity of one, any number of triggers during a renewal round cause only one more round.
         var triggers = Channel.CreateBounded<bool>(
             new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
         );

@@ -147,9 +147,9 @@ internal static class ImportEndpoints
 }
 
 /// <summary>The result of an import or of its preview.</summary>
-/// <param name="Sheet">The name of the imported worksheet, or CSV for a CSV file.</param>
+/// <param name="Sheet">The name of the imported worksheet, or "CSV" for a CSV file.</param>
 /// <param name="HeaderLine">The number of the header row, or 0 if the file has none.</param>
-/// <param name="Columns">The column of each mapped field, numbered from 1.</param>
+/// <param name="Columns">The column number, starting at 1, from which each field is read.</param>
 /// <param name="Counts">The number of rows per outcome. Outcomes without rows are omitted.</param>
 /// <param name="Refused">The first 1,000 rejected rows.</param>
 /// <param name="Warnings">The first 1,000 rows that are imported but should be checked.</param>

@@ -1,8 +1,10 @@
 namespace Actors.Api.Importing;
 
-/// <summary>A field that an import reads from a column.</summary>
+/// <summary>An attendee or member field, such as the email address, that can be imported from a column.</summary>
 /// <param name="Name">The field's name in the API.</param>
-/// <param name="Headers">The comma-separated column headers that identify the field, in order of preference.</param>
+/// <param name="Headers">
+/// The column headers that are recognised as this field, separated by commas, best match first.
+/// </param>
 public sealed record ImportField(
     string Name,
     string English,

@@ -7,7 +7,8 @@ using ExcelDataReader;
 namespace Actors.Api.Importing;
 
 /// <summary>
-/// Reads a CSV or XLSX file into rows of single-line strings. The format is detected from the content.
+/// Reads a CSV or XLSX file into rows of text cells. Line breaks in a cell become spaces. The file format is detected
+/// from the content.
 /// </summary>
 internal sealed partial class ImportFile(CancellationToken cancellationToken)
 {
@@ -20,15 +21,15 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
     private const int MaxCharacters = 2 * MaxBytes;
     private const int DelimiterSampleLength = 64 << 10;
 
-    /// <summary>The highest row number at which a sheet may have a value.</summary>
+    /// <summary>The highest row number allowed. A sheet with a value further down is rejected.</summary>
     private const int MaxLines = 2 * MaxRows;
 
-    /// <summary>Limits the cells visited across all sheets, including empty cells.</summary>
+    /// <summary>The maximum number of cells to read in a workbook, including empty cells.</summary>
     private const int MaxPositions = 5 * MaxCells;
 
     /// <summary>
-    /// The number of formatted columns that count as one visited cell. ExcelDataReader clears every formatted column
-    /// for each row, which is much cheaper than reading a cell but not free.
+    /// This many formatted columns in a row count as one cell towards <see cref="MaxPositions"/>. ExcelDataReader
+    /// spends a little time on each of them in every row, even if they are empty.
     /// </summary>
     private const int FormattedColumnsPerPosition = 64;
 
@@ -67,10 +68,10 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
     private long _positions;
     private (int Lines, long Cells, long Characters) _read;
 
-    // ExcelDataReader requests the Windows-1252 encoding for every file.
+    // ExcelDataReader needs the Windows-1252 encoding, which .NET does not register by default.
     static ImportFile() => Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
 
-    /// <summary>Returns the visible sheets that have rows. There is always at least one.</summary>
+    /// <summary>Reads a file and returns its visible, non-empty sheets. Throws if there are none.</summary>
     /// <exception cref="ProblemException">The file is too large or cannot be read.</exception>
     public static async Task<Sheet[]> ReadAsync(byte[] content, Charset charset, CancellationToken cancellationToken)
     {
@@ -228,7 +229,10 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
         return new("CSV", rows);
     }
 
-    /// <summary>Rejects an unclosed quote, which would swallow later rows. Other stray quotes are kept.</summary>
+    /// <summary>
+    /// Throws if a CSV field has an unclosed quotation mark, which would merge the following rows into it. A stray
+    /// quotation mark in a single-line field is accepted as text.
+    /// </summary>
     private static void RejectUnclosedQuote(BadDataFoundArgs bad)
     {
         if (bad.Field.AsSpan().ContainsAny('\r', '\n'))
@@ -254,7 +258,7 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
             _read.Cells += texts.Length;
         }
 
-        // The line limit is generous, because a formatted sheet may end in a million empty rows.
+        // Empty rows count towards this limit. It is high because a formatted sheet can have a million of them.
         _read.Lines++;
         CheckSize(
             _read.Lines <= 2 * Workbook.MaxRows
@@ -288,13 +292,13 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
     private static partial Regex Blanks();
 
     /// <summary>
-    /// A stream that throws when the import is cancelled. ExcelDataReader cannot be cancelled otherwise, and it parses
-    /// a whole sheet before it returns the first row.
+    /// A stream whose reads throw once the import is cancelled. This is the only way to interrupt ExcelDataReader,
+    /// which parses a whole sheet before it returns the first row.
     /// </summary>
     private sealed class CancellableStream(byte[] content, CancellationToken cancellationToken)
         : MemoryStream(content, writable: false)
     {
-        // Overriding this overload is enough. In a derived class, MemoryStream calls it for reads into spans too.
+        // Read(Span<byte>) needs no override, because MemoryStream forwards it to this method in derived classes.
         public override int Read(byte[] buffer, int offset, int count)
         {
             cancellationToken.ThrowIfCancellationRequested();

@@ -12,10 +12,10 @@ public enum ImportOutcome
     /// </summary>
     Accepted,
 
-    /// <summary>The ticket is cancelled in the file and has no valid QR code to revoke.</summary>
+    /// <summary>The file marks the ticket as cancelled, and there is no valid certificate to revoke.</summary>
     Cancelled,
 
-    /// <summary>The ticket is cancelled in the file, and the import revokes its QR code.</summary>
+    /// <summary>The file marks the ticket as cancelled, and the import revokes its certificate.</summary>
     Revoked,
     Refused,
 }

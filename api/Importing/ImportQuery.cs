@@ -23,11 +23,14 @@ public sealed class ImportQuery
     /// </summary>
     public string? Keep { get; set; }
 
-    /// <summary>The date order: <c>dayFirst</c> or <c>monthFirst</c>. If omitted, the year must come first.</summary>
+    /// <summary>
+    /// How to read dates such as 03/04/2026: <c>dayFirst</c> or <c>monthFirst</c>. If omitted, only dates that begin
+    /// with the year are accepted.
+    /// </summary>
     [RegularExpression("dayFirst|monthFirst")]
     public string? Dates { get; set; }
 
-    /// <summary>Whether to revoke the QR codes of tickets that are cancelled in the file.</summary>
+    /// <summary>Whether to revoke the certificates of tickets that the file marks as cancelled.</summary>
     public bool? Revoke { get; set; }
 
     /// <summary>The response format: <c>json</c> (default), or <c>xlsx</c> for a file of the rejected rows.</summary>

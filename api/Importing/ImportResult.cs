@@ -14,8 +14,8 @@ public sealed record ImportResult(ImportTable Table, IReadOnlyList<ImportRow> Ro
     public IReadOnlyList<ImportRow> Warnings { get; } = [.. Rows.Where(row => row.Warning is not null)];
 
     /// <summary>
-    /// Writes the rejected rows and their errors to a workbook that the user can correct and import. XLSX text cells
-    /// preserve leading zeros and are never evaluated as formulas.
+    /// Writes the rejected rows and their errors to an XLSX file that the user can correct and import again. Unlike
+    /// CSV, XLSX keeps leading zeros and does not turn text into formulas.
     /// </summary>
     internal async Task<Stream> WriteRefusedAsync(bool isFrench, CancellationToken cancellationToken)
     {

@@ -1,7 +1,7 @@
 namespace Actors.Api.Importing;
 
 /// <summary>A row of the file and its import outcome.</summary>
-/// <param name="Details">The row's other parsed values, formatted for display.</param>
+/// <param name="Details">A summary of the row for display, such as the email address and ticket number.</param>
 public sealed record ImportRow(
     SheetRow Source,
     string Name,

@@ -4,7 +4,7 @@ namespace Actors.Api.Importing;
 
 /// <summary>The data rows of a sheet and the settings for importing them. Columns are numbered from 1.</summary>
 /// <param name="HeaderLine">The number of the header row, or 0 if there is none.</param>
-/// <param name="Columns">The column of each field, or 0 if the field is not mapped.</param>
+/// <param name="Columns">The column from which each field is read, or 0 if the field is not imported.</param>
 public sealed partial record ImportTable(
     string Sheet,
     int HeaderLine,
@@ -22,12 +22,12 @@ public sealed partial record ImportTable(
 
     public DateOrder Dates { get; init; }
 
-    /// <summary>Whether to revoke the QR codes of tickets that are cancelled in the file.</summary>
+    /// <summary>Whether to revoke the certificates of tickets that the file marks as cancelled.</summary>
     public bool Revoke { get; init; }
 
     /// <summary>
-    /// An example from the file of a date with the year last, such as 03/04/2026, or null if there is none. Such dates
-    /// can be read only if <see cref="Dates"/> is set.
+    /// A date from the file that ends with the year, such as 03/04/2026, or null if there is none. To read such dates,
+    /// <see cref="Dates"/> must say whether the day or the month comes first.
     /// </summary>
     internal string? SampleDate =>
         Columns
@@ -36,10 +36,10 @@ public sealed partial record ImportTable(
             .FirstOrDefault(text => YearLast().IsMatch(text));
 
     /// <summary>
-    /// Creates a table from a file's sheets. Unless the caller specifies them, the sheet and header row are those whose
-    /// column names match the most fields.
+    /// Creates a table from one sheet of a file. By default, it chooses the sheet and header row that contain the most
+    /// known column names.
     /// </summary>
-    /// <exception cref="ProblemException">There is no such sheet or line.</exception>
+    /// <exception cref="ProblemException">The sheet does not exist, or the header row is out of range.</exception>
     internal static ImportTable Recognize(
         Sheet[] sheets,
         IReadOnlyList<ImportField> fields,
@@ -62,8 +62,12 @@ public sealed partial record ImportTable(
 
     internal string GetCell(SheetRow row, ImportField field) => row[Columns[field]];
 
-    /// <summary>Runs the checks that all imports share. Returns the row's problem, or null if it is valid.</summary>
-    /// <param name="numbers">The fields that contain identifying numbers, which must not have been rounded.</param>
+    /// <summary>
+    /// Checks a row for extra cells and rounded numbers. Returns the error, or null if the row is valid.
+    /// </summary>
+    /// <param name="numbers">
+    /// The fields that hold IDs. A value such as 1.2E+15 is rejected, because a spreadsheet has rounded it.
+    /// </param>
     internal ImportProblem? Validate(SheetRow row, params ImportField[] numbers)
     {
         if (row.Cells.Skip(Headers.Length).Any(cell => cell.Length > 0))
@@ -88,7 +92,10 @@ public sealed partial record ImportTable(
         return null;
     }
 
-    /// <summary>Parses a time in ISO 8601 or in the file's date order. An empty cell yields null.</summary>
+    /// <summary>
+    /// Parses a date with an optional time. The date must begin with the year or follow <see cref="Dates"/>. For an
+    /// empty cell, returns true and sets <paramref name="time"/> to null.
+    /// </summary>
     /// <param name="isEnd">Whether a date without a time means the end of that day.</param>
     internal bool TryReadTime(string text, TimeZoneInfo zone, bool isEnd, out DateTimeOffset? time)
     {
@@ -139,9 +146,9 @@ public sealed partial record ImportTable(
     }
 
     /// <summary>
-    /// Returns the number of the header row, which is the row whose cells match the most field names. If no row
-    /// matches, uses the first row with the most values. If that row contains an email address or a number, it is data,
-    /// and the method returns 0 for "no header".
+    /// Returns the number of the header row: the row with the most known column names or, failing that, the most
+    /// values. Returns 0 if the sheet seems to have no header, because that row has no known column name and contains
+    /// an email address or a number.
     /// </summary>
     private static int FindHeader(Sheet sheet, IReadOnlyList<ImportField> fields) =>
         sheet

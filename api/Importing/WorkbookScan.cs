@@ -4,9 +4,9 @@ using System.Xml;
 namespace Actors.Api.Importing;
 
 /// <summary>
-/// Checks an XLSX file before the ExcelDataReader library opens it. The library has no limits of its own, so this class
-/// rejects files that would take too much time or memory. It also finds each sheet's last cell with a value, because
-/// the library would otherwise return every cell up to the last formatted one.
+/// Checks an XLSX file before the ExcelDataReader library opens it, and rejects files that would take too much time or
+/// memory. It also finds the last row and column with a value in each sheet, so that the import can skip empty,
+/// formatted cells beyond them.
 /// </summary>
 internal sealed class WorkbookScan
 {
@@ -14,7 +14,7 @@ internal sealed class WorkbookScan
     private const int MaxUnpackedBytes = 128 << 20;
     private const int MaxSheets = 30;
 
-    /// <summary>The last column of a worksheet, XFD (ECMA-376).</summary>
+    /// <summary>The highest column number in an XLSX worksheet. Excel calls this column XFD (ECMA-376).</summary>
     private const int MaxColumn = 16_384;
 
     /// <summary>
@@ -27,8 +27,8 @@ internal sealed class WorkbookScan
     private const int MaxDepth = 64;
 
     /// <summary>
-    /// The maximum number of characters that ExcelDataReader may copy while it reads rich text. It copies the text read
-    /// so far for each formatting run, so the cost is quadratic.
+    /// Limits the time that ExcelDataReader spends on rich text, measured in characters copied. At each change of
+    /// formatting within a cell, the library copies all of the cell's preceding text, so the cost is quadratic.
     /// </summary>
     private const long MaxCopiedCharacters = 2L * MaxUnpackedBytes;
 
@@ -72,7 +72,8 @@ internal sealed class WorkbookScan
             scan.ScanPart(entry);
         }
 
-        // Reject sheets that share a zip entry. ExcelDataReader would parse the entry once per sheet, beyond the limit.
+        // Reject sheets that share a zip entry. ExcelDataReader would parse that entry once per sheet, but the size
+        // checks above count it only once.
         var parts = scan._sheetIds.Select(scan._partsById.GetValueOrDefault).OfType<string>().ToList();
         ImportFile.CheckSize(parts.Distinct(StringComparer.OrdinalIgnoreCase).Count() == parts.Count);
         return scan;
@@ -129,8 +130,8 @@ internal sealed class WorkbookScan
         }
         catch (XmlException)
         {
-            // The entry is not valid XML. It may be an image. If ExcelDataReader needs the entry, it will fail at the
-            // same point, so the rest does not need to be checked.
+            // Ignore an entry that is not valid XML, such as an image. This is safe because ExcelDataReader cannot read
+            // past the same error.
         }
     }
 
@@ -172,13 +173,18 @@ internal sealed class WorkbookScan
     private static bool IsSpreadsheetElement(XmlReader xml, int depth) =>
         xml.Depth == depth && xml.NamespaceURI == "http://schemas.openxmlformats.org/spreadsheetml/2006/main";
 
-    /// <summary>Converts the target of an XLSX relationship to a zip entry name, as ExcelDataReader does.</summary>
+    /// <summary>
+    /// Converts a path in the workbook's <c>.rels</c> file to a zip entry name, as ExcelDataReader does.
+    /// </summary>
     private static string ResolvePart(string target) =>
         target.StartsWith("/xl/", StringComparison.OrdinalIgnoreCase) ? target[1..] : $"xl/{target}";
 
     private bool IsPart(string name) => _part.Equals(name, StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>Starts a row. As in ExcelDataReader, a missing or out-of-order row number means the next row.</summary>
+    /// <summary>
+    /// Starts a row. If its number is missing or out of order, uses the previous row's number plus one, as
+    /// ExcelDataReader does.
+    /// </summary>
     private void StartRow(string? reference)
     {
         var number = int.TryParse(reference, CultureInfo.InvariantCulture, out var parsed) ? parsed : 0;

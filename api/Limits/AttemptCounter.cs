@@ -2,8 +2,7 @@ namespace Actors.Api.Limits;
 
 /// <summary>Counts failed attempts in a sliding window, both in this process and in cluster-wide grains.</summary>
 /// <remarks>
-/// If the counter grains do not respond, the local count still applies, so an outage does not disable the rate limit.
-/// Requests that are not subject to a rate limit never wait for these grains.
+/// If the grains do not respond, the count in this process still applies, so an outage does not disable the rate limit.
 /// </remarks>
 /// <param name="cluster">The grain factory, or null in single-node mode.</param>
 internal sealed class AttemptCounter(TimeProvider time, IGrainFactory? cluster = null)

@@ -13,7 +13,8 @@ internal sealed class BodyBudget(LimitsOptions limits) : SharedBudget(4 * GetSha
     public const int FreeBytes = 16 << 10;
 
     /// <summary>
-    /// The minimum share per caller. It fits the largest body that a route buffers by default, which is a dossier.
+    /// The lower bound for how many bytes one caller may use. It is enough for a dossier, which is the largest body
+    /// that any route buffers by default.
     /// </summary>
     private const int MinShareBytes = 64 << 20;
 

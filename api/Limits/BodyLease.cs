@@ -12,7 +12,8 @@ internal sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposab
     private long _held;
 
     /// <summary>
-    /// Counts the request's body against a reader's share of the budget. Call it after authenticating the reader.
+    /// Counts the request's body against this reader's share of the body budget, instead of the share for anonymous
+    /// callers. Call it after authenticating the reader.
     /// </summary>
     public static void ChargeToReader(HttpContext http, Guid reader) => http.Items[s_readerKey] = reader;
 
@@ -48,8 +49,8 @@ internal sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposab
     public void Dispose() => Hold(0);
 
     /// <summary>
-    /// Returns the key of the caller's share of the budget: its reader or its token. All anonymous callers have the
-    /// same key.
+    /// Returns the key that identifies the caller in the body budget, based on its reader or its token. All anonymous
+    /// callers have the same key.
     /// </summary>
     public static string GetCallerKey(HttpContext http)
     {

@@ -39,8 +39,7 @@ internal static class BodyTimeouts
 
     /// <summary>
     /// Adds middleware that responds with 408 when a body times out, and counts buffered bodies against the
-    /// <see cref="BodyBudget"/>. Add it after routing, and before authentication, because authentication handlers read
-    /// form bodies.
+    /// <see cref="BodyBudget"/>. Add it after routing. It must come before authentication, which reads form bodies.
     /// </summary>
     public static void UseBodyTimeouts(this IApplicationBuilder app) =>
         app.Use(

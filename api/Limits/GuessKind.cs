@@ -21,8 +21,8 @@ internal sealed record GuessKind(string Name, params string[] Scopes)
     public static readonly GuessKind Terminals = new("terminals");
 
     /// <summary>
-    /// The codes with which new kiosks are paired. Every request for a new code counts as a failed attempt, which
-    /// limits how many codes one caller can obtain.
+    /// The pairing codes of new kiosks. To limit how many codes one caller can obtain, every request for a code counts
+    /// as a failed attempt.
     /// </summary>
     public static readonly GuessKind Pairings = new("pairings", Auth.Scopes.PrintTerminalService);
     public static readonly GuessKind Members = new(

@@ -7,9 +7,9 @@ namespace Actors.Api.Limits;
 
 /// <summary>Rate-limits attempts to guess secrets such as tokens, PINs and codes.</summary>
 /// <remarks>
-/// Only failed attempts count, and only the client that made them is blocked. Repeated failures against one target,
-/// such as a member or a permit, also delay all responses about that target by up to two seconds. The target is never
-/// locked.
+/// A client with too many wrong guesses is blocked. In addition, many wrong guesses about one record, such as a member
+/// or a permit, delay every client's guesses about that record by up to two seconds. The record is never locked, so an
+/// attacker cannot lock out its owner.
 /// </remarks>
 internal sealed class GuessLimiter(
     AttemptCounter counter,
@@ -25,7 +25,10 @@ internal sealed class GuessLimiter(
     private const int MaxConcurrentAttempts = 4;
     private const int MaxQueuedAttempts = 1_000;
 
-    /// <summary>The number of failed attempts against one target that cause no delay.</summary>
+    /// <summary>
+    /// How many wrong guesses about one record, such as a permit, are allowed before further guesses about it are
+    /// delayed.
+    /// </summary>
     private const int FailuresBeforeDelay = 5;
     private static readonly TimeSpan s_delayPerFailure = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan s_maxDelay = TimeSpan.FromSeconds(2);
@@ -54,14 +57,17 @@ internal sealed class GuessLimiter(
         return new Requester(key, limits.Misses, GetIpAddress(http));
     }
 
-    /// <summary>Identifies the requester by its reader, so that changing IP address does not reset the limit.</summary>
+    /// <summary>
+    /// Returns the requester for a reader. It is keyed by the reader's UUID, so that a new IP address does not reset
+    /// the limit.
+    /// </summary>
     public Requester GetReaderRequester(Guid reader, HttpContext http) =>
         new($"reader {reader:N}", limits.Misses, GetIpAddress(http));
 
     /// <summary>Evaluates a guess unless the requester is rate-limited, and records it if it is wrong.</summary>
     /// <param name="target">
-    /// The id of the record that the guess is about, such as a permit, if its secret is weak enough for a brute-force
-    /// attack. Otherwise null.
+    /// The id of the record that the guess is about, such as a permit. Repeated wrong guesses about it are slowed down.
+    /// Pass null if the secret is too strong for a brute-force attack.
     /// </param>
     public async Task<GuessResult<T>> EvaluateAsync<T>(
         GuessKind kind,
@@ -140,8 +146,8 @@ internal sealed class GuessLimiter(
         await counter.AddAsync(kind.Name, requester.Key, cancellationToken);
         if (audit is not null)
         {
-            // Log the key as the actor only if it names one, such as "token abc". A key without a space is an IP
-            // address.
+            // The key is either a name, such as "token abc", or an IP address, which contains no space. Only a name
+            // belongs in the audit event's Who field.
             var who = requester.Key.Contains(' ', StringComparison.Ordinal) ? Masking.MaskSecrets(requester.Key) : "";
             await audit.AddFailedAttemptAsync(
                 new AuditEvent(who, requester.Address, $"guess {kind.Name}", About: "", Outcome: "wrong")
@@ -149,7 +155,10 @@ internal sealed class GuessLimiter(
         }
     }
 
-    /// <summary>Returns the time until the count falls below the limit, rounded up to the next second.</summary>
+    /// <summary>
+    /// Returns how long it takes until the number of recent failed attempts falls below the limit, rounded up to whole
+    /// seconds.
+    /// </summary>
     public static TimeSpan GetRetryAfter(AttemptTally count, int limit) =>
         TimeSpan.FromSeconds(1 + Math.Floor(count.WindowsUntilBelow(limit) * AttemptTable.Window.TotalSeconds));
 

@@ -16,8 +16,8 @@ internal static class LimitExtensions
     }
 
     /// <summary>
-    /// Rate-limits guessing on an endpoint. Each response with the <paramref name="miss"/> problem counts as a failed
-    /// attempt. Once the caller reaches the limit, those responses are replaced with 429.
+    /// Rate-limits guessing on an endpoint. A request counts as a wrong guess if the endpoint responds with the error
+    /// given in <paramref name="miss"/>. After too many wrong guesses, the caller gets 429 instead of that error.
     /// </summary>
     /// <remarks>
     /// Successful requests are never blocked, because all the readers at a venue may share one IP address.

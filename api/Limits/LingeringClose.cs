@@ -4,8 +4,9 @@ using Microsoft.AspNetCore.Http.Features;
 namespace Actors.Api.Limits;
 
 /// <summary>
-/// Drains the request body after an early error response. Most clients read the response only after sending the whole
-/// body, so they would lose it if the connection were closed first (RFC 9112, section 9.6).
+/// Reads and discards the rest of a request body after an early error response. Most clients read the response only
+/// after sending the whole body. If the connection closed before that, they would never see the error (RFC 9112,
+/// section 9.6).
 /// </summary>
 internal static class LingeringClose
 {

@@ -9,7 +9,10 @@ namespace Actors.Api.Limits;
 [StructLayout(LayoutKind.Auto)]
 internal readonly record struct Requester(string Key, int Limit, string Address = "")
 {
-    /// <summary>A caller with one of the <see cref="GuessKind.Scopes"/>. It is never rate-limited.</summary>
+    /// <summary>
+    /// The requester for any token that is exempt from the rate limit, because it has one of the
+    /// <see cref="GuessKind.Scopes"/>.
+    /// </summary>
     public static readonly Requester Trusted = new("trusted", int.MaxValue);
 
     public bool IsTrusted => Limit == int.MaxValue;

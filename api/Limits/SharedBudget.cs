@@ -7,7 +7,7 @@ internal class SharedBudget(long totalBytes, long shareBytes)
     private readonly Dictionary<string, long> _heldByCaller = new(StringComparer.Ordinal);
     private long _held;
 
-    /// <summary>Takes bytes from the budget, or returns them if <paramref name="bytes"/> is negative.</summary>
+    /// <summary>Reserves bytes from the budget. A negative number releases them.</summary>
     /// <param name="caller">The caller's key, or null for a trusted caller that has no limit of its own.</param>
     /// <returns>False, with nothing changed, if the caller's share or the total would be exceeded.</returns>
     public bool TryAdd(string? caller, long bytes)

@@ -6,7 +6,7 @@ namespace Actors.Api.Meetings;
 /// </summary>
 /// <param name="Url">The HTTP or HTTPS URL, usually ending with /bigbluebutton/.</param>
 /// <param name="Secret">The shared secret, as printed by bbb-conf --secret.</param>
-/// <param name="Pool">The slug of the pool to join, or an empty string for no pool.</param>
+/// <param name="Pool">The slug of the pool that the server belongs to, or an empty string for no pool.</param>
 /// <param name="Weight">
 /// The server's capacity relative to the others in its pool, 0 to 1,000. With 0, it gets no new conferences.
 /// </param>

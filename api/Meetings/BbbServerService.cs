@@ -126,8 +126,8 @@ internal sealed class BbbServerService(
 
             var test = check.RunAsync(name, server, cancellationToken);
 
-            // Also update the status that the grain has cached. ProbeAsync can return a poll from before the settings
-            // changed, so force a new poll if its result differs from the test's.
+            // Also update the status that the server's grain has cached. ProbeAsync may reuse a poll made with the old
+            // URL or secret, so poll again if it disagrees with the test.
             var grain = grains.GetBbbServerGrain(name);
             var status = await grain.ProbeAsync();
             var result = await test;

@@ -7,7 +7,7 @@ internal static class JoinEndpoints
     private const int MaxFullNameLength = 250;
 
     /// <summary>
-    /// How long a join is retried. This must be long enough to outlast a slow BigBlueButton server or a silo failure.
+    /// How long to keep retrying a join. It is long enough to survive a slow BigBlueButton server or a silo failure.
     /// </summary>
     private static readonly TimeSpan s_joinTimeout = TimeSpan.FromSeconds(10);
 
@@ -85,7 +85,7 @@ internal static class JoinEndpoints
         bool isConfirmed
     )
     {
-        // Compute the visitor's hash only once. Otherwise each retry could set a new cookie.
+        // The lambda runs again on each retry. Call GetHash only once, because each call can set a new cookie.
         string? visitor = null;
         return HandleJoinAsync(http, grains, guid, key, isConfirmed, meeting =>
         {

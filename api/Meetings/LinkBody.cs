@@ -3,10 +3,12 @@ using System.Text.Json.Serialization;
 namespace Actors.Api.Meetings;
 
 /// <summary>The request body for creating a personal link.</summary>
-/// <param name="Id">The caller's ID for the link, which makes the request idempotent.</param>
+/// <param name="Id">
+/// An ID of your choice for the link. Repeating the request with the same ID creates no second link.
+/// </param>
 /// <param name="Name">The participant's display name.</param>
 /// <param name="Email">The recipient of the invitation. Required if <c>invite</c> is true.</param>
-/// <param name="User">The ID of the user who receives a push reminder before the meeting.</param>
+/// <param name="User">The notification user ID to which a reminder is pushed before the meeting.</param>
 /// <param name="Role"><c>user</c> (the default) or <c>agent</c>. An agent joins as a moderator.</param>
 /// <param name="Use"><c>multi</c> (the default) or <c>single</c> for a link that works only once.</param>
 /// <param name="Locale">The language of the invitation: <c>fr</c> (the default) or <c>en</c>.</param>

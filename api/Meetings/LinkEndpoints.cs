@@ -26,13 +26,13 @@ internal static class LinkEndpoints
             .RequireScope(Scopes.MeetingsWrite)
             .WithExample(response: MeetingExamples.Link)
             .WithName("revokeMeetingLink")
-            .WithSummary("Revokes a link and emails a cancellation if an invitation was sent.");
+            .WithSummary("Revokes a personal link. If its holder was invited by email, emails them a cancellation.");
         links
             .MapPost("{id}/invitation", InviteAsync)
             .RequireScope(Scopes.MeetingsWrite)
             .WithExample(response: MeetingExamples.Link)
             .WithName("inviteToMeeting")
-            .WithSummary("Resends a link's invitation, unless one was already requested in the last minute.");
+            .WithSummary("Emails a link's invitation again, at most once per minute.");
     }
 
     private static async Task<IResult> AddAsync(

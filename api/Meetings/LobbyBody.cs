@@ -12,10 +12,12 @@ namespace Actors.Api.Meetings;
 /// <param name="Running">Whether the conference is running.</param>
 /// <param name="AsksName">Whether the page must prompt for a display name.</param>
 /// <param name="JoinUrl">
-/// The visitor's personal join URL. Without a personal link, the URL that all users share.
+/// The URL of the join button: the visitor's personal link, or the shared user link if they have none.
 /// </param>
 /// <param name="Person">The display name on the visitor's personal link, or null without a personal link.</param>
-/// <param name="OpensStrictly">Whether the opening time applies even if the conference is already running.</param>
+/// <param name="OpensStrictly">
+/// True if the visitor must wait until <c>opens</c> even when the conference is already running.
+/// </param>
 /// <param name="Now">The current time according to the API process.</param>
 public sealed record LobbyBody(
     Guid Id,
@@ -36,11 +38,13 @@ public sealed record LobbyBody(
     DateTimeOffset Now
 )
 {
-    /// <summary>How long before the planned start the join button appears, unless an opening time is set.</summary>
+    /// <summary>
+    /// If the meeting has no opening time, the join button appears this long before the planned start.
+    /// </summary>
     private static readonly TimeSpan s_defaultEarlyEntry = TimeSpan.FromMinutes(10);
 
     /// <summary>Creates the lobby data for one visitor.</summary>
-    /// <param name="address">The public base URL of this service, without a trailing slash.</param>
+    /// <param name="address">The public base URL of Actors, without a trailing slash.</param>
     /// <param name="link">The visitor's personal link, or null.</param>
     internal static LobbyBody Create(
         MeetingInfo meeting,
@@ -99,8 +103,8 @@ public sealed record LobbyBody(
     }
 
     /// <summary>
-    /// Returns whether the meeting is over. A running meeting never is. Any other meeting is over if it has expired, or
-    /// if it took place and its planned end has passed.
+    /// Returns whether the meeting is over: its conference is not running, and either the meeting has expired, or it
+    /// took place and its planned end has passed.
     /// </summary>
     private static bool IsOver(MeetingInfo meeting, MeetingPresence presence, MeetingPlan plan, DateTimeOffset now)
     {

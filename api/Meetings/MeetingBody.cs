@@ -41,8 +41,8 @@ internal sealed record MeetingBody(
     private const string LengthMessage = "{0} must be a string of {2} to {1} characters.";
 
     /// <summary>
-    /// The maximum length of the caller's parameters when URL-encoded. Web servers accept URLs of up to 8 KiB, and
-    /// Actors needs the rest for its own parameters.
+    /// The maximum URL-encoded length of the BigBlueButton parameters that an API client supplies. Web servers limit a
+    /// URL to 8 KiB, and Actors adds parameters of its own.
     /// </summary>
     private const int MaxQueryLength = 7_000;
 
@@ -122,7 +122,7 @@ internal sealed record MeetingBody(
         }
     }
 
-    /// <summary>Expands property names that contain slashes into nested objects, merging with existing ones.</summary>
+    /// <summary>Expands property names that contain slashes: <c>{"a/b":1}</c> becomes <c>{"a":{"b":1}}</c>.</summary>
     private static JsonObject Unflatten(JsonObject body)
     {
         var nested = new JsonObject();

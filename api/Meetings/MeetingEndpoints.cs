@@ -21,13 +21,16 @@ internal static class MeetingEndpoints
             .WithName("getMeeting")
             .WithExample(response: MeetingExamples.Meeting)
             .ProducesProblem(StatusCodes.Status404NotFound)
-            .WithSummary("Returns a meeting. Omits the agent link and passwords without the meetings.read scope.");
+            .WithSummary(
+                "Returns a meeting. The agent link and passwords are included only if the caller has the "
+                    + "`meetings.read` scope."
+            );
         meetings
             .MapGet("{guid}/is-running", IsRunningAsync)
             .WithName("isMeetingRunning")
             .WithExample(response: MeetingExamples.Running)
             .ProducesProblem(StatusCodes.Status404NotFound)
-            .WithSummary("Returns whether the conference is running, from cached data.");
+            .WithSummary("Returns whether the meeting's conference is running. The value can be a few seconds old.");
         meetings
             .MapGet("{guid}/attendance", GetAttendanceAsync)
             .RequireScope(Scopes.MeetingsManage)
@@ -42,8 +45,8 @@ internal static class MeetingEndpoints
             .WithExample(response: MeetingExamples.Ended)
             .ProducesProblem(StatusCodes.Status404NotFound)
             .WithSummary(
-                "Ends the conference for all participants. "
-                    + "With close=true, also disables all links and cancels upcoming invitations."
+                "Ends the conference for all participants. With `close=true`, also disables all links "
+                    + "permanently and emails a cancellation to invitees if the meeting has not started."
             );
     }
 
@@ -134,7 +137,7 @@ internal static class MeetingEndpoints
             return MeetingProblems.UnknownMeeting.ToResult();
         }
 
-        // Many waiting pages poll this endpoint, so let a shared proxy cache the response briefly.
+        // Many browsers poll this endpoint while they wait for a meeting, so let proxies cache it for two seconds.
         http.Response.Headers.CacheControl = "public, max-age=2";
         return Envelope.Success(presence.Running);
     }

@@ -2,7 +2,10 @@ using System.Net;
 
 namespace Actors.Api.Meetings;
 
-/// <summary>Renders the localized status pages that a browser gets when a join link does not redirect.</summary>
+/// <summary>
+/// Renders the HTML pages, in French or English, that a join link shows instead of redirecting to the conference, such
+/// as "The meeting is over".
+/// </summary>
 internal sealed class MeetingPage
 {
     private const int RetrySeconds = 5;
@@ -93,8 +96,9 @@ internal sealed class MeetingPage
     }
 
     /// <summary>
-    /// Renders a page that forwards to the conference with a <c>Refresh</c> header. An HTTP redirect would not work
-    /// after the confirmation form, because the CSP <c>form-action</c> directive blocks redirects to another origin.
+    /// Renders a page that forwards to the conference with a <c>Refresh</c> header. It is the response to the
+    /// confirmation form. An HTTP redirect cannot be used there, because the Content-Security-Policy
+    /// (<c>form-action</c>) blocks a form from redirecting to another origin.
     /// </summary>
     public IResult Forward(string url)
     {

@@ -1,8 +1,8 @@
 namespace Actors.Api.Meetings;
 
 /// <summary>
-/// The errors of the meeting and link endpoints. The protocol requires HTTP 200 for most permanent errors, because its
-/// clients retry after any HTTP error. Unknown resources return 404.
+/// The errors of the meeting and link endpoints. Most permanent errors are sent with HTTP 200, as protocols/meetings.md
+/// requires, because existing clients retry after any HTTP error. Unknown resources return 404.
 /// </summary>
 internal static class MeetingProblems
 {

@@ -4,7 +4,7 @@ namespace Actors.Api.Meetings;
 
 /// <summary>The response body that describes a meeting.</summary>
 /// <param name="JoinAgentUrl">
-/// The join URL that all agents share. Omitted when reading a meeting without the <c>meetings.read</c> scope.
+/// The join URL that all agents share. A GET request returns it only if the caller has the <c>meetings.read</c> scope.
 /// </param>
 /// <param name="BbbMeetingInfo">The elements of BigBlueButton's <c>create</c> response, with snake_case names.</param>
 internal sealed record MeetingResponse(
@@ -27,7 +27,7 @@ internal sealed record MeetingResponse(
     private static readonly string[] s_booleanFields = ["hasUserJoined", "hasBeenForciblyEnded"];
 
     /// <summary>Creates the response body for a meeting.</summary>
-    /// <param name="address">The public base URL of this service, without a trailing slash.</param>
+    /// <param name="address">The public base URL of Actors, without a trailing slash.</param>
     /// <param name="includeSecrets">Whether to include the agent link, the passwords and the logout URL.</param>
     public static MeetingResponse From(MeetingInfo meeting, string address, bool includeSecrets)
     {
@@ -65,7 +65,9 @@ internal sealed record MeetingResponse(
         );
     }
 
-    /// <summary>Converts BigBlueButton's known numeric and Boolean fields. Other values remain strings.</summary>
+    /// <summary>
+    /// Converts the value to a number or Boolean if the field is known to be one. Otherwise returns the string.
+    /// </summary>
     private static object ParseValue(string name, string value)
     {
         if (

@@ -69,7 +69,10 @@ internal sealed partial class MeetingService
     }
 
     /// <summary>Ends the conference for all participants.</summary>
-    /// <param name="close">Whether to also disable all links and email cancellations for upcoming invitations.</param>
+    /// <param name="close">
+    /// Whether to also disable all links permanently, and email a cancellation to invitees if the meeting has not
+    /// started.
+    /// </param>
     public Task EndAsync(Caller caller, string slug, string guid, bool close) =>
         audit.DoAsync(caller, Scopes.MeetingsWrite, close ? "close" : "", async () =>
         {

@@ -63,7 +63,7 @@ internal sealed partial class MeetingService(
             return meeting.AddLinkAsync(new AddLink(link.ToContent(), link.Invite is true, caller.BaseUrl));
         });
 
-    /// <summary>Revokes a link and emails a cancellation if an invitation was sent.</summary>
+    /// <summary>Revokes a personal link. If its holder was invited by email, emails them a cancellation.</summary>
     public Task<(MeetingInfo Meeting, LinkInfo Link)> RevokeLinkAsync(
         Caller caller,
         string slug,
@@ -71,7 +71,7 @@ internal sealed partial class MeetingService(
         string id
     ) => ChangeAsync(caller, slug, guid, id, meeting => meeting.RevokeLinkAsync(id));
 
-    /// <summary>Resends a link's invitation, unless one was already requested in the last minute.</summary>
+    /// <summary>Emails a link's invitation again, at most once per minute.</summary>
     public Task<(MeetingInfo Meeting, LinkInfo Link)> InviteAsync(Caller caller, string slug, string guid, string id) =>
         ChangeAsync(caller, slug, guid, id, meeting => meeting.InviteAsync(id, caller.BaseUrl));
 

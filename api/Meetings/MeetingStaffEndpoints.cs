@@ -68,7 +68,8 @@ internal static class MeetingStaffEndpoints
             )
             .WithName("changeMeetingServer")
             .WithSummary(
-                "Updates a BigBlueButton server that was added at run time. With weight 0, it gets no new conferences."
+                "Updates a BigBlueButton server, unless it is defined in the settings. Set `weight` to 0 to stop "
+                    + "new conferences from being created on it."
             );
         changes
             .MapDelete(
@@ -77,7 +78,10 @@ internal static class MeetingStaffEndpoints
                     NoContentAsync(servers.RemoveAsync(caller, name, cancellationToken))
             )
             .WithName("removeMeetingServer")
-            .WithSummary("Removes a BigBlueButton server that was added at run time, unless conferences are running.");
+            .WithSummary(
+                "Removes a BigBlueButton server. Fails if the server is defined in the settings or has running "
+                    + "conferences."
+            );
     }
 
     private static Task<ListPage<ListedMeeting>> ListAsync(

@@ -2,14 +2,17 @@ using System.Buffers.Text;
 
 namespace Actors.Api.Meetings;
 
-/// <summary>Identifies a browser by a short-lived cookie, so that it can retry a single-use link.</summary>
+/// <summary>
+/// Identifies a browser by a short-lived cookie. This lets the browser that used a single-use link open it again if the
+/// first response was lost.
+/// </summary>
 internal static class Visitor
 {
     private const string Cookie = "actors-visitor";
 
     /// <summary>
-    /// The cookie's name over HTTPS. The <c>__Host-</c> prefix prevents other hosts and plain HTTP responses from
-    /// setting it (RFC 6265bis, 4.1.3.2).
+    /// The name of the cookie on HTTPS requests. The <c>__Host-</c> prefix prevents other hosts and plain HTTP
+    /// responses from setting the cookie (RFC 6265bis, 4.1.3.2).
     /// </summary>
     private const string SecureCookie = "__Host-" + Cookie;
 

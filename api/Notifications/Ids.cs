@@ -27,9 +27,9 @@ internal static class Ids
 
     /// <summary>Returns the user or group id in the route, or null if it is invalid.</summary>
     /// <remarks>
-    /// Kestrel decodes everything in a path except %2F, so the IDs <c>a/b</c> and <c>a%2Fb</c> produce the same route
-    /// value. Such IDs are therefore decoded from the raw request target. This is not needed if the target is an
-    /// absolute URL (RFC 9112, section 3.2.2), which Kestrel decodes completely.
+    /// Kestrel does not decode %2F in a path, so the IDs <c>a/b</c> and <c>a%2Fb</c> produce the same route value. To
+    /// tell them apart, the ID is decoded from the raw URL. This is skipped if the request line has an absolute URL
+    /// (RFC 9112, section 3.2.2), because Kestrel then decodes %2F too.
     /// </remarks>
     public static string? FromRoute(HttpContext http)
     {

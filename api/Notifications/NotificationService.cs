@@ -69,7 +69,10 @@ internal sealed class NotificationService(
             }
         );
 
-    /// <summary>Returns a message's progress and the deliveries of the notification with the given id.</summary>
+    /// <summary>
+    /// Returns a message's progress and one recipient's deliveries. <paramref name="id"/> is a message ID or a
+    /// notification ID.
+    /// </summary>
     public async Task<(MessageInfo Message, ImmutableArray<DeliveryInfo> Deliveries)> GetAsync(Caller caller, string id)
     {
         caller.EnsureScope(Scopes.PushSend);

@@ -46,7 +46,7 @@ internal sealed record ServiceBody(
     }
 }
 
-/// <summary>Statistics for a push service's responses that had the same HTTP status.</summary>
+/// <summary>Statistics for one push service's responses with one HTTP status.</summary>
 /// <param name="Status">The HTTP status, or 0 for requests without a response.</param>
 /// <param name="Average">The average response time, in seconds.</param>
 /// <param name="Longest">The longest response time, in seconds.</param>

@@ -13,8 +13,8 @@ internal static class ServiceEndpoints
             .RequireScope(Scopes.ConsoleRead)
             .WithName("listPushServices")
             .WithSummary(
-                "Lists the browser push services with their backlog, response statuses and response times. "
-                    + "`hours` sets the period covered, from 1 to 24."
+                "Lists the browser push services with their backlog, response statuses and response times. Set "
+                    + "the `hours` query parameter (1 to 24) to choose how far back the statistics go."
             )
             .Produces<IReadOnlyList<ServiceBody>>();
     }

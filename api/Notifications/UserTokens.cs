@@ -30,7 +30,8 @@ internal sealed class UserTokens(SettingStore settings, TimeProvider time)
         SignAsync($"0{Separator}{device}{Separator}{user}", cancellationToken);
 
     /// <summary>
-    /// Validates a token. Returns the user it identifies, or null if the token is invalid, and whether it has expired.
+    /// Validates a token. <c>Caller</c> is the token's user, or null if the token is invalid. An expired token still
+    /// returns its user, with <c>IsExpired</c> set.
     /// </summary>
     public async ValueTask<(UserCaller? Caller, bool IsExpired)> ReadAsync(
         string token,

@@ -31,8 +31,8 @@ internal static class ApiTelemetry
     }
 
     /// <summary>
-    /// Excludes health probes, static assets and connections that can stay open for days. Each hub invocation has its
-    /// own trace.
+    /// Returns whether to trace a request. Health probes, static files and long-lived connections are not traced. Calls
+    /// over a hub connection get their own traces instead.
     /// </summary>
     private static bool IsTraced(HttpContext http) =>
         http.Request.Headers.SecWebSocketVersion.Count == 0

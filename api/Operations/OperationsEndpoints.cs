@@ -47,8 +47,9 @@ internal static class OperationsEndpoints
             .WithName("listSettings")
             .ProducesProblem(StatusCodes.Status404NotFound)
             .WithSummary(
-                "Lists the effective settings and their sources, with secrets masked. "
-                    + "'process' is a process name from GET /api/status. Default: the process that handles the request."
+                "Lists the settings of one process and where each was configured, with secrets masked. "
+                    + "Set the 'process' query parameter to a name from GET /api/status. "
+                    + "By default, the process that handles the request is used."
             );
         settings
             .MapPost("tests/mail", (Caller caller, SettingsService service, MailTest test) =>

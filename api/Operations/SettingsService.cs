@@ -5,8 +5,8 @@ using static Actors.Operations.FindingLevel;
 namespace Actors.Api.Operations;
 
 /// <summary>
-/// Lists the effective settings and tests mail, push and BigBlueButton. The tests run in the silos, because that is
-/// where real traffic is sent from.
+/// Lists the settings in effect, and tests the connections for mail, Web Push and BigBlueButton. The tests run in the
+/// silos, because the silos also send the real traffic.
 /// </summary>
 internal sealed class SettingsService(
     IGrainFactory grains,
@@ -134,7 +134,7 @@ internal sealed class SettingsService(
             ),
         };
 
-    /// <summary>Runs a test on every active silo, because each has its own settings and network access.</summary>
+    /// <summary>Runs a test on every active silo, because each silo has its own settings and network access.</summary>
     private async Task<Finding[]> TestEachSiloAsync(Func<IProbeGrain, Task<ImmutableArray<Finding>>> test)
     {
         var findings = new List<Finding>();
@@ -152,7 +152,7 @@ internal sealed class SettingsService(
             try
             {
                 // Place the probe grain on this silo. A placement hint affects only new activations, so use a new grain
-                // key. The hint does not outlive this async method.
+                // key. The hint needs no reset, because RequestContext changes end with this async method.
                 RequestContext.Set(IPlacementDirector.PlacementHintKey, silo);
                 return await test(grains.GetProbeGrain(Guid.NewGuid()));
             }

@@ -16,7 +16,7 @@ internal sealed record StatusReport(
 )
 {
     /// <summary>
-    /// The detected problems, most severe first, or an empty list if the system is healthy. The subject of each is
+    /// The detected problems, most severe first. Empty if the system is healthy. A finding's subject is
     /// <c>processes</c>, <c>storage</c>, <c>queues</c> or <c>backup</c>.
     /// </summary>
     public IReadOnlyList<Finding> Findings =>

@@ -50,8 +50,8 @@ internal static class StatusRules
             );
         }
 
-        // Check the processes that have missed heartbeats too. A process whose clock is behind only appears to have
-        // missed them.
+        // Include processes that seem to have stopped. If a process's clock is behind, its heartbeats look old although
+        // it is running.
         var skewed = status.Processes.Where(process => Math.Abs(process.ClockAheadSeconds) > MaxClockSkewSeconds);
         foreach (var process in skewed)
         {

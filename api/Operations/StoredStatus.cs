@@ -1,7 +1,7 @@
 namespace Actors.Api.Operations;
 
 /// <summary>The part of the status that is read from the database.</summary>
-/// <param name="FailedSchedules">The names of the schedules whose last run failed.</param>
+/// <param name="FailedSchedules">The names of the scheduled permit jobs whose last run failed.</param>
 internal sealed record StoredStatus(
     long DatabaseBytes,
     QueueInfo Mail,

@@ -19,8 +19,8 @@ internal static class SmallPage
 
     /// <summary>Returns whether the request comes from a browser that is opening a page.</summary>
     /// <remarks>
-    /// An Accept header that merely lists HTML is not enough, because Java's HTTP client sends one by default. Only
-    /// browsers list XHTML.
+    /// The check looks for XHTML in the Accept header, which only browsers list. Looking for HTML would not work,
+    /// because Java's HTTP client lists it by default.
     /// </remarks>
     public static bool IsNavigation(HttpContext http)
     {

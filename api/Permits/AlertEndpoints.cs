@@ -64,8 +64,8 @@ internal static class AlertEndpoints
     }
 
     /// <summary>
-    /// Parses a <c>{ticks}.{code}.{key}</c> cursor, or returns null if it is missing or invalid. The result is a
-    /// placeholder alert in which only those three values are meaningful.
+    /// Parses a paging cursor of the form <c>{ticks}.{code}.{key}</c> into a dummy alert that holds these three values.
+    /// Returns null if the cursor is missing or invalid.
     /// </summary>
     private static PermitAlert? ParseCursor(string? text)
     {

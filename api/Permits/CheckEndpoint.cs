@@ -62,7 +62,7 @@ internal static class CheckEndpoint
         );
         if (guess.Wait is { } wait)
         {
-            // Do not respond with "invalid", because the permit may be valid.
+            // The caller is rate limited. Return 429 instead of "invalid", because the permit may be valid.
             return http.TooManyAttempts(wait);
         }
 

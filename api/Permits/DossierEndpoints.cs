@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Mvc;
 namespace Actors.Api.Permits;
 
 /// <summary>
-/// The endpoints that read and write dossiers. Writing them here is an alternative to fetching them from Kinto.
+/// The endpoints that read and write dossiers. API clients can use them to supply dossiers instead of Kinto.
 /// </summary>
 internal static class DossierEndpoints
 {
@@ -80,8 +80,8 @@ internal static class DossierEndpoints
             .WithName("searchFaultyDossiers")
             .ProducesProblem(StatusCodes.Status400BadRequest)
             .WithSummary(
-                "Searches the dossiers that have missing or invalid data. The search matches key and department. "
-                    + "Sort by `dossier`, `group` or `savedAt`."
+                "Searches the dossiers that have missing or invalid data, by dossier key or department. Sort by "
+                    + "`dossier`, `group` or `savedAt`."
             );
         dossiers
             .MapPost("{key}/certificate", IssueAsync)
@@ -205,7 +205,7 @@ internal static class DossierEndpoints
     ) => permits.ImportAsync(caller, () => ImportLinesAsync(http, caller, permits, reader, options));
 
     /// <summary>
-    /// Streams the request body line by line, so that memory use is bounded for an import of any size.
+    /// Imports one dossier per line of the request body. The body is streamed, so a large import needs little memory.
     /// </summary>
     private static async Task<ImportReport> ImportLinesAsync(
         HttpContext http,

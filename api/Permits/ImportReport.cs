@@ -7,8 +7,8 @@ namespace Actors.Api.Permits;
 /// <param name="RefusedCount">The number of rejected lines.</param>
 /// <param name="Refused">The first 1,000 rejected lines.</param>
 /// <param name="Repeated">
-/// The first 1,000 lines whose dossier key already appeared on an earlier line. The later line replaces the earlier one
-/// unless it is an older version. Only the first million dossiers are checked for repeats.
+/// The first 1,000 lines that repeat a dossier key from an earlier line. Of two such lines, the newer version of the
+/// dossier is kept. Only the first million dossiers are checked for repeats.
 /// </param>
 internal sealed record ImportReport(
     long Saved,

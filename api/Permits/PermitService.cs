@@ -22,7 +22,7 @@ internal sealed class PermitService(
     public const int MaxCommentLength = 2_000;
     private const int MaxListedRuns = 20;
 
-    /// <summary>The base path of the workbook downloads.</summary>
+    /// <summary>The URL path under which the Excel downloads are served, such as <c>/api/20190501</c>.</summary>
     public string DownloadsPath => $"/api/{options.Value.Prefix}";
 
     /// <summary>Creates or updates a dossier. An identical or outdated version is ignored.</summary>
@@ -206,7 +206,9 @@ internal sealed class PermitService(
         return await dashboards.BuildForWeekBeforeAsync(calendar.GetDate(time.GetUtcNow()), cancellationToken);
     }
 
-    /// <summary>Returns the monthly reports in an inclusive range of months.</summary>
+    /// <summary>
+    /// Returns the reports for the months <paramref name="from"/> to <paramref name="until"/>, inclusive.
+    /// </summary>
     public async Task<IReadOnlyList<ReportBody>> ListReportsAsync(
         Caller caller,
         DateOnly from,

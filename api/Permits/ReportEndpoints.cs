@@ -11,20 +11,24 @@ internal static class ReportEndpoints
             .RequireScope(Scopes.PermitsRead)
             .WithName("permitsOverview")
             .WithSummary(
-                "Returns each department's pending dossiers and open alerts, "
-                    + "and its decisions and processing times of the last seven days."
+                "Returns statistics for each department: pending dossiers, open alerts, and the decisions and "
+                    + "processing times of the last seven days."
             )
             .Produces<PermitsOverview>();
         app.MapGet("/api/permits/reports", ListAsync)
             .RequireScope(Scopes.PermitsRead)
             .WithName("listReports")
-            .WithSummary("Lists monthly reports by month and department. Defaults to the last twelve months.")
+            .WithSummary(
+                "Lists monthly reports, ordered by month and department. By default, covers the last twelve months."
+            )
             .Produces<ReportPage>()
             .ProducesProblem(StatusCodes.Status400BadRequest);
         app.MapGet("/api/permits/checks", ListChecksAsync)
             .RequireScope(Scopes.PermitsAdmin)
             .WithName("listPermitChecks")
-            .WithSummary("Lists permit validity checks and their callers, newest first.")
+            .WithSummary(
+                "Lists the requests made to the public permit validity check, newest first, with the caller of each."
+            )
             .Produces<LookupPage>();
     }
 

@@ -84,7 +84,8 @@ internal static class JobEndpoints
         var terminal = file.Job?.Terminal;
         if (file.TakenAt is { } takenAt && (job is null || job.QueuedAt < takenAt))
         {
-            // A legacy terminal can fetch a file by PIN without a job. Show such a print as a job in the Taken state.
+            // A legacy terminal fetched the file by PIN, which creates no job. Report that print as a job that the
+            // terminal has received.
             var progress = new PrintProgress(PrintState.Taken, Sheet: null, Of: null, Reason: null);
             terminal = file.TakenBy;
             job = new PrintJobInfo(file.Id, Files: 1, file.Sheets, progress, takenAt);
@@ -170,7 +171,7 @@ public sealed record PrintFileBody(
 
 /// <summary>The progress of a print job.</summary>
 /// <param name="Terminal">The terminal's name, or null.</param>
-/// <param name="Sheet">The current sheet number, if the terminal reported it.</param>
+/// <param name="Sheet">The number of the sheet being printed, or null if the terminal has not reported it.</param>
 /// <param name="Of">The total number of sheets, if the terminal reported it.</param>
 /// <param name="Reason">Why the job stopped or failed, if the terminal reported a reason.</param>
 public sealed record PrintJobBody(

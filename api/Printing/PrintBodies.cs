@@ -77,7 +77,7 @@ internal static class PrintBodies
             }
             catch (Exception exception) when (exception is JsonException or InvalidOperationException)
             {
-                // The body is not JSON, or contains a string with an unpaired surrogate.
+                // The body is not valid JSON. InvalidOperationException means that a string in it is not valid UTF-16.
                 throw CreateValidationException(
                     new PrintValidationError(["body"], "JSON decode error", "json_invalid")
                 );

@@ -8,7 +8,7 @@ namespace Actors.Api.Printing;
 /// </summary>
 internal static class PrintProblems
 {
-    /// <summary>The name of the problem details extension that overrides the default Russian message.</summary>
+    /// <summary>The problem details key under which an error can carry its own Russian message.</summary>
     private const string Russian = "ru";
 
     private static readonly Dictionary<string, string> s_russian = new(StringComparer.Ordinal)
@@ -223,7 +223,9 @@ internal static class PrintProblems
         "Терминалы подключаются здесь по websocket"
     );
 
-    /// <summary>Returns the problem's own Russian message, or the default one for its code.</summary>
+    /// <summary>
+    /// Returns an error's Russian message: its custom one if set, otherwise the default for its error code.
+    /// </summary>
     public static string GetRussianMessage(ProblemDetails problem)
     {
         if (problem.Extensions.TryGetValue(Russian, out var extension) && extension is string message)

@@ -76,7 +76,7 @@ internal sealed partial class PrintService
         return await DescribeTerminalAsync(await GetTerminalTokenAsync(terminal, cancellationToken));
     }
 
-    /// <summary>Cancels a job by id, even if its file has a newer job or has been deleted.</summary>
+    /// <summary>Cancels a job, even if the terminal has received it or its files have been deleted.</summary>
     public Task<bool> CancelTerminalJobAsync(
         Caller caller,
         string terminal,
@@ -223,7 +223,8 @@ internal sealed partial class PrintService
     }
 
     /// <summary>
-    /// Throws if the terminal's API token has scopes besides the terminal scope and the caller is not an admin.
+    /// Throws unless the caller may rename or remove the terminal. Only an admin may do so if the terminal's API token
+    /// also has other scopes.
     /// </summary>
     private async Task CheckMayChangeAsync(Caller caller, string terminal, CancellationToken cancellationToken)
     {
@@ -258,7 +259,7 @@ internal sealed partial class PrintService
         }
     }
 
-    /// <summary>Maps items concurrently in batches, to bound the number of parallel grain calls.</summary>
+    /// <summary>Runs an async selector on every item, 32 items at a time, to limit concurrent grain calls.</summary>
     private static async Task<ImmutableArray<TResult>> SelectInBatchesAsync<T, TResult>(
         IEnumerable<T> items,
         Func<T, Task<TResult>> selector

@@ -19,7 +19,8 @@ internal sealed partial class PrintService(
     public static readonly TimeSpan RetryTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>
-    /// Queues files as one job. If the job is rejected, nothing is queued and no sheets stay reserved.
+    /// Queues the files with these PINs as one job at a terminal, and reserves their sheets in the owners' quotas. A
+    /// rejected job reserves nothing.
     /// </summary>
     /// <param name="token">The scanned QR token without its prefix, or null for a PIN typed at the terminal.</param>
     /// <param name="surname">The surname that each file's owner must have, or null if the PINs are sufficient.</param>
@@ -82,7 +83,7 @@ internal sealed partial class PrintService(
         return new(status is QueueStatus.UnknownToken ? PrintProblems.UnknownQr : PrintProblems.TerminalFull);
     }
 
-    /// <summary>Creates or replaces members by union or student number, atomically.</summary>
+    /// <summary>Adds members atomically. Each replaces any member with the same union or student number.</summary>
     public Task<int> PutMembersAsync(
         Caller caller,
         ImmutableArray<NewMember> list,
@@ -117,10 +118,10 @@ internal sealed partial class PrintService(
         return await members.ListAsync(after, limit, cancellationToken);
     }
 
-    /// <summary>Deletes the members that have this number.</summary>
+    /// <summary>Deletes the members with this union or student number.</summary>
     public async Task<bool> DeleteMemberAsync(Caller caller, string number, CancellationToken cancellationToken)
     {
-        // A member number is a credential and is masked in the audit log, so identify the members there by ID.
+        // Write member IDs to the audit log instead of the number, because the number is a credential.
         var ids = await members.FindIdsAsync(number, cancellationToken);
         var about = string.Join(", ", ids.Select(id => $"member {id}"));
         return await audit.DoAsync(caller, Scopes.PrintUserDelete, about, async () =>

@@ -94,8 +94,8 @@ internal static class PrintingExtensions
         app.MapGroup(prefix).WithTags("Printing");
 
     /// <summary>
-    /// Maps /auth/me, which legacy terminals call at startup. They require the response to be a flat JSON object of
-    /// strings.
+    /// Maps /auth/me, which legacy terminals call at startup. Those terminals accept only a JSON object whose values
+    /// are all strings.
     /// </summary>
     private static void MapMe(this IEndpointRouteBuilder app) =>
         app.MapGet("/auth/me", (HttpContext http) =>
@@ -112,8 +112,8 @@ internal static class PrintingExtensions
     private static void MapPrintPages(this IEndpointRouteBuilder app)
     {
         app.MapPage("/print", "print.html");
-        // Files shared from another app are posted here, and the print page's service worker normally intercepts them.
-        // If it is not running, redirect to an error message.
+        // When a user shares a file from another app, the browser posts it here. The print page's service worker
+        // normally intercepts that request. If the request reaches the API instead, show an error on the page.
         app.MapPost("/print/share", (HttpResponse response) =>
             {
                 response.StatusCode = StatusCodes.Status303SeeOther;

@@ -3,7 +3,9 @@ namespace Actors.Api.Problems;
 /// <summary>Recognizes transient storage and grain failures, which are reported as 503.</summary>
 internal static class Outages
 {
-    /// <summary>Returns true if the exception is not caused by the request, so the client can retry.</summary>
+    /// <summary>
+    /// Returns whether the exception is a temporary failure of the storage or the silos, so that the client can retry.
+    /// </summary>
     public static bool IsOutage(Exception exception) =>
         Failures.IsDependencyUnavailable(exception) || exception is TimeoutException or OrleansException;
 }

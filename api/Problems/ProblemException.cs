@@ -30,8 +30,8 @@ internal sealed class ProblemException(
     public string? Russian { get; init; }
 
     /// <summary>
-    /// Throws if a top-level property of the body fails its validation attributes. Use it for objects that are not
-    /// endpoint parameters, because ASP.NET Core validates only those.
+    /// Validates the top-level properties of a request body, and throws if one is invalid. Use it for objects that
+    /// ASP.NET Core does not validate because they are not endpoint parameters.
     /// </summary>
     public static void ThrowIfInvalid(object body)
     {

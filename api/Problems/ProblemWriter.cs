@@ -101,7 +101,8 @@ internal sealed class ProblemWriter(
             problemType.Fill(problem);
         }
 
-        // For a JSON error, report only the JSON path. It comes from the caller's own input, so it reveals nothing.
+        // For a JSON error, report only where it occurred. The JSON path comes from the caller's own input, so it
+        // reveals no internals.
         problem.Detail ??= JsonErrors.Describe(jsonError);
         if (problem is HttpValidationProblemDetails { Errors: var errors })
         {

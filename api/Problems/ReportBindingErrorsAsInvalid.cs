@@ -1,6 +1,7 @@
 namespace Actors.Api.Problems;
 
 /// <summary>
-/// Endpoint metadata: missing or mistyped JSON properties are reported as <c>invalid</c> instead of <c>malformed</c>.
+/// Endpoint metadata: a JSON property that is missing or has the wrong type gets the error code <c>invalid</c> instead
+/// of <c>malformed</c>.
 /// </summary>
 internal sealed record ReportBindingErrorsAsInvalid;

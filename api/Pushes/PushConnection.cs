@@ -3,8 +3,8 @@ using System.Threading.Channels;
 namespace Actors.Api.Pushes;
 
 /// <summary>
-/// The bounded queue of messages for one web page's hub connection. If the page reads too slowly, messages are dropped.
-/// The page is then sent <see cref="IPushWriter.Missed"/>, if the hub defines it, so that it reloads its data.
+/// A bounded queue of outgoing messages for one web page's hub connection. If the page reads too slowly, messages are
+/// dropped and the page is told to reload its data (see <see cref="IPushWriter.Missed"/>).
 /// </summary>
 internal sealed class PushConnection(
     string id,

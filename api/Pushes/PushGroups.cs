@@ -3,8 +3,8 @@ using System.Collections.Concurrent;
 namespace Actors.Api.Pushes;
 
 /// <summary>
-/// Subscribes this process's hub connections to grains, with one group and one observer per grain. A grain loses its
-/// observers when it is deactivated, so subscriptions are renewed every few seconds and when silos join or leave.
+/// Subscribes web pages to the live updates of grains. All pages in this process that watch one grain share one
+/// observer. Subscriptions are renewed regularly, because a grain forgets its observers when it is deactivated.
 /// </summary>
 internal sealed partial class PushGroups(IGrainFactory grains, SubscriptionRenewer renewals, ILogger<PushGroups> logger)
     : BackgroundService
@@ -14,8 +14,8 @@ internal sealed partial class PushGroups(IGrainFactory grains, SubscriptionRenew
     private readonly ConcurrentDictionary<string, PushGroup> _byConnection = new(StringComparer.Ordinal);
 
     /// <summary>
-    /// Subscribes a page's hub connection to a grain, which immediately pushes its current state. If another page in
-    /// this process is already subscribed to the grain, its writer is used instead of <paramref name="writer"/>.
+    /// Subscribes a page's hub connection to a grain, which immediately pushes its current state. The
+    /// <paramref name="writer"/> is used only if this is the first page in this process to subscribe to the grain.
     /// </summary>
     public async Task SubscribeAsync(HubConnectionContext page, IWatchedGrain grain, IPushWriter writer)
     {
@@ -64,7 +64,7 @@ internal sealed partial class PushGroups(IGrainFactory grains, SubscriptionRenew
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            // The subscription expires in the grain within a minute anyway.
+            // A failed unsubscribe is harmless, because the subscription expires within a minute.
             LogSubscriptionFailed(exception, group.Grain.GetGrainId().Type);
         }
 

@@ -6,13 +6,10 @@ internal sealed class AdminOptions : ISettings
     private const int MinTokenLength = 16;
 
     /// <summary>
-    /// The threshold of the randomness check for <see cref="Token"/>. The check subtracts each character from the next,
-    /// and requires this many distinct results.
+    /// How many distinct differences between neighbouring characters <see cref="Token"/> must have to count as random.
+    /// For example, "abcd" has only one (+1), and "abab" has two (+1 and -1).
     /// </summary>
-    /// <remarks>
-    /// The check rejects repeated words and sequences such as "abcd" or "aaaa". It also rejects about one in 400 random
-    /// 16-digit hexadecimal tokens.
-    /// </remarks>
+    /// <remarks>About one in 400 truly random tokens of 16 hexadecimal digits also fails this check.</remarks>
     private const int MinDistinctDifferences = 9;
 
     public static string Section => "Admin";

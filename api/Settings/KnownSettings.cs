@@ -3,7 +3,9 @@ using Microsoft.Extensions.Configuration.Json;
 
 namespace Actors.Api.Settings;
 
-/// <summary>The settings catalog of the API process: the silo's sections plus its own.</summary>
+/// <summary>
+/// Lists every settings section that an API process accepts. This includes the sections that a silo accepts.
+/// </summary>
 internal static class KnownSettings
 {
     public static SettingsCatalog Catalog { get; } =

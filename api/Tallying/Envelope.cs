@@ -34,8 +34,8 @@ internal sealed class Envelope : IErrorShape
         Plain(new { Err = 0, Data = data }, options);
 
     /// <summary>
-    /// Creates a success response whose data is written directly, without the serialiser. The sync endpoint uses this
-    /// because it handles thousands of requests per second.
+    /// Creates a success response. The callback writes the properties of <c>data</c> directly, which is faster than the
+    /// serialiser. This matters for the sync endpoint, which handles thousands of requests per second.
     /// </summary>
     public static IResult WriteSuccess(Action<Utf8JsonWriter> members) =>
         new JsonWriterResult(json =>
@@ -69,7 +69,7 @@ internal sealed class Envelope : IErrorShape
         using var buffer = JsonBuffer.Rent();
         write(buffer.Json);
         var body = buffer.Complete();
-        // Set Content-Length, because chunked encoding would cost more than producing the response.
+        // Set Content-Length to avoid chunked encoding, which is slow compared with building these responses.
         context.Response.ContentLength = body.Length;
         await context.Response.BodyWriter.WriteAsync(body, context.RequestAborted);
     }

@@ -10,7 +10,7 @@ internal sealed class TallyService(
 )
 {
     /// <summary>
-    /// A scan log position that precedes every event. Position 0 cannot be used, because it selects only recent events.
+    /// The cursor that reads the scan log from its beginning. It is 1 because 0 means "only the last 24 hours".
     /// </summary>
     private const long FromTheBeginning = 1;
 
@@ -133,7 +133,10 @@ internal sealed class TallyService(
     }
 
     /// <summary>Creates or updates a certificate.</summary>
-    /// <param name="expected">The content on which an edit is based, or null to overwrite any content.</param>
+    /// <param name="expected">
+    /// The content that the user started editing. The save fails if the stored content differs. Pass null to skip this
+    /// check.
+    /// </param>
     public Task<(Guid Id, CertificateLink Link)> SaveCertificateAsync(
         Caller caller,
         string campaign,
@@ -240,7 +243,10 @@ internal sealed class TallyService(
         return await FindReaderAsync(campaign, uuid) ?? throw new ProblemException(TallyProblems.ReaderUnknown);
     }
 
-    /// <summary>Returns a reader, or null if not found. It needs no scope because the UUID is a credential.</summary>
+    /// <summary>
+    /// Returns a reader, or null if it is not found. No scope is checked, because knowing the reader's UUID is the
+    /// authorisation.
+    /// </summary>
     public async Task<ReaderInfo?> FindReaderAsync(string campaign, string uuid)
     {
         if (!Uuids.TryParse(uuid, out var id))

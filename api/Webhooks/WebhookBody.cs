@@ -2,7 +2,10 @@ namespace Actors.Api.Webhooks;
 
 /// <summary>The request body for creating or updating a webhook.</summary>
 /// <param name="Name">A unique display name.</param>
-/// <param name="Url">The URL that events are posted to: public HTTPS, or a host in Webhooks:InternalHosts.</param>
+/// <param name="Url">
+/// The URL that events are posted to. It must be a public HTTPS URL, unless its host is listed in the
+/// Webhooks:InternalHosts setting.
+/// </param>
 /// <param name="Events">
 /// One or more of tally.first_entry, tally.conflict, print.printed, meeting.ended, message.failed and alert.opened.
 /// </param>

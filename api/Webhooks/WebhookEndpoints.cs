@@ -79,7 +79,7 @@ internal static class WebhookEndpoints
                     hooks.ResendAsync(caller, id, eventId, cancellationToken)
             )
             .WithName("resendWebhookDelivery")
-            .WithSummary("Queues a delivery again. Its `webhook-id` header stays the same.");
+            .WithSummary("Delivers an event again, with the same `webhook-id` header as before.");
         one.MapPost(
                 "deliveries/{eventId}/skip",
                 (Caller caller, string id, string eventId, WebhookService hooks, CancellationToken cancellationToken) =>

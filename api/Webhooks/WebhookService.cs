@@ -99,7 +99,8 @@ internal sealed class WebhookService(
                     throw new ProblemException(await IsNameTakenAsync(hook, cancellationToken) ? s_exists : s_tooMany);
                 }
 
-                // Not awaited: if the call fails, the silos activate the grain within seconds anyway.
+                // Start the webhook's grain without waiting. If this call fails, the silos start it within seconds
+                // anyway.
                 grains.GetWebhookGrain(hook.Id).WakeAsync().Ignore();
                 return new WebhookSecret(hook.Id, hook.Secret);
             },

@@ -1,8 +1,8 @@
 namespace Actors.Bench.Auth;
 
 /// <summary>
-/// Measures the time from revoking access at one API process to the disconnection at another, and the idle CPU cost of
-/// checking for revocations.
+/// Revokes a reader at one API process, and measures how soon another API process disconnects the reader's page. Also
+/// measures the CPU time that an idle API process spends checking for revocations.
 /// </summary>
 internal static class Revocation
 {

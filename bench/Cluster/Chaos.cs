@@ -1,8 +1,8 @@
 namespace Actors.Bench.Cluster;
 
 /// <summary>
-/// Runs the built programs under load while seeded random faults kill, freeze and partition silos, kill API processes
-/// and restart the database. Then compares every response that the clients received with the scan log.
+/// Runs a cluster under scan load and injects random faults: killed, frozen or partitioned silos, killed API processes
+/// and database restarts. Afterwards, checks every response that the clients received against the scan log.
 /// </summary>
 internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pages, ChaosFaults faults)
 {
@@ -95,7 +95,8 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
         await load.WaitForAcknowledgementsAsync(ScansBetween, CancellationToken.None);
         for (var round = 0; round < kills; round++)
         {
-            // Each round kills a silo, sometimes while another fault is active. The round may end with one more fault.
+            // Each round kills a silo, sometimes while a second silo has another fault. After recovery, the round may
+            // inject one more fault.
             var kill = faults.Kill();
             if (faults.ShouldOverlap)
             {

@@ -2,7 +2,9 @@ namespace Actors.Bench.Cluster;
 
 /// <summary>A fault that can be injected into the cluster.</summary>
 /// <param name="Name">The label in the report.</param>
-/// <param name="Target">The affected process and the duration.</param>
+/// <param name="Target">
+/// The affected process and, if the fault is timed, its duration. This text is for the timeline.
+/// </param>
 /// <param name="RunAsync">Injects the fault and then repairs it.</param>
 internal sealed record ChaosFault(string Name, string Target, Func<Task> RunAsync);
 
@@ -36,7 +38,9 @@ internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
         return CreateSiloFault(others[random.Next(others.Length)]);
     }
 
-    /// <summary>Returns a fault for the database, an API process or any silo, or null for no fault.</summary>
+    /// <summary>
+    /// Picks a random fault for the database, an API process or a silo. Sometimes returns null, meaning no fault.
+    /// </summary>
     public ChaosFault? NextOrNone() =>
         random.Next(8) switch
         {

@@ -3,7 +3,9 @@ using Microsoft.AspNetCore.SignalR;
 
 namespace Actors.Bench.Cluster;
 
-/// <summary>Connected reader pages that measure how long pushes are interrupted by a fault.</summary>
+/// <summary>
+/// Keeps reader pages connected during a chaos run, to measure how long each fault interrupts their live updates.
+/// </summary>
 internal sealed class ChaosPages : IAsyncDisposable
 {
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(100);

@@ -30,7 +30,7 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
 
     private ClusterSilo Silo => cluster.Silos[0];
 
-    /// <param name="names">The faults to run; all if there are none.</param>
+    /// <param name="names">The names of the scenarios to run. If empty, all scenarios run.</param>
     public static async Task RunAsync(string[] names)
     {
         var known = s_all.Select(fault => fault.Name).ToList();
@@ -109,7 +109,9 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
         cluster.HealNetwork();
     }
 
-    /// <summary>Cuts only one silo off from the database. That silo must stop itself.</summary>
+    /// <summary>
+    /// Cuts one silo off from the database while the others stay connected. That silo must stop itself.
+    /// </summary>
     private async Task CutSiloFromDatabaseAsync()
     {
         var process = Silo.Process;

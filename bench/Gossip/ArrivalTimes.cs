@@ -2,7 +2,7 @@ using Actors.Bench.Tallying;
 
 namespace Actors.Bench.Gossip;
 
-/// <summary>When each scan was acknowledged, and when it arrived on each page.</summary>
+/// <summary>Records when the API acknowledged each scan, and when the scan arrived on each reader page.</summary>
 internal sealed class ArrivalTimes(int scans, int pages)
 {
     private readonly long[] _acknowledged = new long[scans];
@@ -30,7 +30,7 @@ internal sealed class ArrivalTimes(int scans, int pages)
         }
     }
 
-    /// <summary>Records the arrival of an event if its UUID belongs to this run.</summary>
+    /// <summary>Records that a scan arrived on a page. Ignores scans that do not belong to this run.</summary>
     public void RecordEvent(string uuid, ScanRun run, int page)
     {
         if (uuid.StartsWith(run.Prefix, StringComparison.Ordinal))
@@ -43,7 +43,7 @@ internal sealed class ArrivalTimes(int scans, int pages)
         }
     }
 
-    /// <summary>Waits until every event has arrived or the timeout elapses.</summary>
+    /// <summary>Waits until every scan has arrived on every page, or the timeout elapses.</summary>
     public async Task SettleAsync(TimeSpan timeout)
     {
         var started = Stopwatch.GetTimestamp();

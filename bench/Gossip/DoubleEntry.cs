@@ -89,7 +89,7 @@ internal static class DoubleEntry
         }
 
         /// <summary>
-        /// Restores the network and returns when the browser's <c>online</c> event fired, in Unix milliseconds.
+        /// Restores the network and returns the time of the browser's <c>online</c> event, in Unix milliseconds.
         /// </summary>
         public async Task<double> GoOnlineAsync()
         {
@@ -103,7 +103,7 @@ internal static class DoubleEntry
             return await phone.Page.EvaluateAsync<double>("() => window.backAt");
         }
 
-        /// <summary>Scans a code as a keyboard-wedge scanner would, and dismisses the result.</summary>
+        /// <summary>Types a code as a handheld barcode scanner would, and dismisses the result.</summary>
         public async Task ScanAsync(string code)
         {
             await phone.Page.EvaluateAsync(
@@ -124,7 +124,8 @@ internal static class DoubleEntry
             phone.Page.Locator("#pending", new() { HasText = "Tout est envoyé" }).WaitForAsync();
 
         /// <summary>
-        /// Waits until the page shows this many double entries, and returns the time in Unix milliseconds.
+        /// Waits until the page shows at least <paramref name="count"/> double entries. Returns the time at which it
+        /// did, in Unix milliseconds.
         /// </summary>
         public Task<double> UntilShownAsync(int count) =>
             phone.Page.EvaluateAsync<double>(

@@ -3,8 +3,8 @@ using Actors.Bench.Tallying;
 namespace Actors.Bench.Gossip;
 
 /// <summary>
-/// The polling baseline for <see cref="DoubleEntry"/>. Like the legacy clients, each reader posts its new events every
-/// 10 s and receives all events since its cursor.
+/// Measures how quickly a double entry is detected by polling, as the baseline for <see cref="DoubleEntry"/>. Like the
+/// legacy clients, each reader sends its new scans and fetches the other readers' scans every 10 s.
 /// </summary>
 internal static class DoubleEntryPolls
 {
@@ -42,7 +42,7 @@ internal static class DoubleEntryPolls
             ).EnsureSuccessStatusCode();
         }
 
-        // Both readers are online again. Each polls on its own schedule.
+        // Start timing at the moment when both readers come back online. Each then polls on its own schedule.
         var back = TimeProvider.System.GetTimestamp();
         var since = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds() - 1;
         await Task.WhenAll(readers.Select(reader => PollUntilKnownAsync(client, reader, certificate, since)));

@@ -3,8 +3,8 @@ using Actors.Bench.Tallying;
 namespace Actors.Bench.Gossip;
 
 /// <summary>
-/// Measures the time from the acknowledgement of a scan to its arrival on the other pages, with 200 readers and 10,000
-/// certificates on two silos. The baseline is the legacy protocol, which polls every 10 s.
+/// Measures how soon a scan reaches the other reader pages after the API has acknowledged it. Uses 200 readers and
+/// 10,000 certificates on two silos. The baseline is the legacy protocol, which polls every 10 s.
 /// </summary>
 internal static class GossipBench
 {
@@ -13,7 +13,7 @@ internal static class GossipBench
     private static readonly TimeSpan s_arrivalTimeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan s_pollPeriod = TimeSpan.FromSeconds(10);
 
-    /// <summary>The loads to run, each as scans per second and a duration. The first is a warm-up.</summary>
+    /// <summary>The load levels to measure: scans per second and duration. The first level is a warm-up.</summary>
     private static readonly (int PerSecond, int Seconds)[] s_loads =
     [
         (100, 10),

@@ -3,8 +3,8 @@ using System.Text.Json.Nodes;
 namespace Actors.Bench.Meetings;
 
 /// <summary>
-/// Measures the throughput of the <c>is-running</c> route for many meetings, and counts the BigBlueButton calls that it
-/// causes. Also measures how much latency the API adds to creating and joining a meeting.
+/// Measures the throughput of the <c>is-running</c> route for many meetings, and counts the resulting calls to
+/// BigBlueButton. Also measures how much latency the API adds to creating and joining a meeting.
 /// </summary>
 internal static class MeetingCalls
 {
@@ -54,7 +54,7 @@ internal static class MeetingCalls
                 )
             )
             .ToList();
-        // Let all meeting grains activate and be polled once.
+        // Give every meeting grain time to activate and to poll BigBlueButton once.
         await Task.Delay(TimeSpan.FromSeconds(4), TimeProvider.System);
         GetRate.Print("baseline: GET /healthz", server.BaseAddress, _ => health);
         GetRate.Print("baseline: calling the double directly", bbb.Address, number => direct[number % Meetings]);

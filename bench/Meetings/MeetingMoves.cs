@@ -3,8 +3,8 @@ using System.Text.Json.Nodes;
 namespace Actors.Bench.Meetings;
 
 /// <summary>
-/// Kills one of two BigBlueButton servers during a meeting, and measures how soon the existing links lead all
-/// participants to the other server.
+/// Kills one of two BigBlueButton servers during a meeting. Measures how soon all participants can rejoin on the other
+/// server with their existing links.
 /// </summary>
 internal static class MeetingMoves
 {
@@ -58,7 +58,7 @@ internal static class MeetingMoves
         );
     }
 
-    /// <summary>Retries a join link until it leads into a room.</summary>
+    /// <summary>Opens a join link repeatedly, until the response is the conference page.</summary>
     private static async Task EnterAsync(HttpClient visitor, string link)
     {
         while (true)

@@ -20,7 +20,7 @@ internal sealed class PushAudience(ApiProcess server, PushSink sink) : IDisposab
     /// <summary>Returns the ID of the user with this number.</summary>
     public static string GetUserId(int number) => string.Create(CultureInfo.InvariantCulture, $"user-{number}");
 
-    /// <summary>Subscribes one browser for each of the given number of users.</summary>
+    /// <summary>Subscribes one browser per user, for <paramref name="users"/> users.</summary>
     public Task SubscribeAsync(int users) =>
         Parallel.ForAsync(0, users, new ParallelOptions { MaxDegreeOfParallelism = Callers }, async (number, _) =>
             await SubscribeAsync(GetUserId(number), sink.GetEndpoint(number))

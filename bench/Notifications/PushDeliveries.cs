@@ -3,10 +3,10 @@ using System.Net;
 namespace Actors.Bench.Notifications;
 
 /// <summary>
-/// Sends a notification to 100,000 users. Measures the time until it is stored and until the push service has received
-/// every message, both normally and after a one-minute outage of that service. Also measures the latency of single
-/// notifications sent meanwhile. With the argument <c>kill</c>, kills the API process during delivery and counts the
-/// lost and duplicated messages.
+/// Sends a notification to 100,000 users, and measures how long it takes to store it and to deliver every push. Runs
+/// once normally and once after a one-minute outage of the push service. Also measures the latency of one-user
+/// notifications sent during the bulk delivery. With the argument <c>kill</c>, kills the API process during delivery
+/// and counts lost and duplicate pushes.
 /// </summary>
 internal static class PushDeliveries
 {

@@ -19,7 +19,7 @@ internal sealed class PushSink : IAsyncDisposable
     private int[] _deliveries = [];
     private int _count;
 
-    /// <summary>The number of devices that received a message since <see cref="Expect"/>.</summary>
+    /// <summary>The number of devices that have received a message since the counters were last reset.</summary>
     public int Count => _count;
 
     /// <summary>The timestamp at which <see cref="Count"/> last increased.</summary>
@@ -35,7 +35,7 @@ internal sealed class PushSink : IAsyncDisposable
     /// <summary>Returns the push URL of a named device. The arrival time of its first message is recorded.</summary>
     public Uri GetEndpoint(string device) => new($"http://127.0.0.1:{_port}{Prefix}{device}");
 
-    /// <summary>Resets the counters for this many devices.</summary>
+    /// <summary>Resets the counters, and allocates one for each of <paramref name="devices"/> devices.</summary>
     public void Expect(int devices)
     {
         _deliveries = new int[devices];

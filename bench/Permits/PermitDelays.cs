@@ -4,8 +4,8 @@ using System.Text.Json.Nodes;
 namespace Actors.Bench.Permits;
 
 /// <summary>
-/// Measures how late time-based alerts are raised with many open dossiers, after the API process was killed and
-/// restarted.
+/// Measures how late the API raises alerts for overdue dossiers when many dossiers are open. The API process is killed
+/// and restarted shortly before the alerts are due.
 /// </summary>
 internal static class PermitDelays
 {

@@ -58,9 +58,9 @@ internal static class PermitOffice
     }
 
     /// <summary>
-    /// Writes a file of dossiers to import. Half were decided last month, and the others are under review. Returns last
-    /// month's date.
+    /// Writes an import file in which half of the dossiers were decided last month and the others are under review.
     /// </summary>
+    /// <returns>The date one month ago.</returns>
     private static DateOnly Write(string path, int count)
     {
         var now = TimeProvider.System.GetUtcNow();

@@ -3,8 +3,8 @@ using Actors.Permits;
 namespace Actors.Bench.Permits;
 
 /// <summary>
-/// Measures the time and memory to write the workbooks for 100,000 dossiers, compared with npm's exceljs. Each round
-/// uses a new process.
+/// Measures the time and memory needed to export 100,000 dossiers as Excel workbooks. The baseline is npm's exceljs.
+/// Each round uses a new process.
 /// </summary>
 internal static class PermitSheets
 {
@@ -160,9 +160,7 @@ internal static class PermitSheets
     }
 
     /// <summary>
-    /// The measurements of one process. <c>First</c> and <c>Second</c> are the durations of its two runs, in
-    /// milliseconds. <c>Peak</c> is the peak working set after the first run, and <c>Grown</c> is how much that run
-    /// raised it, both in megabytes.
+    /// The measurements of one process, which writes the workbook twice. The memory figures cover only the first write.
     /// </summary>
     private sealed record Cost(int First, int Second, int Peak, int Grown)
     {

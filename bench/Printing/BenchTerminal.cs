@@ -34,8 +34,8 @@ internal sealed class BenchTerminal(Uri server, string token) : IAsyncDisposable
     }
 
     /// <summary>
-    /// Reconnects after the connection broke, retrying until it succeeds. A real legacy terminal waits five seconds
-    /// between attempts, but the benchmarks pass a shorter delay.
+    /// Reconnects after a lost connection, retrying until it succeeds. The benchmarks pass a shorter <paramref
+    /// name="retryDelay"/> than the five seconds of a real legacy terminal.
     /// </summary>
     public async Task ReconnectAsync(TimeSpan retryDelay)
     {

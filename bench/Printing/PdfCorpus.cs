@@ -1,7 +1,8 @@
 namespace Actors.Bench.Printing;
 
 /// <summary>
-/// Compares the upload validation with Poppler's <c>pdfinfo</c> on a folder of files and on truncated copies of them.
+/// Checks whether the API's PDF validation and Poppler's <c>pdfinfo</c> accept the same files. Uses a folder of PDFs
+/// and truncated copies of them.
 /// </summary>
 internal sealed class PdfCorpus : IDisposable
 {
@@ -46,8 +47,8 @@ internal sealed class PdfCorpus : IDisposable
             Console.WriteLine($"{outcome}: {count} of {files.Count}");
         }
 
-        // Truncate only the files that pdfinfo accepts. Ignoring the API's verdict keeps the selection the same when
-        // the API's validation changes.
+        // Make truncated copies of the files that pdfinfo accepts. The selection does not depend on the API's
+        // validation, so runs stay comparable when that validation changes.
         var good = files
             .Where(file => file.Outcome is not ("rejected by both" or "accepted here only"))
             .Select(file => file.Path);

@@ -1,8 +1,8 @@
 namespace Actors.Bench.Printing;
 
 /// <summary>
-/// Measures printing on two silos and two API processes. Each job is submitted to the API process that the terminal is
-/// not connected to. Also measures failover after killing an API process with 500 connected terminals.
+/// Measures printing on two silos and two API processes. Each job is submitted to one API process while its terminal is
+/// connected to the other. Also measures how soon 500 terminals reconnect after their API process is killed.
 /// </summary>
 internal static class PrintCluster
 {
@@ -66,7 +66,8 @@ internal static class PrintCluster
                 async (terminal, _) => await terminal.ConnectAsync()
             );
             terminals.AddRange(added);
-            // The first warm-up is longer because five processes have to JIT-compile their hot paths.
+            // Warm up before measuring. The first round needs more warm-up jobs, because the code is not JIT-compiled
+            // yet.
             await PrintJobs.RunAsync(
                 shop,
                 terminals,

@@ -1,7 +1,7 @@
 namespace Actors.Bench.Printing;
 
 /// <summary>
-/// Sends jobs sequentially to different terminals, and times each from the request to the WebSocket frame.
+/// Submits print jobs one at a time, and measures the time from each HTTP request until the terminal receives the job.
 /// </summary>
 internal static class PrintJobs
 {
@@ -11,7 +11,9 @@ internal static class PrintJobs
     /// <summary>The number of measured jobs.</summary>
     public const int MeasuredJobs = 1_000;
 
-    /// <summary>Runs the jobs, and reports the same client's GET /healthz latency as a baseline.</summary>
+    /// <summary>
+    /// Runs the jobs and returns their latencies. Except in a warm-up, also prints GET /healthz latency as a baseline.
+    /// </summary>
     /// <param name="shop">Uploads the file to print.</param>
     /// <param name="terminals">The terminals, which are used in turn.</param>
     /// <param name="getClient">Returns the client that submits jobs for a terminal.</param>

@@ -10,7 +10,7 @@ internal sealed class PrintShop(ApiProcess server) : IDisposable
 
     private readonly HttpClient _admin = server.CreateClient();
 
-    /// <summary>Creates the member.</summary>
+    /// <summary>Creates the member who owns the files that the benchmarks print.</summary>
     public async Task OpenAsync()
     {
         var members = new

@@ -1,8 +1,8 @@
 namespace Actors.Bench.Printing;
 
 /// <summary>
-/// Measures the latency from POST /qr to the terminal, the memory of idle terminals, and the time to reconnect after a
-/// crash.
+/// Measures how soon a job submitted with POST /qr reaches its terminal, how much memory the API uses per idle
+/// terminal, and how soon terminals reconnect after an API crash.
 /// </summary>
 internal static class PrintTerminals
 {

@@ -1,13 +1,17 @@
 namespace Actors.Bench.Printing;
 
-/// <summary>Measures file registrations per second, with and without the upload.</summary>
+/// <summary>
+/// Measures how many print files the API registers per second, with and without uploading their content.
+/// </summary>
 internal static class PrintUploads
 {
     private const int FileBytes = 189_000;
     private const int Rounds = 3;
     private static readonly TimeSpan s_window = TimeSpan.FromSeconds(5);
 
-    /// <summary>The admin token's header. Uploading as a member would exceed the member's quota.</summary>
+    /// <summary>
+    /// The Authorization header with the admin token. Uploads by a member would exceed the member's quota.
+    /// </summary>
     private static readonly string s_authorizationHeader = $"Authorization: Bearer {ApiProcess.AdminToken}\r\n";
 
     public static async Task RunAsync()

@@ -3,7 +3,10 @@ namespace Actors.Bench.Storage;
 /// <summary>Runs concurrent callers that each repeat an operation and wait for it to complete.</summary>
 internal static class Load
 {
-    /// <summary>Returns the operations per second. The operation receives its caller's index.</summary>
+    /// <summary>
+    /// Repeats the operation for the given duration, and returns the operations per second. The operation's argument is
+    /// the index of its caller.
+    /// </summary>
     public static async Task<double> RunAsync(int callers, TimeSpan duration, Func<int, Task> operation)
     {
         var count = 0L;

@@ -4,7 +4,9 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.Bench.Storage;
 
-/// <summary>Measures scan log appends per second on both databases, compared with the disk's fsync rate.</summary>
+/// <summary>
+/// Measures scan log appends per second on SQLite and PostgreSQL. The baseline is the disk's fsync rate.
+/// </summary>
 internal static class LogAppends
 {
     private static readonly TimeSpan s_round = TimeSpan.FromSeconds(5);

@@ -9,8 +9,10 @@ internal static class ClosedLoop
     private const int StackBytes = 256 << 10;
 
     /// <summary>Calls <paramref name="step"/> repeatedly on each connection, until it returns false.</summary>
-    /// <param name="connections">One per caller.</param>
-    /// <param name="step">Performs one exchange on the connection with this index. Returns false to stop.</param>
+    /// <param name="connections">The connections. Each gets its own thread.</param>
+    /// <param name="step">
+    /// Sends one request and reads its response, given a connection and its index. Returns false to stop.
+    /// </param>
     public static LoopResult Run(IReadOnlyList<RawConnection> connections, Func<int, RawConnection, bool> step)
     {
         var latencies = new List<double>[connections.Count];
@@ -60,5 +62,5 @@ internal static class ClosedLoop
 
 /// <summary>The result of a closed-loop run.</summary>
 /// <param name="Elapsed">The time from the first request to the last response.</param>
-/// <param name="Latencies">The latency of each exchange.</param>
+/// <param name="Latencies">The latency of each request.</param>
 internal sealed record LoopResult(TimeSpan Elapsed, Samples Latencies);

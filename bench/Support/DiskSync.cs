@@ -8,7 +8,7 @@ internal static class DiskSync
     private static readonly TimeSpan s_window = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// Overwrites a file in the folder block by block, flushing each block to disk, and prints the rates.
+    /// Prints how many blocks per second can be written and flushed to disk, using a file in the given folder.
     /// </summary>
     public static void Print(string folder)
     {

@@ -1,6 +1,6 @@
 namespace Actors.Bench.Support;
 
-/// <summary>A folder with a Node.js program that serves as a baseline.</summary>
+/// <summary>A folder with a Node.js program that a benchmark runs for comparison.</summary>
 internal sealed class NodeFolder
 {
     private readonly string _path;

@@ -23,7 +23,7 @@ internal sealed class RawConnection : IDisposable
         _socket.Connect(server.Host, server.Port);
     }
 
-    /// <summary>Sends a request and returns the response body, which is valid until the next exchange.</summary>
+    /// <summary>Sends a request and returns the response body. The next call overwrites the returned bytes.</summary>
     /// <exception cref="InvalidDataException">The status is not 200.</exception>
     public ReadOnlySpan<byte> Exchange(ReadOnlySpan<byte> request)
     {
@@ -46,7 +46,7 @@ internal sealed class RawConnection : IDisposable
         return _buffer.AsSpan(start, received - start);
     }
 
-    /// <summary>Sends the beginning of a request.</summary>
+    /// <summary>Sends bytes without waiting for a response, for example the first part of a request.</summary>
     public void Send(ReadOnlySpan<byte> bytes)
     {
         while (!bytes.IsEmpty)

@@ -1,8 +1,8 @@
 namespace Actors.Bench.Tallying;
 
 /// <summary>
-/// Measures the time from the first camera frame that shows a code to the result on the phone's screen. The camera
-/// plays a video of many codes.
+/// Measures the time from a QR code appearing in front of the camera to the scan result appearing on the phone's
+/// screen. The fake camera plays a video of many QR codes.
 /// </summary>
 internal static class AnswerOnScreen
 {

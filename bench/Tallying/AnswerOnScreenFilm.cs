@@ -4,8 +4,8 @@ using QRCoder;
 namespace Actors.Bench.Tallying;
 
 /// <summary>
-/// Creates a portrait camera video (960 by 1280 pixels, 30 frames per second) that alternates between a code and an
-/// empty background.
+/// Creates a video for the fake camera that alternates between a QR code and an empty background. It is 960 by 1280
+/// pixels, at 30 frames per second.
 /// </summary>
 internal static class AnswerOnScreenFilm
 {
@@ -14,8 +14,8 @@ internal static class AnswerOnScreenFilm
     private const int FramesBetween = 18;
     private const int FramesBefore = 120;
 
-    // Draws nine squares at the top edge. The first is white while a code is visible, and the others encode its index
-    // in binary.
+    // This script draws one frame, with nine marker squares along its top edge. The first square is white while a QR
+    // code is visible. The other eight hold that code's index in binary.
     private const string Draw = """
         ({ codes }) => {
           const canvas = document.createElement('canvas');

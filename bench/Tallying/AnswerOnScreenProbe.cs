@@ -3,7 +3,9 @@ namespace Actors.Bench.Tallying;
 /// <summary>Scripts that are injected into the unmodified reader page to take timings.</summary>
 internal static class AnswerOnScreenProbe
 {
-    /// <summary>Records when each code first appears in a frame and when its result has been drawn.</summary>
+    /// <summary>
+    /// A script that records when each QR code first appears in a camera frame, and when its scan result is drawn.
+    /// </summary>
     public const string Watch = """
         (() => {
           const probe = { frames: 0, shown: {}, answers: {}, decoded: {}, writes: [], asks: [], firstFrameAt: 0, lastFrameAt: 0 };
@@ -82,7 +84,7 @@ internal static class AnswerOnScreenProbe
         })();
         """;
 
-    /// <summary>Times the page's decoder alone on frames of the video, in milliseconds per frame.</summary>
+    /// <summary>A script that measures the page's QR decoder in isolation, in milliseconds per video frame.</summary>
     public const string Decode = """
         async ({ rounds, thorough }) => {
           const video = document.getElementById('video');

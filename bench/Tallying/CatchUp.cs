@@ -1,8 +1,8 @@
 namespace Actors.Bench.Tallying;
 
 /// <summary>
-/// Measures how long a reader takes to fetch the last 10,000 events, and all events, as the scan log grows. The
-/// baseline is a stub server that returns the same amount of data in the same number of responses.
+/// Measures how long a reader takes to download the scan log as the log grows: both the last 10,000 events and the
+/// whole log. The baseline is a stub server that returns the same amount of data in the same number of responses.
 /// </summary>
 internal static class CatchUp
 {
@@ -75,7 +75,7 @@ internal static class CatchUp
         }
     }
 
-    /// <summary>Posts a batch of scans and returns the cursor after them.</summary>
+    /// <summary>Posts a batch of scans and returns the sync cursor from the response.</summary>
     private static async Task<string> PostAsync(DoorFixture door, string reader, Guid[] certificates, string since)
     {
         var now = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0;

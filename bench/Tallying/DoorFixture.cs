@@ -1,6 +1,8 @@
 namespace Actors.Bench.Tallying;
 
-/// <summary>Campaigns with readers and certificates on a dedicated API process.</summary>
+/// <summary>
+/// A benchmark fixture that runs an API process and creates campaigns, readers and certificates on it.
+/// </summary>
 /// <param name="api">The API process.</param>
 /// <param name="client">A client that is authenticated as an administrator.</param>
 /// <param name="campaigns">The campaigns.</param>

@@ -31,7 +31,8 @@ internal static class LinkedPhones
         Console.WriteLine($"  baseline, through the API:  {await MeasureScansAsync(a, b, guests)}");
 
         await api.KillAsync();
-        // Restart the phones. Otherwise their pending connection attempts could link them too early.
+        // Restart the phones. Otherwise connection attempts that began earlier could link them before this benchmark
+        // does.
         await Task.WhenAll(a.RestartAsync(), b.RestartAsync(), c.RestartAsync());
         var alone = await MeasureIdleAsync(a);
         await b.Host.IsolateAsync(isIsolated: false);
@@ -171,8 +172,8 @@ internal static class LinkedPhones
     }
 
     /// <summary>
-    /// Waits until the phone's count of scans received only from other phones meets a JavaScript comparison. Returns
-    /// the seconds waited.
+    /// Counts the scans that the phone has received only from other phones, and waits until that count meets <paramref
+    /// name="condition"/>, such as <c>&gt;= 10</c>. Returns the seconds waited.
     /// </summary>
     private static async Task<double> TimeAsync(DoorPhone phone, string condition)
     {

@@ -3,9 +3,9 @@ using static Microsoft.Playwright.Assertions;
 namespace Actors.Bench.Tallying;
 
 /// <summary>
-/// Measures how open staff consoles affect scans, by scanning at a steady rate before, while and after the consoles are
-/// open in Chromium. Four in five consoles show the campaign's live page, and the others show its attendee list. The
-/// pages are hidden, so that the browser takes less CPU time from the API process.
+/// Measures whether open staff consoles slow down scans. Scans run at a steady rate in three phases: without consoles,
+/// with consoles open in Chromium, and after closing them. Four in five consoles show the campaign's live page, and the
+/// others show its attendee list. The pages are hidden, so that the browser competes less with the API for CPU time.
 /// </summary>
 internal static class OpenConsoles
 {

@@ -1,8 +1,8 @@
 namespace Actors.Bench.Tallying;
 
 /// <summary>
-/// Measures the latency from a scan to its response, and to its push on each of 50 pages. The baseline is a stub
-/// SignalR hub that responds immediately and broadcasts.
+/// Measures the time from sending a scan until its response arrives, and until each of 50 reader pages receives it as a
+/// live update. The baseline is a stub SignalR hub that responds immediately and broadcasts each scan.
 /// </summary>
 internal static class PushLatency
 {
@@ -10,7 +10,7 @@ internal static class PushLatency
     private const int CertificateCount = 5_000;
     private static readonly TimeSpan s_pushTimeout = TimeSpan.FromSeconds(15);
 
-    /// <summary>The scan rate, the number of scanning pages and the duration of each load.</summary>
+    /// <summary>The load levels to measure: scans per second, number of reader pages that scan, and duration.</summary>
     private static readonly (int PerSecond, int Scanning, int Seconds)[] s_loads =
     [
         (10, 1, 5),
@@ -19,7 +19,9 @@ internal static class PushLatency
         (1_000, 50, 10),
     ];
 
-    /// <summary>The warm-up load, during which JIT compilation happens. It is reported separately.</summary>
+    /// <summary>
+    /// The load level for the warm-up, which absorbs JIT compilation. Its results are reported separately.
+    /// </summary>
     private static readonly (int PerSecond, int Scanning, int Seconds) s_warmUp = (1_000, 50, 6);
 
     public static async Task RunAsync(string[] arguments)

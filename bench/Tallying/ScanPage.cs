@@ -24,13 +24,17 @@ internal sealed class ScanPage(
     private readonly CancellationTokenSource _stop = new();
     private Task _reading = Task.CompletedTask;
 
-    /// <summary>The milliseconds from each scan's scheduled time to its response.</summary>
+    /// <summary>
+    /// For each scan that this page sent, the milliseconds from its scheduled send time to the response.
+    /// </summary>
     public IReadOnlyCollection<double> ResponseTimes => _answers;
 
-    /// <summary>The milliseconds from each scan's scheduled time to its push to this page.</summary>
+    /// <summary>
+    /// For each scan pushed to this page, the milliseconds from its scheduled send time to its arrival.
+    /// </summary>
     public IReadOnlyCollection<double> Pushes => _pushes;
 
-    /// <summary>The number of messages that contained events.</summary>
+    /// <summary>The number of SignalR messages received that contained scan events.</summary>
     public int Messages { get; private set; }
 
     public long Bytes { get; private set; }
@@ -103,8 +107,8 @@ internal sealed class ScanPage(
 
                 if (part.EndOfMessage)
                 {
-                    // A WebSocket message never ends in the middle of a SignalR record, so nothing needs to be carried
-                    // over.
+                    // Each WebSocket message holds whole SignalR records, so no partial record has to be kept for the
+                    // next message.
                     Bytes += received.WrittenCount;
                     ParseRecords(received.WrittenSpan, Stopwatch.GetTimestamp());
                     received.ResetWrittenCount();

@@ -1,7 +1,8 @@
 namespace Actors.Bench.Tallying;
 
 /// <summary>
-/// A sequence of scans at a steady rate. Each scan's UUID contains its number, which determines its scheduled time.
+/// Schedules numbered scans at a steady rate. Each scan's UUID contains its number, so a receiver can work out when the
+/// scan was due to be sent.
 /// </summary>
 internal sealed class ScanRun(int count, double perSecond)
 {
@@ -18,7 +19,7 @@ internal sealed class ScanRun(int count, double perSecond)
     public ReadOnlyMemory<byte> PrefixBytes => _prefix;
 
     /// <summary>
-    /// Returns the milliseconds from a scan's scheduled time to the timestamp, including any delay in sending it.
+    /// Returns the milliseconds from the time at which a scan was due to be sent until <paramref name="timestamp"/>.
     /// </summary>
     public double Since(int number, long timestamp) =>
         Stopwatch.GetElapsedTime(_started, timestamp).TotalMilliseconds - number * 1000.0 / perSecond;

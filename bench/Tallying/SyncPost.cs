@@ -9,7 +9,8 @@ internal sealed class SyncPost
     private const string NoTime = "0000000000.000000";
 
     /// <summary>
-    /// The Unix time of the most recent scan, in seconds. Requests that only poll derive their cursor from it.
+    /// The time of the most recent scan, in Unix seconds. Requests without scans use it to compute their first
+    /// <c>since</c> cursor.
     /// </summary>
     private static double s_lastScan;
 
@@ -34,7 +35,7 @@ internal sealed class SyncPost
             ',',
             Enumerable.Repeat($$"""{"certificate":"{{NoUuid}}","event":"{{NoUuid}}","timestamp":{{NoTime}}}""", batch)
         );
-        // When sending scans, fetch only one event, because a real page receives the others through the hub.
+        // A request with scans asks for only one event in return, because a real page gets events through SignalR.
         var body = $$"""{"limit":{{(batch == 0 ? 1_000 : 1)}},"since":{{NoTime}},"events":[{{rows}}]}""";
         var text =
             $"POST /pointage/?uuid={reader} HTTP/1.1\r\nHost: {server.Authority}\r\nContent-Type: "

@@ -1,7 +1,8 @@
 namespace Actors.Bench.Tallying;
 
 /// <summary>
-/// Generates sync load with one connection per reader, and measures its cost for the API process and the generator.
+/// Sends sync requests over one connection per reader, and measures the resources that the API process and this process
+/// use.
 /// </summary>
 internal sealed class TallyLoad : IDisposable
 {
@@ -35,7 +36,7 @@ internal sealed class TallyLoad : IDisposable
     /// <param name="batch">The number of scans per sync request.</param>
     /// <param name="window">The maximum duration.</param>
     /// <param name="maxScans">The maximum number of scans.</param>
-    /// <param name="certificate">Returns the certificate to scan for a reader index.</param>
+    /// <param name="certificate">Returns the certificate to scan next, given the index of the reader.</param>
     public string MeasureSyncs(string label, int batch, TimeSpan window, int maxScans, Func<int, Guid> certificate)
     {
         var posts = _door.Readers.Select(reader => new SyncPost(_door.Api.BaseAddress, reader, batch)).ToArray();
@@ -44,7 +45,9 @@ internal sealed class TallyLoad : IDisposable
         );
     }
 
-    /// <summary>Measures each reader resending the same scan.</summary>
+    /// <summary>
+    /// Measures the throughput of duplicate requests, in which each reader keeps resending the same scan.
+    /// </summary>
     public string MeasureRepeats(string label, TimeSpan window, Guid certificate)
     {
         var posts = _door

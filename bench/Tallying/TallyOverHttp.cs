@@ -1,8 +1,9 @@
 namespace Actors.Bench.Tallying;
 
 /// <summary>
-/// Measures 50 readers that post scans in a closed loop. Every acknowledged event is durable. The load generator is a
-/// separate process on the same machine, so the CPU time of both is printed.
+/// Measures scan throughput over HTTP with 50 readers, each sending its next request as soon as it gets a response. The
+/// API acknowledges a scan only after storing it durably. The load generator shares the machine with the API process,
+/// so the CPU time of both is printed.
 /// </summary>
 internal static class TallyOverHttp
 {
@@ -104,8 +105,8 @@ internal static class TallyOverHttp
     }
 
     /// <summary>
-    /// Measures scans of certificates whose grains are not active yet. The process is restarted to deactivate them, and
-    /// then warmed up with other certificates.
+    /// Measures scans of certificates whose grains are not active yet. Restarts the API process to deactivate all
+    /// grains, then warms it up with other certificates.
     /// </summary>
     private static async Task UntouchedAsync(DoorFixture door, Guid[] warm)
     {

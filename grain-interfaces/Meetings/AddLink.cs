@@ -2,6 +2,6 @@ namespace Actors.Meetings;
 
 /// <summary>A request to create a personal link.</summary>
 /// <param name="Invites">Whether to email an invitation. Repeating the request does not send it again.</param>
-/// <param name="Address">The public base URL of this service, without a trailing slash.</param>
+/// <param name="Address">The public base URL of Actors, without a trailing slash.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.add-link")]
 public sealed record AddLink(LinkContent Content, bool Invites, string Address);

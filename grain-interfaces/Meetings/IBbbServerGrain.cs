@@ -1,8 +1,8 @@
 namespace Actors.Meetings;
 
 /// <summary>
-/// Monitors one BigBlueButton server by polling it. The grain key is the server's name. One request polls all
-/// conferences. Reads are served from memory, so they succeed even when the BigBlueButton server is down.
+/// Monitors one BigBlueButton server, whose name is the grain key. The grain regularly polls the server for its list of
+/// conferences. The Get methods return the cached result, so they work even when the server is down.
 /// </summary>
 [Alias("actors.meetings.server")]
 public interface IBbbServerGrain : IGrainWithStringKey
@@ -25,17 +25,22 @@ public interface IBbbServerGrain : IGrainWithStringKey
     [Alias("attendees"), Idempotent, AlwaysInterleave]
     Task<ImmutableArray<MeetingAttendee>> GetAttendeesAsync(Guid meeting);
 
-    /// <summary>Polls now to check whether a meeting's conference has ended.</summary>
+    /// <summary>Polls the server now and returns whether a meeting's conference has ended.</summary>
     /// <returns>False if the conference still exists or the BigBlueButton server is unreachable.</returns>
     [Alias("has-ended"), Idempotent, AlwaysInterleave]
     Task<bool> HasEndedAsync(Guid meeting);
 
-    /// <summary>Records a new conference, so that it counts as load before its participants have joined.</summary>
+    /// <summary>
+    /// Records that a conference was just created on this server. The conference then counts towards the server's load,
+    /// even before anyone has joined it.
+    /// </summary>
     /// <remarks>A duplicate call is harmless: the load is merely overestimated for 15 minutes.</remarks>
     [Alias("placed"), Idempotent, AlwaysInterleave]
     Task RecordPlacementAsync();
 
-    /// <summary>Polls now, unless a poll finished in the last 300 ms, and returns the resulting status.</summary>
+    /// <summary>
+    /// Polls the server now and returns its status. If a poll finished in the last 300 ms, reuses that result.
+    /// </summary>
     [Alias("doubt"), Idempotent, AlwaysInterleave]
     Task<BbbServerStatus> ProbeAsync();
 

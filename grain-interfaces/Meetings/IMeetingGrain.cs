@@ -1,13 +1,13 @@
 namespace Actors.Meetings;
 
 /// <summary>
-/// A meeting with stable join links, keyed by its GUID. The BigBlueButton conference behind it is created on demand
-/// when a participant joins, and is recreated if it has ended or its BigBlueButton server has failed.
+/// A meeting, keyed by its GUID. Its join links never change. When a participant joins, the grain makes sure that the
+/// meeting's BigBlueButton conference exists, and creates a new one if it has ended or its server has failed.
 /// </summary>
 [Alias("actors.meetings.meeting")]
 public interface IMeetingGrain : IWatchedGrain
 {
-    /// <summary>Creates the meeting, or returns the existing one if the content is identical.</summary>
+    /// <summary>Creates the meeting. If it already exists with the same content, returns it unchanged.</summary>
     /// <remarks>Calls BigBlueButton immediately, so that a wrong secret or parameter is reported early.</remarks>
     [Alias("create"), Idempotent]
     Task<CreateMeetingOutcome> CreateAsync(CreateMeeting command);
@@ -21,13 +21,13 @@ public interface IMeetingGrain : IWatchedGrain
     Task<MeetingPresence?> GetPresenceAsync();
 
     /// <summary>
-    /// Joins through a link that all users or all agents share. Validates the link's key, creates the conference if
-    /// necessary and returns the BigBlueButton join URL.
+    /// Joins through one of the meeting's two shared links (one for users, one for agents). Validates the link's key,
+    /// creates the conference if necessary and returns the BigBlueButton join URL.
     /// </summary>
     [Alias("join"), Idempotent]
     Task<JoinOutcome> JoinAsync(JoinMeeting command);
 
-    /// <summary>Creates a personal link, or returns the existing one if the content is identical.</summary>
+    /// <summary>Creates a personal link. If it already exists with the same content, returns that link.</summary>
     /// <remarks>Reusing the ID of a revoked link creates a new link with a different key.</remarks>
     [Alias("add-link"), Idempotent]
     Task<LinkOutcome> AddLinkAsync(AddLink command);
@@ -36,19 +36,21 @@ public interface IMeetingGrain : IWatchedGrain
     [Alias("links"), Idempotent, AlwaysInterleave]
     Task<ImmutableArray<LinkInfo>?> GetLinksAsync();
 
-    /// <summary>Revokes a link and emails a cancellation if an invitation was sent.</summary>
+    /// <summary>Revokes a personal link. If its holder was invited by email, emails them a cancellation.</summary>
     /// <remarks>A participant who has already joined stays in the conference.</remarks>
     [Alias("revoke-link"), AtMostOnce]
     Task<LinkOutcome> RevokeLinkAsync(string id);
 
-    /// <summary>Resends a link's invitation, unless one was already requested in the last minute.</summary>
+    /// <summary>Emails a link's invitation again, at most once per minute.</summary>
     /// <param name="id">The link's ID.</param>
-    /// <param name="address">The public base URL of this service, without a trailing slash.</param>
+    /// <param name="address">The public base URL of Actors, without a trailing slash.</param>
     [Alias("invite"), Idempotent]
     Task<LinkOutcome> InviteAsync(string id, string address);
 
     /// <summary>Validates a personal link, creates the conference if necessary and returns its join URL.</summary>
-    /// <remarks>After a single-use link is used, the same browser can repeat the call for two minutes.</remarks>
+    /// <remarks>
+    /// A single-use link still works for two minutes after its first use, but only in the same browser.
+    /// </remarks>
     [Alias("join-by-link"), Idempotent]
     Task<LinkJoinOutcome> JoinByLinkAsync(JoinByLink command);
 
@@ -65,8 +67,8 @@ public interface IMeetingGrain : IWatchedGrain
     Task<MeetingStatus> EndAsync(bool close);
 
     /// <summary>
-    /// Updates the participant counts after a poll of a BigBlueButton server. Does nothing if the meeting is hosted on
-    /// a different server.
+    /// Receives the participant counts that a BigBlueButton server reported for this meeting. Ignores them unless that
+    /// server currently hosts the meeting.
     /// </summary>
     [Alias("seen"), Idempotent, AlwaysInterleave]
     Task UpdatePresenceAsync(string server, MeetingPresence presence);

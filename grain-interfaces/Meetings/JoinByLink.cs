@@ -4,8 +4,8 @@ namespace Actors.Meetings;
 /// <param name="Key">The secret from the link's URL.</param>
 /// <param name="Visitor">A hash that identifies the browser, or null.</param>
 /// <param name="Confirms">
-/// Whether the visitor pressed the confirmation button. A single-use link requires it, so that an email security
-/// scanner that opens the link does not use it up.
+/// Whether the visitor pressed the button on the confirmation page. A single-use link works only after this
+/// confirmation. Otherwise an email security scanner could use up the link just by opening it.
 /// </param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.join-by-link")]
 public sealed record JoinByLink(string Key, string? Visitor, bool Confirms);

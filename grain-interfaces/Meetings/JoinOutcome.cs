@@ -2,7 +2,9 @@ namespace Actors.Meetings;
 
 /// <summary>The result of a join request.</summary>
 /// <param name="Url">On success, the signed BigBlueButton join URL, valid for the current conference only.</param>
-/// <param name="At">The opening time if the request was too early, or the closing time if it was too late.</param>
+/// <param name="At">
+/// For <c>TooEarly</c>, when joining becomes possible. For <c>TooLate</c>, when it stopped being possible.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.join-outcome")]
 public sealed record JoinOutcome(
     MeetingStatus Status,

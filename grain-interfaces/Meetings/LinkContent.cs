@@ -4,10 +4,14 @@ namespace Actors.Meetings;
 /// The definition of a personal link, which lets one named participant join a meeting. It cannot be changed after the
 /// link is created.
 /// </summary>
-/// <param name="Id">The caller's ID for the link, unique among the meeting's links that are not revoked.</param>
+/// <param name="Id">
+/// The ID that the API client chose for the link. Two active links of a meeting cannot have the same ID.
+/// </param>
 /// <param name="Name">The participant's display name.</param>
 /// <param name="Email">The recipient of the invitation, or null.</param>
-/// <param name="User">The ID of the user who receives a push reminder before the meeting, or null.</param>
+/// <param name="User">
+/// The notification user ID to which a reminder is pushed before the meeting, or null for no reminder.
+/// </param>
 /// <param name="IsSingle">Whether the link can be used only once.</param>
 /// <param name="NotBefore">When the link becomes valid, or null if only the meeting's own time limits apply.</param>
 /// <param name="NotAfter">When the link expires, or null if only the meeting's own time limits apply.</param>

@@ -1,6 +1,6 @@
 namespace Actors.Meetings;
 
 /// <summary>The result of joining through a personal link.</summary>
-/// <param name="Link">The link as it was before this request, or null if the key is unknown.</param>
+/// <param name="Link">The link's state before this join, or null if no link has the given key.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.link-join-outcome")]
 public sealed record LinkJoinOutcome(JoinOutcome Outcome, LinkInfo? Link);

@@ -13,7 +13,7 @@ public enum LinkStatus
     /// <summary>The meeting has no link with this ID.</summary>
     UnknownLink = 2,
 
-    /// <summary>The ID belongs to a link with different content.</summary>
+    /// <summary>The ID is already used by a link with different content.</summary>
     NotUnique = 3,
 
     /// <summary>The meeting already has <c>Bbb:MaxLinks</c> active links.</summary>

@@ -2,7 +2,9 @@ namespace Actors.Meetings;
 
 /// <summary>The definition of a meeting. It cannot be changed after the meeting is created.</summary>
 /// <param name="Slug">The name of the BigBlueButton server or pool, as it appears in the URL.</param>
-/// <param name="IdempotentId">The caller's idempotency key, unique within the slug.</param>
+/// <param name="IdempotentId">
+/// The idempotency key that the API client chose. Together with the slug, it identifies the meeting.
+/// </param>
 /// <param name="CreateParameters">
 /// The caller's parameters for BigBlueButton's <c>create</c> call, sorted by name. Parameters that Actors sets itself,
 /// such as <c>meetingID</c>, are excluded.
@@ -15,7 +17,7 @@ namespace Actors.Meetings;
 /// <param name="AgentFullName">
 /// The display name for anyone who joins through the shared agent link, or null to let each person choose.
 /// </param>
-/// <param name="Metadata">The caller's own data: a JSON object with sorted properties.</param>
+/// <param name="Metadata">Free-form data from the API client: a JSON object with sorted properties.</param>
 /// <param name="NotBefore">
 /// When the meeting opens to users, or null for no limit. Users can join earlier if the conference is already running.
 /// </param>
@@ -38,7 +40,10 @@ public sealed record MeetingContent(
     /// <summary>Returns the meeting's URL under a base URL, with a trailing slash.</summary>
     public string GetUrl(string address, Guid meeting) => $"{address}/bbb/{Slug}/meeting/{meeting:D}/";
 
-    /// <summary>Compares by value. Unlike record equality, this compares the arrays element by element.</summary>
+    /// <summary>
+    /// Returns whether two definitions are equal. Record equality cannot be used, because it compares arrays by
+    /// reference.
+    /// </summary>
     public bool ContentEquals(MeetingContent other)
     {
         var left = this with { CreateParameters = [], UserParameters = [], AgentParameters = [] };

@@ -2,7 +2,7 @@ namespace Actors.Meetings;
 
 /// <summary>A snapshot of a meeting.</summary>
 /// <param name="Updated">
-/// When the meeting was last used. A join updates this time if it is more than a day old, or if the meeting moves to
+/// When the meeting was created or last joined, accurate to one day. It is also updated when the meeting moves to
 /// another BigBlueButton server.
 /// </param>
 /// <param name="LastTimeRunning">When the conference was last seen running, or null if it never was.</param>

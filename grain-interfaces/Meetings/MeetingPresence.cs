@@ -1,10 +1,10 @@
 namespace Actors.Meetings;
 
 /// <summary>A meeting's participant counts, as reported by its BigBlueButton server.</summary>
-/// <param name="At">The time of the poll.</param>
+/// <param name="At">When the BigBlueButton server was polled for these counts.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.presence")]
 public sealed record MeetingPresence(bool Running, int Participants, int Moderators, DateTimeOffset At)
 {
-    /// <summary>Returns the presence of a meeting that has no conference.</summary>
+    /// <summary>Returns the value for a meeting whose conference is not running: zero participants.</summary>
     public static MeetingPresence Empty(DateTimeOffset at) => new(Running: false, 0, 0, at);
 }

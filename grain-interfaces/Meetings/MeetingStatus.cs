@@ -7,10 +7,10 @@ public enum MeetingStatus
     /// <summary>The operation succeeded.</summary>
     Done = 0,
 
-    /// <summary>The meeting does not exist, or the key is invalid.</summary>
+    /// <summary>The meeting does not exist, or the key in the join link is wrong.</summary>
     Unknown = 1,
 
-    /// <summary>The idempotency key belongs to a meeting with different content.</summary>
+    /// <summary>The idempotency key is already used by a meeting with different content.</summary>
     NotUnique = 2,
 
     /// <summary>BigBlueButton rejected the request. Retrying will not help.</summary>

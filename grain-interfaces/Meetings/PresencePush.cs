@@ -1,5 +1,5 @@
 namespace Actors.Meetings;
 
-/// <summary>Notifies observers that a meeting's participant counts changed or that it was closed.</summary>
+/// <summary>A live update that is sent when a meeting's participant counts change or the meeting is closed.</summary>
 [GenerateSerializer, Immutable, Alias("actors.meetings.presence-push")]
 public sealed record PresencePush(MeetingPresence Presence) : Push;

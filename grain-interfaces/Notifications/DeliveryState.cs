@@ -16,7 +16,7 @@ public enum DeliveryState
     /// <summary>The delivery failed permanently and is not retried.</summary>
     Failed = 3,
 
-    /// <summary>The delivery expired or the user read the notification before the push was sent.</summary>
+    /// <summary>The push was never sent, because it expired or the user read the notification first.</summary>
     Expired = 4,
 
     /// <summary>The subscription ended, or the device was removed or switched off.</summary>

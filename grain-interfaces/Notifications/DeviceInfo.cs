@@ -9,7 +9,7 @@ namespace Actors.Notifications;
 /// </param>
 /// <param name="LastSuccess">When the push service last accepted a message for the device, or null.</param>
 /// <param name="Strikes">
-/// The number of deliveries that the push service rejected. 0 if a delivery has succeeded since.
+/// The number of deliveries that the push service rejected, or 0 if a delivery succeeded after the last rejection.
 /// </param>
 /// <param name="LastStatus">The HTTP status of the last rejection, or null if a later delivery succeeded.</param>
 [GenerateSerializer, Immutable, Alias("actors.notifications.device")]

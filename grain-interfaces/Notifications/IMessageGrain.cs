@@ -1,8 +1,8 @@
 namespace Actors.Notifications;
 
 /// <summary>
-/// A message to one or more users, keyed by the message id. The grain stores the message before it responds, and then
-/// creates one notification per recipient in bounded batches.
+/// A message to one or more users, keyed by the message ID. The grain stores the message, responds, and then creates
+/// the recipients' notifications in the background.
 /// </summary>
 [Alias("actors.notifications.message-grain")]
 public interface IMessageGrain : IGrainWithStringKey
@@ -22,7 +22,9 @@ public interface IMessageGrain : IGrainWithStringKey
     [Alias("deliveries"), Idempotent, AlwaysInterleave]
     Task<ImmutableArray<DeliveryInfo>> GetDeliveriesAsync(string notification);
 
-    /// <summary>Starts or resumes notifying the recipients, if the message is due and some remain.</summary>
+    /// <summary>
+    /// Starts or resumes notifying the recipients. Does nothing if the message is finished or not due yet.
+    /// </summary>
     [Alias("wake"), Idempotent, AlwaysInterleave]
     Task WakeAsync();
 }

@@ -1,8 +1,8 @@
 namespace Actors.Notifications;
 
 /// <summary>
-/// Sends queued deliveries to one push service, as fast as the service accepts them. Each service's queue is split into
-/// partitions by user, and each grain handles one partition.
+/// Sends queued deliveries to one push service, as fast as the service accepts them. Each push service has eight of
+/// these grains, called partitions. A user's deliveries always go through the same partition.
 /// </summary>
 [Alias("actors.notifications.push-queue")]
 public interface IPushQueueGrain : IGrainWithStringKey
@@ -12,14 +12,15 @@ public interface IPushQueueGrain : IGrainWithStringKey
     Task WakeAsync();
 
     /// <summary>
-    /// Pauses sending until the given time. Another partition calls this when the push service responds with
-    /// Retry-After.
+    /// Pauses sending until the given time. When one partition receives a Retry-After header from the push service, it
+    /// calls this method on the other partitions.
     /// </summary>
     [Alias("pause"), Idempotent, AlwaysInterleave]
     Task PauseAsync(DateTimeOffset until);
 
     /// <summary>
-    /// Resumes sending after an outage. Another partition calls this when it reaches the push service again.
+    /// Resumes sending after an outage. The first partition that reaches the push service again calls this method on
+    /// the other partitions.
     /// </summary>
     [Alias("recover"), Idempotent, AlwaysInterleave]
     Task RecoverAsync();

@@ -1,6 +1,6 @@
 namespace Actors.Notifications;
 
-/// <summary>Collects statistics on the responses of push services, from all silos, for the last day.</summary>
+/// <summary>Collects the push service response statistics of all silos, and keeps them for one day.</summary>
 [Alias("actors.notifications.push-statistics")]
 public interface IPushStatisticsGrain : IGrainWithStringKey
 {

@@ -30,16 +30,15 @@ public interface IUserGrain : IWatchedGrain
     Task<int> RemoveDevicesAsync(string? device);
 
     /// <summary>
-    /// Removes a device whose push endpoint has expired or now belongs to another user. Does nothing if the device has
-    /// since subscribed with a different endpoint.
+    /// Removes a device, but only if it still uses the given push endpoint. Called when that endpoint has expired or
+    /// another user has subscribed with it.
     /// </summary>
     [Alias("device-gone"), Idempotent]
     Task RemoveStaleDeviceAsync(string device, string endpoint);
 
     /// <summary>
-    /// Removes a device after the push service reports that its subscription has ended. Unlike
-    /// <see cref="RemoveStaleDeviceAsync"/>, this also lists the device as expired, so that its browser can resubscribe
-    /// without prompting the user.
+    /// Removes a device whose subscription the push service has ended, and adds it to the user's list of expired
+    /// devices. A browser that finds itself in that list subscribes again without asking the user.
     /// </summary>
     [Alias("device-expired"), Idempotent]
     Task ExpireDeviceAsync(string device, string endpoint);
@@ -50,7 +49,7 @@ public interface IUserGrain : IWatchedGrain
 
     /// <summary>
     /// Returns whether one of the user's devices has this subscription's endpoint but a different <c>auth</c> secret.
-    /// If so, another user must not take over the endpoint.
+    /// If so, the subscription comes from someone who knows only the endpoint URL, and it must be rejected.
     /// </summary>
     [Alias("has-other-secret"), Idempotent]
     Task<bool> HasOtherSecretAsync(PushSubscription subscription);
@@ -76,7 +75,9 @@ public interface IUserGrain : IWatchedGrain
     /// Adds a notification to the user's list, queues its deliveries and notifies the user's open pages. Does nothing
     /// if the user already has a notification with this ID.
     /// </summary>
-    /// <returns>The keys of the push queue grains. The caller must wake them to start sending.</returns>
+    /// <returns>
+    /// The keys of the push queue grains that have the new deliveries. The caller must wake these grains.
+    /// </returns>
     [Alias("notify"), Idempotent]
     Task<ImmutableArray<string>> NotifyAsync(NotifyUser command);
 

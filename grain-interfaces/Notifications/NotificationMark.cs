@@ -1,7 +1,8 @@
 namespace Actors.Notifications;
 
 /// <summary>
-/// The read state of a notification. It can only change to a higher value. The values are persisted: do not renumber.
+/// The read state of a notification. It never goes back: a read notification cannot become unread. The values are
+/// persisted: do not renumber.
 /// </summary>
 [GenerateSerializer, Alias("actors.notifications.mark")]
 public enum NotificationMark

@@ -1,5 +1,5 @@
 namespace Actors.Notifications;
 
-/// <summary>Sends a new notification to the user's open pages.</summary>
+/// <summary>A live update that carries a new notification to the user's open pages.</summary>
 [GenerateSerializer, Immutable, Alias("actors.notifications.notification-push")]
 public sealed record NotificationPush(NotificationInfo Notification) : Push;

@@ -1,8 +1,8 @@
 namespace Actors.Notifications;
 
 /// <summary>
-/// Identifies the internal recipients that Actors creates, currently to deliver print PINs. API clients cannot obtain
-/// user tokens for them, and staff cannot read the body of their messages.
+/// Recognizes the user IDs that Actors reserves for itself. It uses them to notify members of their print PINs. API
+/// clients cannot get tokens for these users, and staff cannot read the body of their messages.
 /// </summary>
 public static class PrivateUsers
 {

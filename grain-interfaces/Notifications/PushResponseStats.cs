@@ -1,6 +1,6 @@
 namespace Actors.Notifications;
 
-/// <summary>Statistics for the responses of one push service that had the same HTTP status in the same hour.</summary>
+/// <summary>Response statistics for one combination of push service, hour and HTTP status.</summary>
 /// <param name="Service">The origin of the push service.</param>
 /// <param name="Hour">The start of the hour.</param>
 /// <param name="Status">The HTTP status, or 0 for requests without a response.</param>

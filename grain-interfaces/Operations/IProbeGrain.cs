@@ -1,8 +1,8 @@
 namespace Actors.Operations;
 
 /// <summary>
-/// Tests external services with the settings and network of the silo that hosts the activation. The grain is stateless,
-/// so any key can be used.
+/// Tests the connections to external services from the silo that hosts this grain. The grain is stateless, so any key
+/// can be used.
 /// </summary>
 [Alias("actors.operations.probe")]
 public interface IProbeGrain : IGrainWithStringKey

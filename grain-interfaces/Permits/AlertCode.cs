@@ -19,13 +19,13 @@ public enum AlertCode
     /// <summary>The permit lasts longer than 12 months.</summary>
     TooLong = 103,
 
-    /// <summary>The applicant wrote after the dossier was accepted and has not received a reply.</summary>
+    /// <summary>After the dossier was accepted, the applicant sent a message that is still unanswered.</summary>
     MessageAfterAcceptance = 104,
 
-    /// <summary>The applicant wrote after the dossier was refused and has not received a reply.</summary>
+    /// <summary>After the dossier was refused, the applicant sent a message that is still unanswered.</summary>
     MessageAfterRefusal = 200,
 
-    /// <summary>The applicant wrote after the dossier was dismissed and has not received a reply.</summary>
+    /// <summary>After the dossier was dismissed, the applicant sent a message that is still unanswered.</summary>
     MessageAfterFiling = 300,
 
     /// <summary>The dossier has been under review for longer than <c>Permits:MaxReceivedDays</c>.</summary>

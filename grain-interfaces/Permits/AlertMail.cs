@@ -14,8 +14,8 @@ public enum AlertMail
     Sent = 2,
 
     /// <summary>
-    /// <c>blocked</c>: the email will not be sent. The dossier was decided more than two days ago, the alert was closed
-    /// before the email went out, or there is no valid recipient.
+    /// <c>blocked</c>: the email will not be sent. This happens if the dossier was decided more than two days ago, if
+    /// the alert was closed first, or if there is no valid recipient.
     /// </summary>
     Blocked = 3,
 }

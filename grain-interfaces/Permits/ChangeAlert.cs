@@ -1,6 +1,6 @@
 namespace Actors.Permits;
 
-/// <summary>A partial update of an alert. A null member leaves the current value unchanged.</summary>
+/// <summary>A partial update of an alert. Properties that are null are left unchanged.</summary>
 /// <param name="By">The name of the caller, stored when the alert is marked as handled.</param>
 /// <param name="Comment">A comment of at most 2,000 characters. An empty string removes the comment.</param>
 /// <param name="SnoozedUntil">The time until which the alert is snoozed. A time in the past cancels the snooze.</param>

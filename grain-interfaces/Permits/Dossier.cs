@@ -1,8 +1,8 @@
 namespace Actors.Permits;
 
 /// <summary>
-/// A work permit application. It holds only the data that alerts, validity checks and reports need. For messages
-/// between the applicant and instructors, only the times and the sending side are kept.
+/// A work permit application, reduced to the data that alerts, validity checks and reports need. The texts of messages
+/// between the applicant and instructors are not stored.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("actors.permits.case-record")]
 public sealed record Dossier
@@ -17,7 +17,9 @@ public sealed record Dossier
     [Id(1)]
     public string? SourceId { get; init; }
 
-    /// <summary>The dossier number that the holder enters in a validity check, or null if it is unknown.</summary>
+    /// <summary>
+    /// The dossier number, or null if it is unknown. The public validity check finds a permit by this number.
+    /// </summary>
     [Id(2)]
     public long? Number { get; init; }
 
@@ -50,7 +52,10 @@ public sealed record Dossier
     [Id(9)]
     public DateTimeOffset? ProcessedAt { get; init; }
 
-    /// <summary>When the source last modified the dossier. A version older than the stored one is ignored.</summary>
+    /// <summary>
+    /// When the dossier was last modified in the source system. An incoming version with an earlier time than the
+    /// stored one is ignored.
+    /// </summary>
     [Id(10)]
     public DateTimeOffset? UpdatedAt { get; init; }
 
@@ -83,8 +88,8 @@ public sealed record Dossier
     public ImmutableArray<DossierField> Fields { get; init; } = [];
 
     /// <summary>
-    /// The messages between the applicant and instructors, oldest first. Consecutive messages from the same side form
-    /// one entry, and only the latest 64 entries are kept.
+    /// When the applicant and instructors wrote to each other, oldest first. Consecutive messages from the same side
+    /// are merged into one entry. Only the latest 64 entries are kept.
     /// </summary>
     [Id(19)]
     public ImmutableArray<DossierMessages> Messages { get; init; } = [];

@@ -8,7 +8,9 @@ public interface IDossierGrain : IGrainWithStringKey
     /// Stores a version of the dossier and re-evaluates its alerts. The change is durable when the call returns. An
     /// identical or outdated version is ignored.
     /// </summary>
-    /// <param name="isBulk">Whether the call is part of a bulk import. If so, the grain deactivates afterwards.</param>
+    /// <param name="isBulk">
+    /// Whether the call is part of a bulk import. If so, the grain deactivates after the call, to save memory.
+    /// </param>
     [Alias("save"), Idempotent]
     Task<SaveDossierStatus> SaveAsync(Dossier record, bool isBulk);
 
@@ -21,7 +23,10 @@ public interface IDossierGrain : IGrainWithStringKey
     [Alias("get"), Idempotent]
     Task<DossierInfo?> GetAsync();
 
-    /// <summary>Re-evaluates the alert rules at the current time and retries a pending certificate update.</summary>
+    /// <summary>
+    /// Opens and closes the dossier's alerts according to the rules and the current time. Also updates the permit's
+    /// certificate if it is out of date.
+    /// </summary>
     /// <returns>True if the evaluation changed the stored dossier.</returns>
     [Alias("wake"), Idempotent]
     Task<bool> EvaluateAsync();
@@ -45,8 +50,9 @@ public interface IDossierGrain : IGrainWithStringKey
     Task<AlertMail> MailAlertAsync(AlertCode code);
 
     /// <summary>
-    /// Issues the permit as a certificate (signed QR code) that readers can verify offline. Repeating the call for the
-    /// same campaign returns the same certificate. Calling it for another campaign revokes the previous certificate.
+    /// Issues the permit as a certificate (signed QR code) that the campaign's readers can verify offline. A dossier
+    /// has at most one certificate. Repeating the call returns the same one, and calling it with another campaign
+    /// replaces it.
     /// </summary>
     /// <param name="campaign">The slug of the campaign.</param>
     [Alias("issue"), Idempotent]

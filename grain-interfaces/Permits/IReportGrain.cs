@@ -1,6 +1,8 @@
 namespace Actors.Permits;
 
-/// <summary>Computes and emails the report of one department for one month. See <see cref="ReportKey"/>.</summary>
+/// <summary>
+/// Computes and emails one department's report for one month. The grain key is a <see cref="ReportKey"/>.
+/// </summary>
 [Alias("actors.permits.report")]
 public interface IReportGrain : IGrainWithStringKey
 {

@@ -1,8 +1,8 @@
 namespace Actors.Printing;
 
 /// <summary>
-/// Requests a ping of the terminal's active connection. If the terminal does not respond, a newer connection replaces
-/// the active one.
+/// Asks the API process to ping a terminal on its existing connection, because the terminal has opened a second one. If
+/// the ping gets no response, the second connection replaces the first.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("actors.printing.challenge-push")]
 public sealed record ChallengePush : Push;

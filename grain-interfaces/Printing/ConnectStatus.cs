@@ -1,15 +1,17 @@
 namespace Actors.Printing;
 
-/// <summary>The status of a connection attempt.</summary>
+/// <summary>The result of a terminal's attempt to connect.</summary>
 [GenerateSerializer, Alias("actors.printing.connect-status")]
 public enum ConnectStatus
 {
-    /// <summary>The connection is now the active one.</summary>
+    /// <summary>The connection was accepted. The terminal's jobs are now sent on it.</summary>
     Connected = 0,
 
-    /// <summary>Another connection is active and is being pinged to see whether it is alive. Retry shortly.</summary>
+    /// <summary>
+    /// The terminal already has a connection, which is being pinged. Retry after <c>Print:ProbeTime</c>.
+    /// </summary>
     Asked = 1,
 
-    /// <summary>The new connection is rejected, because the active connection responded to the ping.</summary>
+    /// <summary>The connection was rejected, because the terminal's existing connection still works.</summary>
     Taken = 2,
 }

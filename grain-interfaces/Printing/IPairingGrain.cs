@@ -17,14 +17,15 @@ public interface IPairingGrain : IGrainWithStringKey
     Task<bool> ConfirmAsync(string name);
 
     /// <summary>
-    /// Does the same as <see cref="ConfirmAsync"/>, and also records who confirmed the pairing and when the kiosk's API
-    /// token must expire.
+    /// Confirms the pairing, and records the terminal's name, who confirmed it, and when the kiosk's API token must
+    /// expire. Returns false if no kiosk holds the code.
     /// </summary>
     [Alias("confirm-by"), AtMostOnce]
     Task<bool> ConfirmByAsync(string name, string? confirmedBy, DateTimeOffset? tokenExpiresAt);
 
     /// <summary>
-    /// Returns the pairing state to a polling kiosk. A confirmed pairing is returned only once and then deleted.
+    /// Returns the pairing's state to the kiosk. If staff have confirmed the pairing, also deletes it, so that the
+    /// confirmation is returned only once.
     /// </summary>
     /// <param name="kiosk">The hash of the kiosk's secret.</param>
     [Alias("claim"), AtMostOnce]

@@ -29,8 +29,10 @@ public interface IPrintFileGrain : IGrainWithStringKey
     [Alias("take"), Idempotent]
     Task<TakeOutcome> TakeAsync(string terminal);
 
-    /// <summary>Records the file's latest job. Call this after the terminal has accepted the job.</summary>
-    /// <returns>False if the PIN has no uploaded file or a different one.</returns>
+    /// <summary>Records which job, at which terminal, prints this file. Call it after the job is queued.</summary>
+    /// <returns>
+    /// False if this PIN no longer belongs to <paramref name="file"/>, or the file has no content yet.
+    /// </returns>
     [Alias("bind-job"), Idempotent]
     Task<bool> BindJobAsync(Guid file, PrintJobLocation job);
 
@@ -39,7 +41,9 @@ public interface IPrintFileGrain : IGrainWithStringKey
     [Alias("add-to-list"), Idempotent]
     Task<bool> AddToListAsync();
 
-    /// <summary>Deletes the file and its content, cancels its job if still queued, and frees the PIN.</summary>
+    /// <summary>
+    /// Deletes the file and frees its PIN. Also cancels the file's job, unless the terminal has already received it.
+    /// </summary>
     /// <returns>False if the PIN was not in use.</returns>
     [Alias("delete"), AtMostOnce]
     Task<bool> DeleteAsync();

@@ -8,11 +8,13 @@ namespace Actors.Printing;
 [Alias("actors.printing.quota")]
 public interface IPrintQuotaGrain : IGrainWithStringKey
 {
-    /// <summary>Reserves sheets for all the prints or for none. Idempotent by print ID.</summary>
+    /// <summary>
+    /// Reserves sheets in the quota for each print. If they do not all fit, reserves nothing. Idempotent by print ID.
+    /// </summary>
     [Alias("reserve"), Idempotent]
     Task<QuotaOutcome> ReserveAsync(ImmutableArray<SheetReservation> prints);
 
-    /// <summary>Releases the sheets reserved for prints that have finished or will not be printed.</summary>
+    /// <summary>Removes the quota reservations of prints that have finished or were cancelled.</summary>
     [Alias("release"), Idempotent]
     Task ReleaseAsync(ImmutableArray<Guid> prints);
 
@@ -24,7 +26,9 @@ public interface IPrintQuotaGrain : IGrainWithStringKey
     [Alias("set-limit"), Idempotent]
     Task SetLimitAsync(int? sheets);
 
-    /// <summary>Adds sheets to this month's quota, or deducts them if negative. Idempotent by ID.</summary>
+    /// <summary>
+    /// Adds sheets to this month's quota. A negative number deducts sheets. Idempotent by <paramref name="id"/>.
+    /// </summary>
     /// <returns>False if a deduction exceeds the remaining sheets.</returns>
     [Alias("grant"), Idempotent]
     Task<bool> GrantAsync(Guid id, int sheets);

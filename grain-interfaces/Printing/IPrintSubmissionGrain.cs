@@ -1,18 +1,19 @@
 namespace Actors.Printing;
 
 /// <summary>
-/// Submits print jobs to one terminal, keyed by the terminal's ID. The key must come from a resolved QR token or an
-/// authenticated terminal, never directly from a request.
+/// Submits print jobs to one terminal. The grain's key is the terminal's ID. Take that ID from a QR token lookup or
+/// from the terminal's API token, never from user input.
 /// </summary>
 [Alias("actors.printing.submission")]
 public interface IPrintSubmissionGrain : IGrainWithStringKey
 {
     /// <summary>
-    /// Reserves the owners' sheets, queues the job at the terminal and binds the files to it. Idempotent by job ID.
+    /// Reserves sheets in the file owners' quotas, queues the job at the terminal, and records the job on each file.
+    /// Idempotent by job ID.
     /// </summary>
     /// <remarks>
-    /// If the submission is interrupted, the grain settles it without the caller, normally within a minute. A job that
-    /// reached the terminal is bound to its files. Otherwise, its sheets are released.
+    /// After an interruption, the grain recovers automatically, normally within a minute. If the job was queued, the
+    /// grain records it on the files. Otherwise, it removes the quota reservations.
     /// </remarks>
     [Alias("submit"), Idempotent]
     Task<PrintSubmissionOutcome> SubmitAsync(QueuePrint command);

@@ -4,24 +4,30 @@ namespace Actors.Printing;
 /// A print terminal, with at most one active connection, a rotating QR token and a durable queue of jobs and commands.
 /// </summary>
 /// <remarks>
-/// A legacy terminal uses the original print-api protocol, which has no item IDs, acknowledgements or progress reports.
+/// A legacy terminal uses the original print-api protocol: it receives jobs and commands without IDs, and sends no
+/// acknowledgements or progress reports.
 /// </remarks>
 [Alias("actors.printing.terminal")]
 public interface ITerminalGrain : IGrainWithStringKey
 {
-    /// <summary>Makes a connection the terminal's active connection.</summary>
+    /// <summary>Registers a new connection from the terminal. Only one connection can be active at a time.</summary>
     /// <remarks>
-    /// If another connection is active, the grain has it pinged and returns <see cref="ConnectStatus.Asked"/>. The
-    /// caller then waits for <c>Print:ProbeTime</c> and calls again.
+    /// If another connection is active, the grain pings it and returns <see cref="ConnectStatus.Asked"/>. Call again
+    /// after <c>Print:ProbeTime</c>. The new connection is accepted if the ping got no response.
     /// </remarks>
     [Alias("connect"), Idempotent]
     Task<ConnectOutcome> ConnectAsync(ConnectTerminal command, IPushObserver observer);
 
-    /// <summary>Renews a connection's lease. Returns false if another connection is active.</summary>
+    /// <summary>
+    /// Keeps a connection active for another 90 seconds. Returns false if the terminal has a different active
+    /// connection.
+    /// </summary>
     [Alias("renew"), Idempotent]
     Task<bool> RenewAsync(RenewTerminal command, IPushObserver observer);
 
-    /// <summary>Records that the terminal responded to a <see cref="ChallengePush"/> on this connection.</summary>
+    /// <summary>
+    /// Records that the terminal answered a ping on this connection, so that a newer connection does not replace it.
+    /// </summary>
     [Alias("heard"), Idempotent]
     Task MarkSeenAsync(Guid connection);
 
@@ -29,7 +35,10 @@ public interface ITerminalGrain : IGrainWithStringKey
     [Alias("disconnect"), Idempotent]
     Task DisconnectAsync(Guid connection);
 
-    /// <summary>Records the protocol extensions that the terminal announced, and resends the pending items.</summary>
+    /// <summary>
+    /// Records which optional protocol features the terminal supports, and resends the jobs and commands that it has
+    /// not yet received.
+    /// </summary>
     [Alias("hello"), Idempotent]
     Task HelloAsync(Guid connection, TerminalAbilities abilities);
 
@@ -54,9 +63,9 @@ public interface ITerminalGrain : IGrainWithStringKey
     Task<CancelStatus> CancelAsync(Guid job);
 
     /// <summary>
-    /// Cancels a job, even if the terminal has received it. Any sheets that the terminal still prints are not charged.
+    /// Cancels a job, even if the terminal has received it. If the terminal prints it anyway, the owner is not charged.
     /// </summary>
-    /// <returns>False if the job is unknown, or has already finished in a state other than cancelled.</returns>
+    /// <returns>False if the job is unknown or has already finished. True if it was already cancelled.</returns>
     [Alias("abandon"), AtMostOnce]
     Task<bool> AbandonAsync(Guid job);
 
@@ -72,8 +81,8 @@ public interface ITerminalGrain : IGrainWithStringKey
     /// Records that jobs or commands were sent in the legacy format, which the terminal cannot acknowledge.
     /// </summary>
     /// <remarks>
-    /// Such a command is complete once it is sent. Such a job counts as received when the terminal downloads its files,
-    /// even if the terminal later announces that it supports acknowledgements.
+    /// In the legacy format, a command is complete once it is sent, and a job counts as received when its files are
+    /// downloaded. This holds even if the terminal announces support for acknowledgements after the job was sent.
     /// </remarks>
     [Alias("sent"), Idempotent]
     Task MarkSentAsync(Guid connection, ImmutableArray<Guid> items);
@@ -86,7 +95,7 @@ public interface ITerminalGrain : IGrainWithStringKey
     Task MarkFetchedAsync(string storedName);
 
     /// <summary>Records that the terminal received a job or command.</summary>
-    /// <returns>False if the terminal must discard the item, for example because it was cancelled.</returns>
+    /// <returns>False if the terminal must discard the job or command, for example because it was cancelled.</returns>
     [Alias("acknowledge"), Idempotent]
     Task<bool> AcknowledgeAsync(Guid connection, Guid item);
 

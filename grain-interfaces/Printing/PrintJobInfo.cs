@@ -1,7 +1,9 @@
 namespace Actors.Printing;
 
 /// <summary>A snapshot of a print job.</summary>
-/// <param name="FileIds">The IDs of the job's files. Null if the job ended before this property was added.</param>
+/// <param name="FileIds">
+/// The IDs of the job's files. Null for a finished job that was stored by an older version.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.printing.job-info")]
 public sealed record PrintJobInfo(
     Guid Id,

@@ -13,7 +13,8 @@ public sealed record PrintOptions(string Pages, int Copies, bool TwoSided)
     public static PrintOptions Default { get; } = new("", 1, TwoSided: false);
 
     /// <summary>
-    /// Returns a copy in which "all pages" is replaced by the range from 1 to <paramref name="count"/>.
+    /// Returns these options with an empty page selection (all pages) replaced by a range, such as <c>1-12</c> for a
+    /// document of 12 pages.
     /// </summary>
     /// <remarks>
     /// A terminal's PDF library can find more pages than the upload check did. The explicit range keeps the terminal

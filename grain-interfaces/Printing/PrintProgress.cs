@@ -1,7 +1,7 @@
 namespace Actors.Printing;
 
 /// <summary>The progress of a print job, as reported by its terminal.</summary>
-/// <param name="Sheet">The current sheet, or null if it was not reported.</param>
+/// <param name="Sheet">The number of the sheet being printed, or null if it was not reported.</param>
 /// <param name="Of">The total number of sheets, or null if it was not reported.</param>
 /// <param name="Reason">The terminal's reason for a stop or failure, such as <c>paper-out</c>, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.progress")]

@@ -4,12 +4,12 @@ namespace Actors.Printing;
 [GenerateSerializer, Alias("actors.printing.queue-status")]
 public enum QueueStatus
 {
-    /// <summary>The item was queued by this call or an earlier one.</summary>
+    /// <summary>The job or command was queued by this call or an earlier one.</summary>
     Queued = 0,
 
     /// <summary>The QR token is unknown, expired or already used, or the terminal was removed.</summary>
     UnknownToken = 1,
 
-    /// <summary>The queue already holds <c>Print:MaxWaiting</c> items.</summary>
+    /// <summary>The terminal's queue is full (<c>Print:MaxWaiting</c>).</summary>
     Full = 2,
 }

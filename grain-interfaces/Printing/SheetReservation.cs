@@ -1,6 +1,6 @@
 namespace Actors.Printing;
 
 /// <summary>The number of sheets to reserve for one print.</summary>
-/// <param name="Lifetime">How long the sheets are held if never released. Null means <c>Print:STORAGE_TIME</c>.</param>
+/// <param name="Lifetime">How long until the reservation expires. Null means <c>Print:STORAGE_TIME</c>.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.reservation")]
 public sealed record SheetReservation(Guid Print, int Sheets, TimeSpan? Lifetime = null);

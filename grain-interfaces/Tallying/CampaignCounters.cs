@@ -1,8 +1,10 @@
 namespace Actors.Tallying;
 
 /// <summary>A campaign's occupancy counters, computed from its scan log.</summary>
-/// <param name="Cursor">The scan log position up to which scans are counted.</param>
-/// <param name="Entries">The number of check-ins, one per visit, excluding those that were undone.</param>
+/// <param name="Cursor">The position of the last scan log row that these counts include.</param>
+/// <param name="Entries">
+/// The number of check-ins that were not undone. An attendee who leaves and returns counts again.
+/// </param>
 /// <param name="Exits">The number of check-outs, excluding those that were undone.</param>
 /// <param name="Capacity">The maximum number of attendees inside, or null for no limit.</param>
 /// <param name="Gates">The counts per gate, for at most 256 gates.</param>

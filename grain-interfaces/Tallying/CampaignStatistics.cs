@@ -1,11 +1,9 @@
 namespace Actors.Tallying;
 
 /// <summary>A campaign's scan statistics.</summary>
-/// <param name="Cursor">The scan log position up to which scans are counted.</param>
+/// <param name="Cursor">The position of the last scan log row that these counts include.</param>
 /// <param name="Seen">The number of entry scans, whatever their outcome.</param>
-/// <param name="Reordered">
-/// How many times a scan that was uploaded late turned out to be earlier than a visit's first scan.
-/// </param>
+/// <param name="Reordered">How many times a late upload changed which scan counts as an attendee's check-in.</param>
 /// <param name="Outcomes">The number of scans per outcome.</param>
 /// <param name="Readers">The counts per reader, for at most 1,000 readers.</param>
 /// <param name="Hours">The hourly counts, by upload time. Only the last 168 hours that had a scan are kept.</param>

@@ -1,6 +1,6 @@
 namespace Actors.Tallying;
 
-/// <summary>An item in the feed of changed certificates, which readers cache for offline use.</summary>
+/// <summary>A certificate that was created, updated or revoked, as readers download it for offline use.</summary>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-change")]
 public sealed record CertificateChange(
     Guid Id,

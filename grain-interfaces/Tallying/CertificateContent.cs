@@ -1,6 +1,6 @@
 namespace Actors.Tallying;
 
-/// <summary>The editable content of a certificate. <see cref="SaveCertificate"/> describes the properties.</summary>
+/// <summary>The parts of a certificate that staff can edit: its data, metadata and validity period.</summary>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-content")]
 public sealed record CertificateContent(
     ImmutableArray<TextPair> Data,

@@ -1,14 +1,18 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// Runs the staff operations that can involve several certificates of one attendee. The key is a certificate's UUID.
-/// The grain stores its intent before the first step, and completes an interrupted operation without another call.
+/// Lets staff replace an attendee's lost certificate or undo a scan. The key is the certificate's UUID.
 /// </summary>
+/// <remarks>
+/// Both operations take several steps and can change several certificates. If a crash interrupts an operation, the
+/// grain resumes it automatically.
+/// </remarks>
 [Alias("actors.tallying.attendee"), Orleans.CodeGeneration.Version(1)]
 public interface IAttendeeGrain : IGrainWithStringKey
 {
     /// <summary>
-    /// Revokes the certificate, creates a replacement with the same content, and moves an active check-in to it.
+    /// Revokes the certificate and creates a replacement with the same content. An attendee who is inside stays checked
+    /// in, now with the replacement.
     /// </summary>
     /// <returns>
     /// The replacement's UUID, which is the same for every call, or null if the certificate does not exist in this
@@ -18,8 +22,8 @@ public interface IAttendeeGrain : IGrainWithStringKey
     Task<Guid?> ReplaceAsync(string campaign);
 
     /// <summary>
-    /// Undoes an entry or exit of the certificate. If that reopens a visit on a replaced certificate, the check-in
-    /// moves to the attendee's current certificate.
+    /// Undoes a check-in or check-out. If the undo leaves the attendee checked in with a certificate that has been
+    /// replaced, the check-in is moved to their current certificate.
     /// </summary>
     /// <param name="undoId">A random ID for the undo event. It is the idempotency key.</param>
     /// <param name="scan">The stored scan to undo.</param>

@@ -7,7 +7,7 @@ namespace Actors.Tallying;
 [Alias("actors.tallying.campaign")]
 public interface ICampaignGrain : IGrainWithStringKey
 {
-    /// <summary>Creates the campaign with a first signing key, or renames it.</summary>
+    /// <summary>Renames the campaign. If it does not exist, creates it and its first signing key.</summary>
     [Alias("save"), Idempotent]
     Task<CampaignInfo> SaveAsync(string name);
 
@@ -15,11 +15,14 @@ public interface ICampaignGrain : IGrainWithStringKey
     [Alias("capacity"), Idempotent]
     Task<CampaignInfo?> SetCapacityAsync(int? capacity);
 
-    /// <summary>Updates the door settings. Null properties keep their current values.</summary>
+    /// <summary>
+    /// Updates the settings that apply to all of the campaign's readers: gate names and permissions. A property that is
+    /// null keeps its current value.
+    /// </summary>
     [Alias("configure"), Idempotent]
     Task<CampaignInfo?> ConfigureAsync(DoorSettings change);
 
-    /// <summary>Returns the occupancy counters, after adding any new scans from the scan log.</summary>
+    /// <summary>Returns the up-to-date numbers of check-ins and check-outs.</summary>
     [Alias("counters"), Idempotent, AlwaysInterleave]
     Task<CampaignCounters?> GetCountersAsync();
 
@@ -28,7 +31,8 @@ public interface ICampaignGrain : IGrainWithStringKey
     Task<CampaignInfo?> GetAsync();
 
     /// <summary>
-    /// Creates a new signing key. Older keys are kept so that their certificates stay valid, up to a limit of 16 keys.
+    /// Creates a new signing key. Older keys are kept, so that the certificates they signed stay valid. A campaign can
+    /// have at most 16 keys.
     /// </summary>
     [Alias("rotate"), AtMostOnce]
     Task<RotateKeyOutcome> RotateKeyAsync();
@@ -39,8 +43,8 @@ public interface ICampaignGrain : IGrainWithStringKey
     Task<string?> SignAsync(ImmutableArray<byte> payload);
 
     /// <summary>
-    /// Returns the campaign's 32-byte secret. Each certificate's short code, and the access key in its QR code URL, are
-    /// derived from this secret. It never changes and must never be sent to a client.
+    /// Returns the campaign's 32-byte secret, from which short codes and the access keys in QR code URLs are derived.
+    /// The secret never changes and must never be sent to a client.
     /// </summary>
     [Alias("secret"), Idempotent, AlwaysInterleave]
     Task<ImmutableArray<byte>?> GetSecretAsync();
@@ -78,7 +82,7 @@ public interface ICampaignGrain : IGrainWithStringKey
     [Alias("code"), Idempotent, AlwaysInterleave]
     Task<ImmutableArray<Guid>> FindByCodeAsync(string code);
 
-    /// <summary>Returns the scan statistics, after adding any new scans from the scan log.</summary>
+    /// <summary>Returns up-to-date scan counts by outcome, reader and time interval.</summary>
     [Alias("statistics"), Idempotent, AlwaysInterleave]
     Task<CampaignStatistics?> GetStatisticsAsync();
 }

@@ -20,8 +20,8 @@ public interface ICertificateGrain : IGrainWithStringKey
     [Alias("revoke"), Idempotent]
     Task<CertificateInfo?> RevokeAsync(string campaign);
 
-    /// <summary>Returns the metadata entries with the given keys. Missing keys are omitted.</summary>
-    /// <returns>The entries, or null if the certificate does not exist in this campaign.</returns>
+    /// <summary>Returns the requested fields of the certificate's metadata. Unknown keys are ignored.</summary>
+    /// <returns>The fields, or null if the certificate does not exist in this campaign.</returns>
     [Alias("metadata"), Idempotent, AlwaysInterleave]
     Task<ImmutableArray<TextPair>?> ReadMetadataAsync(string campaign, ImmutableArray<string> keys);
 

@@ -1,8 +1,8 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// Rate-limits one reader's metadata reads across all API processes. The quota is a number of distinct certificates per
-/// minute. The count is kept in memory only, so a silo restart resets it.
+/// Limits how many different certificates' metadata one reader may read per minute. The limit applies across all API
+/// processes. The count is kept in memory only, so a silo restart resets it.
 /// </summary>
 [Alias("actors.tallying.metadata-quota")]
 public interface IMetadataQuotaGrain : IGrainWithStringKey

@@ -8,7 +8,8 @@ namespace Actors.Tallying;
 public interface IPeerDirectoryGrain : IGrainWithStringKey
 {
     /// <summary>
-    /// Registers a phone, queues its signalling messages for other phones, and returns the messages addressed to it.
+    /// Registers a phone as online and exchanges its WebRTC signalling messages: queues the outgoing ones and returns
+    /// the incoming ones.
     /// </summary>
     [Alias("report"), Idempotent]
     Task<PeerReportResult> ReportAsync(PeerReport report);

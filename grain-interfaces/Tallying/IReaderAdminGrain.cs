@@ -1,12 +1,12 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// Staff commands for a reader. Each command changes only its own settings, so concurrent commands do not undo each
-/// other. The result is the changed reader, or null if the reader does not exist.
+/// Staff commands for a reader. Unless stated otherwise, a null result means that the reader does not exist.
 /// </summary>
 /// <remarks>
-/// The same grain implements <see cref="IReaderGrain"/>. A new version of that interface would keep scans away from
-/// older silos during an upgrade.
+/// Commands change individual settings instead of saving the whole reader, so concurrent commands do not overwrite each
+/// other. They are kept out of <see cref="IReaderGrain"/> so that its version stays the same. Otherwise, Orleans would
+/// stop routing scans to older silos during a rolling upgrade.
 /// </remarks>
 [Alias("actors.tallying.reader-admin"), Orleans.CodeGeneration.Version(1)]
 public interface IReaderAdminGrain : IGrainWithStringKey
@@ -19,16 +19,16 @@ public interface IReaderAdminGrain : IGrainWithStringKey
     [Alias("update"), Idempotent]
     Task<ReaderInfo?> UpdateAsync(string name, string? gate, ReaderDirection direction);
 
-    /// <summary>Ends the reader's validity now, unless it has already ended.</summary>
+    /// <summary>Makes the reader expire now. Does nothing if it has already expired.</summary>
     [Alias("end"), Idempotent]
     Task<ReaderInfo?> EndAsync();
 
-    /// <summary>Removes the end of the reader's validity if it has passed.</summary>
+    /// <summary>Makes an expired reader valid again by clearing its expiry time.</summary>
     [Alias("reopen"), Idempotent]
     Task<ReaderInfo?> ReopenAsync();
 
-    /// <summary>Creates a reader with the same settings and then ends this one.</summary>
-    /// <returns>The replacement. A retry returns the same one, unless that has also ended.</returns>
+    /// <summary>Creates a new reader with the same settings, and then makes this reader expire.</summary>
+    /// <returns>The new reader. Later calls return the same new reader for as long as it has not expired.</returns>
     [Alias("replace"), Idempotent]
     Task<ReaderInfo?> ReplaceAsync();
 }

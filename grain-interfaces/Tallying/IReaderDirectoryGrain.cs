@@ -12,14 +12,13 @@ public interface IReaderDirectoryGrain : IGrainWithStringKey
     [Alias("report"), Idempotent, AlwaysInterleave]
     Task<ImmutableArray<ReaderNode>> ReportAsync(ReaderReport report);
 
-    /// <summary>
-    /// Notifies the reader pages on all silos that the campaign's keys, settings or revocations changed.
-    /// </summary>
+    /// <summary>Tells all of the campaign's reader pages to reload their configuration.</summary>
     [Alias("tell-configuration"), Idempotent, OneWay, AlwaysInterleave]
     Task NotifyConfigurationAsync();
 
     /// <summary>
-    /// Returns when each reader was last online. Only reports received since this grain was activated are included.
+    /// Returns when each reader was last online. The list is kept in memory, so it omits readers that no silo has
+    /// reported since this grain was activated.
     /// </summary>
     [Alias("contacts"), Idempotent, AlwaysInterleave]
     Task<ImmutableArray<ReaderContact>> ReadContactsAsync();

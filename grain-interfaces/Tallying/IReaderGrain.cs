@@ -24,18 +24,21 @@ public interface IReaderGrain : IWatchedGrain
     Task<SyncOutcome> SyncAsync(SyncScans command);
 
     /// <summary>
-    /// Receives scan events from another silo, for all of the campaign's readers on this grain's silo.
+    /// Receives scan events that another silo forwards. This grain accepts them on behalf of its whole silo, which
+    /// pushes them to the campaign's reader pages.
     /// </summary>
     [Alias("hear"), Idempotent, OneWay, AlwaysInterleave]
     Task OnGossipAsync(ImmutableArray<TallyEvent> events);
 
-    /// <summary>Notifies this reader's pages that another reader admitted the same certificates.</summary>
+    /// <summary>
+    /// Warns this reader's pages that certificates they admitted were also admitted by another reader.
+    /// </summary>
     [Alias("hear-conflicts"), Idempotent, OneWay, AlwaysInterleave]
     Task OnConflictsAsync(ImmutableArray<ScanConflict> conflicts);
 
     /// <summary>
-    /// Notifies the pages of all the campaign's readers on this silo that the campaign's keys, settings or revocations
-    /// changed.
+    /// Tells the campaign's reader pages to reload their configuration. This covers every reader on this grain's silo,
+    /// not only this reader.
     /// </summary>
     [Alias("hear-configuration"), Idempotent, OneWay, AlwaysInterleave]
     Task OnConfigurationChangedAsync();

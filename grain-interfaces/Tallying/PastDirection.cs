@@ -1,6 +1,6 @@
 namespace Actors.Tallying;
 
-/// <summary>A direction that a reader had before it was changed.</summary>
-/// <param name="Until">The time of the change.</param>
+/// <summary>A reader's former direction setting (entry, exit or both).</summary>
+/// <param name="Until">When this setting was replaced.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.past-direction")]
 public sealed record PastDirection(ReaderDirection Direction, DateTimeOffset Until);

@@ -7,7 +7,9 @@ namespace Actors.Tallying;
 /// <param name="Code">
 /// The sender's connection details (link code). For manual pairing, a phone shows the same text as a QR code.
 /// </param>
-/// <param name="Answers">In an answer, the link code of the offer that it replies to. Null in an offer.</param>
+/// <param name="Answers">
+/// If this message is a WebRTC answer, the link code of the offer being answered. Otherwise null.
+/// </param>
 /// <param name="Reader">The public ID of the sender's reader. Set by the peer directory.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.peer-call")]
 public sealed record PeerCall(Guid Phone, string Code, string? Answers = null, Guid? Reader = null);

@@ -16,12 +16,12 @@ namespace Actors.Tallying;
 /// Whether the reader inherits its permissions from the campaign's <see cref="DoorSettings"/> instead of using its own.
 /// </param>
 /// <param name="PastDirections">
-/// The directions that the reader had before its current one, oldest first. Set by the grain. Null if the reader was
-/// last saved before Actors started to enforce directions.
+/// The reader's former direction settings, oldest first. Set by the grain. Null for a reader that was last saved by an
+/// older release, which did not enforce directions.
 /// </param>
 /// <param name="CreatedAt">
-/// When the reader was created. No scan of this reader is dated earlier. Set by the grain. Null for readers that were
-/// created before Actors stored this time.
+/// When the reader was created. Its scans cannot be backdated to before this time. Set by the grain. Null for a reader
+/// that was created by an older release.
 /// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.reader-info")]
 public sealed record ReaderInfo(

@@ -13,8 +13,8 @@ namespace Actors.Tallying;
 /// <param name="ValidityStart">The inclusive start of the validity period, or null for no limit.</param>
 /// <param name="ValidityEnd">The exclusive end of the validity period, or null for no limit.</param>
 /// <param name="Expected">
-/// The content on which an edit is based, or null to overwrite any content. The command is rejected if the certificate
-/// has changed since.
+/// For optimistic concurrency, the content that the caller last read. If the stored content differs from it, the edit
+/// is rejected. Null skips this check.
 /// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.save-certificate")]
 public sealed record SaveCertificate(

@@ -16,6 +16,6 @@ public enum SaveCertificateStatus
     /// <summary>The data or metadata exceeds a limit or contains a duplicate key.</summary>
     TooLarge,
 
-    /// <summary>The certificate no longer has the content in <see cref="SaveCertificate.Expected"/>.</summary>
+    /// <summary>The edit was rejected because the certificate changed after the caller read it.</summary>
     Changed,
 }

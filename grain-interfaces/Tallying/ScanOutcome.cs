@@ -1,6 +1,6 @@
 namespace Actors.Tallying;
 
-/// <summary>The outcome of a scan when it was received. The values are stored, so do not renumber them.</summary>
+/// <summary>The outcome that a scan was given on arrival. The values are stored, so do not renumber them.</summary>
 [GenerateSerializer, Alias("actors.tallying.scan-outcome")]
 public enum ScanOutcome
 {
@@ -31,9 +31,8 @@ public enum ScanOutcome
     Left = 8,
 
     /// <summary>
-    /// An exit was scanned for an attendee who was not checked in. In an event of type
-    /// <see cref="TallyEventType.Refused"/>, this value instead means that the reader's direction did not allow the
-    /// scan.
+    /// An exit was scanned for an attendee who was not checked in. This value has a second meaning when the event type
+    /// is <see cref="TallyEventType.Refused"/>: an entry at an exit-only reader, or an exit at an entry-only reader.
     /// </summary>
     Absent = 9,
 

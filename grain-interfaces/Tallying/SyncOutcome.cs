@@ -3,7 +3,9 @@ namespace Actors.Tallying;
 /// <summary>The result of uploading a batch of scans.</summary>
 /// <param name="Results">One result per scan, in request order. Empty if the reader is not usable.</param>
 /// <param name="Counters">The occupancy counters cached on the reader's silo, or null if not loaded yet.</param>
-/// <param name="Events">The events requested by <see cref="SyncScans.List"/>, or null.</param>
+/// <param name="Events">
+/// The campaign's scan events, if <see cref="SyncScans.List"/> asked for them. Otherwise null.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.sync-outcome")]
 public sealed record SyncOutcome(
     ReaderStatus Status,

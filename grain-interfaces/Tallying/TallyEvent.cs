@@ -2,16 +2,17 @@ namespace Actors.Tallying;
 
 /// <summary>An event in a campaign's scan log, such as an entry, an exit or an undo.</summary>
 /// <param name="Position">
-/// The position of the event's row in the scan log, in microseconds since the Unix epoch. Positions increase from row
-/// to row. A reorder event has the same position as the scan that caused it.
+/// The position of the event's row in the scan log. A position is a timestamp, in microseconds since the Unix epoch,
+/// that increases from row to row. A <see cref="TallyEventType.Reorder"/> event shares the row of the scan that caused
+/// it.
 /// </param>
 /// <param name="ReaderId">The reader that first uploaded the event.</param>
 /// <param name="Time">The time of the scan, corrected for the error of the reader's clock.</param>
 /// <param name="ReaderTime">The time of the scan by the reader's clock.</param>
 /// <param name="Offset">The silo's clock minus the reader's clock, or zero if the reader sent no current time.</param>
 /// <param name="RelatedEventId">
-/// For a <see cref="TallyEventType.Reorder"/> event, the scan that is no longer the first. For other events, see
-/// <see cref="Scan.RelatedEventId"/>.
+/// For a <see cref="TallyEventType.Reorder"/> event, the scan that no longer counts as the check-in. For an undo, the
+/// cancelled scan. <see cref="Scan.RelatedEventId"/> lists the remaining cases.
 /// </param>
 /// <param name="WinnerEventId">For a <see cref="TallyEventType.Reorder"/> event, the new first scan.</param>
 /// <param name="Offline">Whether the reader page decided the scan locally, without a response from the API.</param>

@@ -7,9 +7,7 @@ public enum TallyEventType
     /// <summary>An entry scan.</summary>
     Seen = 1,
 
-    /// <summary>
-    /// A scan that was uploaded late turned out to be earlier than the visit's first scan, and is now the first scan.
-    /// </summary>
+    /// <summary>A different scan now counts as the check-in, because it was made earlier but uploaded later.</summary>
     Reorder = 2,
 
     /// <summary>An exit scan. After a check-out, the next entry scan starts a new visit.</summary>
@@ -19,8 +17,9 @@ public enum TallyEventType
     Undo = 4,
 
     /// <summary>
-    /// A rejected scan. Either the reader page found the QR code to be forged, from another campaign, expired, not yet
-    /// valid or revoked, or the reader's direction does not allow this entry or exit.
+    /// A scan that was rejected without asking the certificate grain. Either the reader page rejected the QR code
+    /// (forged, wrong campaign, expired, not yet valid or revoked), or the scan was in the wrong direction, such as an
+    /// exit at an entry-only reader.
     /// </summary>
     Refused = 5,
 

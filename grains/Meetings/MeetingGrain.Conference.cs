@@ -1,20 +1,20 @@
 namespace Actors.Meetings;
 
-// Selects a BigBlueButton server and creates the conference on it. Only non-interleaved grain calls run this code.
+// Selects a BigBlueButton server and creates the conference on it. This code never runs concurrently within a grain.
 internal sealed partial class MeetingGrain
 {
     /// <summary>The number of participants assumed for each new conference when estimating load.</summary>
     private const int ParticipantsPerNewConference = 15;
 
     /// <summary>
-    /// How long a conference is assumed to exist before BigBlueButton is called again. The time is short because the
-    /// BigBlueButton server can fail at any moment.
+    /// For this long after BigBlueButton confirms that the conference exists, joins do not check again. The time is
+    /// short because the server can fail at any moment.
     /// </summary>
     private static readonly TimeSpan s_conferenceCacheDuration = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// How long calls fail immediately after one call has exhausted its retries. Otherwise every queued call would wait
-    /// through the same retries in turn.
+    /// After one call gives up on reaching BigBlueButton, further calls fail immediately for this long. Otherwise each
+    /// waiting call would repeat all the retries.
     /// </summary>
     private static readonly TimeSpan s_failFastDuration = TimeSpan.FromSeconds(1);
 
@@ -25,8 +25,8 @@ internal sealed partial class MeetingGrain
     private long? _unavailableAt;
 
     /// <summary>
-    /// Finds or creates the conference. If the BigBlueButton server is unreachable, retries and fails over to another
-    /// server until the <c>Bbb:Patience</c> timeout.
+    /// Finds or creates the conference. If the BigBlueButton server is unreachable, keeps retrying for up to
+    /// <c>Bbb:Patience</c>, and may switch to another server in the pool.
     /// </summary>
     private async Task<ConferenceOutcome> EnsureConferenceAsync(StoredMeeting meeting)
     {
@@ -83,9 +83,8 @@ internal sealed partial class MeetingGrain
     }
 
     /// <summary>
-    /// Returns whether a BigBlueButton server must be selected again. This is always true if the current server was
-    /// removed. Otherwise it is true only after the conference has ended, if the current server has weight 0 or the
-    /// pool has other servers.
+    /// Returns whether to choose a new BigBlueButton server for the meeting. True if its server was removed. Also true
+    /// if its conference has ended and either its server has weight 0 or the pool has other servers.
     /// </summary>
     private async Task<bool> NeedsNewServerAsync(BbbServerSet pool, StoredMeeting meeting)
     {

@@ -32,7 +32,7 @@ internal sealed partial class MeetingGrain
             return MeetingStatus.Unavailable;
         }
 
-        // The result is not needed. The call triggers a poll, which updates this meeting's participant counts.
+        // HasEndedAsync is called only to trigger a poll, which updates this meeting's participant counts.
         await GrainFactory.GetBbbServerGrain(meeting.Server).HasEndedAsync(Id);
         return MeetingStatus.Done;
     }
@@ -45,7 +45,7 @@ internal sealed partial class MeetingGrain
             // meeting.
             await this.RegisterOrUpdateReminder(NotifyReminder, s_retryInterval, s_retryInterval);
 
-            // If the meeting has not started yet for a link, revoke the link so that its invitee receives a calendar
+            // Revoke each link whose start time is still in the future, so that its invitee gets a calendar
             // cancellation.
             var now = time.GetUtcNow();
             var links = _links.Select(link =>

@@ -8,7 +8,10 @@ internal sealed partial class MeetingGrain
     /// <summary>How long the same browser can reuse a single-use link, in case the first response was lost.</summary>
     private static readonly TimeSpan s_rejoinGracePeriod = TimeSpan.FromMinutes(2);
 
-    /// <summary>A second invitation request within this interval is treated as a retry or a double click.</summary>
+    /// <summary>
+    /// The minimum time between two invitations for one link. A request that comes sooner is treated as a double click
+    /// and sends no second email.
+    /// </summary>
     private static readonly TimeSpan s_minInvitationInterval = TimeSpan.FromMinutes(1);
 
     private ImmutableArray<StoredLink> _links = [];
@@ -172,8 +175,8 @@ internal sealed partial class MeetingGrain
         var join = new JoinMeeting(link.Content.Role, command.Key, link.Content.Name);
         var userId = await secrets.DeriveAsync($"link-user-{link.Number}", Id, CancellationToken.None);
 
-        // Do not store the link as used yet. AdmitAsync stores it once the conference exists, so that a BigBlueButton
-        // failure does not use up a single-use link.
+        // AdmitAsync saves this updated link only after the conference exists. A BigBlueButton failure therefore does
+        // not use up a single-use link.
         var used = link with
         {
             FirstUsed = link.FirstUsed ?? now,
@@ -244,8 +247,8 @@ internal sealed partial class MeetingGrain
     private Task<string> DeriveLinkKeyAsync(StoredLink link) => DeriveLinkKeyAsync(link.Number, link.Created);
 
     /// <summary>
-    /// Derives a link's key. The link's creation time is part of the input. Otherwise old keys would work again if the
-    /// meeting were deleted and recreated.
+    /// Derives the secret key in a link's URL. The key depends on the link's creation time, so that old URLs do not
+    /// work again if the meeting is deleted and recreated.
     /// </summary>
     private async Task<string> DeriveLinkKeyAsync(int number, DateTimeOffset created)
     {

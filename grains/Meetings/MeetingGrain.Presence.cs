@@ -82,7 +82,7 @@ internal sealed partial class MeetingGrain
         }
         catch (Exception exception) when (exception is TimeoutException or OrleansException)
         {
-            // Keep the cached presence.
+            // The server's grain did not respond. Keep the participant counts that are already cached.
         }
     }
 

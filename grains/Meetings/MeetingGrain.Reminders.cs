@@ -39,8 +39,9 @@ internal sealed partial class MeetingGrain
     }
 
     /// <summary>
-    /// Returns when the retention period starts. For a closed meeting, this is the closing time. Otherwise it is the
-    /// latest of the last update, the planned start, the expiry and the last time the conference ran.
+    /// Returns the time from which <c>Bbb:KeepFor</c> is counted. For a closed meeting, this is when it was closed. For
+    /// an open meeting, it is the latest of these times: last update, planned start, <c>NotAfter</c>, last seen
+    /// running.
     /// </summary>
     private DateTimeOffset? GetLastUse(StoredMeeting meeting) =>
         meeting.Closed ?? new[] { meeting.Updated, GetStart(meeting), meeting.Content.NotAfter, LastTimeRunning }.Max();
@@ -126,7 +127,7 @@ internal sealed partial class MeetingGrain
         }
     }
 
-    /// <summary>Returns when a link's push reminder is due, or null if none is pending.</summary>
+    /// <summary>Returns when to send the push reminder to a link's holder, or null if there is none to send.</summary>
     private DateTimeOffset? GetReminderTime(StoredMeeting meeting, StoredLink link, DateTimeOffset now)
     {
         var isPending = link is { IsReminded: false, Revoked: null, Content.User: not null };

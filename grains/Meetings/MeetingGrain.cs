@@ -117,8 +117,12 @@ internal sealed partial class MeetingGrain(
         return true;
     }
 
-    /// <summary>Returns a TooEarly or TooLate outcome if joining is not allowed now, otherwise null.</summary>
-    /// <remarks>The meeting's opening time does not apply to agents, or once the conference is running.</remarks>
+    /// <summary>
+    /// Checks that joining is allowed at this time. Returns null if it is, or a TooEarly or TooLate outcome.
+    /// </summary>
+    /// <remarks>
+    /// Agents can join before the meeting's opening time. So can users, if the conference is already running.
+    /// </remarks>
     private JoinOutcome? CheckWindow(StoredMeeting meeting, MeetingRole role, LinkContent? link)
     {
         if (meeting.Closed is { } closed)
@@ -139,7 +143,9 @@ internal sealed partial class MeetingGrain(
     }
 
     /// <summary>Ensures that the conference exists and returns the join URL for an authorized participant.</summary>
-    /// <param name="used">The personal link, already updated to count this join. Null for a shared link.</param>
+    /// <param name="used">
+    /// The new state of the personal link, which is saved if the join succeeds. Null for a shared link.
+    /// </param>
     private async Task<JoinOutcome> AdmitAsync(
         StoredMeeting meeting,
         JoinMeeting command,
@@ -159,7 +165,7 @@ internal sealed partial class MeetingGrain(
         var next = isTouched ? _meeting! with { Server = conference.Server, Updated = now } : _meeting!;
         if (next != _meeting || used is not null)
         {
-            // Persist before redirecting, so that later participants are sent to the same BigBlueButton server.
+            // Save the chosen server before returning the join URL, so that later participants go to the same server.
             await StoreAsync(
                 state.State with
                 {
@@ -206,7 +212,7 @@ internal sealed partial class MeetingGrain(
     /// <summary>
     /// Updates this meeting's row in <see cref="MeetingList"/>. Call it after saving the grain state.
     /// </summary>
-    /// <remarks>After a crash between the two writes, a retry or the daily reminder repairs the row.</remarks>
+    /// <remarks>If a crash prevents this update, a retried call or the daily Orleans reminder makes it later.</remarks>
     private Task UpdateListAsync() => list.PutAsync([(Id, _meeting!)], organisation.Value.Zone, CancellationToken.None);
 
     private async Task StoreAsync(MeetingState next)

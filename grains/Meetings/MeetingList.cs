@@ -89,8 +89,8 @@ public sealed class MeetingList(Tables tables)
     /// </summary>
     public async Task<IReadOnlyList<InvitationMail>> ListMailsAsync(Guid meeting, CancellationToken cancellationToken)
     {
-        // Mail IDs have the form meeting-{guid}-{link}-{created}-{sequence}>{recipient}. The sequence is not padded,
-        // so sorting by length and then by ID puts each link's latest email first.
+        // Mail IDs have the form meeting-{guid}-{link}-{created}-{sequence}>{recipient}. Sort by length first, so that
+        // sequence 10 counts as later than 9. Each link's latest email then comes first.
         var mails = await tables.ListAsync(
             """
             SELECT id, state, last_error FROM mail WHERE id > @first AND id < @last

@@ -1,6 +1,6 @@
 namespace Actors.Meetings;
 
-/// <summary>Adds the meetings that were created before the table of <see cref="MeetingList"/> existed.</summary>
+/// <summary>A one-time migration that copies existing meetings from grain state to <see cref="MeetingList"/>.</summary>
 internal sealed class MeetingListMigration(
     GrainStateReader states,
     MeetingList list,

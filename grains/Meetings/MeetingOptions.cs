@@ -20,11 +20,13 @@ public sealed partial class MeetingOptions : ISettings
     [Range(typeof(TimeSpan), "00:00:00.1000000", "00:00:30", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(4);
 
-    /// <summary>How long a create or join request retries BigBlueButton before failing. Default: 00:00:09.</summary>
+    /// <summary>
+    /// How long a create or join request keeps retrying when BigBlueButton is unreachable. Default: 00:00:09.
+    /// </summary>
     [Range(typeof(TimeSpan), "00:00:00.1000000", "00:01:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan Patience { get; set; } = TimeSpan.FromSeconds(9);
 
-    /// <summary>How often a BigBlueButton server is polled while it is in use or watched. Default: 00:00:03.</summary>
+    /// <summary>How often a BigBlueButton server is polled while it is in use. Default: 00:00:03.</summary>
     [Range(typeof(TimeSpan), "00:00:00.1000000", "00:10:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan PollInterval { get; set; } = TimeSpan.FromSeconds(3);
 
@@ -48,8 +50,8 @@ public sealed partial class MeetingOptions : ISettings
     public int MaxLinks { get; set; } = 200;
 
     /// <summary>
-    /// How long before a meeting a push reminder is sent to each user who has a personal link. 00:00:00 disables
-    /// reminders. Default: 15 minutes.
+    /// Users with a personal link get a push reminder this long before the meeting starts. 00:00:00 disables reminders.
+    /// Default: 15 minutes.
     /// </summary>
     [Range(typeof(TimeSpan), "00:00:00", "7.00:00:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan RemindBefore { get; set; } = TimeSpan.FromMinutes(15);
@@ -61,8 +63,8 @@ public sealed partial class MeetingOptions : ISettings
     public bool? Demo { get; set; }
 
     /// <summary>
-    /// Returns the names of the servers in a pool, or of the single server that the slug names. Returns an empty list
-    /// if the slug is unknown.
+    /// Returns the server names that a slug stands for: all servers of a pool, or a single server. Returns an empty
+    /// list if the slug is unknown.
     /// </summary>
     public IReadOnlyList<string> GetServerNames(string slug)
     {

@@ -1,8 +1,8 @@
 namespace Actors.Meetings;
 
 /// <summary>
-/// The metadata that is shown to participants: <c>start</c>, <c>duration</c>, <c>place</c> and <c>prepare</c>
-/// (protocols/meetings.md).
+/// The part of a meeting's metadata that is shown to participants: <c>start</c>, <c>duration</c>, <c>place</c> and
+/// <c>prepare</c> (protocols/meetings.md).
 /// </summary>
 /// <param name="Minutes">The planned duration in minutes, or null.</param>
 /// <param name="Prepare">Up to 50 things that participants should have ready, such as documents.</param>

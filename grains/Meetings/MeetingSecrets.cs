@@ -10,7 +10,10 @@ public sealed class MeetingSecrets(SettingStore settings)
 
     private byte[]? _key;
 
-    /// <summary>Derives a meeting's secret for one purpose, as 32 lowercase hexadecimal digits.</summary>
+    /// <summary>
+    /// Derives one of a meeting's secrets, as 32 lowercase hexadecimal digits. <paramref name="purpose"/> says which
+    /// one, such as <c>join-user</c>.
+    /// </summary>
     /// <exception cref="DependencyUnavailableException">The master key cannot be read.</exception>
     internal async ValueTask<string> DeriveAsync(string purpose, Guid meeting, CancellationToken cancellationToken)
     {

@@ -10,7 +10,8 @@ namespace Actors.Meetings;
 /// <param name="Sequence">The revision number of the calendar event (RFC 5545, section 3.8.7.4).</param>
 /// <param name="Address">The base URL to use in the invitation, or null.</param>
 /// <param name="Mailed">
-/// The <c>Sequence</c> of the last email that was queued, plus one. 0 if no email has been queued.
+/// The sequence number of the next email that has not been queued yet: 0 at first, then the last queued <c>Sequence</c>
+/// plus one.
 /// </param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.stored-link")]
 internal sealed record StoredLink(
@@ -32,7 +33,8 @@ internal sealed record StoredLink(
     public bool HasToNotify => Invited is not null && Mailed <= Sequence;
 
     /// <summary>
-    /// Returns a revoked copy of the link. If the link had an invitation, the copy has a pending cancellation email.
+    /// Returns a revoked copy of the link. If an invitation was requested, also increments the sequence number, which
+    /// causes a cancellation email to be sent.
     /// </summary>
     public StoredLink Revoke(DateTimeOffset now) =>
         this with

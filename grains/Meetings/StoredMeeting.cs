@@ -1,7 +1,7 @@
 namespace Actors.Meetings;
 
 /// <summary>A persisted meeting. <see cref="MeetingInfo"/> describes the properties.</summary>
-/// <param name="Address">The public base URL of this service when the meeting was created.</param>
+/// <param name="Address">The public base URL of Actors at the time the meeting was created.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.stored")]
 internal sealed record StoredMeeting(
     MeetingContent Content,

@@ -1,6 +1,8 @@
 namespace Actors.Notifications;
 
-/// <summary>Deletes old notifications and removes ambiguous devices every hour.</summary>
+/// <summary>
+/// An hourly job that deletes old notifications and removes devices that are registered to more than one user.
+/// </summary>
 internal sealed class NotificationCleanUp(
     IGrainFactory grains,
     NotificationStore notifications,

@@ -5,7 +5,10 @@ namespace Actors.Notifications;
 /// <summary>Registers the notification services.</summary>
 public static class NotificationServiceCollectionExtensions
 {
-    /// <summary>Adds the metrics and the jobs to a silo. The host must add options, storage and the sender.</summary>
+    /// <summary>
+    /// Adds the metrics and background jobs to a silo. The host must also register the options, the storage and
+    /// <see cref="IPushSender"/>.
+    /// </summary>
     internal static IServiceCollection AddNotifications(this IServiceCollection services) =>
         services
             .AddSingleton<PushInstruments>()
@@ -13,7 +16,7 @@ public static class NotificationServiceCollectionExtensions
             .AddHostedService<NotificationSweep>()
             .AddHostedService<NotificationCleanUp>();
 
-    /// <summary>Adds the services that silos and API processes share: keys, endpoint rules and the sender.</summary>
+    /// <summary>Adds the Web Push services that both silos and API processes need.</summary>
     public static IServiceCollection AddPushSending(this IServiceCollection services)
     {
         services.TryAddSingleton(TimeProvider.System);

@@ -1,6 +1,9 @@
 namespace Actors.Notifications;
 
-/// <summary>Wakes the messages and queues that have due work, either scheduled or left over after a crash.</summary>
+/// <summary>
+/// A recurring job that wakes the message grains and push queue grains that have work to do, such as a scheduled
+/// message that is now due or work that a crash interrupted.
+/// </summary>
 internal sealed class NotificationSweep(
     IGrainFactory grains,
     MessageStore messages,

@@ -4,8 +4,9 @@ using System.Diagnostics.Metrics;
 namespace Actors.Notifications;
 
 /// <summary>
-/// Push delivery metrics, tagged by push service. A client can name any host as its push service, so the number of tag
-/// values is limited to <see cref="MaxOrigins"/>. Further services are tagged <c>others</c>.
+/// Push delivery metrics, tagged by push service. Only the first <see cref="MaxOrigins"/> services get their own tag,
+/// and the rest are tagged <c>others</c>. Otherwise clients could create unlimited tags by subscribing with made-up
+/// hosts.
 /// </summary>
 internal sealed class PushInstruments : IDisposable
 {

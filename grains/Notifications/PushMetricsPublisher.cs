@@ -38,7 +38,8 @@ internal sealed class PushMetricsPublisher(
         }
         catch
         {
-            // Retry in the next run. If only the response was lost, these entries are counted twice.
+            // Put the statistics back, so that the next run sends them. If the grain did receive them, they are counted
+            // twice, which is acceptable.
             instruments.Statistics.Add(statistics);
             throw;
         }

@@ -21,7 +21,9 @@ public sealed class PushOptions : ISettings
     [Range(typeof(TimeSpan), "00:00:01", "1.00:00:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan MaxRetryDelay { get; set; } = TimeSpan.FromHours(1);
 
-    /// <summary>The maximum number of concurrent requests per queue partition. Default: 32.</summary>
+    /// <summary>
+    /// The maximum number of concurrent requests from each of a push service's eight queues. Default: 32.
+    /// </summary>
     [Range(1, 1_000, ErrorMessage = "{0} must be {1} to {2}")]
     public int Window { get; set; } = 32;
 

@@ -21,8 +21,8 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
         );
 
     /// <summary>
-    /// Counts pending ticket emails. They count as overdue only if no mailing has made progress for 15 minutes, because
-    /// a large mailing normally takes hours.
+    /// Counts the QR code emails that were requested but are not queued yet. A large mailing normally takes hours, so
+    /// they count as overdue only if no mailing has made progress for 15 minutes.
     /// </summary>
     public Task<QueueInfo> ReadTicketMailAsync(CancellationToken cancellationToken) =>
         ReadQueueAsync(
@@ -35,8 +35,8 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
         );
 
     /// <summary>
-    /// Counts pending push notification deliveries. A message that is late in being expanded into deliveries counts as
-    /// one overdue item.
+    /// Counts pending Web Push deliveries. A message whose deliveries should have been created by now, but were not,
+    /// counts as one overdue item.
     /// </summary>
     public Task<QueueInfo> ReadPushAsync(CancellationToken cancellationToken) =>
         ReadQueueAsync(
@@ -51,8 +51,8 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
         );
 
     /// <summary>
-    /// Counts pending webhook deliveries, except for webhooks that staff disabled. <see cref="QueueInfo.Retrying"/> is
-    /// the number of failing webhooks, because each retries only one event at a time.
+    /// Counts pending webhook deliveries, except for webhooks that staff disabled. A webhook retries one event at a
+    /// time, so <see cref="QueueInfo.Retrying"/> equals the number of failing webhooks.
     /// </summary>
     public Task<QueueInfo> ReadWebhooksAsync(CancellationToken cancellationToken) =>
         ReadQueueAsync(

@@ -4,7 +4,9 @@ namespace Actors.Permits;
 internal static class KeysetPaging
 {
     /// <summary>Reads pages until one is empty.</summary>
-    /// <param name="next">Reads the page that follows an item, or the first page if the item is null.</param>
+    /// <param name="next">
+    /// Reads the next page. Its argument is the last item of the previous page, or null for the first page.
+    /// </param>
     public static async IAsyncEnumerable<ImmutableArray<T>> ReadAsync<T>(Func<T?, ValueTask<ImmutableArray<T>>> next)
         where T : class
     {

@@ -4,7 +4,8 @@ using Microsoft.Extensions.Configuration;
 namespace Actors.Permits;
 
 /// <summary>
-/// The settings of the work permit back office. The upper-case names come from the legacy back office.
+/// The settings for work permits. The upper-case setting names are those of the legacy back office, the system that
+/// Actors replaces.
 /// </summary>
 public sealed class PermitOptions : ISettings
 {
@@ -52,8 +53,8 @@ public sealed class PermitOptions : ISettings
     public string ReportsCron { get; set; } = "0 0 8 1 * *";
 
     /// <summary>
-    /// When the alerts of all dossiers are re-evaluated. Each dossier is also evaluated at its own deadline. Default:
-    /// daily at 4:00.
+    /// When the alerts of all dossiers are re-evaluated. Independently of this, a dossier is evaluated as soon as it
+    /// becomes overdue. Default: daily at 4:00.
     /// </summary>
     [ConfigurationKeyName("ALERT_CRON"), NotSecret]
     public string AlertsCron { get; set; } = "0 0 4 * * *";
@@ -105,7 +106,7 @@ public sealed class PermitOptions : ISettings
     [NotSecret]
     public IReadOnlyList<string> SystemSenders { get; set; } = ["contact@demarches-simplifiees.fr"];
 
-    /// <summary>How often each silo checks for jobs and dossier evaluations that are due. Default: 5 seconds.</summary>
+    /// <summary>How often to check for jobs and dossier evaluations that are due. Default: 5 seconds.</summary>
     [Range(typeof(TimeSpan), "00:00:00.1000000", "00:01:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan SweepInterval { get; set; } = TimeSpan.FromSeconds(5);
 

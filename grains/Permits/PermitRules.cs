@@ -36,7 +36,10 @@ public static class PermitRules
         );
     }
 
-    /// <summary>Returns whether the permit is valid on a day. An introduction permit is always valid.</summary>
+    /// <summary>
+    /// Returns whether the permit is valid on a day. A permit of type <c>introduction</c> has no dates and is always
+    /// valid.
+    /// </summary>
     public static bool IsValidOn(this Permit permit, DateOnly day) =>
         permit.IsIntroduction || (permit.Starts <= day && day <= permit.Ends);
 

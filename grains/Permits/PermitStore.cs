@@ -1,8 +1,8 @@
 namespace Actors.Permits;
 
 /// <summary>
-/// Reads and deletes the permits that the public validity check uses, and logs each check. <see cref="DossierStore"/>
-/// writes the permits.
+/// Stores the data of the public validity check: the permits and the log of checks. Permits are only read and deleted
+/// here. <see cref="DossierStore"/> writes them.
 /// </summary>
 public sealed class PermitStore(Tables tables)
 {
@@ -18,8 +18,8 @@ public sealed class PermitStore(Tables tables)
         );
 
     /// <summary>
-    /// Deletes up to <paramref name="limit"/> permits that ended before a day, and returns the number deleted.
-    /// Introduction permits have no end date and are kept.
+    /// Deletes up to <paramref name="limit"/> permits that ended earlier than <paramref name="before"/>, and returns
+    /// how many were deleted. Permits without an end date are kept.
     /// </summary>
     internal ValueTask<int> DeleteExpiredAsync(DateOnly before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(
@@ -64,8 +64,8 @@ public sealed class PermitStore(Tables tables)
         );
 
     /// <summary>
-    /// Deletes a batch of old logged checks and returns the number deleted. Only the <paramref name="limit"/> earliest
-    /// inserted rows are examined. This is enough because rows are inserted in nearly chronological order.
+    /// Deletes old entries from the log of validity checks, and returns how many were deleted. For speed, only the
+    /// first <paramref name="limit"/> rows in insertion order are examined. These are normally the oldest.
     /// </summary>
     internal ValueTask<int> DeleteLookupsAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(

@@ -32,7 +32,7 @@ public sealed class WorkCalendar
     /// can have 23 or 25 hours. Non-working days are skipped if <see cref="PermitOptions.WorkingDays"/> is set.
     /// </summary>
     /// <param name="pauses">The periods that do not count, in chronological order.</param>
-    /// <returns>The deadline, or null if a pause that has not ended yet begins before the deadline.</returns>
+    /// <returns>The deadline, or null if it is not known yet because a pause is still ongoing.</returns>
     internal DateTimeOffset? GetDeadline(DateTimeOffset start, int days, IEnumerable<Pause> pauses)
     {
         var current = Zone.ToLocalTime(start);

@@ -9,7 +9,9 @@ public sealed class PrintFacts(Tables tables)
 {
     private const string PeriodSql = "at >= @since AND at < @until";
 
-    /// <summary>Appends a print and queues its webhook event in the same write. Idempotent by print ID.</summary>
+    /// <summary>
+    /// Appends a print to the log, and queues its webhook event in the same transaction. Idempotent by print ID.
+    /// </summary>
     internal async ValueTask AddAsync(PrintFact fact, CancellationToken cancellationToken)
     {
         WebhookEvent[] events = [PrintWebhookEvents.FromPrint(fact)];
@@ -35,8 +37,8 @@ public sealed class PrintFacts(Tables tables)
     }
 
     /// <summary>
-    /// Returns the print and sheet totals for a period by day, member or terminal. Groups are ordered by key, with the
-    /// null key first.
+    /// Returns the number of prints and sheets in a period, grouped by day, member or terminal. The groups are sorted
+    /// by date or ID. Files without an owner come first.
     /// </summary>
     /// <param name="until">The exclusive end of the period.</param>
     /// <param name="limit">The maximum number of groups, 1 to 100,000.</param>

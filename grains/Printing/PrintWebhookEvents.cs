@@ -3,7 +3,7 @@ using Actors.Webhooks;
 
 namespace Actors.Printing;
 
-/// <summary>Creates the webhook events of printing.</summary>
+/// <summary>Creates the webhook event that announces a printed file.</summary>
 internal static class PrintWebhookEvents
 {
     public static WebhookEvent FromPrint(PrintFact print)

@@ -85,8 +85,8 @@ public sealed class PrintingOptions : ISettings
     public string? StaticPath { get; set; }
 
     /// <summary>
-    /// When a terminal connects a second time, how long its old connection has to answer a ping before it is replaced.
-    /// Default: 1 second.
+    /// If a connected terminal opens a second connection, the first is pinged, and is replaced unless it responds
+    /// within this time. Default: 1 second.
     /// </summary>
     [Range(typeof(TimeSpan), "00:00:00.0500000", "00:01:00")]
     public TimeSpan ProbeTime { get; set; } = TimeSpan.FromSeconds(1);

@@ -7,7 +7,9 @@ internal static class PrintingServiceCollectionExtensions
     public static void AddPrinting(this IServiceCollection services) =>
         services.AddSingleton<PrintingInstruments>().AddHostedService<FileCleanUp>().AddHostedService<PrintBackfill>();
 
-    /// <summary>Adds the stores, which every process needs. Call it after registering the database.</summary>
+    /// <summary>
+    /// Adds the printing stores, which both silos and API processes need. Call it after registering the database.
+    /// </summary>
     public static IServiceCollection AddPrintingStores(this IServiceCollection services) =>
         services
             .UseUploadFolder()

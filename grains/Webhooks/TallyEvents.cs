@@ -12,8 +12,9 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
     private const int LeftOutcome = (int)ScanOutcome.Left;
 
     /// <summary>
-    /// The SQL condition that detects an earlier check-in with a certificate that has since been replaced. It is true
-    /// if the entry was copied from that certificate, or if the attendee checked out with it.
+    /// The SQL condition that is true if the attendee already checked in with a certificate that has since been
+    /// replaced. Either the row <c>e</c> is a copy of that check-in, or the attendee checked out with the old
+    /// certificate.
     /// </summary>
     private static readonly string s_hasEarlierVisitSql = $"""
         EXISTS (SELECT 1 FROM tally_replacement r CROSS JOIN tally_event earlier
@@ -24,8 +25,8 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
         """;
 
     /// <summary>
-    /// Returns the webhook events for the scans of all campaigns after a log position, and the position to continue
-    /// from.
+    /// Converts the scans after a log position, in all campaigns, to webhook events. Also returns the cursor for the
+    /// next call.
     /// </summary>
     /// <param name="end">The last log position to read. It must not be beyond the current end of the log.</param>
     /// <param name="lateAfter">A duplicate scan whose upload took longer than this counts as a conflict.</param>

@@ -2,9 +2,11 @@ namespace Actors.Webhooks;
 
 /// <summary>A registered webhook: a row of the <c>webhook</c> table.</summary>
 /// <param name="Events">The subscribed event types, separated by spaces.</param>
-/// <param name="Email">The address to notify when failures disable the webhook.</param>
-/// <param name="Site">The base URL of this site, used for the console link in the notification email.</param>
-/// <param name="TallyCursor">The position in the scan log up to which events have been queued.</param>
+/// <param name="Email">The email address that is notified if the webhook is disabled after repeated failures.</param>
+/// <param name="Site">
+/// The base URL of this Actors installation. The failure email uses it to link to the console.
+/// </param>
+/// <param name="TallyCursor">The position of the last scan log row that has been processed for this webhook.</param>
 /// <param name="Version">The concurrency token, incremented on every change by staff.</param>
 /// <param name="Failures">The number of consecutive failed attempts.</param>
 public sealed record Webhook(

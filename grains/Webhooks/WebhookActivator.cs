@@ -1,6 +1,8 @@
 namespace Actors.Webhooks;
 
-/// <summary>Calls every webhook grain periodically, to activate it after startup or the loss of a silo.</summary>
+/// <summary>
+/// Calls every webhook grain every 5 seconds, so that the grains are activated again after a restart or a silo failure.
+/// </summary>
 internal sealed class WebhookActivator(
     IGrainFactory grains,
     WebhookStore hooks,

@@ -4,8 +4,8 @@ namespace Actors.Webhooks;
 
 /// <inheritdoc cref="IWebhookGrain"/>
 /// <remarks>
-/// All state is in the database. Delivery is at least once: an event that was posted but not recorded before a crash is
-/// posted again.
+/// All state is in the database. Delivery is at least once: if the silo crashes after posting an event but before
+/// recording the result, the event is posted again.
 /// </remarks>
 internal sealed partial class WebhookGrain(
     WebhookStore hooks,
@@ -56,7 +56,10 @@ internal sealed partial class WebhookGrain(
 
     public Task WakeAsync() => Task.CompletedTask;
 
-    /// <summary>Sends at most one batch per tick, so that a backlog does not delay deactivation.</summary>
+    /// <summary>
+    /// Queues the events for new scans and sends one batch of events. It sends only one, so that a long backlog does
+    /// not delay the grain's deactivation.
+    /// </summary>
     private async Task TickAsync()
     {
         try
@@ -106,7 +109,7 @@ internal sealed partial class WebhookGrain(
     }
 
     /// <summary>
-    /// Posts queued events until one fails or a second has passed, and records all attempts in one write.
+    /// Posts queued events for up to a second, stopping at the first failure. Then saves the results in one write.
     /// </summary>
     /// <returns>True if more events can be sent immediately.</returns>
     private async Task<bool> SendBatchAsync(Webhook hook)
@@ -146,7 +149,9 @@ internal sealed partial class WebhookGrain(
         return attempts.Count < waiting.Length || waiting.Length == BatchSize;
     }
 
-    /// <summary>Schedules a retry, or disables the webhook and sends an email if no retries are left.</summary>
+    /// <summary>
+    /// Schedules a retry. If no retries are left, disables the webhook and emails its contact address.
+    /// </summary>
     private async Task HandleFailureAsync(Webhook hook, string result)
     {
         DateTimeOffset? retryAt =
@@ -157,7 +162,8 @@ internal sealed partial class WebhookGrain(
         }
         else if ((await hooks.FindAsync(hook.Id, _stopping))?.Version == hook.Version)
         {
-            // Enqueue the email before disabling. If a crash repeats this step, the email's ID deduplicates it.
+            // Queue the email before disabling the webhook, so that a crash cannot lose it. Repeating this step sends
+            // no second email, because the email's ID stays the same.
             await skipped.RunOrSkipAsync(nameof(WebhookGrain), $"the email about webhook {hook.Id}", async () =>
                 await mails.EnqueueAsync(CreateDisabledMail(hook, result), _stopping)
             );

@@ -9,7 +9,10 @@ public sealed class WebhookQueue(Tables tables)
     private const string Columns = "id, type, at, body, state, attempts, attempted_at, answer";
     private const string Waiting = "FROM webhook_delivery WHERE hook = @hook AND state = 0";
 
-    /// <summary>Queues events for one webhook and advances its scan log cursor, which never moves backwards.</summary>
+    /// <summary>
+    /// Queues events for one webhook, and records how far the scan log has been read for it. The stored cursor never
+    /// moves backwards.
+    /// </summary>
     public async Task AddAsync(string hook, WebhookEvent[] events, long cursor, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             $"""
@@ -76,7 +79,7 @@ public sealed class WebhookQueue(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Requeues a delivery or skips a pending one, and resets the webhook's backoff.</summary>
+    /// <summary>Queues a delivery again, or skips it if it is pending. Also resets the webhook's backoff.</summary>
     /// <param name="isWaiting">True to requeue the delivery, or false to skip it.</param>
     /// <returns>False if the delivery does not exist.</returns>
     public async Task<bool> SetWaitingAsync(string hook, string id, bool isWaiting, CancellationToken cancellationToken)
@@ -95,8 +98,8 @@ public sealed class WebhookQueue(Tables tables)
     }
 
     /// <summary>
-    /// Deletes a batch of expired deliveries. Only the first <paramref name="limit"/> rows of the table are examined.
-    /// This is enough because rows are inserted roughly in time order.
+    /// Deletes expired deliveries among the <paramref name="limit"/> rows that were inserted first. Later rows need no
+    /// check, because rows are inserted roughly in time order.
     /// </summary>
     /// <returns>The number of deleted deliveries.</returns>
     internal ValueTask<int> DeleteAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>

@@ -8,13 +8,13 @@ public sealed class WebhookStore(Tables tables)
     public const int MaxHooks = 20;
 
     /// <summary>
-    /// The SQL assignments that reset a webhook's backoff after staff change it, so that delivery is retried
-    /// immediately. They also increment the version, so that an attempt still in flight cannot record a failure
-    /// afterwards.
+    /// The SQL <c>SET</c> assignments that reset a webhook's backoff after a change by staff, so that delivery is
+    /// retried immediately. They also increment the version, so that the failure of an attempt that is still in flight
+    /// is ignored.
     /// </summary>
     /// <remarks>
-    /// A webhook that was disabled after repeated failures keeps its failure count until staff enable or disable it.
-    /// The console uses that count to show a warning.
+    /// If a webhook was disabled automatically, its failure count is kept so that the console can show a warning. The
+    /// count is cleared when staff explicitly switch the webhook on or off.
     /// </remarks>
     public const string ResetBackoffSql =
         "version = version + 1, failures = CASE WHEN enabled THEN 0 ELSE failures END, retry_at = NULL";
@@ -48,7 +48,7 @@ public sealed class WebhookStore(Tables tables)
         ) > 0;
 
     /// <summary>
-    /// Updates a webhook. If the update subscribes it to scans, it receives only future scans.
+    /// Updates a webhook. If this is its first subscription to scan events, scans made before the update are not sent.
     /// </summary>
     public Task<bool> UpdateAsync(Webhook hook, CancellationToken cancellationToken) =>
         ChangeAsync(
@@ -77,7 +77,10 @@ public sealed class WebhookStore(Tables tables)
         await tables.WriteAsync($"UPDATE webhook SET {ResetBackoffSql} WHERE id = @id", new { id }, cancellationToken)
         > 0;
 
-    /// <summary>Stores a webhook's retry state and enabled flag, unless staff changed it since it was read.</summary>
+    /// <summary>
+    /// Saves a webhook's failure count, retry time and enabled flag. Does nothing if staff changed the webhook after
+    /// <paramref name="hook"/> was loaded.
+    /// </summary>
     internal async Task SetFailuresAsync(Webhook hook, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             """

@@ -95,9 +95,9 @@ public sealed partial class Charset(Encoding? declared)
         };
 
     /// <summary>
-    /// Matches typical results of decoding another charset as Windows-1252: unassigned bytes, words made only of
-    /// accented letters (Cyrillic, Greek), symbols or a capital Ž inside a word (Polish, DOS, Mac), and UTF-8
-    /// fragments.
+    /// Matches signs that text was wrongly decoded as Windows-1252. Cyrillic and Greek turn into words made only of
+    /// accented letters. Polish, DOS and Mac text gets symbols or a capital Ž inside words. Unassigned bytes and
+    /// fragments of UTF-8 also match.
     /// </summary>
     [GeneratedRegex(
         @"[\u0080-\u009F]|[À-ÿ]{4}|\b([À-ÿ]{3}|[À-ÆÈ-ß][À-ÿ])\b|[A-Za-z][³¹¿±‚ƒ„†‡ˆ‰]+[a-zà-ÿ]|[£ƒ¯][a-z]{2}"

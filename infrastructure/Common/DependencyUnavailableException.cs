@@ -5,6 +5,6 @@ namespace Actors;
 /// at fault, so the API returns 503 and queues retry the item.
 /// </summary>
 /// <remarks>
-/// It derives from <see cref="IOException"/>, so that best-effort code can handle every storage error with one clause.
+/// It derives from <see cref="IOException"/>, so that one catch clause can handle every storage error.
 /// </remarks>
 public class DependencyUnavailableException(string message, Exception? inner = null) : IOException(message, inner);

@@ -4,8 +4,8 @@ using System.Net.Sockets;
 namespace Actors;
 
 /// <summary>
-/// Classifies exceptions in background jobs. An outage is worth retrying, but a bad item (one with invalid data) is
-/// not.
+/// Tells two kinds of exception in background jobs apart: an outage, which is worth retrying, and an item with invalid
+/// data, which is not.
 /// </summary>
 public static class Failures
 {
@@ -34,21 +34,23 @@ public static class Failures
     ];
 
     /// <summary>
-    /// Returns whether a dependency is unavailable. That includes the file system, whose failures any file operation
-    /// can report. A missing folder is such a failure, because it is how an unmounted volume appears. Other I/O errors,
-    /// such as a missing file, concern only one item.
+    /// Returns whether the exception means that a service or the file system is unavailable. A missing folder counts,
+    /// because its volume may be unmounted. A missing file does not count, because it affects only one item.
     /// </summary>
     public static bool IsDependencyUnavailable(Exception exception) =>
         exception is DependencyUnavailableException or DirectoryNotFoundException
         || (exception is IOException && Array.IndexOf(s_diskFailures, exception.HResult) >= 0);
 
-    /// <summary>Returns whether the item would fail again even with healthy storage, network and silos.</summary>
+    /// <summary>
+    /// Returns whether the exception was caused by the data of the item being processed, so that a retry would fail
+    /// again.
+    /// </summary>
     public static bool IsBadItem(Exception exception) =>
         exception switch
         {
             RowRefusedException => true,
-            // Orleans throws the same type for outages and for unreadable grain state. Only the latter wraps a
-            // JsonException.
+            // Orleans throws OrleansException both for outages and for unreadable grain state. Unreadable state is
+            // recognized by its inner JsonException.
             OrleansException => exception.GetBaseException() is JsonException,
             _ when IsDependencyUnavailable(exception) => false,
             TimeoutException or DbException or SocketException => false,

@@ -22,7 +22,8 @@ public sealed class FanOut(int limit)
     private long _count;
 
     /// <summary>
-    /// Runs a call for each item and counts the calls that return true. Failures are thrown at the end.
+    /// Runs a call for each item, and returns how many calls returned true. If calls fail, the exception is thrown
+    /// after the remaining items have been processed.
     /// </summary>
     public static async Task<long> CountAsync<T>(
         IReadOnlyCollection<T> items,
@@ -100,8 +101,8 @@ public sealed class FanOut(int limit)
     }
 
     /// <summary>
-    /// Runs a call for each item and collects the failures, which <see cref="Complete"/> throws later. After
-    /// <see cref="MaxFailures"/> failures, this method stops and throws them itself.
+    /// Runs a call for each item. Exceptions are collected, and <see cref="Complete"/> throws them later. After
+    /// <see cref="MaxFailures"/> failures, this method stops early and throws.
     /// </summary>
     public async Task RunAsync<T>(
         IReadOnlyCollection<T> items,

@@ -1,6 +1,6 @@
 namespace Actors;
 
-/// <summary>Creates version 8 UUIDs (RFC 9562) from SHA-256 hashes.</summary>
+/// <summary>Creates deterministic UUIDs (version 8, RFC 9562) from SHA-256 hashes.</summary>
 public static class HashedUuid
 {
     public static Guid Create(ReadOnlySpan<byte> bytes)

@@ -41,8 +41,8 @@ public static class Times
         TimeZoneInfo.ConvertTime(time, zone).DateTime;
 
     /// <summary>
-    /// Converts a local time to an instant. A time skipped by daylight saving time moves one hour forward, and an
-    /// ambiguous time resolves to its second occurrence.
+    /// Converts a local time to an instant. When the clocks go forward, a time that does not exist is moved one hour
+    /// later. When they go back, a time that occurs twice means its second occurrence.
     /// </summary>
     public static DateTimeOffset ToInstant(this TimeZoneInfo zone, DateTime local)
     {

@@ -3,8 +3,8 @@ using System.Net;
 namespace Actors.Http;
 
 /// <summary>
-/// Validates URLs that callers supply as destinations, without resolving them. <see cref="GuardedConnector"/> checks
-/// the resolved addresses on each connection.
+/// Validates URLs that callers supply for outgoing requests, such as webhook URLs. It does no DNS lookup.
+/// <see cref="GuardedConnector"/> checks the IP address when it connects.
 /// </summary>
 public static class EndpointRules
 {

@@ -1,13 +1,15 @@
 namespace Actors.Jobs;
 
 /// <summary>
-/// The base class for background jobs that run once per cluster and interval. Every process that hosts the job has a
-/// timer, and <see cref="JobScheduler"/> decides on each tick whether this process runs the job.
+/// The base class for periodic jobs that must run in only one process of the cluster. Every process that hosts the job
+/// has a timer, and on each tick <see cref="JobScheduler"/> decides whether this process runs it.
 /// </summary>
 /// <remarks>The job must be idempotent, because two runs can overlap while the leader changes.</remarks>
 public abstract class ClusterJob : PeriodicService
 {
-    /// <summary>Gives the silo time to join the cluster before an overdue job runs.</summary>
+    /// <summary>
+    /// The delay after startup before checking whether the job is due. It gives the silo time to join the cluster.
+    /// </summary>
     private static readonly TimeSpan s_firstCheckDelay = TimeSpan.FromSeconds(10);
 
     private readonly TimeSpan _interval;

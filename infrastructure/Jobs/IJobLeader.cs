@@ -1,8 +1,10 @@
 namespace Actors.Jobs;
 
-/// <summary>Selects the process that runs a job, from the processes that host it.</summary>
+/// <summary>Elects the leader of a job: the one process in the cluster that runs it.</summary>
 public interface IJobLeader
 {
-    /// <summary>Returns whether this process is the leader. During a takeover, there can be two or none.</summary>
+    /// <summary>
+    /// Returns whether this process is the job's leader. While the leader changes, two processes or none may get true.
+    /// </summary>
     ValueTask<bool> IsLeaderAsync(string job, CancellationToken cancellationToken);
 }

@@ -3,7 +3,7 @@ namespace Actors.Jobs;
 /// <summary>Stores when the last successful run of each job started.</summary>
 public sealed class JobRunStore(Tables tables)
 {
-    /// <summary>Returns null if the job has never completed a run.</summary>
+    /// <summary>Returns when the job's last successful run started, or null if there was none.</summary>
     internal ValueTask<DateTimeOffset?> FindLastRunAsync(string job, CancellationToken cancellationToken) =>
         tables.FindAsync<DateTimeOffset?>(
             "SELECT started_at FROM job_run WHERE job = @job",

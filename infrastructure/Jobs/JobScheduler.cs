@@ -3,10 +3,13 @@ namespace Actors.Jobs;
 /// <summary>Runs a <see cref="ClusterJob"/> if this process is its leader and the job is due.</summary>
 public sealed class JobScheduler(IJobLeader leader, JobRunStore runs, TimeProvider time)
 {
-    /// <summary>How often the leader checks whether a job with a longer interval is due.</summary>
+    /// <summary>How often to check whether a job is due, for jobs that run less often than this.</summary>
     internal static TimeSpan CheckInterval { get; } = TimeSpan.FromMinutes(1);
 
-    /// <summary>More frequent jobs run on every tick of the leader, which saves a database write per run.</summary>
+    /// <summary>
+    /// Returns whether to store the time of a job's last run. A job that runs at least once a minute simply runs on
+    /// every timer tick, which saves a database write per run.
+    /// </summary>
     internal static bool StoresLastRun(TimeSpan interval) => interval > CheckInterval;
 
     internal async Task RunIfDueAsync(
@@ -27,14 +30,15 @@ public sealed class JobScheduler(IJobLeader leader, JobRunStore runs, TimeProvid
             return;
         }
 
-        // Compare the absolute difference, so that a run recorded under a wrong clock cannot suspend the job for long.
+        // Use the absolute difference. Otherwise a last run that a wrong clock dated in the future would suspend the
+        // job until that date.
         var now = time.GetUtcNow();
         if (await runs.FindLastRunAsync(job, cancellationToken) is { } last && (now - last).Duration() < interval)
         {
             return;
         }
 
-        // A run that fails or is interrupted is not recorded, so the job stays due for this leader or the next.
+        // Save the time only after the run has succeeded, so that a failed or interrupted job stays due.
         await run(cancellationToken);
         await runs.SaveLastRunAsync(job, now, cancellationToken);
     }

@@ -2,12 +2,18 @@ using System.Collections.Concurrent;
 
 namespace Actors.Jobs;
 
-/// <summary>Selects a job's leader with a lease. It is for API processes, which Orleans does not monitor.</summary>
+/// <summary>
+/// Elects a job's leader with a lease in the database. API processes use it, because they are not part of the Orleans
+/// cluster membership.
+/// </summary>
 public sealed class LeaseJobLeader(Leases leases, TimeProvider time) : IJobLeader
 {
     private static readonly TimeSpan s_leaseDuration = TimeSpan.FromSeconds(30);
 
-    /// <summary>How long a result is reused, so that a frequent job does not write on every tick.</summary>
+    /// <summary>
+    /// How long the result of acquiring the lease is cached, so that a frequent job does not write to the database on
+    /// every tick.
+    /// </summary>
     private static readonly TimeSpan s_renewalInterval = TimeSpan.FromSeconds(10);
 
     private readonly ConcurrentDictionary<string, Attempt> _attempts = new(StringComparer.Ordinal);

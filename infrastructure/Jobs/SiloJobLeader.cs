@@ -12,7 +12,10 @@ public sealed class SiloJobLeader(IClusterMembershipService membership, ILocalSi
         return ValueTask.FromResult(leader is not null && leader.Equals(self.SiloAddress));
     }
 
-    /// <summary>Returns null if no silo is active. A silo's generation is its start time.</summary>
+    /// <summary>
+    /// Returns the active silo that started first, or null if none is active. Orleans calls a silo's start time its
+    /// generation.
+    /// </summary>
     internal static SiloAddress? FindLeader(IEnumerable<ClusterMember> members) =>
         members
             .Where(member => member.Status is SiloStatus.Active)

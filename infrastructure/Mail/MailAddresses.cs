@@ -37,8 +37,8 @@ public static class MailAddresses
             : null;
 
     /// <summary>
-    /// Returns the party with its domain converted to ASCII, or null if the address is invalid. An address that is
-    /// already normalized stays unchanged, because the mail queue normalizes addresses again.
+    /// Returns a copy with the address's domain converted to ASCII, or null if the address is invalid. The method must
+    /// be idempotent, because the mail queue normalizes addresses a second time.
     /// </summary>
     private static MailParty? TryNormalize(MailParty party)
     {
@@ -53,7 +53,8 @@ public static class MailAddresses
             address.Length <= MaxLength
             && address.All(c => c is > ' ' and < '\x7F' and not ('<' or '>' or '\\' or '"'));
 
-        // Check that the address parses back to itself. MimeKit decodes punycode, so encode its result again.
+        // Check that MimeKit parses the address without changing it. MimeKit decodes punycode domains, so ask for the
+        // encoded form before comparing.
         var parsed = isSafe ? TryParseMailbox(address)?.GetAddress(idnEncode: true) : null;
         return address.Equals(parsed, StringComparison.OrdinalIgnoreCase) ? party with { Address = address } : null;
     }

@@ -1,5 +1,5 @@
 namespace Actors.Mail;
 
-/// <summary>The JSON payload of an outbox row.</summary>
+/// <summary>An email and one of its recipients, as stored in JSON in a row of the mail queue.</summary>
 /// <param name="QueuedAt">When the email was queued. Used for its Date header.</param>
 internal sealed record MailJob(OutgoingMail Mail, string Recipient, DateTimeOffset QueuedAt);

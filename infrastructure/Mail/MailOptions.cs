@@ -26,7 +26,9 @@ public sealed class MailOptions : ISettings
     [Range(1, 65535, ErrorMessage = "{0} must be a port, {1} to {2}")]
     public int? Port { get; set; }
 
-    /// <summary>starttls (mandatory STARTTLS), tls (implicit TLS) or none. Default: derived from Mail:UseTls.</summary>
+    /// <summary>
+    /// The encryption: starttls (mandatory STARTTLS), tls (implicit TLS) or none. Default: derived from Mail:UseTls.
+    /// </summary>
     public MailSecurity? Security { get; set; }
 
     /// <summary>Whether to encrypt, with implicit TLS on port 465 and STARTTLS on others. Default: true.</summary>

@@ -12,8 +12,8 @@ internal sealed partial class MailSender(
     private const int BatchSize = 10;
     private const int MaxReasonLength = 1_000;
 
-    // How long claimed emails are reserved for this process. It exceeds the time that a batch can take, so that no
-    // email is claimed twice.
+    // How long this process reserves the emails that it is about to send. It is longer than a batch can take, so that
+    // no other process sends them too.
     private static readonly TimeSpan s_leaseDuration = TimeSpan.FromMinutes(30);
     private static readonly TimeSpan s_maxPollInterval = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_retention = TimeSpan.FromDays(30);
@@ -63,7 +63,8 @@ internal sealed partial class MailSender(
             SmtpResult result;
             try
             {
-                // After a connection failure, defer the rest of the batch.
+                // If connecting to the mail server has failed, do not try the remaining emails. Schedule them for a
+                // retry.
                 result = connectionError is null
                     ? await SendAsync(session, mail, cancellationToken)
                     : new SmtpResult(SmtpVerdict.Later, connectionError);

@@ -29,8 +29,8 @@ public class MailStore(Tables tables)
         ) == 1;
 
     /// <summary>
-    /// Leases a batch of due emails, earliest first, and increments their attempt counts. An email becomes due again at
-    /// <paramref name="until"/> unless it is marked as sent or failed before then.
+    /// Reserves a batch of due emails for sending, earliest first, and increments their attempt counts. If an email is
+    /// not marked as sent or failed by <paramref name="until"/>, it becomes due again.
     /// </summary>
     /// <remarks>The UPDATE rechecks that each row is due, so two processes never claim the same email.</remarks>
     public async ValueTask<ImmutableArray<QueuedMail>> ClaimDueAsync(
@@ -113,7 +113,10 @@ public class MailStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Deletes a batch of sent or failed emails that were last due before a time.</summary>
+    /// <summary>
+    /// Deletes up to <paramref name="limit"/> sent or failed emails whose last attempt was scheduled earlier than
+    /// <paramref name="before"/>.
+    /// </summary>
     /// <returns>The number of rows deleted.</returns>
     public ValueTask<int> DeleteDoneAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(

@@ -101,7 +101,7 @@ public sealed class SmtpSession : IDisposable
     }
 
     /// <summary>
-    /// Sends QUIT and disconnects. Emails that the mail server has accepted are sent even if this fails.
+    /// Sends QUIT and disconnects. A failure here does not affect emails that the mail server has already accepted.
     /// </summary>
     public Task QuitAsync(CancellationToken cancellationToken) =>
         _client.DisconnectAsync(quit: true, cancellationToken);
@@ -130,7 +130,7 @@ public sealed class SmtpSession : IDisposable
         }
         catch (SmtpCommandException exception)
         {
-            // The mail server rejected the connection itself, so the email must not fail permanently.
+            // The mail server rejected the connection, not this email. Report an outage, so that the email is retried.
             throw new DependencyUnavailableException(exception.Message, exception);
         }
     }

@@ -7,7 +7,8 @@ namespace Actors.Operations;
 /// <param name="SeenAt">When the heartbeat was created, by the clock of that process.</param>
 /// <param name="FreeBytes">The free space on the disk of the data folder, or null if there is no data folder.</param>
 /// <param name="ClockAheadSeconds">
-/// How far the process's clock is at least ahead of the database's clock. Negative if it is behind.
+/// How many seconds the process's clock is ahead of the database's clock, not counting measurement error. Negative if
+/// it is behind.
 /// </param>
 public sealed record ProcessInfo(
     string Name,
@@ -36,8 +37,8 @@ public sealed record ProcessInfo(
     public bool IsSilentAt(DateTimeOffset now) => now - SeenAt > 4 * HeartbeatInterval;
 
     /// <summary>
-    /// Returns whether this process is a restart of <paramref name="other"/>. That is the case if both have the same
-    /// role, machine and data folder, and the other has sent no heartbeat since this one started.
+    /// Returns whether this process is a restart of <paramref name="other"/>. Both must have the same role, machine and
+    /// data folder. The other process must have missed two heartbeats, and sent none since this one started.
     /// </summary>
     public bool Replaces(ProcessInfo other) =>
         (Role, Machine, DataPath) == (other.Role, other.Machine, other.DataPath)

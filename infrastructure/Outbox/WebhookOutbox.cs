@@ -1,6 +1,6 @@
 namespace Actors.Outbox;
 
-/// <summary>The write side of the transactional outbox for webhook events.</summary>
+/// <summary>Builds the SQL that adds webhook events to the outbox, from which they are delivered later.</summary>
 public static class WebhookOutbox
 {
     /// <summary>
@@ -8,7 +8,7 @@ public static class WebhookOutbox
     /// if there are no events.
     /// </summary>
     /// <remarks>
-    /// Run the SQL in the transaction that stores the change that caused the events. Serialize the events with
+    /// Run the SQL in the same transaction as the change that the events report. Serialize the events with
     /// <see cref="ColumnTypes.Json{T}(T)"/> and pass them as <c>@events</c>.
     /// </remarks>
     /// <param name="condition">An additional SQL condition for the insert.</param>

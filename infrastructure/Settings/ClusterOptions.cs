@@ -25,14 +25,15 @@ public sealed class ClusterOptions : ISettings
     public string? Certificate { get; set; }
 
     /// <summary>
-    /// The address and port that a silo advertises to other processes. <c>:11111</c> uses the address that this
-    /// machine's host name resolves to. Default: a free port that only this machine can reach.
+    /// The address and port at which other processes reach this silo. A port alone, such as <c>:11111</c>, uses the IP
+    /// address of this machine's host name. Default: a free port that only this machine can reach.
     /// </summary>
     [NotSecret]
     public string? Endpoint { get; set; }
 
     /// <summary>
-    /// The address and port that a silo listens on, if they differ from the advertised ones. Default: Cluster:Endpoint.
+    /// The address and port that a silo listens on, if they differ from Cluster:Endpoint, for example behind NAT.
+    /// Default: Cluster:Endpoint.
     /// </summary>
     [NotSecret]
     public string? Listen { get; set; }

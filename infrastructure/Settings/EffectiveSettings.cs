@@ -7,7 +7,7 @@ using Microsoft.Extensions.Configuration.EnvironmentVariables;
 namespace Actors.Settings;
 
 /// <summary>
-/// The effective settings of this process and the source of each. Secrets are masked before they are stored here.
+/// The setting values that this process uses, and where each came from. Secrets are masked before they are stored here.
 /// </summary>
 public sealed class EffectiveSettings(IConfigurationRoot configuration)
 {
@@ -27,8 +27,8 @@ public sealed class EffectiveSettings(IConfigurationRoot configuration)
     public IEnumerable<SettingInfo> All => _settings.OrderBy(setting => setting.Name, StringComparer.OrdinalIgnoreCase);
 
     /// <summary>
-    /// Adds a property of an options class. If the class has a matching <c>Effective…</c> property, such as
-    /// <c>EffectivePort</c> for <c>Port</c>, that value is shown instead.
+    /// Records the value and source of one setting. If the options class computes the final value in an
+    /// <c>Effective…</c> property, such as <c>EffectivePort</c> for <c>Port</c>, that value is recorded.
     /// </summary>
     /// <param name="given">
     /// The configuration section that supplied the value, possibly under an alternative name.
@@ -39,7 +39,7 @@ public sealed class EffectiveSettings(IConfigurationRoot configuration)
         Add(name, effective.GetValue(options), property.IsDefined(typeof(NotSecretAttribute)), given);
     }
 
-    /// <summary>Adds the configured framework settings that are relevant to an operator.</summary>
+    /// <summary>Records the configured .NET and ASP.NET Core settings that are relevant to an operator.</summary>
     public void AddFramework()
     {
         foreach (var section in s_nonSecretFrameworkSections.Append("Kestrel"))

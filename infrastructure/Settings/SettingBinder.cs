@@ -39,10 +39,13 @@ internal static class SettingBinder
         problems.AddRange(results.Select(result => $"{result.ErrorMessage!.TrimEnd('.')}."));
     }
 
-    /// <summary>Returns whether a path inside a dictionary setting is valid.</summary>
+    /// <summary>
+    /// Returns whether a configuration path inside a dictionary setting, such as <c>Bbb:Servers:one:Url</c>, names a
+    /// known setting.
+    /// </summary>
     /// <param name="item">The dictionary's value type.</param>
     /// <param name="parts">
-    /// The path segments, starting with the dictionary key, such as <c>one</c> and <c>Url</c>.
+    /// The path segments from the dictionary key onwards: <c>one</c> and <c>Url</c> in the example.
     /// </param>
     public static bool IsDictionaryPath(Type item, string[] parts) =>
         parts switch
@@ -139,8 +142,8 @@ internal static class SettingBinder
     }
 
     /// <summary>
-    /// Returns false for text that the configuration binder converts in a surprising way. For example, the binder reads
-    /// "5" as five days, "7" as an enum value, and any text as a relative URI.
+    /// Returns false if the configuration binder accepted text that is probably a mistake. For example, it reads "5" as
+    /// a TimeSpan of five days, "7" as an undefined enum value, and any text as a relative URI.
     /// </summary>
     private static bool IsWellFormed(object value, string text) =>
         value switch

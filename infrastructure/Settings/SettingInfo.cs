@@ -1,6 +1,9 @@
 namespace Actors.Settings;
 
-/// <summary>An effective setting.</summary>
-/// <param name="Value">The value with possible secrets masked, or null if it is not set.</param>
-/// <param name="Sources">Where the value came from. Empty for a default. A list can have several sources.</param>
+/// <summary>A setting and the value that is in effect.</summary>
+/// <param name="Value">The value, with anything that may be secret masked. Null if the setting has no value.</param>
+/// <param name="Sources">
+/// Where the value was configured. Empty if it is the default. A setting whose value is a list can have several
+/// sources.
+/// </param>
 public sealed record SettingInfo(string Name, string? Value, IReadOnlyList<SettingSource> Sources);

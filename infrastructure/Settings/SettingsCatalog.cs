@@ -43,7 +43,8 @@ public sealed class SettingsCatalog
     }
 
     /// <summary>
-    /// Declares sections or individual settings that the framework reads, so that they are not reported as unknown.
+    /// Declares sections or individual settings that .NET or ASP.NET Core reads, so that they are not reported as
+    /// unknown.
     /// </summary>
     public SettingsCatalog AddFramework(params IEnumerable<string> names)
     {

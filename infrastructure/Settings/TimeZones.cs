@@ -32,7 +32,7 @@ public static class TimeZones
             return false;
         }
 
-        // Return a copy of the Windows zone that has the IANA id, because emails and exports show the id.
+        // Give the Windows time zone the IANA id, because emails and exports show the id.
         zone = s_windowsZones.GetOrAdd(id, Rename, windowsZone);
         return true;
     }

@@ -34,7 +34,7 @@ public static class Workbook
     /// Builds a workbook in memory and then copies it to the output, so that a failure never produces a partial file.
     /// The memory cost is small: a workbook of 100,000 dossiers takes about 4 MB.
     /// </summary>
-    /// <param name="complete">Post-processes the finished file, for example to add charts.</param>
+    /// <param name="complete">A callback that modifies the finished workbook, for example to add charts.</param>
     public static async Task WriteAsync(
         Stream output,
         Func<Spreadsheet, Task> write,

@@ -5,7 +5,9 @@ namespace Actors.Storage;
 /// commit order.
 /// </summary>
 /// <param name="Head">The counter that assigns the log positions.</param>
-/// <param name="Now">The current time as a log position. All assigned positions are greater.</param>
+/// <param name="Now">
+/// The current time in microseconds since the Unix epoch. Every row gets a log position greater than this.
+/// </param>
 /// <param name="PositionColumn">The name of the column that receives the log position.</param>
 /// <param name="Columns">The other columns with their PostgreSQL types, such as <c>surname text, id bigint</c>.</param>
 /// <param name="OnConflict">The <c>ON CONFLICT</c> clause for rows that already exist.</param>

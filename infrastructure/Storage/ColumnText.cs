@@ -1,7 +1,8 @@
 namespace Actors.Storage;
 
 /// <summary>
-/// Strips NUL characters, which PostgreSQL rejects, and truncates user input so that it fits in an indexed column.
+/// Makes user input safe to store in an indexed column. It truncates the text and removes NUL characters, which
+/// PostgreSQL rejects.
 /// </summary>
 public static class ColumnText
 {

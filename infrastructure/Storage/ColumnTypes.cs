@@ -35,7 +35,9 @@ public static class ColumnTypes
     /// <summary>Converts an optional time to its column value, in ticks since the Unix epoch.</summary>
     public static long? ToTicks(DateTimeOffset? time) => time is { } known ? ToTicks(known) : null;
 
-    /// <summary>Encodes bytes in the format that <see cref="Tables.JsonRows"/> expects for a <c>bytea</c> column.</summary>
+    /// <summary>
+    /// Encodes bytes in the format that <see cref="Tables.JsonRows"/> expects for a <c>bytea</c> column.
+    /// </summary>
     public static string ToByteaHex(ReadOnlySpan<byte> bytes) => @"\x" + Convert.ToHexString(bytes);
 
     /// <summary>Serializes a value to JSON with snake_case property names, which match column names.</summary>

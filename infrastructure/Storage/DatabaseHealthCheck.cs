@@ -3,7 +3,8 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 namespace Actors.Storage;
 
 /// <summary>
-/// Checks the database with a real write. A successful result is cached for one second, so it must be a singleton.
+/// Checks the database with a real write. Register it as a singleton, because it caches a successful result for one
+/// second.
 /// </summary>
 public sealed class DatabaseHealthCheck(Tables tables, TimeProvider time) : IHealthCheck
 {
@@ -20,7 +21,7 @@ public sealed class DatabaseHealthCheck(Tables tables, TimeProvider time) : IHea
         return problem is null ? HealthCheckResult.Healthy() : HealthCheckResult.Unhealthy(problem);
     }
 
-    /// <summary>Returns why writes fail, without secrets, or null if they succeed.</summary>
+    /// <summary>Returns the reason why writes fail, or null if they succeed. The text contains no secrets.</summary>
     public async Task<string?> FindProblemAsync(CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();

@@ -5,8 +5,8 @@ using Dapper;
 namespace Actors.Storage;
 
 /// <summary>
-/// Reads Orleans' table of grain state. Only one-time migrations may use it, to fill a table of their own. They cannot
-/// be schema scripts, because SQLite keeps grain state in another file.
+/// Reads stored grain state directly from Orleans' table. Use it only in one-time migrations that copy grain state into
+/// an application table. A SQL script cannot do that, because on SQLite the two tables are in different files.
 /// </summary>
 public sealed class GrainStateReader(OrleansDatabase database, SkippedItems skipped)
 {
@@ -65,7 +65,8 @@ public sealed class GrainStateReader(OrleansDatabase database, SkippedItems skip
         {
             await using var connection = await database.Source.OpenConnectionAsync(cancellationToken);
 
-            // key_0 and key_1 are 0 for string keys. With them, the query reads a range of the primary key.
+            // key_0 and key_1 are always 0 for grains with string keys. Filtering on them lets the query use the
+            // primary key index.
             var rows = await connection.QueryAsync<(string Key, string Payload, long Version)>(
                 new CommandDefinition(
                     $"""

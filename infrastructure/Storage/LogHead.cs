@@ -1,8 +1,8 @@
 namespace Actors.Storage;
 
 /// <summary>
-/// A counter that assigns log positions, the sequence numbers of a table's rows. The counter is a row of the table
-/// <c>log_head</c> and holds the last position that was assigned.
+/// A counter that numbers the rows of a table. These numbers are called log positions. Each counter is a row in
+/// <c>log_head</c> that holds the last position it assigned.
 /// </summary>
 /// <remarks>
 /// A position is a time in microseconds since the Unix epoch, and positions strictly increase. A transaction locks the
@@ -18,12 +18,14 @@ public sealed class LogHead(string name)
     /// <summary>SQL that selects the last assigned log position.</summary>
     public string SelectSql { get; } = $"SELECT place FROM log_head WHERE name = '{name}'";
 
-    /// <summary>SQL that locks the counter and reserves <c>@count</c> positions, all later than <c>@now</c>.</summary>
+    /// <summary>
+    /// SQL that locks the counter and reserves <c>@count</c> log positions, all greater than <c>@now</c>.
+    /// </summary>
     public string AdvanceSql { get; } =
         "UPDATE log_head SET previous = place, place = CASE WHEN place < @now THEN @now ELSE place END + @count "
         + $"WHERE name = '{name}'";
 
-    /// <summary>SQL that selects the new and the previous position after <see cref="AdvanceSql"/>.</summary>
+    /// <summary>SQL that selects the counter's value after and before the last <see cref="AdvanceSql"/>.</summary>
     public string SelectRangeSql { get; } = $"SELECT place, previous FROM log_head WHERE name = '{name}'";
 
     /// <summary>Converts a time to a log position, in microseconds since the Unix epoch.</summary>

@@ -1,6 +1,8 @@
 namespace Actors.Storage;
 
-/// <summary>The base class for data migrations that run once per database, before the process serves.</summary>
+/// <summary>
+/// The base class for data migrations that run once per database, before the process accepts requests.
+/// </summary>
 /// <param name="completedSetting">The name of the setting which records that the migration has completed.</param>
 public abstract class StartupMigration(SettingStore settings, string completedSetting) : IHostedLifecycleService
 {

@@ -13,8 +13,8 @@ internal static class StatementSpans
     private static readonly AsyncLocal<ActivityContext[]?> s_callers = new();
 
     /// <summary>
-    /// Sets the parent spans of the SQL statements that the calling async method runs next. A statement that serves a
-    /// batch then appears in the trace of every request in that batch.
+    /// Makes the given spans the parents of the SQL statements that the current async method runs next. One batch write
+    /// then appears in the trace of every request that contributed to the batch.
     /// </summary>
     public static void SetCallers(IEnumerable<Activity?> callers)
     {

@@ -10,9 +10,9 @@ namespace Actors.Storage;
 /// scripts (Schema/tables).
 /// </summary>
 /// <remarks>
-/// Database errors are thrown as <see cref="DependencyUnavailableException"/>, except that rejected data is thrown as
-/// <see cref="RowRefusedException"/>. A failed write was rolled back, unless the connection was lost before the
-/// response arrived, in which case its outcome is unknown.
+/// A write whose data the database rejects throws <see cref="RowRefusedException"/>. Other database errors throw
+/// <see cref="DependencyUnavailableException"/>. A failed write is rolled back. However, if the connection was lost,
+/// the write may have been committed.
 /// </remarks>
 public abstract class Tables(StorageHealth health)
 {
@@ -40,8 +40,8 @@ public abstract class Tables(StorageHealth health)
         );
 
     /// <summary>
-    /// Deletes rows in batches of at most <paramref name="limit"/> until none are left, so that other writes are never
-    /// blocked for long.
+    /// Calls <paramref name="delete"/> with a batch size of <paramref name="limit"/> until no rows are left. Small
+    /// batches avoid blocking other writes for long.
     /// </summary>
     /// <returns>The total number of deleted rows.</returns>
     public static async Task<int> DeleteInBatchesAsync(Func<int, ValueTask<int>> delete, int limit = 1_000)
@@ -78,8 +78,8 @@ public abstract class Tables(StorageHealth health)
     public abstract string AdvisoryLockSql(int lockId);
 
     /// <summary>
-    /// Throws because the database was restored from a backup and has lost rows that this process wrote. On PostgreSQL,
-    /// it also blocks all further reads and writes, and shuts down the process.
+    /// Throws to report that rows written by this process have disappeared, because the database was restored from a
+    /// backup. On PostgreSQL, it also blocks all further reads and writes, and shuts down the process.
     /// </summary>
     public virtual void FailAsReplaced(string reason) =>
         throw new DependencyUnavailableException($"The database was replaced: {reason}.");

@@ -37,8 +37,8 @@ internal sealed class CallRetry(SiloLossMonitor losses, IServiceProvider service
                 && CanRetry(context)
             )
         {
-            // Retry as a new call, because this context is still bound to the first response. The new call passes
-            // through this filter again, so the flag prevents nested retries.
+            // Retry with a new grain call, because this call context cannot be invoked twice. The new call passes
+            // through this filter too, so set a flag that prevents nested retries.
             s_isRetrying.Value = true;
             var runtime = services.GetRequiredService<IGrainReferenceRuntime>();
             context.Result = await Retry.ExecuteAsync(

@@ -27,13 +27,14 @@ internal sealed class ClusterCertificate : IDisposable
     public TlsOptions Tls { get; }
 
     /// <summary>
-    /// Creates the TLS options for both ends of silo-to-silo connections. They reject a connection that was meant for
-    /// an earlier run (generation) of a silo at the same address.
+    /// Creates the TLS options for silo-to-silo connections. If a silo has restarted at the same address, they reject
+    /// connections that were meant for its previous run.
     /// </summary>
     /// <remarks>
-    /// The connecting silo sends the target's generation as the TLS server name, and the target compares it with its
-    /// own. Without this check, Orleans would use one connection for both generations and close it ten seconds after
-    /// the old silo is declared dead. Calls in flight would then hang for 30 seconds.
+    /// Orleans identifies each run of a silo by a generation number. The connecting silo sends the generation that it
+    /// expects as the TLS server name, and the target compares it with its own. Without this check, the old and the new
+    /// run would share one connection. Orleans would close it ten seconds after declaring the old run dead, and calls
+    /// to the new run would hang for 30 seconds.
     /// </remarks>
     public TlsOptions CreateSiloTlsOptions(SiloAddress self, Func<ClusterMembershipSnapshot> members)
     {

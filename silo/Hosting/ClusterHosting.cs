@@ -35,9 +35,9 @@ internal static partial class ClusterHosting
     {
         if (options.Kubernetes)
         {
-            // Call this first, because it takes the service id and cluster id from ORLEANS_SERVICE_ID and
-            // ORLEANS_CLUSTER_ID. The ids set below must override them, because stored state is keyed by the service
-            // id.
+            // Call UseKubernetesHosting first, because it sets the service id and cluster id from environment
+            // variables. The next statement must override both: with a different service id, stored state would not be
+            // found.
             silo.UseKubernetesHosting();
         }
 
@@ -164,8 +164,7 @@ internal static partial class ClusterHosting
 
     /// <summary>
     /// Fails startup with a clear message if the clock has moved backwards since a silo last started at this endpoint.
-    /// Otherwise Orleans would abort the silo without explanation, because it uses the start time as the silo's
-    /// generation number.
+    /// Orleans orders the runs of a silo by start time, and would abort this one without explanation.
     /// </summary>
     private static async Task CheckClockAsync(IServiceProvider services, CancellationToken cancellationToken)
     {
@@ -218,12 +217,12 @@ internal static partial class ClusterHosting
         });
         services.Configure<SiloMessagingOptions>(messaging =>
         {
-            // Shorten this timeout. If the response to a grain directory lookup is lost, all callers of that grain wait
-            // until it expires.
+            // Shorten the timeout for Orleans' internal calls. If the response to a grain directory lookup is lost, all
+            // callers of that grain wait for this long.
             messaging.SystemResponseTimeout = TimeSpan.FromSeconds(5);
-            // Drop a disconnected client quickly (the default is one to two minutes). Until then, the silo holds back
-            // every response for that client, even for calls that arrived through other silos. The client does not
-            // reconnect until it has something to send to this silo.
+            // Forget a disconnected client (an API process) after one second instead of one to two minutes. Until then,
+            // this silo keeps the client's responses queued for a reconnect, even if the client is connected to other
+            // silos.
             messaging.ClientDropTimeout = TimeSpan.FromSeconds(1);
         });
     }

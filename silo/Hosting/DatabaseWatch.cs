@@ -25,7 +25,10 @@ internal sealed partial class DatabaseWatch(
     public bool IsDatabaseReachable =>
         TimeProvider.System.GetElapsedTime(Volatile.Read(ref _lastSuccessAt)) < s_interval * 2.5;
 
-    /// <summary>Reports the result of the recent pings, without accessing the database.</summary>
+    /// <summary>
+    /// Reports whether the recent background pings reached the database. This method does not access the database
+    /// itself.
+    /// </summary>
     public Task<HealthCheckResult> CheckHealthAsync(
         HealthCheckContext context,
         CancellationToken cancellationToken = default
@@ -60,8 +63,8 @@ internal sealed partial class DatabaseWatch(
     }
 
     /// <summary>
-    /// Pings the database through the connection pool for cluster membership. The other pools can be exhausted by
-    /// queries that wait for a lock, which would stop one healthy silo after another.
+    /// Pings the database through the connection pool for cluster membership. The other pools can fill up with queries
+    /// that wait for a lock. A ping through them would then fail and stop a healthy silo.
     /// </summary>
     private async Task<bool> PingAsync(CancellationToken cancellationToken)
     {

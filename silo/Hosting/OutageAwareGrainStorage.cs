@@ -65,7 +65,8 @@ internal sealed class OutageAwareGrainStorage(IGrainStorage storage, OrleansData
             (database.Source as NpgsqlDataSource)?.Clear();
         }
 
-        // Orleans wraps this in an OrleansException, which counts as an outage and may be sent to an older process.
+        // Throw a plain IOException. Orleans wraps it and may send it to a process of an older version, which cannot
+        // deserialize newer exception types.
         return OutageCallFilter.ToPlainIOException(PostgresFailure.ToIOException(exception));
     }
 }

@@ -1,12 +1,12 @@
 namespace Actors.Silo.Hosting;
 
 /// <summary>
-/// Sends an outage between the processes of a cluster as a plain <see cref="IOException"/>, and turns it back into a
-/// <see cref="DependencyUnavailableException"/> for the caller.
+/// Converts <see cref="DependencyUnavailableException"/> to a plain <see cref="IOException"/> when it leaves a grain,
+/// and converts it back for the caller.
 /// </summary>
 /// <remarks>
-/// Version 0.1.0 reports outages as plain I/O errors and cannot deserialize the newer type. Without this filter, an
-/// outage during a rolling upgrade would cause 500 responses, and queues would skip items instead of retrying them.
+/// Version 0.1.0 cannot deserialize DependencyUnavailableException. Without this filter, an outage during a rolling
+/// upgrade would cause 500 responses, and queues would skip items instead of retrying them.
 /// </remarks>
 internal sealed class OutageCallFilter : IIncomingGrainCallFilter, IOutgoingGrainCallFilter
 {

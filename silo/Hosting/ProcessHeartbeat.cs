@@ -69,8 +69,8 @@ public sealed partial class ProcessHeartbeat(
 
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        // Measure the clock skew. The database read its clock between "before" and "after", so only a time outside that
-        // range counts as skew. Otherwise a slow response would look like skew.
+        // Measure the clock skew. The database reads its clock at some point between "before" and "after". Only the
+        // distance outside that range counts as skew, so that a slow response is not mistaken for it.
         var before = Time.GetUtcNow();
         var database = await store.ReadClockAsync(cancellationToken);
         var after = Time.GetUtcNow();

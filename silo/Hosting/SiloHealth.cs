@@ -4,8 +4,8 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 namespace Actors.Silo.Hosting;
 
 /// <summary>
-/// Serves /healthz and /readyz for a silo. It is not a hosted service, so /healthz also succeeds while the host is
-/// starting or stopping. Startup may wait for the database, and shutdown hands grains over to other silos.
+/// Serves /healthz and /readyz for a silo. It runs outside the host, so that /healthz also succeeds during startup and
+/// shutdown, both of which can take a long time.
 /// </summary>
 internal sealed class SiloHealth(IServiceProvider services)
 {

@@ -1,12 +1,12 @@
 namespace Actors.Silo.Hosting;
 
 /// <summary>
-/// Fails an API process's in-flight grain calls when a silo is lost. Orleans does this for calls between silos, but
-/// would let calls from a client wait for the full response timeout.
+/// Makes an API process's pending grain calls fail quickly when a silo is lost. Otherwise they would wait for the full
+/// response timeout, because Orleans fails only silo-to-silo calls early.
 /// </summary>
 /// <remarks>
-/// A client does not know which silo is handling a call. All in-flight calls therefore get a short grace period to
-/// complete. The remaining calls then fail, and <see cref="CallRetry"/> retries the idempotent ones.
+/// An API process cannot tell which of its calls went to the lost silo. It therefore gives all pending calls a short
+/// time to complete, and fails the rest. <see cref="CallRetry"/> then retries the idempotent ones.
 /// </remarks>
 public sealed class SiloLossMonitor : IOutgoingGrainCallFilter, IClusterConnectionStatusObserver, IDisposable
 {
@@ -92,8 +92,8 @@ public sealed class SiloLossMonitor : IOutgoingGrainCallFilter, IClusterConnecti
     public void Dispose() => _inFlight.Dispose();
 
     /// <summary>
-    /// Invokes the handlers, and invokes them again a second later. The first time, a handler may fail to renew its
-    /// subscriptions because grains are still moving between silos.
+    /// Invokes the callbacks for a silo change twice, one second apart. The first call may be too early to renew
+    /// subscriptions, because grains are still moving between silos.
     /// </summary>
     private async Task NotifyAsync(bool isLoss)
     {

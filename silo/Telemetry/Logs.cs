@@ -22,12 +22,13 @@ public static class Logs
         [$"Logging:LogLevel:{typeof(OutageAwareGrainStorage).FullName}"] = "Critical",
         // Suppress the startup warning that server GC is disabled. It is disabled on purpose.
         ["Logging:LogLevel:Orleans.Runtime.Silo"] = "Error",
-        // Suppress the false stall that the watchdog reports on its first check, which measures from machine boot.
+        // Suppress a false warning about a stalled process. The watchdog's first check measures the time since the
+        // machine booted.
         ["Logging:LogLevel:Orleans.Runtime.Watchdog"] = "Error",
         ["Logging:LogLevel:Actors.Api.Auth.TokenAuthenticationHandler"] = "Warning",
         // Suppress warnings about rejected requests, which the response and the request log already report.
         ["Logging:LogLevel:Microsoft.AspNetCore.Diagnostics"] = "Error",
-        // Would log an error for every failed probe. The causes of a failure are logged where they occur.
+        // Suppress the error that is logged for every failed health probe. Its cause is logged elsewhere.
         ["Logging:LogLevel:Microsoft.Extensions.Diagnostics.HealthChecks"] = "Critical",
         ["Logging:Console:FormatterName"] = LineFormatter.FormatterName,
     };

@@ -59,8 +59,8 @@ public static class OpenTelemetryExport
             .WithMetrics(metrics =>
                 metrics
                     // Keep the number of time series bounded. The System.Net.Http meter is omitted, because its labels
-                    // are user-supplied host names. Most Orleans metrics are dropped, because each silo restart adds a
-                    // label value.
+                    // are user-supplied host names. Most Orleans metrics are dropped, because every silo restart would
+                    // create new series.
                     .AddMeter("Microsoft.AspNetCore.*", "System.Runtime", "Microsoft.Orleans", "Actors.*")
                     .AddView(instrument =>
                         instrument is { Meter.Name: "Microsoft.Orleans", Name: not "orleans-catalog-activations" }

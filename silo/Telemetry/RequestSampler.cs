@@ -37,8 +37,8 @@ internal sealed class RequestSampler(double ratio) : Sampler
             return false;
         }
 
-        // Child spans are counted on the parent's Activity object. If that is not the current activity, for example
-        // because it is in another process, sample without counting.
+        // The number of child spans is stored on the parent's Activity. If the parent is not available here, for
+        // example because it is in another process, record this span without counting it.
         if (Activity.Current is not { } local || local.SpanId != parent.SpanId)
         {
             return true;

@@ -6,7 +6,8 @@ namespace Actors.Browser.Tests;
 internal static class Appearance
 {
     /// <summary>
-    /// Runs the axe accessibility checker. In dark mode it checks only the colour rules, because nothing else differs.
+    /// A script that runs the axe accessibility checker. In dark mode it checks only the colour rules, because nothing
+    /// else differs.
     /// </summary>
     private const string RunAxe = """
         async isDark => (await axe.run({ resultTypes: ['violations'], iframes: false, ...isDark && { runOnly: ['cat.color'], rules: { 'color-contrast-enhanced': { enabled: false } } } }))
@@ -32,8 +33,7 @@ internal static class Appearance
         foreach (var scheme in (ColorScheme[])[ColorScheme.Dark, ColorScheme.Light])
         {
             await page.EmulateMediaAsync(new() { ColorScheme = scheme, ReducedMotion = ReducedMotion.Reduce });
-            // In dark mode, try the screen sizes only when saving screenshots, because the layout is the same as in
-            // light mode.
+            // Dark mode has the same layout as light mode, so skip its screen sizes unless screenshots are being saved.
             foreach (var (width, height) in folder is null && scheme is ColorScheme.Dark ? [] : s_screens)
             {
                 await page.SetViewportSizeAsync(width, height);

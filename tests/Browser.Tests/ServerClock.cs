@@ -1,7 +1,7 @@
 namespace Actors.Browser.Tests;
 
 /// <summary>
-/// A running clock that starts at the beginning of the current rate-limit window. A test that is shorter than a window
+/// A clock that runs at normal speed, but is set back to the start of the current rate-limit window. A short test
 /// therefore never crosses into the next window or the next day. Timers run in real time.
 /// </summary>
 internal sealed class ServerClock : TimeProvider

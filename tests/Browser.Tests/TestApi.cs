@@ -1,8 +1,8 @@
 namespace Actors.Browser.Tests;
 
 /// <summary>
-/// Starts the API in the test process, so that its code is compiled once per run instead of once per test. Use
-/// <see cref="ApiProcess"/> only to kill or freeze the API, or to change its files.
+/// Starts the API inside the test process, so that it is JIT-compiled once per run instead of once per test. Use <see
+/// cref="ApiProcess"/> only to kill or freeze the API, or to change its files.
 /// </summary>
 internal static class TestApi
 {

@@ -3,8 +3,8 @@ using System.Reflection;
 namespace Actors.Grains.Tests;
 
 /// <summary>
-/// Tests that grain arguments and results are immutable, because Orleans does not copy them here. Only records of
-/// scalars, strings and ImmutableArray are allowed. Also tests that grain state round-trips through JSON.
+/// Tests that grain arguments and results are immutable, because Orleans is configured not to copy them. Only records
+/// of scalars, strings and ImmutableArray are allowed. Also tests that grain state round-trips through JSON.
 /// </summary>
 public sealed class BoundaryTests
 {
@@ -167,8 +167,8 @@ public sealed class BoundaryTests
         return null;
     }
 
-    // Returns why a type would not round-trip, or null. The Orleans JSON serializer omits default values, and appends
-    // to collections that already have items.
+    // Returns why a type would change when it is saved as JSON and loaded again, or null if it would not. Property
+    // initializers are one cause: Orleans does not save default values, and it appends to pre-filled collections.
     private static string? FindSerializationProblem(Type type, string path, HashSet<Type> seen)
     {
         if (Nullable.GetUnderlyingType(type) is { } inner)

@@ -1,7 +1,8 @@
 namespace Actors.SystemKit;
 
 /// <summary>
-/// A requirement of a system test. All but <see cref="Root"/> are defined in <c>tests/prerequisites.txt</c>.
+/// Something that a system test needs on the machine. <c>tests/prerequisites.txt</c> defines how to detect and install
+/// each one, except <see cref="Root"/>.
 /// </summary>
 public enum Prerequisite
 {

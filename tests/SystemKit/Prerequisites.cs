@@ -23,8 +23,9 @@ public static class Prerequisites
 
     /// <summary>
     /// Skips the test if a prerequisite is missing, or fails it in CI. Call this from a test, or from its class's
-    /// constructor or <c>InitializeAsync</c>. xUnit reports a skip in a fixture's setup as a failure, so fixtures check
-    /// <see cref="AreMet"/> there and call this only when a test uses them.
+    /// constructor or <c>InitializeAsync</c>. Do not call it while a shared fixture starts, because xUnit reports a
+    /// skip there as a failure. Instead, check <see cref="AreMet"/> at startup and call this when a test uses the
+    /// fixture.
     /// </summary>
     public static void Require(params Prerequisite[] prerequisites)
     {

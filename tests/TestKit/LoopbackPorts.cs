@@ -3,11 +3,12 @@ using System.Net.Sockets;
 namespace Actors.TestKit;
 
 /// <summary>
-/// Allocates ports for servers that restart, or whose address is needed before they start. Other servers use port 0.
+/// Allocates ports for test servers that must keep their port across restarts, or whose address is needed before they
+/// start. Other servers can simply listen on port 0.
 /// </summary>
 /// <remarks>
-/// A process reserves a block of ports by listening on the first one until it exits, and returns each of the others
-/// once. So no two tests get the same port, even in different test processes or while a server is stopped.
+/// Each test process reserves a block of ports by listening on the block's first port for as long as it runs. It hands
+/// out every other port of the block only once. So no two tests get the same port, even across processes.
 /// </remarks>
 public static class LoopbackPorts
 {
@@ -33,8 +34,8 @@ public static class LoopbackPorts
                 }
 
                 var port = s_unused.Dequeue();
-                // Check that the port is free by binding without listening. A child process that starts at this moment
-                // would briefly inherit a listening socket.
+                // Bind to check that the port is free, but do not listen. A child process that starts at this moment
+                // can inherit the socket, and would keep the port busy if it were listening.
                 using var probe = TryBind(port, listen: false);
                 if (probe is not null)
                 {

@@ -10,7 +10,9 @@ namespace Actors.TestKit;
 /// </summary>
 public static class LoopbackServer
 {
-    /// <param name="port">0 for any free port. <see cref="WebApplication.Urls"/> has the address after startup.</param>
+    /// <param name="port">
+    /// The port, or 0 for any free port. After startup, <see cref="WebApplication.Urls"/> holds the address.
+    /// </param>
     public static WebApplication Create(int port = 0, Action<ListenOptions>? configure = null)
     {
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());

@@ -24,7 +24,9 @@ public static class Node
             }
         )!;
 
-    /// <summary>Runs a script to its end and returns its exit code, and its output followed by its errors.</summary>
+    /// <summary>
+    /// Runs a script until it exits. Returns its exit code, and its standard output followed by its standard error.
+    /// </summary>
     /// <param name="script">The path from the repository root.</param>
     public static async Task<(int Code, string Output)> RunAsync(
         string script,

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace Actors.TestKit;
 
-/// <summary>Waits for background work that gives no signal.</summary>
+/// <summary>Polls until a condition is true. Use it for background work that has no task or event to await.</summary>
 public static class Poll
 {
     /// <summary>
@@ -24,8 +24,10 @@ public static class Poll
         [CallerArgumentExpression(nameof(condition))] string description = ""
     ) => UntilAsync(() => Task.FromResult(condition()), cancellationToken, description);
 
-    /// <param name="describe">Returns the text of the exception.</param>
-    /// <param name="maxPause">The pause between two checks starts at a millisecond and doubles up to this.</param>
+    /// <param name="describe">Returns the message for the timeout exception.</param>
+    /// <param name="maxPause">
+    /// The longest pause between two checks. The pause starts at 1 ms and doubles after each check.
+    /// </param>
     /// <exception cref="TimeoutException">The condition is still false after <see cref="Timeout"/>.</exception>
     public static async Task UntilAsync(
         Func<Task<bool>> condition,

@@ -2,8 +2,9 @@ namespace Actors.TestSilo;
 
 /// <inheritdoc cref="IAlarmGrain"/>
 /// <remarks>
-/// The due time is in the state, and the reminder only triggers a check of it. The period is short because Orleans
-/// does not retry a tick that failed or that fell due while no silo was running. The next tick catches up.
+/// The grain stores its due time, and a periodic reminder checks whether that time has passed. Orleans does not retry a
+/// tick that failed or that fell due while no silo was running. The period is therefore short, so that the next tick
+/// comes soon.
 /// </remarks>
 public sealed class AlarmGrain([PersistentState("alarm")] IPersistentState<AlarmState> state, TimeProvider time)
     : Grain,

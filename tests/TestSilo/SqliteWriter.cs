@@ -7,12 +7,14 @@ namespace Actors.TestSilo;
 /// <summary>Writes scans and settings until the process is killed, printing a line per acknowledged write.</summary>
 public static class SqliteWriter
 {
-    /// <summary>The program's first argument for this mode. The second is the data folder.</summary>
+    /// <summary>
+    /// The first command-line argument that makes the program run this writer. The second argument is the data folder.
+    /// </summary>
     public const string Command = "write-sqlite";
 
     private const int Writers = 16;
 
-    /// <summary>Returns when standard input closes, so that the process does not outlive its test.</summary>
+    /// <summary>Keeps writing until standard input closes, so that the process does not outlive its test.</summary>
     public static async Task RunAsync(string folder)
     {
         await using var storage = new ServiceCollection()

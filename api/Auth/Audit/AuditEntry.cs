@@ -6,8 +6,8 @@ namespace Actors.Api.Auth;
 /// <param name="Address">The client's IP address, or empty.</param>
 /// <param name="What">The HTTP method and path, or the kind of secret that was guessed.</param>
 /// <param name="About">
-/// The resource that was created or changed, if the path does not identify it. Otherwise empty. A summary of repeated
-/// events begins with their count and period: <c>150 more from … to …</c>.
+/// The resource that was created or changed, or empty if the path already identifies it. If the row summarizes repeated
+/// events, the text begins with their count and period: <c>150 more from … to …</c>.
 /// </param>
 /// <param name="Outcome">An HTTP status code, or <c>wrong</c> for a wrong guess.</param>
 public sealed record AuditEntry(

@@ -2,8 +2,8 @@ namespace Actors.Api.Auth;
 
 /// <summary>Deletes expired audit events every hour.</summary>
 /// <remarks>
-/// This job runs in an API process because <c>Audit:Retention</c> is an API setting. A silo would apply the default,
-/// and delete events that the operator chose to keep.
+/// This job runs in an API process, because only API processes have the <c>Audit:Retention</c> setting. A silo would
+/// use the default of 180 days, and delete events that the operator chose to keep longer.
 /// </remarks>
 internal sealed class AuditRetention(
     AuditLog store,

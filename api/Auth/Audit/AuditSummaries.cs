@@ -5,14 +5,13 @@ namespace Actors.Api.Auth;
 /// are only counted, and each count is later written as one summary row.
 /// </summary>
 /// <remarks>
-/// Events are of the same <i>kind</i> if they differ only in details such as the path. Each kind has its own limit, so
-/// a flood of one kind cannot hide another. The first event from each <i>source</i> (an IP address and the record that
-/// it accessed) is written even above the limit, for up to 20 sources per kind.
+/// The limit applies per <i>kind</i> of event, such as one caller's requests to one route, so a flood of one kind
+/// cannot hide another. Even above the limit, the first event from each <i>source</i> is written, for up to 20 sources
+/// per kind. A source is a pair of an IP address and the record that it accessed.
 /// </remarks>
 /// <param name="allowance">How many events of one kind are written in each summary period.</param>
 /// <param name="maxKinds">
-/// How many kinds are tracked separately. Events of further kinds are counted together, grouped only by their status
-/// code.
+/// How many kinds of event get a limit of their own. Events of any further kinds share one limit per status code.
 /// </param>
 internal sealed class AuditSummaries(int allowance, int maxKinds)
 {
@@ -21,8 +20,13 @@ internal sealed class AuditSummaries(int allowance, int maxKinds)
     private readonly Lock _lock = new();
     private readonly Dictionary<AuditEvent, Period> _periods = [];
 
-    /// <summary>Returns true if the caller must write the event. Otherwise it has been counted for a summary.</summary>
-    /// <param name="kind">The event without the parts that vary, such as its path.</param>
+    /// <summary>
+    /// Returns true if the event should get its own audit row. Otherwise counts the event for a later summary row and
+    /// returns false.
+    /// </summary>
+    /// <param name="kind">
+    /// The event with its varying details removed. For example, the route template replaces the path.
+    /// </param>
     /// <param name="subject">The id of the record that was accessed, or empty.</param>
     /// <param name="canWrite">False to always count the event instead of writing it.</param>
     public bool Admit(AuditEvent kind, string subject, bool canWrite, DateTimeOffset now)
@@ -58,8 +62,8 @@ internal sealed class AuditSummaries(int allowance, int maxKinds)
         {
             foreach (var (kind, period) in _periods.Where(entry => entry.Value.Start < startedBefore).ToList())
             {
-                // Carry the counted sources over to the next period, so that their next event is not written as a first
-                // one. A page that keeps polling then adds only one row per period.
+                // Keep each summarized source in the next period. Otherwise its next event would count as its first and
+                // be written even above the limit.
                 var next = new Period(now);
                 foreach (var (source, repeats) in period.Sources.Where(entry => entry.Value is not null))
                 {
@@ -113,7 +117,8 @@ internal sealed class AuditSummaries(int allowance, int maxKinds)
         public int Written { get; set; }
 
         /// <summary>
-        /// For each source, the events that were counted instead of written, or null if there are none.
+        /// The sources seen in this period. Each value counts the source's events that were not written, and is null if
+        /// there were none.
         /// </summary>
         public Dictionary<Source, Repeats?> Sources { get; } = [];
     }

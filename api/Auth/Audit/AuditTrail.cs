@@ -11,13 +11,14 @@ internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<Audi
     : PeriodicService(TimeSpan.FromSeconds(2), time, logger)
 {
     /// <summary>
-    /// The number of unwritten events at which rejections and data reads are only counted, to spare the database.
+    /// When this many audit events are waiting to be written, rejected requests and data reads no longer get their own
+    /// rows. They are only counted, which reduces the load on the database.
     /// </summary>
     private const int RoutineBacklog = 1_000;
 
     /// <summary>
-    /// The number of unwritten events at which administrative actions are also only counted. Their details then go to
-    /// the process log.
+    /// When this many audit events are waiting to be written, even administrative actions no longer get their own rows.
+    /// They are counted, and their details go to the process log.
     /// </summary>
     private const int MaxBacklog = 20_000;
 
@@ -91,8 +92,8 @@ internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<Audi
     }
 
     /// <summary>
-    /// Like <see cref="DoAsync"/>, for high-volume operations such as sending a message. The operation is logged only
-    /// if it comes from the console or the caller lacks the scope.
+    /// Runs a frequent operation, such as sending a message, if the caller has the scope. The call is written to the
+    /// audit log only if it comes from the console or the scope is missing.
     /// </summary>
     public Task<T> DoRoutineAsync<T>(
         Caller caller,
@@ -106,10 +107,12 @@ internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<Audi
             : operation();
 
     /// <summary>
-    /// Like <see cref="DoAsync"/>, for high-volume operations that must leave a trace. An API client's first successful
-    /// call is logged, and its later calls are counted in a summary row.
+    /// Runs a frequent operation if the caller has the scope, and audits it without a row per call. An API client's
+    /// first successful call is written to the audit log, and its later ones are counted in a summary row.
     /// </summary>
-    /// <param name="collection">The key that the calls are counted by, such as the slug of a campaign.</param>
+    /// <param name="collection">
+    /// What the operation acts on, such as a campaign's slug. Calls are counted separately for each value.
+    /// </param>
     public async Task<T> DoCountedAsync<T>(
         Caller caller,
         string scope,
@@ -142,10 +145,11 @@ internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<Audi
     }
 
     /// <summary>
-    /// Records an access to personal data. Call it before returning the data. The first access is written immediately,
-    /// and repeats are counted. The arguments must not contain personal data or search terms.
+    /// Records in the audit log that the caller read personal data. Call it before returning the data. The first access
+    /// gets its own row, and repeated accesses are counted in a summary row. Do not pass personal data or search terms
+    /// as arguments.
     /// </summary>
-    /// <param name="collection">The collection that was listed, such as an existing campaign's slug, or empty.</param>
+    /// <param name="collection">What was listed, such as the slug of an existing campaign, or empty.</param>
     /// <param name="subject">The id of a single record that was read, or empty.</param>
     public Task AddAccessAsync(
         Caller caller,
@@ -250,8 +254,8 @@ internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<Audi
     }
 
     /// <summary>
-    /// For a console action, returns a caller that is logged with the service method's name instead of an HTTP method
-    /// and route. Other callers are returned unchanged.
+    /// For a console action, returns a copy of the caller with the service method's name where an API request has its
+    /// HTTP method and route. Other callers are returned unchanged.
     /// </summary>
     private static Caller WithAction(Caller caller, string action)
     {

@@ -43,8 +43,8 @@ internal sealed partial class AuditWriter(AuditLog store, TimeProvider time, ILo
             auditEvent.Outcome
         );
 
-        // A row gets the time at which it is written. Add the event's real time to the text, in case it is written
-        // later by a retry.
+        // A row is timestamped when it is written, which for a retry can be much later. The copy that a retry would
+        // write therefore includes the event's real time in its text.
         var forRetry = clean with { About = $"{clean.About} (occurred {time.GetUtcNow():u})".TrimStart() };
         if (!await WaitAsync(TryWriteAsync(clean, forRetry)))
         {
@@ -55,7 +55,9 @@ internal sealed partial class AuditWriter(AuditLog store, TimeProvider time, ILo
     /// <summary>Retries the failed writes and returns whether all of them succeeded.</summary>
     public Task<bool> RetryAsync() => WaitAsync(RetryAllAsync());
 
-    /// <summary>Logs an unwritten event, so that a record survives if the process exits during an outage.</summary>
+    /// <summary>
+    /// Copies an event that is not in the database to the process log, so that it is not lost if the process exits.
+    /// </summary>
     public void CopyToProcessLog(AuditEvent auditEvent) => LogNotWritten(logger, auditEvent);
 
     private async Task<bool> RetryAllAsync()

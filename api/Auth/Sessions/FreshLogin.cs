@@ -4,12 +4,11 @@ using Microsoft.IdentityModel.JsonWebTokens;
 namespace Actors.Api.Auth;
 
 /// <summary>
-/// Verifies that the user authenticated again at the identity provider for this sign-in, and that the provider did not
-/// reuse an earlier login.
+/// Verifies that a user who signs in to the console has just authenticated at the identity provider. This stops the
+/// next person at a shared computer from reusing the previous user's session at the provider.
 /// </summary>
 /// <remarks>
-/// Sending <c>prompt=login</c> is not enough, because a user can remove it from the URL. Every sign-in is verified, so
-/// there is no need to remember whether the previous session was signed out or timed out.
+/// Sending <c>prompt=login</c> to the provider is not enough, because a user can remove it from the URL.
 /// </remarks>
 internal sealed class FreshLogin(SessionStore store, TimeProvider time)
 {
@@ -21,17 +20,17 @@ internal sealed class FreshLogin(SessionStore store, TimeProvider time)
     private const int MaxDurationSeconds = 15 * 60;
 
     /// <summary>
-    /// Records when the sign-in started. The time travels in the OpenID Connect <c>state</c> parameter, which is
-    /// encrypted and authenticated.
+    /// Records when the user is redirected to the provider. The time is kept in the OpenID Connect <c>state</c>
+    /// parameter, which the user cannot read or change.
     /// </summary>
     public void Begin(AuthenticationProperties properties) =>
         properties.Items[ChallengedAtKey] = $"{time.GetUtcNow().ToUnixTimeSeconds()}";
 
     /// <summary>
-    /// Checks that the ID token comes from a new login, and records that login so that it cannot be reused. The OpenID
-    /// Connect handler must have validated the token.
+    /// Checks that the user authenticated at the provider just now, and records that authentication so that it cannot
+    /// be reused. The OpenID Connect handler must already have validated the ID token.
     /// </summary>
-    /// <exception cref="AuthenticationFailureException">The login is not provably new.</exception>
+    /// <exception cref="AuthenticationFailureException">The authentication may be old, or was already used.</exception>
     public async Task<ProviderLogin> VerifyAsync(
         string subject,
         AuthenticationProperties properties,
@@ -53,16 +52,16 @@ internal sealed class FreshLogin(SessionStore store, TimeProvider time)
             throw new AuthenticationFailureException("The sign-in was started too long ago.");
         }
 
-        // The login must not be older than this sign-in. Its age is measured on the provider's clock and the sign-in's
-        // duration on this process's clock, so skew between the two does not matter.
+        // The user must have authenticated at the provider after being redirected there. Compare two durations, each
+        // measured on a single clock, so that clock skew does not matter.
         var loginAge = idToken.GetPayloadValue<long>("iat") - authTime;
         if (loginAge > duration + ToleranceSeconds)
         {
             throw new AuthenticationFailureException("The provider reused an earlier login (auth_time is too old).");
         }
 
-        // Accept each login only once. Otherwise an attacker could start a sign-in, wait for a user to log in on the
-        // same browser, and then finish the sign-in with that login, which would pass the age check.
+        // Accept each authentication only once. Otherwise an attacker could open the provider's page in one tab, wait
+        // until a user has authenticated in another, and then continue in the first tab as that user.
         if (!await store.TryUseLoginAsync(subject, authTime, cancellationToken))
         {
             throw new AuthenticationFailureException("The provider reused a login that was already used here.");

@@ -30,15 +30,15 @@ internal sealed class OidcOptions : ISettings
     public string RoleClaim { get; set; } = "roles";
 
     /// <summary>
-    /// Maps values of the role claim to permissions, each as <c>value=role</c> or <c>value=scope</c>. A user who has
-    /// none of these values cannot sign in.
+    /// Maps values of the role claim to permissions in Actors. Each entry is <c>claimValue=role</c> or
+    /// <c>claimValue=scope</c>. A user whose claim has none of the listed values cannot sign in.
     /// </summary>
     [NotSecret]
     public IReadOnlyList<string> Roles { get; set; } = [];
 
     /// <summary>
-    /// Whether the provider returns the browser to /console/sign-in after sign-out. Default: false, because providers
-    /// reject the logout unless that URL is registered.
+    /// Whether the provider should redirect the browser to /console/sign-in after sign-out. Register that URL at the
+    /// provider first, or it will reject the sign-out. Default: false.
     /// </summary>
     public bool ReturnAfterSignOut { get; set; }
 

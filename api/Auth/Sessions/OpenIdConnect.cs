@@ -6,8 +6,8 @@ using Microsoft.IdentityModel.JsonWebTokens;
 namespace Actors.Api.Auth;
 
 /// <summary>
-/// Implements the authorization code flow with PKCE. A successful sign-in creates a console session. Only the ID token
-/// is kept, for sign-out.
+/// Signs staff in to the console with OpenID Connect (authorization code flow with PKCE). Of the provider's tokens,
+/// only the ID token is kept, because sign-out needs it.
 /// </summary>
 internal static class OpenIdConnect
 {

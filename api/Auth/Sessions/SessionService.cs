@@ -22,7 +22,7 @@ internal sealed partial class SessionService(
     private static readonly TimeSpan s_lifetime = TimeSpan.FromHours(12);
 
     /// <summary>
-    /// The minimum interval at which an open console page records user activity. It is one minute by default.
+    /// An open console page reports user activity at most once per this interval. Default: one minute.
     /// </summary>
     public TimeSpan ActivityInterval => options.IdleTimeout / 30;
 
@@ -92,8 +92,8 @@ internal sealed partial class SessionService(
     }
 
     /// <summary>
-    /// Returns whether another site caused the request. A request whose origin is Public:Url is never cross-site,
-    /// because a proxy may have rewritten its Host header.
+    /// Returns whether another site caused the request. A request whose Origin header equals Public:Url counts as
+    /// same-site even if its Host header differs, because a proxy may have rewritten Host.
     /// </summary>
     public bool IsCrossSite(HttpRequest request) =>
         BasicPassword.IsCrossSite(request) && request.Headers.Origin != address.GetBaseUrl(request);
@@ -153,8 +153,8 @@ internal sealed partial class SessionService(
         );
 
     /// <summary>
-    /// Returns whether the browser uses HTTPS. This also detects TLS that ends at a proxy that is not listed in
-    /// Proxy:Known, provided that Public:Url is an https URL for this host.
+    /// Returns whether the browser uses HTTPS. That is the case if the request is HTTPS, or if Public:Url is an https
+    /// URL for this host. The second check covers a TLS proxy that is not listed in Proxy:Known.
     /// </summary>
     private bool IsSecure(HttpRequest request) =>
         request.IsHttps || address.GetBaseUrl(request) == $"https://{request.Host}";

@@ -44,8 +44,8 @@ internal sealed class AdminToken(TokenService tokens, DataOptions data, AdminOpt
         var secret = TokenSecret.Create();
         var path = Path.Combine(data.FullPath, FileName);
 
-        // Write the file before the database row, because an admin token with a lost secret would lock everyone out.
-        // The temporary name is unique, because another process may be creating a token in the same folder.
+        // Write the file before the database row. Otherwise a crash in between would leave an admin token whose secret
+        // is lost. The file name includes the process id, because another process may use the same folder.
         var tempPath = $"{path}.{Environment.ProcessId}";
         OwnerFile.Write(tempPath, secret + "\n");
         if (!await tokens.CreateFirstAdminAsync(secret, cancellationToken))

@@ -43,8 +43,8 @@ internal sealed class TokenAuthenticationHandler(
                 : AuthenticateResult.NoResult();
         }
 
-        // Look up the token before applying the rate limit. Tokens are too long to guess, and a valid one must not be
-        // locked out by other clients behind the same IP address.
+        // Look up the token before applying the rate limit, so that a valid token works even if other clients at its IP
+        // address are blocked. This is safe because tokens are too long to guess.
         if (await tokens.FindAsync(secret, Context.RequestAborted) is { } caller)
         {
             uses.Add(caller.Id, Request);

@@ -103,8 +103,8 @@ internal sealed class TokenService(
         );
 
     /// <summary>
-    /// Returns the creator and the latest expiry for a token or session that the caller creates. It must not outlive
-    /// the caller's own token.
+    /// Returns the creator and the latest allowed expiry to use when the caller creates a token or session. The new
+    /// token or session must not outlive the caller's own token.
     /// </summary>
     public async ValueTask<TokenOrigin> GetOriginAsync(Caller caller, CancellationToken cancellationToken) =>
         new($"{caller.Name} ({caller.Id})", await store.FindExpiryAsync(caller.Id, cancellationToken));

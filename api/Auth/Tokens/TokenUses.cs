@@ -17,7 +17,9 @@ internal sealed class TokenUses(TokenStore store, TimeProvider time, ILogger<Tok
     public void Add(string token, HttpRequest request) =>
         _unsaved[token] = (Time.GetUtcNow(), $"{request.Method} {request.Path.Value}");
 
-    /// <summary>Returns the stored token, updated with any unsaved use in this process.</summary>
+    /// <summary>
+    /// Returns the token with its last use updated, if this process has seen a use that is not saved yet.
+    /// </summary>
     public ApiToken WithLatestUse(ApiToken token) =>
         _unsaved.TryGetValue(token.Id, out var use)
             ? token with

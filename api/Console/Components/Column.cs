@@ -4,16 +4,24 @@ using Microsoft.AspNetCore.Components.Rendering;
 
 namespace Actors.Api.StaffConsole.Components;
 
-/// <summary>A column of a DataTable. Give it the CSS class <c>number</c> or <c>buttons</c> for such content.</summary>
+/// <summary>
+/// A column of a DataTable. Set its CSS class to <c>number</c> if it holds numbers, or to <c>buttons</c> if it holds
+/// buttons.
+/// </summary>
 public sealed class Column<TRow> : TemplateColumn<TRow>
 {
-    /// <summary>The <see cref="ListQuery.Sort"/> of this column; null if the list cannot be sorted by it.</summary>
+    /// <summary>
+    /// The value of <see cref="ListQuery.Sort"/> that sorts by this column, or null if the column is not sortable.
+    /// </summary>
     [Parameter]
     public string? Sort { get; set; }
 
     protected override bool IsSortableByDefault() => Sort is not null;
 
-    /// <summary>Renders a cell with its column title, which narrow screens show when rows become cards.</summary>
+    /// <summary>
+    /// Renders a cell and attaches the column title to it. Narrow screens show each row as a card, with the title as
+    /// the cell's label.
+    /// </summary>
     protected override void CellContent(RenderTreeBuilder builder, TRow item)
     {
         builder.OpenElement(0, "div");

@@ -10,10 +10,10 @@ namespace Actors.Api.Notifications;
 /// </param>
 /// <param name="LastSuccess">When the push service last accepted a message for the device, or null.</param>
 /// <param name="Strikes">
-/// The number of deliveries that the push service rejected. 0 if a delivery has succeeded since.
+/// The number of deliveries that the push service rejected, or 0 if a delivery succeeded after the last rejection.
 /// </param>
 /// <param name="LastStatus">
-/// The HTTP status of the last rejection. Null if there was none or a delivery has succeeded since.
+/// The HTTP status of the last rejected delivery. Null if none was rejected or a later delivery succeeded.
 /// </param>
 /// <param name="On">Whether the device receives notifications.</param>
 /// <param name="MutedOrigins">

@@ -82,7 +82,8 @@ internal static class DeviceEndpoints
             .MapPost("{id}/test", TestAsync)
             .WithName("testDevice")
             .WithSummary(
-                "Sends a test notification to one device. Get the result from GET /push/notifications/{id}/deliveries."
+                "Sends a test notification to one device. To see whether it arrived, call `GET "
+                    + "/push/notifications/{id}/deliveries` with the returned ID."
             )
             .Produces<TestBody>(StatusCodes.Status202Accepted)
             .ProducesProblem(StatusCodes.Status404NotFound)
@@ -109,7 +110,9 @@ internal static class DeviceEndpoints
             .MapPut("", SetPreferencesAsync)
             .WithExample("""{"mutedOrigins":["library"],"quiet":null}""")
             .WithName("setPreferences")
-            .WithSummary("Sets the muted senders and quiet hours for all devices. Urgent notifications bypass both.")
+            .WithSummary(
+                "Sets the muted senders and quiet hours for all devices. Urgent notifications are delivered regardless."
+            )
             .Produces<PreferencesBody>();
     }
 
@@ -147,8 +150,8 @@ internal static class DeviceEndpoints
                 )
             );
 
-        // Remove this browser from the users who registered it earlier. The user grain cannot do this itself, because
-        // two user grains calling each other could deadlock.
+        // If other users subscribed in this browser earlier, remove it from their devices. This is done here and not in
+        // the user grain, because two user grains that call each other could deadlock.
         var formerOwners = await deliveries.ListFormerOwnersAsync(subscription.Endpoint, CancellationToken.None);
         foreach (var (user, former) in formerOwners)
         {

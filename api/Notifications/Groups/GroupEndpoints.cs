@@ -54,8 +54,8 @@ internal static class GroupEndpoints
             return CountAsync(notifications.RemoveFromGroupAsync(caller, Ids.FromRoute(http), members));
         }
 
-        // A request without a body removes all members. A body of JSON null also binds to null, so reject it instead of
-        // emptying the group.
+        // Only a request without a body may remove all members. The parameter is also null if the body is the JSON
+        // value null, so reject that case.
         var hasBody = http.Request.ContentLength is not (null or 0) || http.Request.Headers.TransferEncoding.Count > 0;
         if (hasBody)
         {

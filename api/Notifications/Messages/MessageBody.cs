@@ -1,7 +1,7 @@
 namespace Actors.Api.Notifications;
 
 /// <summary>The delivery progress of a message or of one of its notifications.</summary>
-/// <param name="Id">The requested message or notification id.</param>
+/// <param name="Id">The message ID or notification ID that was given in the request URL.</param>
 /// <param name="Origin">The sender's name, such as <c>library</c>.</param>
 /// <param name="Url">The URL that a click opens, or null.</param>
 /// <param name="User">The id of the single recipient, or null.</param>
@@ -11,8 +11,8 @@ namespace Actors.Api.Notifications;
 /// <param name="Done">Whether all recipients have been processed. Deliveries can still be pending.</param>
 /// <param name="Counts">The number of the message's deliveries in each state.</param>
 /// <param name="Deliveries">
-/// The deliveries to each of the recipient's devices. For a message to a list or group, this is empty unless one
-/// recipient's notification ID was requested.
+/// The deliveries to one recipient's devices. For a message to a list or group, put that recipient's notification ID in
+/// the request URL. With the message ID, this list is empty.
 /// </param>
 internal sealed record MessageBody(
     string Id,

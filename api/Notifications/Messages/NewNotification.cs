@@ -123,7 +123,8 @@ public sealed record NewNotification(
 
 /// <summary>A button on a notification.</summary>
 /// <param name="Action">
-/// <c>ack</c> marks the notification as read, and <c>forget</c> dismisses it. Any other name opens the URL.
+/// What the button does. <c>ack</c> marks the notification as read, and <c>forget</c> dismisses it. Any other value
+/// opens <c>url</c>.
 /// </param>
 /// <param name="Url">The URL that a custom action opens, or null.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]

@@ -27,7 +27,7 @@ internal static class PushHistoryEndpoints
                     history.GetMessageAsync(caller, reference, cancellationToken)
             )
             .WithName("getPushMessage")
-            .WithSummary("Returns a message and counts its deliveries to devices: sent, waiting and undelivered.")
+            .WithSummary("Returns a message with its numbers of sent, waiting and undelivered pushes.")
             .ProducesProblem(StatusCodes.Status404NotFound);
         routes
             .MapGet(

@@ -49,7 +49,10 @@ internal sealed class FileBody : OptionsBody
         return isAscii && word.Length <= MaxExtensionLength ? word : "pdf";
     }
 
-    /// <summary>Strips control characters and truncates from the start, which preserves a file extension.</summary>
+    /// <summary>
+    /// Removes control characters and keeps the last <paramref name="max"/> characters, so that a long file name keeps
+    /// its extension.
+    /// </summary>
     public static string Sanitize(string text, int max)
     {
         var kept = string.Concat(text.Where(character => !char.IsControl(character)));

@@ -14,13 +14,13 @@ internal static class FileEndpoints
         print
             .MapPost("/file", RegisterAsync)
             .WithName("registerFile")
-            .WithSummary("Registers a file and returns the PIN under which to upload it.")
+            .WithSummary("Creates an empty print file and returns its PIN. Upload the content next.")
             .ProducesProblem(StatusCodes.Status403Forbidden)
             .WithExample(PrintExamples.File, PrintExamples.FileResponse);
         print
             .MapGet("/static/{filename}", DownloadAsync)
             .WithName("getContent")
-            .WithSummary("Downloads a stored PDF. A queued file counts as printed when a legacy terminal gets it.")
+            .WithSummary("Downloads a PDF. If a legacy terminal downloads it for a job, it counts as printed.")
             .Produces(StatusCodes.Status200OK, contentType: "application/pdf");
         var pins = print
             .MapGroup("/file/{pin}")
@@ -37,7 +37,10 @@ internal static class FileEndpoints
             .WithExample(response: PrintExamples.FileResponse);
         pins.MapGet("", GetAsync)
             .WithName("getFile")
-            .WithSummary("Returns the file's stored name and options. A request from a terminal counts as a print.")
+            .WithSummary(
+                "Returns the file's download name and print options. "
+                    + "If the caller is a terminal, the file counts as printed."
+            )
             .ProducesProblem(StatusCodes.Status415UnsupportedMediaType)
             .WithExample(response: PrintExamples.Found);
         pins.MapPatch("", ChangeAsync)
@@ -206,9 +209,9 @@ internal static class FileEndpoints
             left -= count;
             if (left == 0 && TerminalNames.GetTerminalId(http.User) is { } terminal)
             {
-                // A terminal prints every complete download, so record the download before sending the last chunk.
-                // Otherwise a failure to record it would cause the job to be resent and printed twice. If the last
-                // chunk is lost instead, the user can print again with the same PIN.
+                // A terminal prints every file that it downloads completely, so record the download before sending the
+                // last chunk. Otherwise, if recording failed, the terminal would get the job again and print it twice.
+                // If the last chunk is then lost, nothing is printed, but the user can try again with the same PIN.
                 await Retry.ExecuteAsync(
                     async _ =>
                     {

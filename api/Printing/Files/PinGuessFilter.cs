@@ -1,6 +1,6 @@
 namespace Actors.Api.Printing;
 
-/// <summary>Checks and rate-limits the PIN in the route before the endpoint runs.</summary>
+/// <summary>Rejects a request if the PIN in its route is unknown, and rate-limits wrong PINs.</summary>
 internal sealed class PinGuessFilter(PinLimiter limiter, RecentPins recent, IGrainFactory grains) : IEndpointFilter
 {
     public async ValueTask<object?> InvokeAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next)
@@ -23,7 +23,7 @@ internal sealed class PinGuessFilter(PinLimiter limiter, RecentPins recent, IGra
         {
             { Wait: { } wait } => http.TooManyAttempts(wait, guess.Problem),
             { Value: true } => await next(context),
-            // For compatibility with the legacy API, GET returns the "file(s) not found" message.
+            // The legacy API words this error differently for GET: "1 file(s) not found".
             _ when HttpMethods.IsGet(http.Request.Method) => PrintProblems.FilesMissing(1).ToResult(),
             _ => PrintProblems.PinUnknown(PinLimiter.IsWellFormed(pin) ? pin : "").ToResult(),
         };

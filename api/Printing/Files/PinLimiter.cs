@@ -9,7 +9,9 @@ internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, I
 {
     private const int MaxPinLength = 64;
 
-    /// <summary>Returns whether a text has the form of a PIN. Other text must not be used as a grain key.</summary>
+    /// <summary>
+    /// Returns whether a string is 1 to 64 ASCII letters or digits. Check this before using a PIN as a grain key.
+    /// </summary>
     public static bool IsWellFormed(string pin) =>
         pin.Length is > 0 and <= MaxPinLength && pin.All(char.IsAsciiLetterOrDigit);
 
@@ -60,7 +62,7 @@ internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, I
         var isGlobalLimitReached = globalFailures.Value >= globalLimit;
         if (isGlobalLimitReached && isTerminal)
         {
-            // Terminals cannot send a surname. Instead, block every terminal that has had a recent wrong PIN.
+            // Terminals cannot send a surname, so block each terminal after a single wrong PIN instead.
             asker = asker with { Limit = 1 };
         }
         else if (isGlobalLimitReached && string.IsNullOrWhiteSpace(surname))

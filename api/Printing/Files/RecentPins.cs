@@ -9,7 +9,10 @@ namespace Actors.Api.Printing;
 /// </remarks>
 internal sealed class RecentPins
 {
-    /// <summary>The capacity of each of the two sets. When the newer set is full, it replaces the older one.</summary>
+    /// <summary>
+    /// The maximum number of PINs in <c>_newer</c>. When that set is full, it becomes <c>_older</c>, and the PINs that
+    /// were in <c>_older</c> are forgotten.
+    /// </summary>
     public const int GenerationSize = 10_000;
 
     private readonly Lock _lock = new();

@@ -1,7 +1,9 @@
 namespace Actors.Api.Printing;
 
-/// <summary>An uploaded, unexpired file, as the help desk lists it.</summary>
-/// <param name="Owner">The owner's surname and the end of the member number, or null if the file has no owner.</param>
+/// <summary>A file in the help desk's list of uploaded files.</summary>
+/// <param name="Owner">
+/// The owner's surname and the last two characters of their number. Null if the file has no owner.
+/// </param>
 /// <param name="At">When the latest print was requested, or the upload time if the file was never printed.</param>
 /// <param name="Stage">One of waiting, printed or failed.</param>
 /// <param name="State">The state of the latest print, or null if the file has never been printed.</param>

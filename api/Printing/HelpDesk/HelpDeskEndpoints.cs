@@ -31,7 +31,7 @@ internal static class HelpDeskEndpoints
         file.MapPut("refunds/{printId}", RefundAsync)
             .WithName("refundPrint")
             .Produces(StatusCodes.Status204NoContent)
-            .WithSummary("Adds a print's sheets back to the owner's quota for the current month. Idempotent.");
+            .WithSummary("Refunds a print: adds its sheets to the file owner's quota for this month. Idempotent.");
         file.MapDelete("", RemoveAsync)
             .WithName("removeFile")
             .WithSummary("Deletes the file and frees its PIN.")

@@ -4,7 +4,7 @@ namespace Actors.Api.Printing;
 
 /// <summary>The help desk operations, with which staff search and manage members' files.</summary>
 /// <remarks>
-/// They have their own scope because they can reveal a PIN, which gives access to the file's content.
+/// They require a separate scope, because they can reveal a PIN, and a PIN gives access to the file's content.
 /// </remarks>
 internal sealed class HelpDeskService(
     IGrainFactory grains,

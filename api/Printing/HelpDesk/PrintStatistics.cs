@@ -4,7 +4,7 @@ namespace Actors.Api.Printing;
 /// <param name="From">The first day of the period, as yyyy-MM-dd in Public:TimeZone.</param>
 /// <param name="To">The day after the last day of the period.</param>
 /// <param name="Rows">One row per day, member or terminal, ordered by key. The row with an empty key is first.</param>
-/// <param name="IsCut">Whether the limit of 10,000 rows was reached, so that rows may be missing.</param>
+/// <param name="IsCut">Whether rows may be missing because the limit of 10,000 rows was reached.</param>
 public sealed record PrintStatistics(
     PrintSumBy By,
     string From,

@@ -109,9 +109,9 @@ internal sealed partial class DocumentConverter(
     }
 
     /// <summary>
-    /// Converts a spool file to PDF in place. If the PDF exceeds the maximum file size, the spool file is left empty.
+    /// Converts a spool file to PDF, overwriting the original. If the PDF is too large, the file is left empty.
     /// </summary>
-    /// <returns>The length of the PDF in bytes, or 0 if the file could not be converted within the limits.</returns>
+    /// <returns>The PDF's length in bytes, even if it is too large. 0 if the conversion failed.</returns>
     /// <exception cref="TimeoutException">The sender's queue is full, or the timeout has elapsed.</exception>
     /// <exception cref="DependencyUnavailableException">The converter is unavailable.</exception>
     public async Task<long> ConvertAsync(
@@ -139,7 +139,8 @@ internal sealed partial class DocumentConverter(
                 var layout = ticket.Fill ? "fill" : "fit";
                 var colors = ticket.Gray ? "gray" : "color";
                 var request = $"{format} {file.Length} {layout} {colors}";
-                // Cancellation kills the sandbox or closes the connection. Either one stops the conversion.
+                // If the caller cancels, the conversion stops too, because its sandbox is killed or its connection is
+                // closed.
                 return await SendRequestAsync(request, file, options.Value.MaxSize, linked.Token);
             }
             finally
@@ -160,10 +161,10 @@ internal sealed partial class DocumentConverter(
     }
 
     /// <summary>
-    /// Sends the request line and the file to the converter, then overwrites the file with the response body.
+    /// Sends <paramref name="request"/> and the file to the converter, and overwrites the file with the response.
     /// </summary>
     /// <returns>
-    /// The length of the response body. The body is not read if it exceeds <paramref name="maxBytes"/>.
+    /// The response's length in bytes. If it exceeds <paramref name="maxBytes"/>, the file is left empty.
     /// </returns>
     private static async Task<long> ExchangeAsync(
         Stream requestStream,
@@ -213,7 +214,10 @@ internal sealed partial class DocumentConverter(
         return length;
     }
 
-    /// <summary>Refreshes the cached formats if they are stale. Callers wait only while the cache is empty.</summary>
+    /// <summary>
+    /// Starts reloading the list of supported formats if it is stale. The returned task waits for the reload only if no
+    /// list is cached yet.
+    /// </summary>
     private Task RefreshFormatsAsync()
     {
         lock (_lock)
@@ -243,8 +247,8 @@ internal sealed partial class DocumentConverter(
         }
         catch (Exception exception) when (exception is IOException or OperationCanceledException)
         {
-            // Without Print:Converter, conversion is optional, so log only at debug level. /readyz reports what is
-            // missing.
+            // Conversion is optional unless Print:Converter is set, so a missing local converter is logged only at
+            // debug level. /readyz lists the missing programs.
             LogConverterUnavailable(options.Value.Converter is null ? LogLevel.Debug : LogLevel.Warning, exception);
         }
     }

@@ -9,10 +9,12 @@ internal static class DocumentFormats
     public const string Pdf = "pdf";
     public const string Text = "txt";
 
-    /// <summary>The entry that convert.sh adds to its list of formats if it can convert a PDF to grayscale.</summary>
+    /// <summary>
+    /// Not a file format: convert.sh lists it with its supported formats if it can convert PDFs to grayscale.
+    /// </summary>
     public const string Gray = "gray";
 
-    /// <summary>PDF viewers search this many leading bytes for the PDF header.</summary>
+    /// <summary>How many bytes are read to detect the format. PDF viewers look this far for the PDF header.</summary>
     private const int HeadBytes = 1024;
     private const string OpenDocument = "application/vnd.oasis.opendocument.";
 
@@ -20,7 +22,7 @@ internal static class DocumentFormats
 
     public static ImmutableArray<string> Office { get; } = ["docx", "odt", "xlsx", "ods", "pptx", "odp", "rtf", Text];
 
-    /// <summary>PWG raster and Apple raster, which print dialogs send when they do not produce PDF.</summary>
+    /// <summary>The bitmap formats that print dialogs can send instead of PDF: PWG raster and Apple raster.</summary>
     public static ImmutableArray<string> Rasters { get; } = ["pwg", "urf"];
 
     /// <summary>Returns the format of a file, or null if it is not recognized.</summary>
@@ -109,20 +111,20 @@ internal static class DocumentFormats
         catch (Exception exception)
             when (exception is InvalidDataException or NotSupportedException or EndOfStreamException)
         {
-            // An office program could not open this archive either.
+            // The ZIP archive is damaged or too complex, so treat the format as unknown.
             return null;
         }
     }
 
     /// <summary>A file stream that throws after 2 MiB have been read in total.</summary>
     /// <remarks>
-    /// ZipArchive loads an archive's whole central directory into memory. The limit caps it at about 20,000 entries.
+    /// This limits a ZIP archive to about 20,000 entries. ZipArchive would otherwise load any number into memory.
     /// </remarks>
     private sealed class ReadLimitedFileStream(string path) : FileStream(path, FileMode.Open, FileAccess.Read)
     {
         private long _remainingBytes = 2 << 20;
 
-        // In a class derived from FileStream, the span overload calls this method, so it needs no override.
+        // Read(Span) needs no override: in a subclass of FileStream, it calls this overload.
         public override int Read(byte[] buffer, int offset, int count)
         {
             _remainingBytes -= count;

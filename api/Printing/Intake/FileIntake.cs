@@ -13,8 +13,8 @@ internal sealed class FileIntake(
 )
 {
     /// <summary>
-    /// Raster documents from print dialogs may be this many times the maximum file size, because they shrink when
-    /// converted to PDF.
+    /// A bitmap document from a print dialog may be up to four times the maximum file size, because it shrinks when it
+    /// is converted to PDF.
     /// </summary>
     public const int RasterSizeFactor = 4;
     private const int MaxPinAttempts = 64;
@@ -215,7 +215,7 @@ internal sealed class FileIntake(
 
     private async Task<IntakeResult> StoreAsync(PrintFileInfo file, SpoolFile spool, int pages, string? extension)
     {
-        // Validate early to avoid storing content that would be rejected. The grain validates again.
+        // Check the print options now, to avoid storing a PDF that the file grain would then reject.
         var status = PageRanges.Validate(pages, file.Options, options.Value.MaxPageCount);
         if (status is not PrintFileStatus.Done)
         {

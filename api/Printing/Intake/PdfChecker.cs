@@ -10,8 +10,8 @@ internal sealed class PdfChecker(Process process) : IDisposable
     private const int MaxErrorLength = 1_000;
 
     /// <summary>
-    /// The maximum elapsed time for a check. Unlike the CPU time limit, it also bounds the wait when the machine is
-    /// overloaded.
+    /// The wall-clock time limit for checking one PDF. On an overloaded machine, a check could otherwise take very long
+    /// without reaching its CPU time limit.
     /// </summary>
     private static readonly TimeSpan s_responseTimeout = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(250);
@@ -54,8 +54,8 @@ internal sealed class PdfChecker(Process process) : IDisposable
 
     public static PdfChecker Start()
     {
-        // The worker is this same program. If the API process runs from a native executable, start that, because the
-        // dotnet command may not be installed.
+        // The worker is a second instance of this program. Start it with "dotnet Actors.Api.dll", unless this process
+        // runs from its own executable, in which case dotnet may not be installed.
         var program = Path.Combine(AppContext.BaseDirectory, "Actors.Api.dll");
         var host = Path.GetFileNameWithoutExtension(Environment.ProcessPath) is "dotnet"
             ? Environment.ProcessPath!
@@ -101,8 +101,8 @@ internal sealed class PdfChecker(Process process) : IDisposable
             await Task.WhenAny(responseTask, Task.Delay(s_pollInterval, time, CancellationToken.None)) != responseTask
         )
         {
-            // Check for cancellation only once per poll. Cancelling kills the worker, and letting a quick check finish
-            // is cheaper than starting a new process.
+            // Cancellation kills the worker, so act on it only after each poll interval. A quick check then finishes
+            // first, which is cheaper than starting a new worker.
             cancellationToken.ThrowIfCancellationRequested();
             if (CpuTime - initialCpuTime > cpuTimeLimit)
             {

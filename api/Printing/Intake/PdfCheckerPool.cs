@@ -33,7 +33,9 @@ internal sealed partial class PdfCheckerPool(TimeProvider time, ILogger<PdfCheck
     private readonly ILogger<PdfCheckerPool> _logger = logger;
 
     /// <summary>Checks that a file is a printable PDF, and counts its pages.</summary>
-    /// <param name="sender">Identifies the sender. Null for a client that uploads on behalf of users.</param>
+    /// <param name="sender">
+    /// The member or IP address that sent the file. Null if a trusted API client sent a file without an owner.
+    /// </param>
     /// <exception cref="TimeoutException">The machine is overloaded, or the sender's queue is full.</exception>
     public async Task<PdfCheckResult> CountPagesAsync(string path, string? sender, CancellationToken cancellationToken)
     {

@@ -7,12 +7,12 @@ using UglyToad.PdfPig.Tokens;
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// Counts and validates the pages of a PDF. A page that the page tree references several times is counted each time,
-/// because it is printed each time. Counts are cached, so each object is read only once.
+/// Counts and validates the pages of a PDF. If the PDF references the same page several times, each reference counts as
+/// a page, because each is printed.
 /// </summary>
 internal sealed class PdfPages(Structure document)
 {
-    /// <summary>Counting stops at this limit, which is far above any real print job.</summary>
+    /// <summary>A PDF with more pages than this is rejected without counting the rest.</summary>
     private const int MaxPages = 1_000_000;
 
     /// <summary>Prevents a stack overflow on a very deep or cyclic page tree.</summary>
@@ -49,12 +49,10 @@ internal sealed class PdfPages(Structure document)
     }
 
     /// <summary>
-    /// Returns whether the page contents can be read: at least one non-blank page is readable, or no page is
-    /// unreadable.
+    /// Returns false if the PDF is corrupted: some page cannot be read, and all the readable pages are blank.
     /// </summary>
     /// <remarks>
-    /// Opening the PDF is not a sufficient check. A file that was corrupted by a text encoding conversion still opens,
-    /// but its page contents are lost.
+    /// A PDF that was accidentally re-encoded as text still opens, but its pages have lost their content.
     /// </remarks>
     public bool AreReadable() =>
         _contents.Exists(page => !IsBlank(page) && IsReadable(page)) || _contents.TrueForAll(IsReadable);
@@ -88,8 +86,8 @@ internal sealed class PdfPages(Structure document)
     }
 
     /// <summary>
-    /// Returns whether the page count that the PDF declares is plausible. The Poppler PDF library rejects a count that
-    /// is zero or exceeds the number of objects in the file.
+    /// Returns whether the page count that the PDF declares is positive and does not exceed the number of objects in
+    /// the file. The Poppler PDF library rejects other counts.
     /// </summary>
     private bool HasValidCount(IToken root) =>
         root is not DictionaryToken tree
@@ -102,7 +100,7 @@ internal sealed class PdfPages(Structure document)
 
     private bool IsReadable(IToken contents)
     {
-        // Contents is a stream or an array of streams (ISO 32000-1, 7.7.3.3), so nested arrays are not followed.
+        // A page's /Contents is one stream or a flat array of streams (ISO 32000-1, 7.7.3.3).
         var whole = TryRead(contents);
         var parts = whole is ArrayToken array ? array.Data.Take(MaxStreams).Select(TryRead) : [whole];
         return parts.All(part => part is StreamToken stream ? CanDecompress(stream) : part is not null);

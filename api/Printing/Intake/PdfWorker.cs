@@ -49,10 +49,10 @@ internal static partial class PdfWorker
         }
     }
 
-    /// <summary>Returns whether the end of the PDF is missing, that is, no trailer follows the last object.</summary>
+    /// <summary>Returns whether the file is cut off. A complete PDF has a trailer after its last object.</summary>
     /// <remarks>
-    /// Linearized and incrementally updated PDFs also have an earlier trailer, so they open even when truncated. The
-    /// search goes back as far as necessary, because a complete PDF may end with any amount of padding.
+    /// Opening the PDF does not detect this, because some PDFs have a second trailer earlier in the file. The search
+    /// runs backwards without a limit, because any amount of padding may follow the last trailer.
     /// </remarks>
     private static bool IsTruncated(FileStream file)
     {
@@ -76,8 +76,9 @@ internal static partial class PdfWorker
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            // PdfPig fails on damaged metadata and link targets, which do not affect printing. Hide them by renaming
-            // their keys. The new names have the same length, so all offsets remain valid.
+            // PdfPig throws on damaged metadata (/Info) or link targets (/Dests), although printing needs neither.
+            // Rename those keys so that PdfPig skips them, and retry. The new names have the same length, which keeps
+            // the PDF's byte offsets valid.
             var text = ReadTail(file, file.Length)
                 .Replace("/Info", "/Xnfo", StringComparison.Ordinal)
                 .Replace("/Dests", "/Xests", StringComparison.Ordinal);

@@ -4,7 +4,7 @@ namespace Actors.Api.Printing;
 internal sealed class SpoolCleanUp(IFileStore files, TimeProvider time, ILogger<SpoolCleanUp> logger)
     : PeriodicService(TimeSpan.FromHours(1), time, logger, initialDelay: TimeSpan.FromMinutes(1))
 {
-    /// <summary>No upload in progress goes this long without a write.</summary>
+    /// <summary>A spool file that has not been written to for this long is considered abandoned.</summary>
     private static readonly TimeSpan s_abandonedAfter = TimeSpan.FromDays(1);
 
     protected override Task RunOnceAsync(CancellationToken cancellationToken)

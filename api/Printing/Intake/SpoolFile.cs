@@ -2,8 +2,8 @@ namespace Actors.Api.Printing;
 
 /// <summary>The temporary file of one upload.</summary>
 /// <remarks>
-/// Bytes count against the storage quotas of the member and the IP address before they are written. The usage is stored
-/// in the database, so the quotas apply across API processes.
+/// Before each write, space is reserved in the storage quotas of the member and the IP address. The reservations are in
+/// the database, so all API processes share them.
 /// </remarks>
 internal sealed class SpoolFile(
     string path,
@@ -18,12 +18,13 @@ internal sealed class SpoolFile(
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// How long an upload that was replaced by a retry still counts against the quotas, unless its API process removes
-    /// it sooner.
+    /// When a client retries an upload, the earlier attempt's storage reservation expires after this time.
     /// </summary>
     private static readonly TimeSpan s_grace = TimeSpan.FromSeconds(5);
 
-    /// <summary>The extra bytes reserved with each quota update, to avoid a database write for every buffer.</summary>
+    /// <summary>
+    /// How many bytes to reserve beyond what a write needs, so that most writes need no database update.
+    /// </summary>
     private readonly long _headroom = Math.Min(1 << 20, Math.Min(options.MemberBytes, options.AddressBytes) / 16);
     private readonly CancellationTokenSource _stopWatching = new();
     private Task? _watching;
@@ -40,7 +41,9 @@ internal sealed class SpoolFile(
     /// <remarks>Writes throw <see cref="ProblemException"/> when a quota is exceeded.</remarks>
     public Stream Open() => new CountedStream(this);
 
-    /// <summary>Records the file's final size against the quotas until <paramref name="expiry"/>.</summary>
+    /// <summary>
+    /// Counts the file's final size against the storage quotas. The size stops counting at <paramref name="expiry"/>.
+    /// </summary>
     public async Task CountUntilAsync(DateTimeOffset expiry)
     {
         await StopWatchingAsync();
@@ -52,7 +55,9 @@ internal sealed class SpoolFile(
         }
     }
 
-    /// <summary>Marks the content as stored, so that it still counts against the quotas after disposal.</summary>
+    /// <summary>
+    /// Marks the upload as successful, so that disposing of this object does not free its storage quota.
+    /// </summary>
     public void MarkStored() => _isStored = true;
 
     public async ValueTask DisposeAsync()
@@ -91,8 +96,8 @@ internal sealed class SpoolFile(
                 throw new ProblemException(PrintProblems.StorageQuotaExceeded);
             }
 
-            // The quota may be held by an earlier attempt at this upload, whose broken connection can go unnoticed for
-            // minutes. Expire such attempts and try again.
+            // An earlier attempt at this upload may still have space reserved, because a broken connection can go
+            // unnoticed for minutes. Make its reservation expire soon, and try again.
             hasEarlierAttempts = await kept.SupersedeAsync(quotaEntry, s_grace, cancellationToken);
             if (hasEarlierAttempts)
             {
@@ -113,8 +118,8 @@ internal sealed class SpoolFile(
     }
 
     /// <summary>
-    /// Aborts this upload once a retry by the client has replaced it. Polls the database, because the retry may have
-    /// reached another API process.
+    /// Aborts this upload if the client starts the same upload again. Polls the database, because the new attempt may
+    /// have gone to another API process.
     /// </summary>
     private async Task AbortWhenSupersededAsync(CancellationToken cancellationToken)
     {

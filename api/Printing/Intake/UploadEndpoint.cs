@@ -17,7 +17,7 @@ internal static class UploadEndpoint
             (await UploadReader.ReceiveAsync(http, spool.Open, options.Value)).Problem
         );
 
-    /// <summary>Handles an upload whose raw body is a file in any convertible format.</summary>
+    /// <summary>Receives a file in any supported format as the raw request body, and converts it to PDF.</summary>
     public static Task<IResult> ConvertAsync(
         HttpContext http,
         IGrainFactory grains,

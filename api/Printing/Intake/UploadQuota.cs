@@ -1,7 +1,8 @@
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// Limits the number of stored files per member and per IP address. <see cref="SpoolFile"/> limits the bytes.
+/// Limits the number of stored files per member and per IP address. Their total size is limited by
+/// <see cref="SpoolFile"/>.
 /// </summary>
 /// <remarks>
 /// A file that is registered but never uploaded counts for only 15 minutes. Otherwise failed uploads or an impersonator
@@ -12,8 +13,8 @@ internal sealed class UploadQuota(StorageUsageStore kept, IOptions<PrintingOptio
     private static readonly TimeSpan s_reservationLifetime = TimeSpan.FromMinutes(15);
 
     /// <summary>
-    /// Returns the IP address whose storage quota the upload counts against. Returns null for an API client that
-    /// uploads on behalf of users, which is exempt.
+    /// Returns the IP address to which an upload's storage is charged. Returns null if the caller has the
+    /// print.file.send scope, which exempts it from the quota per IP address.
     /// </summary>
     public static string? GetAddress(HttpContext http) =>
         Caller.HasScope(http.User, Scopes.PrintFileSend)

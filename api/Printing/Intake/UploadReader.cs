@@ -50,8 +50,8 @@ internal static class UploadReader
 
         var reader = new MultipartReader(boundary.Value!, http.Request.Body)
         {
-            // This limit only bounds the sections that are skipped. It exceeds the maximum file size, so that CopyAsync
-            // detects an oversized file first and the client gets the "too large" error.
+            // Set this limit above the maximum file size, so that CopyAsync detects an oversized file first and the
+            // client gets the "too large" error. The limit then affects only the other form fields.
             BodyLengthLimit = options.MaxSize + (2 * BufferBytes),
         };
         long? received = null;
@@ -136,7 +136,7 @@ internal static class UploadReader
         return length;
     }
 
-    /// <summary>Reports a failed read as invalid data. The multipart reader throws IOException for it.</summary>
+    /// <summary>Runs a read from the request body, and converts an IOException to InvalidDataException.</summary>
     /// <exception cref="InvalidDataException">The body is malformed or incomplete.</exception>
     private static async Task<T> ReadFromClientAsync<T>(Func<Task<T>> read)
     {

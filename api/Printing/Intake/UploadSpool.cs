@@ -9,19 +9,19 @@ internal sealed class UploadSpool(
 )
 {
     /// <summary>
-    /// How long an unfinished upload counts against the quotas if its API process crashes. This must exceed the longest
-    /// time that receiving and converting a file can take.
+    /// How long an unfinished upload's storage reservation lasts, in case its API process crashes. It must be longer
+    /// than receiving and converting a file can take.
     /// </summary>
     private static readonly TimeSpan s_lifetime = TimeSpan.FromMinutes(30);
 
     /// <summary>
-    /// The disk space for unfinished uploads. One IP address may use only a quarter of it, because small gzip requests
-    /// can expand into large files.
+    /// Limits the disk space that unfinished uploads use. One IP address may use only a quarter of it, because a small
+    /// gzip request can expand into a large file.
     /// </summary>
     private readonly SharedBudget _budget = new(options.Value.SpoolBytes, options.Value.SpoolBytes / 4);
 
     /// <summary>Creates the temporary file for one upload. Quota is reserved only as the file is written.</summary>
-    /// <param name="file">The id of the print file that the upload becomes.</param>
+    /// <param name="file">The ID of the print file whose content is being uploaded.</param>
     /// <param name="address">The uploader's IP address, from <see cref="UploadQuota.GetAddress"/>.</param>
     public SpoolFile Create(Guid file, PrintOwner? owner, string? address, UploadOrigin origin)
     {
@@ -39,7 +39,9 @@ internal sealed class UploadSpool(
         return new SpoolFile(path, quotaEntry, origin.Abort, this, kept, options.Value, time);
     }
 
-    /// <exception cref="DependencyUnavailableException">The budget is used up. Retry later.</exception>
+    /// <exception cref="DependencyUnavailableException">
+    /// Unfinished uploads have used up their disk space. Retry later.
+    /// </exception>
     public void Acquire(string? address, long bytes)
     {
         if (!_budget.TryAdd(address, bytes))

@@ -15,8 +15,8 @@ internal static class IppDescription
     private const int FinishingsNone = 3;
 
     /// <summary>
-    /// The time from which IPP up-time values are measured. It is fixed, so that all API processes report the same
-    /// values.
+    /// IPP expresses times as seconds since the printer started. This fixed date serves as the start, so that all API
+    /// processes report the same times.
     /// </summary>
     private static readonly DateTimeOffset s_epoch = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
     private static readonly byte[] s_dpi300 = [0, 0, 1, 44, 0, 0, 1, 44, 3];
@@ -56,7 +56,10 @@ internal static class IppDescription
         new(Keyword, "media-type", "stationery"),
     ];
 
-    /// <summary>Returns whether an attribute belongs to the job-template group (RFC 8011, 5.2).</summary>
+    /// <summary>
+    /// Returns whether an attribute describes a print option, such as <c>copies</c> or <c>sides-supported</c>. IPP
+    /// calls these job template attributes (RFC 8011, 5.2).
+    /// </summary>
     public static bool IsJobTemplate(string name) =>
         s_template.Any(known => name == known || name == $"{known}-default" || name == $"{known}-supported");
 

@@ -16,7 +16,7 @@ internal sealed record IppMessage(
 
     /// <summary>Reads an IPP message, and leaves the stream at the start of the document that follows it.</summary>
     /// <remarks>
-    /// The members of collection attributes are skipped, because no supported print option uses them.
+    /// The contents of nested attributes (IPP collections) are skipped, because no supported option uses them.
     /// </remarks>
     /// <exception cref="InvalidDataException">The message is malformed or too long.</exception>
     /// <exception cref="EndOfStreamException">The message is incomplete.</exception>
@@ -132,7 +132,7 @@ internal sealed record IppMessage(
             _ => bytes,
         };
 
-    /// <summary>Writes an attribute. Only its first value carries the name.</summary>
+    /// <summary>Writes an attribute. In IPP, the name is written with the first value only.</summary>
     private static void Write(List<byte> bytes, IppValues attribute, string name)
     {
         foreach (var (index, value) in attribute.Values.Index())

@@ -17,7 +17,7 @@ internal sealed partial class IppPrinter(
     ILogger<IppPrinter> logger
 )
 {
-    /// <summary>The maximum length of a name value (RFC 8011, 5.1.3).</summary>
+    /// <summary>The maximum length of a job name or user name in IPP (RFC 8011, 5.1.3).</summary>
     private const int MaxNameBytes = 255;
 
     /// <summary>IPP 1.1, used to respond to a request with an unsupported version.</summary>
@@ -148,7 +148,8 @@ internal sealed partial class IppPrinter(
     }
 
     /// <summary>
-    /// Checks the request id and the two attributes that must come first (RFC 8011, 4.1.1 and 4.1.4).
+    /// Returns whether the request ID is positive and the first two attributes are the charset and the language, as RFC
+    /// 8011 requires (4.1.1 and 4.1.4).
     /// </summary>
     private static bool IsWellFormed(IppMessage request) =>
         request.Id > 0
@@ -229,7 +230,7 @@ internal sealed partial class IppPrinter(
 
         if (sides is "two-sided-short-edge")
         {
-            // Terminals support only long-edge duplex, so report that the value was substituted.
+            // Terminals can print two-sided only on the long edge. Tell the client that its choice was replaced.
             context.ResponseGroups.Add((IppTag.UnsupportedGroup, [new(IppTag.Keyword, "sides", sides)]));
         }
 
@@ -280,7 +281,7 @@ internal sealed partial class IppPrinter(
                 break;
             case Operation.SendDocument when job.State is not PrinterJobState.Completed:
                 return Status.NotPossible;
-            // A client may close a completed job by sending an empty last document. Reject only a second document that
+            // Some clients send an empty second document to mark the end of a job. Reject a second document only if it
             // has content.
             case Operation.SendDocument
                 when await context.Http.Request.Body.ReadAsync(new byte[1], context.Http.RequestAborted) > 0:
@@ -328,7 +329,9 @@ internal sealed partial class IppPrinter(
         return Status.Ok;
     }
 
-    /// <summary>Receives the job's document. Any exception, including cancellation, aborts the job.</summary>
+    /// <summary>
+    /// Receives and stores the job's document. If this throws or is cancelled, the job is marked as aborted.
+    /// </summary>
     private async Task<PrinterJob> ReceiveAsync(IppContext context, PrinterJob job)
     {
         var body = context.Http.Request.Body;
@@ -337,7 +340,8 @@ internal sealed partial class IppPrinter(
             : null;
         try
         {
-            // An IPP client creates a new job when it retries, so identify retries by printer instead of by job.
+            // An IPP client retries with a new job, so the job ID cannot identify a retry. Treat all uploads to this
+            // printer as attempts at the same upload.
             var origin = new UploadOrigin($"printer {context.Printer.Id}", context.Http.Abort);
             return await printers.ReceiveAsync(
                 context.Printer,

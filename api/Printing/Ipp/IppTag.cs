@@ -1,7 +1,8 @@
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// The tags of RFC 8010, 3.5. Tags below <see cref="Unsupported"/> delimit groups, and the others are value tags.
+/// The type bytes in an IPP message (RFC 8010, 3.5). Those below 0x10 start an attribute group or end the attributes.
+/// The others give the type of a value.
 /// </summary>
 internal enum IppTag : byte
 {

@@ -32,8 +32,8 @@ internal sealed class MailboxOptions : ISettings
     public string? AuthServId { get; set; }
 
     /// <summary>
-    /// How to tell the mail provider's Authentication-Results header from a forged one: AboveReceived or AlwaysAdded.
-    /// Default: none.
+    /// When to trust an email's Authentication-Results header, which a sender could forge: AboveReceived (only above
+    /// all Received headers) or AlwaysAdded (the provider adds one to every email). Default: none.
     /// </summary>
     public MailboxTrust? Trust { get; set; }
 

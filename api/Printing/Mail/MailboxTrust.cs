@@ -1,8 +1,8 @@
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// How to tell that the topmost Authentication-Results header comes from the mail provider and was not forged by the
-/// sender.
+/// When to trust an email's topmost Authentication-Results header. The mail provider adds this header, but a sender
+/// could forge it.
 /// </summary>
 internal enum MailboxTrust
 {

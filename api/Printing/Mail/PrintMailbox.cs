@@ -31,13 +31,13 @@ internal sealed partial class PrintMailbox(
     private const int TimeoutMilliseconds = 60_000;
 
     /// <summary>
-    /// The duration of the lease that lets only one API process read the mailbox. It is renewed between attachments, so
-    /// it must exceed the time needed to process one.
+    /// The duration of the lease that lets only one API process read the mailbox. The lease is renewed before each
+    /// attachment, so it must last longer than processing one attachment takes.
     /// </summary>
     private static readonly TimeSpan s_leaseDuration = TimeSpan.FromMinutes(5);
 
     /// <summary>
-    /// How long a message is retried after transient failures. After that, it is flagged and marked as read.
+    /// How long to keep retrying an email after transient failures. The email is then flagged and marked as read.
     /// </summary>
     private static readonly TimeSpan s_retryPeriod = TimeSpan.FromHours(6);
 
@@ -50,8 +50,8 @@ internal sealed partial class PrintMailbox(
     private readonly Dictionary<long, TimeSpan> _timeByMember = [];
 
     /// <summary>
-    /// The messages left unread because their sender used up the time allowed per poll. A later poll continues with
-    /// their remaining attachments.
+    /// The emails whose processing was postponed because their sender had used up the time allowed per poll. They stay
+    /// unread, and a later poll processes their remaining attachments.
     /// </summary>
     private readonly HashSet<UniqueId> _deferred = [];
 
@@ -83,7 +83,8 @@ internal sealed partial class PrintMailbox(
         _timeByMember.Clear();
         _deferred.IntersectWith(unread);
 
-        // Process new messages first, then deferred ones, then failed ones with the fewest attempts first.
+        // Process new emails first, then postponed ones, then failed ones. Among failed emails, those with fewer
+        // attempts come first.
         var queue = unread
             .OrderBy(id => _failed.GetValueOrDefault(id)?.Attempts ?? 0)
             .ThenBy(_deferred.Contains)
@@ -96,7 +97,8 @@ internal sealed partial class PrintMailbox(
             var exception = await ProcessAsync(client, id, cancellationToken);
             lastFailure = exception ?? lastFailure;
             processed += _deferred.Contains(id) ? 0 : 1;
-            // Stop after the first failed retry. Each one can take minutes to fail, which would delay new messages.
+            // End this poll if a previously failed email fails again. Each failure can take minutes, and more of them
+            // would delay new emails.
             if (!client.IsConnected || (isRetry && exception is not null))
             {
                 break;
@@ -248,7 +250,7 @@ internal sealed partial class PrintMailbox(
             await using var content = part.Content!.Open();
             if (!job.HasEnded && job.Pin is null)
             {
-                // Only one API process reads the mailbox, so there is never a running earlier attempt to abort.
+                // Abort does nothing: only one API process reads the mailbox, so two attempts never overlap.
                 var origin = new UploadOrigin($"file {job.File}", Abort: static () => { });
                 var started = Time.GetTimestamp();
                 job = await printers.ReceiveAsync(

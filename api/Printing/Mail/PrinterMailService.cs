@@ -91,7 +91,9 @@ internal sealed class PrinterMailService(
         return true;
     }
 
-    /// <summary>Creates the email with the confirmation code. It contains no text supplied by the requester.</summary>
+    /// <summary>
+    /// Creates the email with the confirmation code. To prevent spam, it contains no user-supplied text.
+    /// </summary>
     /// <remarks>
     /// The code is not in the subject, because an auto-reply would quote the subject and disclose it.
     /// </remarks>

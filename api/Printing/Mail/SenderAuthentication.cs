@@ -20,7 +20,7 @@ internal static class SenderAuthentication
             return null;
         }
 
-        // Check the header's position too. The provider's name alone proves nothing, because a sender can copy it.
+        // A sender can forge a header with the provider's name, but cannot place it above the Received headers.
         var isAboveReceived = position < headers.IndexOf(HeaderId.Received);
         if (!isAboveReceived && mailbox.Trust is not MailboxTrust.AlwaysAdded)
         {
@@ -35,7 +35,10 @@ internal static class SenderAuthentication
         return IsSame(results.AuthenticationServiceIdentifier, mailbox.AuthServId) ? results : null;
     }
 
-    /// <summary>Returns the normalized From address, or null if it failed DMARC or the email is automated.</summary>
+    /// <summary>
+    /// Returns the normalized From address. Returns null if the email failed DMARC or is automated, such as an
+    /// auto-reply.
+    /// </summary>
     public static string? GetSender(HeaderList headers, AuthenticationResults results)
     {
         if (
@@ -67,7 +70,8 @@ internal static class SenderAuthentication
             return null;
         }
 
-        // Parse the header as a single address. The address list parser would silently skip a malformed second address.
+        // Use MailboxAddress, which rejects a From header with two addresses. InternetAddressList would silently skip a
+        // malformed second address.
         return MailboxAddress.TryParse(header.RawValue, out var from) ? from : null;
     }
 

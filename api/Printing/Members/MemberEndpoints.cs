@@ -17,7 +17,9 @@ internal static class MemberEndpoints
         print
             .MapPost("/is_union_member", PutAsync)
             .WithName("putMembers")
-            .WithSummary("Creates or replaces members by union or student number, atomically.")
+            .WithSummary(
+                "Adds members in one transaction. Each replaces any member with the same union or student number."
+            )
             .RequireScope(Scopes.PrintUserCreate)
             .RequireScope(Scopes.PrintUserUpdate)
             .RequireScope(Scopes.PrintUserDelete)
@@ -43,8 +45,8 @@ internal static class MemberEndpoints
             .RequireScope(Scopes.PrintUserDelete)
             .WithName("deleteMember")
             .WithSummary(
-                "Deletes the members with this union or student number. Without an exact match, "
-                    + "ignores spaces, dashes and leading zeros, provided that only one member then matches."
+                "Deletes the members with this union or student number. A number that differs only in spaces, "
+                    + "dashes or leading zeros also matches, but only if it identifies a single member."
             )
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status404NotFound);
@@ -132,8 +134,8 @@ internal static class MemberEndpoints
         var found = guess.Value;
         if (v == "1")
         {
-            // With v=1, the response is a bare boolean, even when rate-limited. The legacy Telegram bot ignores the
-            // status code and would treat a JSON error object as true.
+            // With ?v=1, respond with a bare true or false, even to a rate-limited caller. The legacy Telegram bot
+            // ignores the status code, and would take a JSON error object to mean true.
             http.SetRetryAfter(guess.Wait);
             return SnakeJson.ToResult(
                 found is not null,
@@ -254,7 +256,7 @@ internal static class MemberEndpoints
     public static string? Normalize(string? text) =>
         text?.Replace("\0", "", StringComparison.Ordinal).Trim().ToUpperInvariant();
 
-    /// <summary>Normalizes a member number, and replaces Unicode spaces and dashes with their ASCII forms.</summary>
+    /// <summary>Trims and upper-cases a member number, and converts its Unicode spaces and dashes to ASCII.</summary>
     /// <remarks>
     /// Spreadsheets group digits with Unicode spaces, but the database lookup ignores only ASCII spaces and dashes.
     /// </remarks>

@@ -31,7 +31,7 @@ internal sealed class MemberImport(PrintService print, MemberDirectory directory
         Russian: "Номер студенческого билета"
     );
 
-    /// <summary>The fields that can be imported. Only the first one is required.</summary>
+    /// <summary>The fields that can be imported. Only the surname column is required.</summary>
     public static IReadOnlyList<ImportField> Fields { get; } = [s_surname, s_union, s_student];
 
     /// <summary>Validates the rows without reading the database.</summary>
@@ -126,8 +126,8 @@ internal sealed class MemberImport(PrintService print, MemberDirectory directory
     }
 
     /// <summary>
-    /// Keeps existing members' student numbers when the spreadsheet has only union numbers, and vice versa. Otherwise
-    /// the import would erase the numbers that it has no column for.
+    /// If the spreadsheet has no column for student numbers (or for union numbers), copies those numbers from the
+    /// existing members. Otherwise the import would erase them.
     /// </summary>
     private async Task<ImmutableArray<NewMember>> FillMissingNumbersAsync(
         ImmutableArray<NewMember> members,

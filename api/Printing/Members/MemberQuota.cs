@@ -1,7 +1,9 @@
 namespace Actors.Api.Printing;
 
-/// <summary>A member with the sheet quota and usage for the current month. Months follow Public:TimeZone.</summary>
-/// <param name="MonthlySheets">The effective monthly limit, or null if there is none.</param>
+/// <summary>A member, with their sheet quota and usage for the current calendar month (in Public:TimeZone).</summary>
+/// <param name="MonthlySheets">
+/// The member's individual monthly limit, or else the default limit. Null if unlimited.
+/// </param>
 /// <param name="Granted">The sheets granted or refunded, minus the sheets deducted.</param>
 /// <param name="Held">The sheets reserved for unfinished jobs.</param>
 /// <param name="Left">

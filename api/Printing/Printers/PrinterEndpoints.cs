@@ -38,7 +38,7 @@ internal static class PrinterEndpoints
         printer
             .MapPost("tokens", CreateUserTokenAsync)
             .WithName("createPrinterUserToken")
-            .WithSummary("Creates a user token for subscribing to the printer's PIN notifications.");
+            .WithSummary("Creates a token with which a browser subscribes to this printer's push notifications.");
         printer
             .MapPost("mail/codes", SendMailCodeAsync)
             .WithName("sendPrinterMailCode")
@@ -159,7 +159,8 @@ internal static class PrinterEndpoints
     }
 
     /// <summary>
-    /// Returns an AirPrint configuration profile. iOS has no setting to add a printer by its address.
+    /// Returns a configuration profile that adds the printer to an iPhone or iPad. iOS offers no other way to add a
+    /// printer by its address.
     /// </summary>
     /// <remarks>See https://developer.apple.com/documentation/devicemanagement/airprint.</remarks>
     private static async Task<IResult> GetProfileAsync(

@@ -5,9 +5,9 @@ namespace Actors.Api.Printing;
 
 /// <summary>Creates personal printers and receives their documents.</summary>
 /// <remarks>
-/// A printer has two credentials. Its <em>secret</em> is kept by the member's print page and gives access to the PINs.
-/// Its <em>key</em> is a hash of the secret, is part of the IPP address, and cannot be used to read PINs. A member's
-/// surname and number are easy to learn, so they can create a new printer but cannot open an existing one.
+/// A printer has two credentials. The <em>secret</em> stays in the member's browser and gives access to the PINs. The
+/// <em>key</em>, a hash of the secret, is part of the IPP address and gives no access to PINs. Knowing a member's
+/// surname and number is enough to create a new printer, but not to access an existing one.
 /// </remarks>
 internal sealed class PrinterService(
     PrinterStore store,
@@ -30,8 +30,8 @@ internal sealed class PrinterService(
     private const string Symbols = "abcdefghijkmnpqrstuvwxyz23456789";
 
     /// <summary>
-    /// Limits each printer to two concurrent uploads. The limit is not per member, because an impersonator could then
-    /// create a printer and block the member's real ones.
+    /// Limits each printer to two concurrent uploads. With a limit per member instead, an impersonator could create a
+    /// printer and use it to block the member's uploads.
     /// </summary>
     private readonly PartitionedRateLimiter<string> _uploadLimiter = PartitionedRateLimiter.Create<string, string>(
         printer =>
@@ -43,7 +43,9 @@ internal sealed class PrinterService(
 
     public static string DeriveKey(string secret) => Derive("key", secret);
 
-    /// <summary>Returns the printer's IPP address. The port is always explicit, because IPP defaults to 631.</summary>
+    /// <summary>
+    /// Returns the printer's IPP address. It always includes the port, because IPP clients would otherwise use 631.
+    /// </summary>
     public static string GetIppAddress(string site, string key)
     {
         var server = new Uri(site);
@@ -177,11 +179,11 @@ internal sealed class PrinterService(
             ValidFrom: null,
             time.GetUtcNow().AddHours(options.Value.StorageTime)
         );
-        // The message ID must be unguessable, because the message contains the PIN. Any API client that may send
-        // notifications can also read them by ID.
+        // Use a random message ID. The message contains the PIN, and any API client that may send notifications can
+        // read a message if it knows the ID.
         var message = grains.GetMessageGrain(RandomNumberGenerator.GetString(Symbols, MessageIdLength));
         Task sending = message.SendAsync(new([.. job.File.ToByteArray()], content, printer.User, [], Group: null));
-        // Ignore a failed notification. The file is stored and the print page shows its PIN, whereas an error would
+        // Ignore a failure to notify: the file is stored, and the print page shows its PIN. Returning an error would
         // make the client send the document again.
         await sending.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }

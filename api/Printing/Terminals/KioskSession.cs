@@ -15,7 +15,7 @@ internal sealed class KioskSession(
 
     public override void End() => page.Abort();
 
-    /// <summary>Sends the hub messages defined in protocols/hubs.md.</summary>
+    /// <summary>Sends a QR token, job, command or cancellation to the kiosk page (see protocols/hubs.md).</summary>
     protected override async Task SendAsync(QrToken? token, TerminalItem? item, bool withId, Guid? cancelled)
     {
         if (token is not null)

@@ -28,9 +28,7 @@ internal sealed class LastSeenStream(Stream inner, TimeProvider time) : ReadStre
         await FlushAsync(cancellationToken);
     }
 
-    /// <summary>
-    /// Sends a ping and waits for a response, which shows that earlier data has reached the terminal.
-    /// </summary>
+    /// <summary>Sends a ping and waits until any data arrives from the terminal.</summary>
     public async Task PingAndWaitAsync(CancellationToken cancellationToken)
     {
         var received = Volatile.Read(ref _received).Task;
@@ -51,8 +49,8 @@ internal sealed class LastSeenStream(Stream inner, TimeProvider time) : ReadStre
     }
 
     /// <summary>
-    /// Writes under a lock shared with pings. <see cref="WebSocket"/> writes each frame in one call, so a ping never
-    /// lands in the middle of a frame.
+    /// Writes data while holding the lock that pings also take. <see cref="WebSocket"/> writes each frame in one call,
+    /// so a ping cannot be inserted in the middle of a frame.
     /// </summary>
     public override async ValueTask WriteAsync(
         ReadOnlyMemory<byte> buffer,

@@ -27,7 +27,10 @@ internal static class PairingEndpoints
             .ProducesProblem(StatusCodes.Status429TooManyRequests);
         api.MapGet("/pairings/{id}", ClaimAsync)
             .WithName("claimPairing")
-            .WithSummary("Returns a pairing's state. The first response after confirmation has the kiosk's API token.")
+            .WithSummary(
+                "Returns whether staff have confirmed the kiosk's pairing code. "
+                    + "Once they have, returns the kiosk's API token, but only once."
+            )
             .Produces<PairingBody>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         api.MapPost("/terminals/pair", ConfirmAsync)
@@ -46,7 +49,7 @@ internal static class PairingEndpoints
         IOptions<PrintingOptions> options
     )
     {
-        // Each new pairing activates a grain, so count even successful requests towards the rate limit.
+        // Count every request as a failed attempt, to limit how many pairing grains one client can activate.
         if (await http.CountFailedAttemptAsync(GuessKind.Pairings) is { } wait)
         {
             return http.TooManyAttempts(wait);

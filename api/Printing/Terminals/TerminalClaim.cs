@@ -1,8 +1,8 @@
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// A claim: a longer-lived QR token that lets a user send one job to a terminal. Other users can still print there in
-/// the meantime.
+/// A claim: a QR token that is valid for ten minutes and lets a user send one job to a terminal. It does not stop other
+/// users from printing at that terminal.
 /// </summary>
 /// <param name="Claim">The value to send as <c>qr_token</c>.</param>
 /// <param name="Terminal">The terminal's name, or null.</param>

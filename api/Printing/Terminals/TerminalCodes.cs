@@ -21,7 +21,9 @@ internal sealed class TerminalCodes(
     /// Finds the terminal for a QR token or claim, and calls <paramref name="respond"/>. An unknown QR token counts
     /// towards the caller's rate limit.
     /// </summary>
-    /// <param name="respond">Produces the response from the terminal's ID and the QR token without its prefix.</param>
+    /// <param name="respond">
+    /// Creates the HTTP response. Its arguments are the terminal's ID and the QR token without its prefix.
+    /// </param>
     public async Task<IResult> WithTerminalAsync(
         HttpContext http,
         string text,
@@ -29,8 +31,7 @@ internal sealed class TerminalCodes(
     )
     {
         var token = ParseToken(text);
-        // Users often scan an expired QR code. Count these failures separately, so that they do not use up the PIN
-        // attempts.
+        // Users often scan an expired QR code, so wrong QR tokens have their own rate limit, separate from wrong PINs.
         var asker = limiter.GetRequester(http, GuessKind.QrTokens);
         // Check the rate limit and look up the terminal concurrently, to reduce the delay before printing.
         var blocked = limiter.GetRetryAfterAsync(GuessKind.QrTokens, asker, http.RequestAborted).AsTask();

@@ -5,11 +5,12 @@ using System.Net.WebSockets;
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// Tracks the terminals connected to this API process, and renews each connection with its terminal grain.
+/// Tracks the terminals connected to this API process, and periodically tells each terminal's grain that the connection
+/// is still open.
 /// </summary>
 /// <remarks>
-/// Renewal runs periodically, and also when cluster membership changes, because grains may then have moved. This class
-/// also keeps the sessions from being garbage collected, because Orleans holds observers by weak reference.
+/// The grains are also told when a silo joins or leaves, because a grain that moves forgets its connection. Orleans
+/// holds observers by weak reference, so this class also keeps the sessions from being garbage collected.
 /// </remarks>
 internal sealed partial class TerminalConnections(
     IGrainFactory grains,
@@ -39,7 +40,7 @@ internal sealed partial class TerminalConnections(
         || Outages.IsOutage(exception);
 
     /// <summary>
-    /// Registers a session with its grain. Returns false if the terminal has another live connection.
+    /// Registers a session with the terminal's grain. Returns false if the terminal already has a working connection.
     /// </summary>
     public async Task<bool> OpenAsync(TerminalSession session)
     {
@@ -67,8 +68,8 @@ internal sealed partial class TerminalConnections(
             await session.OnPushAsync(new TokenPush(outcome.Token));
             if (session.Abilities != known)
             {
-                // The terminal announced its capabilities during ConnectAsync. The grain ignores that message until it
-                // knows the connection, so send the capabilities again.
+                // The terminal announced its capabilities while ConnectAsync was running. The grain did not know this
+                // connection yet and may have ignored them, so send them again.
                 await session.Grain.HelloAsync(session.Id, session.Abilities);
             }
 
@@ -92,7 +93,7 @@ internal sealed partial class TerminalConnections(
         }
         catch (Exception exception) when (Outages.IsOutage(exception))
         {
-            // The grain drops the connection anyway when its lease expires.
+            // Safe to ignore: the grain drops a connection that is no longer renewed.
             LogConnectionUpdateFailed(exception, session.Terminal);
         }
 

@@ -1,8 +1,8 @@
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// A message from a terminal (protocols/print.md): a hello that announces its capabilities, an acknowledgement or a
-/// progress report. Legacy terminals send none of these.
+/// A message from a terminal (protocols/print.md). It is one of three kinds: a hello that lists the terminal's
+/// capabilities, an acknowledgement, or a progress report. Legacy terminals send no messages.
 /// </summary>
 /// <param name="Id">The id of the job that a progress report is about.</param>
 /// <param name="State">The job's state: <c>printing</c>, <c>stopped</c>, <c>done</c> or <c>failed</c>.</param>

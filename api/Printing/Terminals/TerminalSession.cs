@@ -10,7 +10,7 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
     /// <summary>The number of recent jobs and commands remembered for deduplication.</summary>
     private const int MaxRecentItems = 1_000;
 
-    // The states of the send loop. Woken means that new work has arrived since the loop last checked.
+    // The states of the send loop. Woken means that a message was queued after the loop last checked for messages.
     private const int Idle = 0;
     private const int Sending = 1;
     private const int Woken = 2;
@@ -53,8 +53,8 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
 
     /// <summary>Records the capabilities from the terminal's hello message.</summary>
     /// <returns>
-    /// The IDs of the jobs that were already sent in the legacy format. Commands are left out, because they are
-    /// reported to the grain as soon as they are sent.
+    /// The IDs of the jobs that were sent before the hello, in the legacy format. The terminal will not acknowledge
+    /// them, so the caller must report them to the grain.
     /// </returns>
     public ImmutableArray<Guid> ApplyHello(TerminalAbilities abilities)
     {
@@ -86,10 +86,12 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
     }
 
     /// <summary>
-    /// Sends the terminal a new QR token, a job or command, and a cancellation, skipping any that are null.
+    /// Sends the terminal whichever of these are not null: a QR token, a job or command, and a cancellation.
     /// </summary>
     /// <param name="token">A new QR token to display.</param>
-    /// <param name="withId">Whether to include the item's ID, so that the terminal can acknowledge it.</param>
+    /// <param name="withId">
+    /// Whether to send the ID of the job or command, so that the terminal can acknowledge it.
+    /// </param>
     /// <param name="cancelled">The ID of a job that was already sent and must no longer be printed.</param>
     protected abstract Task SendAsync(QrToken? token, TerminalItem? item, bool withId, Guid? cancelled);
 
@@ -101,7 +103,7 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
         lock (_lock)
         {
             var token = (push as TokenPush)?.Token ?? (push as ItemsPush)?.Token;
-            // Pushes can arrive out of order, so ignore a QR token that is older than the current one.
+            // Messages from the grain can arrive out of order, so ignore a QR token older than the current one.
             if (token is not null && token.ShownUntil >= _shownUntil)
             {
                 _token = token;
@@ -111,7 +113,7 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
             switch (push)
             {
                 case ItemsPush { Items: var items }:
-                    // The grain resends each item until the terminal confirms receipt, so skip the items already seen.
+                    // The grain resends jobs and commands until the terminal confirms receipt, so skip duplicates.
                     var added = items.ExceptBy(_recentItems.Select(known => known.Id), item => item.Id).ToList();
                     _waiting.AddRange(added);
                     _recentItems = [.. _recentItems.Concat(added).TakeLast(MaxRecentItems)];
@@ -167,7 +169,7 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
     {
         lock (_lock)
         {
-            // Every message includes a QR token, so send nothing until the grain has supplied the first one.
+            // A WebSocket message must include the current QR token, so send nothing until the grain has supplied one.
             if (_shownUntil == default || (_token is null && _waiting.Count == 0 && _cancelled.Count == 0))
             {
                 return null;
@@ -194,7 +196,8 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
         }
         catch (Exception exception) when (exception is HubException || TerminalConnections.IsDisconnect(exception))
         {
-            // The terminal did not respond, so the grain replaces this connection with the new one.
+            // The terminal did not answer the ping. The grain will let the terminal's newer connection replace this
+            // one.
         }
     }
 }

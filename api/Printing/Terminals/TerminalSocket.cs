@@ -62,7 +62,10 @@ internal sealed class TerminalSocket : TerminalSession, IDisposable
         _end.Dispose();
     }
 
-    /// <summary>Sends an error and closes the connection. A legacy terminal then exits without reconnecting.</summary>
+    /// <summary>
+    /// Sends an error message and closes the connection. On such an error, a legacy terminal exits instead of
+    /// reconnecting.
+    /// </summary>
     public async Task RefuseAsync(string error)
     {
         await SendAsync(new { Error = error });
@@ -133,8 +136,8 @@ internal sealed class TerminalSocket : TerminalSession, IDisposable
     {
         if (token is null && item is null)
         {
-            // This protocol has no cancellation message. Instead, the grain rejects the terminal's acknowledgement of a
-            // cancelled job.
+            // Only a cancellation is left to send, and this protocol has no message for it. The grain will reject the
+            // terminal's acknowledgement of the cancelled job instead.
             return;
         }
 
@@ -145,7 +148,8 @@ internal sealed class TerminalSocket : TerminalSession, IDisposable
             frame["id"] = item.Id.ToString("N");
         }
 
-        // A command without an ID is never acknowledged or resent, so ping the terminal before sending it.
+        // A legacy terminal does not acknowledge commands, so a command sent on a dead connection would be lost. Ping
+        // the terminal first.
         var isPlainCommand = item is { Command: not null } && !withId;
         if (item is { Command: { } command })
         {

@@ -4,8 +4,8 @@ namespace Actors.Api.Printing;
 
 /// <summary>Accepts WebSocket connections from terminals (RFC 6455, section 4.2).</summary>
 /// <remarks>
-/// This middleware runs at the start of the pipeline. A connection lasts for days, and would otherwise keep the state
-/// of every earlier middleware in memory.
+/// This middleware must run early in the pipeline. A connection lasts for days, and any middleware that runs before
+/// this one keeps its request state in memory for that long.
 /// </remarks>
 internal sealed partial class TerminalSocketMiddleware(
     RequestDelegate next,

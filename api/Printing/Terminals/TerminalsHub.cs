@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace Actors.Api.Printing;
 
-/// <summary>The SignalR hub for kiosk pages. It holds no state: unacknowledged jobs are resent on reconnect.</summary>
+/// <summary>The SignalR hub to which kiosk pages connect to receive jobs and report their progress.</summary>
 internal sealed class TerminalsHub(
     TerminalConnections connections,
     IGrainFactory grains,

@@ -43,7 +43,7 @@ internal static class AttendanceEndpoints
                 ) => people.ListScansAsync(caller, slug, uuid, query, http.RequestAborted)
             )
             .WithName("listScans")
-            .WithSummary("Lists an attendee's scans, newest first, including scans of replaced certificates.");
+            .WithSummary("Lists an attendee's scans, newest first, including scans of their earlier certificates.");
         read.MapGet(
                 "conflicts/open",
                 (
@@ -65,7 +65,7 @@ internal static class AttendanceEndpoints
                 people.GetAttendanceAsync(caller, slug, http.RequestAborted)
             )
             .WithName("getAttendance")
-            .WithSummary("Returns attendance totals and the number of first-time check-ins per 15 minutes.");
+            .WithSummary("Returns attendance totals and the number of new arrivals in each 15-minute interval.");
         read.MapGet("attendance.csv", ExportCsvAsync)
             .Produces(StatusCodes.Status200OK, contentType: "text/csv")
             .WithName("exportAttendanceCsv")

@@ -51,8 +51,8 @@ internal sealed class AttendanceFile(
     }
 
     /// <summary>
-    /// Writes CSV for Excel: UTF-8 with a byte order mark, and semicolon-separated in French. Values that Excel
-    /// would evaluate as formulas are prefixed with an apostrophe.
+    /// Writes a CSV file for Excel, in UTF-8 with a byte order mark. The French file uses semicolons as separators.
+    /// Values that Excel would evaluate as formulas are prefixed with an apostrophe.
     /// </summary>
     public async Task WriteCsvAsync(Stream output, CancellationToken cancellationToken)
     {

@@ -19,7 +19,8 @@ internal sealed class AttendanceService(
     ["expected", AttendanceStore.Came, "inside", "left", "revoked"];
 
     /// <summary>
-    /// Searches attendees by data, metadata or UUID. Searching by short code requires the <c>tally.write</c> scope.
+    /// Searches attendees by their certificate's UUID, data (the fields in the QR code) or metadata (the fields stored
+    /// only on the server). Callers with the <c>tally.write</c> scope can also search by short code.
     /// </summary>
     /// <param name="status">One of <see cref="Filters"/>, or null or empty for all attendees.</param>
     public async Task<ListPage<AttendeeLine>> ListCertificatesAsync(
@@ -71,7 +72,10 @@ internal sealed class AttendanceService(
         return conflicts;
     }
 
-    /// <summary>Lists the metadata keys in use, which staff can make visible to readers.</summary>
+    /// <summary>
+    /// Lists the metadata keys that the campaign's certificates use. Staff choose from this list which keys readers may
+    /// see.
+    /// </summary>
     public async Task<IReadOnlyList<string>> ListMetadataNamesAsync(
         Caller caller,
         string slug,
@@ -100,7 +104,10 @@ internal sealed class AttendanceService(
             )
         );
 
-    /// <summary>Returns the holder of a certificate, following any replacements to the current certificate.</summary>
+    /// <summary>
+    /// Returns the attendee who holds a certificate. If the certificate was replaced, the result has the attendee's
+    /// current certificate.
+    /// </summary>
     public async Task<Attendee> GetAttendeeAsync(
         Caller caller,
         string slug,
@@ -263,7 +270,7 @@ internal sealed class AttendanceService(
     /// <exception cref="ProblemException">The campaign does not exist.</exception>
     private async Task EnsureCampaignExistsAsync(string slug)
     {
-        // Secrets are cached, so this rarely calls the grain.
+        // Only an existing campaign has a secret. Secrets are cached, so this check rarely calls the campaign grain.
         if (!Texts.IsSlug(slug) || await secrets.FindAsync(slug) is null)
         {
             throw new ProblemException(TallyProblems.CampaignUnknown);

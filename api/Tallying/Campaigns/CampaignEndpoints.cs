@@ -188,8 +188,8 @@ internal static class CampaignEndpoints
     ) => ToResponse(await tally.RevokeAsync(caller, slug, uuid));
 
     /// <summary>
-    /// Returns a function that maps a reader's UUID to the ID that the caller may see. The UUID is a credential, so
-    /// callers without the write scope get the public ID.
+    /// Returns a function that converts a reader's UUID to the ID to put in a response. Callers with the
+    /// <c>tally.write</c> scope get the UUID itself. Others get the public ID, because the UUID is a credential.
     /// </summary>
     public static Func<Guid, Guid> GetReaderIdMapper(Caller caller) =>
         caller.HasScope(Scopes.TallyWrite) ? static reader => reader : static reader => ReaderRules.GetPublicId(reader);
@@ -267,7 +267,7 @@ public sealed record CampaignResponse(
 /// <param name="More">Whether more conflicts are already available.</param>
 public sealed record ConflictsResponse(IReadOnlyList<ConflictView> Conflicts, string Cursor, bool More);
 
-/// <summary>A conflict: a scan that admitted a certificate that an earlier scan had already admitted.</summary>
+/// <summary>A conflict: two scans that both admitted the same attendee.</summary>
 /// <param name="EventId">The ID of the later scan. Use it to resolve the conflict.</param>
 /// <param name="ResolvedTime">When the conflict was resolved, or null if it is open.</param>
 public sealed record ConflictView(

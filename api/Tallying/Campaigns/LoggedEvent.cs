@@ -10,15 +10,18 @@ namespace Actors.Api.Tallying;
 /// <param name="ReaderTime">The scan time according to the reader's clock.</param>
 /// <param name="Type">
 /// <c>seen</c> (an entry scan), <c>exit</c>, <c>undo</c>, <c>resolve</c> (a conflict was resolved), <c>refused</c> or
-/// <c>reorder</c> (an earlier scan was uploaded late and became the first scan).
+/// <c>reorder</c> (a scan that was uploaded late became the visit's first scan).
 /// </param>
 /// <param name="Outcome">The outcome decided when the event was received. It never changes.</param>
-/// <param name="Offset">How far the reader's clock was behind when the event was uploaded, in seconds.</param>
-/// <param name="RelatedEventId">
-/// For a reorder, the scan that is no longer the first. For an undo or a resolve, the event that it applies to.
+/// <param name="Offset">
+/// How many seconds the reader's clock was behind the server's when the event was uploaded.
 /// </param>
-/// <param name="WinnerEventId">For a reorder, the scan that is now the first.</param>
-/// <param name="Offline">Whether the reader decided the scan locally, without a response from the API.</param>
+/// <param name="RelatedEventId">
+/// For <c>reorder</c>, the scan that is no longer the first scan. For <c>undo</c> or <c>resolve</c>, the scan that was
+/// undone or whose conflict was resolved.
+/// </param>
+/// <param name="WinnerEventId">For <c>reorder</c>, the new first scan.</param>
+/// <param name="Offline">Whether the reader admitted or rejected the attendee without a response from the API.</param>
 /// <param name="Gate">The reader's gate when the event was received.</param>
 public sealed record LoggedEvent(
     Guid EventId,

@@ -36,8 +36,8 @@ internal static class StatisticsEndpoints
         Results.Text(FormatCsv(await tally.GetStatisticsAsync(caller, slug)), "text/csv", Encoding.UTF8);
 
     /// <summary>
-    /// Formats the statistics as CSV (RFC 4180). The "inside" column is the occupancy at the end of each interval,
-    /// calculated so that the last row equals the current occupancy.
+    /// Formats the statistics as CSV (RFC 4180), with one row per 15 minutes. The "inside" column is the occupancy at
+    /// the end of each interval. It is calculated backwards from the current occupancy.
     /// </summary>
     private static string FormatCsv(CampaignStatistics counts)
     {
@@ -88,12 +88,12 @@ internal static class StatisticsEndpoints
 /// <param name="Certificates">
 /// The number of scans that checked an attendee in. A re-entry after a check-out counts again.
 /// </param>
-/// <param name="Reordered">
-/// How many times a scan that was uploaded late turned out to be earlier than a visit's first scan.
-/// </param>
+/// <param name="Reordered">How many times a scan that was uploaded late displaced a visit's first scan.</param>
 /// <param name="Outcomes">The number of scans by outcome name.</param>
 /// <param name="Readers">The counts by reader, for at most 1,000 readers.</param>
-/// <param name="Hours">The hourly counts, by upload time. Only the last 168 hours that had a scan are included.</param>
+/// <param name="Hours">
+/// The scan counts per hour, by upload time. Hours without scans are omitted, and at most 168 hours are listed.
+/// </param>
 /// <param name="Inside">The number of certificates that are currently checked in.</param>
 /// <param name="Entries">The number of entries, excluding undone ones.</param>
 /// <param name="Exits">The number of exits, excluding undone ones.</param>

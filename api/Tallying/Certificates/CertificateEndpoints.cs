@@ -68,8 +68,9 @@ internal static class CertificateEndpoints
     }
 
     /// <summary>
-    /// Returns the QR code image. The request needs the certificate's access key or a token, because every reader knows
-    /// the UUIDs. Without either, the response does not reveal whether the certificate exists.
+    /// Returns a certificate's QR code image. The request needs the <c>key</c> from the QR code URL or an API token.
+    /// The certificate's UUID is not enough, because every reader knows it. An unauthorised caller cannot tell whether
+    /// the certificate exists.
     /// </summary>
     private static async Task<IResult> QrCodeAsync(
         HttpContext http,

@@ -10,8 +10,8 @@ internal static class CertificateResponses
     public static char CursorKind(bool withData) => withData ? 'c' : CursorWithoutData;
 
     /// <summary>
-    /// Builds a page of the feed of changed certificates. The certificates' data is included only if the reader may
-    /// download it for offline use.
+    /// Builds a page of changed certificates for a reader. If <paramref name="withData"/> is true, it includes the
+    /// fields in each QR code, such as the attendee's name.
     /// </summary>
     public static object ToChangesPage(CertificateChanges changes, bool withData) =>
         new

@@ -1,13 +1,17 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>The staff view of a certificate.</summary>
-/// <param name="Data">The fields that every reader shows after a successful scan.</param>
-/// <param name="Metadata">The fields that are not in the QR code. Readers see only the keys allowed to them.</param>
+/// <param name="Data">The fields in the QR code. Every reader shows them after a successful scan.</param>
+/// <param name="Metadata">
+/// The fields that are stored only on the server. A reader sees only those that staff have allowed it to read.
+/// </param>
 /// <param name="ValidityStart">The inclusive start of the validity period, or null for no limit.</param>
 /// <param name="ValidityEnd">The exclusive end of the validity period, or null for no limit.</param>
 /// <param name="Version">When this version was signed, in seconds since the Unix epoch.</param>
-/// <param name="Code">The short code for manual entry. Null unless the token has the tally.write scope.</param>
-/// <param name="QrcodeUrl">The URL of the QR code image. Null unless the token has the tally.write scope.</param>
+/// <param name="Code">
+/// The short code, to type instead of scanning. Null unless the caller has the tally.write scope.
+/// </param>
+/// <param name="QrcodeUrl">The URL of the QR code image. Null unless the caller has the tally.write scope.</param>
 public sealed record CertificateView(
     Guid Uuid,
     IReadOnlyDictionary<string, string> Data,

@@ -55,7 +55,7 @@ internal static class CodeEndpoints
                 ) => codes.ListMailsAsync(caller, slug, query, failed ?? false, cancellationToken)
             )
             .WithName("listCodeMails")
-            .WithSummary("Lists the latest QR code email of each attendee.")
+            .WithSummary("Lists the most recent QR code email for each attendee, with its delivery state.")
             .WithDescription("With `failed=true`, lists only the emails that failed. Sort by `name` or `state`.");
         campaign
             .MapPost("mails/{uuid}", (Caller caller, CodeService codes, string slug, Guid uuid, ResendCode body) =>

@@ -1,8 +1,8 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>
-/// Moves pending code emails into the mail queue in small batches, so that a large campaign does not delay other
-/// email. The queue deduplicates by ID.
+/// Adds requested QR code emails to the mail queue in small batches, so that a large campaign does not delay other
+/// email. Adding an email twice is harmless, because the queue deduplicates by ID.
 /// </summary>
 internal sealed class CodeMailer(
     CodeMailStore mails,
@@ -43,8 +43,8 @@ internal sealed class CodeMailer(
         var id = queueId.Split('>')[0];
         if (queueId != $"{id}>{recipient.Address.ToLowerInvariant()}")
         {
-            // The mail queue would give this email a different ID than the one stored in the outbox. The outbox could
-            // then never find its delivery state, and it would stay pending forever.
+            // The mail queue includes the address in an email's ID. If that ID differs from the stored queueId, the
+            // delivery state could never be looked up, and the email would appear pending forever.
             throw new FormatException("An earlier version encoded this address differently. Send the email again.");
         }
 

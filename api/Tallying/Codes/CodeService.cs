@@ -19,7 +19,10 @@ internal sealed class CodeService(
 
     private static readonly Problem s_noCodes = new("no_codes", 404, "There is no valid code to print.");
 
-    /// <summary>Counts the valid certificates created or changed since the given time.</summary>
+    /// <summary>
+    /// Counts a campaign's unrevoked certificates. If <paramref name="since"/> is set, counts only those created or
+    /// changed since then.
+    /// </summary>
     public async Task<int> CountAsync(
         Caller caller,
         string slug,
@@ -69,7 +72,7 @@ internal sealed class CodeService(
             var part = labels.Chunk(format.PerFile).ElementAtOrDefault(request.Part - 1);
             if (part is null || part[^1] is null)
             {
-                // The part does not exist, or contains only skipped labels.
+                // The requested part does not exist, or all of its labels are blank.
                 throw new ProblemException(s_noCodes);
             }
 
@@ -135,7 +138,10 @@ internal sealed class CodeService(
             ordered => $"{ordered.Count} mails"
         );
 
-    /// <summary>Cancels the pending emails. Their recipients are treated as not yet emailed.</summary>
+    /// <summary>
+    /// Cancels the QR code emails that have not been sent yet. The next <see cref="SendCodesAsync"/> call queues them
+    /// again.
+    /// </summary>
     public Task<MailCountResponse> StopMailingAsync(Caller caller, string slug) =>
         audit.DoAsync(caller, Scopes.TallyWrite, slug, async () =>
         {

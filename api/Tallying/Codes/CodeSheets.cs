@@ -13,7 +13,8 @@ internal static class CodeSheets
     private const double LineHeight = 1.2;
 
     /// <summary>
-    /// Limits rendering to one PDF at a time: PDFsharp's fonts are shared, and scans need the other CPU cores.
+    /// Allows only one PDF to be rendered at a time. All PDFs share the same font objects, and the other CPU cores must
+    /// stay free for scans.
     /// </summary>
     private static readonly SemaphoreSlim s_renderLock = new(1);
     private static readonly Dictionary<(int Size, bool IsBold), XFont> s_fonts = [];
@@ -21,7 +22,9 @@ internal static class CodeSheets
     static CodeSheets() => GlobalFontSettings.FontResolver = new BundledFonts();
 
     /// <summary>Renders labels and returns the PDF.</summary>
-    /// <param name="labels">The holder for each label position. A null element leaves that label blank.</param>
+    /// <param name="labels">
+    /// The attendee to print on each label, in order. A null element leaves that label blank.
+    /// </param>
     public static async Task<byte[]> WriteAsync(
         string title,
         LabelFormat format,
@@ -172,8 +175,8 @@ internal static class CodeSheets
         );
 
     /// <summary>
-    /// Appends the PDF operators that draw a QR code, including its quiet zone, inside a square. Coordinates are in
-    /// QR modules. The code is filled as a single path to avoid seams between rows.
+    /// Appends the PDF drawing commands for a QR code, scaled to fill a square including its blank margin. The code is
+    /// filled as a single path, so that no thin lines appear between its rows.
     /// </summary>
     private static void AppendCode(StringBuilder content, string text, XRect square, double pageHeight)
     {
@@ -182,7 +185,7 @@ internal static class CodeSheets
         content.Append($"\nq 0 g {module:F4} 0 0 {-module:F4} {square.X:F2} {pageHeight - square.Y:F2} cm\n");
         foreach (var (y, row) in code.ModuleMatrix.Index())
         {
-            // Draw one rectangle per run of dark modules. The quiet zone ends the last run of each row.
+            // Draw one rectangle per run of dark squares. Each row ends in the blank margin, so no run is left undrawn.
             var run = 0;
             for (var x = 0; x < row.Length; x++)
             {

@@ -4,8 +4,8 @@ using Actors.Api.Importing;
 namespace Actors.Api.Tallying;
 
 /// <summary>
-/// Saves the rows of a batch with bounded concurrency. Only each row's line number, UUID and QR code URL are kept
-/// in memory.
+/// Saves a batch of certificates, up to 64 at a time. To save memory, it keeps only the line number, UUID and QR code
+/// URL of each saved row.
 /// </summary>
 internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, Caller caller)
 {
@@ -19,7 +19,10 @@ internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, 
     private int _refusedCount;
     private bool _complete = true;
 
-    /// <summary>Saves all rows. A storage failure aborts the import. Rows with a UUID are safe to retry.</summary>
+    /// <summary>
+    /// Saves all rows, and stops if storage fails. Rows that specify a UUID can be sent again without creating
+    /// duplicates.
+    /// </summary>
     public async Task<BatchReport> RunAsync(IAsyncEnumerable<BatchRow> rows, CancellationToken cancellationToken)
     {
         await FanOut.ForEachByKeyAsync(

@@ -2,7 +2,7 @@ using Actors.Api.Importing;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>The result of a batch import.</summary>
+/// <summary>The result of creating certificates in bulk.</summary>
 /// <param name="Saved">The number of certificates saved.</param>
 /// <param name="RefusedCount">The number of rows rejected.</param>
 /// <param name="Complete">Whether the whole body was read. False if it was malformed or had too many rows.</param>

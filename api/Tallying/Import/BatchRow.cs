@@ -8,10 +8,12 @@ namespace Actors.Api.Tallying;
 /// <param name="Code">The machine-readable error code.</param>
 internal sealed record BatchRow(int Line, Guid Id, SaveCertificate? Command, string? Error, string Code = "invalid")
 {
-    /// <summary>The error code of a row at which parsing had to stop. No rows follow it.</summary>
+    /// <summary>The error code for a row that is so malformed that the rest of the body cannot be read.</summary>
     public const string Malformed = "malformed";
 
-    /// <summary>The maximum number of bytes buffered to find the end of a row. Valid rows are far shorter.</summary>
+    /// <summary>
+    /// The maximum number of bytes to read while looking for the end of a row. Valid rows are far shorter.
+    /// </summary>
     public const int MaxBytes = 1 << 20;
 
     public static BatchRow Invalid(int line, string error, string code = "invalid") =>

@@ -3,8 +3,8 @@ using System.Threading.RateLimiting;
 namespace Actors.Api.Tallying;
 
 /// <summary>
-/// Limits the concurrency of imports, previews and PDF exports, which load a whole campaign into memory. The budget is
-/// 160,000 rows, and each operation counts as at least 50,000. At most three operations therefore run concurrently.
+/// Limits how many imports, previews and PDF exports run concurrently, because each loads a whole campaign into memory.
+/// At most three run at a time, and fewer if they import very large files.
 /// </summary>
 internal sealed class BulkLimiter : IDisposable
 {

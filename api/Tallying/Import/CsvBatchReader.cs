@@ -5,8 +5,8 @@ using CsvHelper.Configuration;
 namespace Actors.Api.Tallying;
 
 /// <summary>
-/// Reads a batch as CSV. The first line names the columns: <c>uuid</c>, <c>validity_start</c>,
-/// <c>validity_end</c>, <c>data.x</c> and <c>metadata.x</c>. Empty fields are ignored.
+/// Reads a batch of certificates from CSV. The header names the columns: <c>uuid</c>, <c>validity_start</c>,
+/// <c>validity_end</c>, and one <c>data.{key}</c> or <c>metadata.{key}</c> column per field. Empty cells are ignored.
 /// </summary>
 internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset charset)
 {
@@ -28,7 +28,8 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
     )
     {
         await using var limited = new RecordLimitStream(body, BatchRow.MaxBytes);
-        // Latin-1 preserves the raw bytes. Fields are decoded individually, so an encoding error fails only its row.
+        // Read the body as Latin-1, which preserves every byte. Each field is then decoded with the real character set,
+        // so an encoding error rejects only one row.
         using var text = new StreamReader(
             limited,
             Encoding.Latin1,
@@ -109,8 +110,8 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
     }
 
     /// <summary>
-    /// Returns the canonical spelling of a column name, so that <c>UUID</c>, <c>Validity end</c> and
-    /// <c>Data.name</c> are recognised.
+    /// Normalises a column name. For example, <c>Validity end</c> becomes <c>validity_end</c>, and <c>Data.name</c>
+    /// becomes <c>data.name</c>.
     /// </summary>
     private static string NormalizeColumn(string name) =>
         name.Trim().Split('.', 2) is [var kind, var key]

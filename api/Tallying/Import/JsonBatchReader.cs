@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>Streams the rows of a batch from a JSON array or from newline-delimited JSON.</summary>
+/// <summary>Reads a batch of certificates, one at a time, from a JSON array or from newline-delimited JSON.</summary>
 internal sealed class JsonBatchReader(string campaign, TimeZoneInfo zone, Charset charset)
 {
     private const int MaxLineBytes = 64 << 10;

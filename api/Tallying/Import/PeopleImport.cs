@@ -2,7 +2,9 @@ using Actors.Api.Importing;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>Imports attendees from a file, matching rows to existing certificates and creating the rest.</summary>
+/// <summary>
+/// Imports attendees from a file. Each row updates the attendee's existing certificate or creates a new one.
+/// </summary>
 internal sealed class PeopleImport(
     IGrainFactory grains,
     HolderStore holders,
@@ -71,8 +73,8 @@ internal sealed class PeopleImport(
     /// <summary>Imports the rows. An import that was interrupted by an outage is safe to retry.</summary>
     /// <param name="progress">Receives the number of rows processed so far.</param>
     /// <param name="cancellationToken">
-    /// Cancels waiting and planning. Once the first row is written the import runs to its end, so that a closed tab
-    /// does not leave half of a file imported.
+    /// Cancels the import only until the first row is saved. After that the import always finishes, so that closing the
+    /// browser tab does not leave a file half imported.
     /// </param>
     public Task<ImportResult> ImportPeopleAsync(
         Caller caller,
@@ -153,8 +155,8 @@ internal sealed class PeopleImport(
     }
 
     /// <summary>
-    /// Returns one row per attendee and marks the other rows as duplicates or cancelled. If an attendee cancelled and
-    /// bought again, the valid row wins.
+    /// Returns one row per attendee, and marks the other rows as duplicates or cancelled. If an attendee has both a
+    /// cancelled and a valid ticket, the valid ticket's row is returned.
     /// </summary>
     private static List<PersonRow> WithoutDuplicates(List<PersonRow> rows)
     {
@@ -196,7 +198,8 @@ internal sealed class PeopleImport(
     /// <summary>Matches rows to existing certificates. Each certificate is matched to at most one row.</summary>
     private static void Match(List<PersonRow> rows, IReadOnlyList<Holder> known, CertificateSecret secret)
     {
-        // A replaced certificate is revoked but has the same key as its replacement, so prefer the valid one.
+        // A replaced certificate and its replacement have the same ticket number, email address and name. Keep only the
+        // one that is not revoked.
         var candidates = known
             .OrderBy(holder => holder.Revoked)
             .Select(holder => (Holder: holder, Key: PersonKey.Create(holder.Reference, holder.Email, holder.Name)))
@@ -208,7 +211,8 @@ internal sealed class PeopleImport(
         // First, match by ticket number.
         MatchBy(rows.Where(row => row.Key.Reference.Length > 0), candidates, key => key.Reference);
 
-        // Then by email address and name. A row with a ticket number can only match a certificate without one.
+        // Then match by email address and name. Skip pairs in which both the row and the certificate have a ticket
+        // number, because those numbers differ.
         foreach (var group in rows.GroupBy(row => row.Key.Reference.Length > 0))
         {
             var hasNumber = group.Key;
@@ -216,7 +220,7 @@ internal sealed class PeopleImport(
             MatchBy(group.Where(row => row.Key.Name.Length > 0), eligible, key => $"{key.Email}\n{key.Name}");
         }
 
-        // Finally by name alone, unless both the row and the certificate have an email address.
+        // Finally, match by name alone, unless both the row and the certificate have an email address.
         var groups = rows.Where(row => !row.IsCancelled)
             .GroupBy(row => (HasNumber: row.Key.Reference.Length > 0, HasEmail: row.Key.Email.Length > 0));
         foreach (var group in groups)
@@ -226,9 +230,9 @@ internal sealed class PeopleImport(
             MatchBy(group, eligible.Where(candidate => !hasEmail || candidate.Key.Email.Length == 0), key => key.Name);
         }
 
-        // Give each unmatched row a UUID derived from its identity, so that concurrent imports create the same
-        // certificate. If an earlier import created that certificate, reuse it, even if staff have since changed its
-        // email address.
+        // Derive the UUID of each unmatched row from its ticket number, or from its email address and name. Concurrent
+        // imports then create the same certificate. A later import also finds that certificate again, even if staff
+        // have edited its email address.
         var byId = known.ToDictionary(holder => holder.Id);
         foreach (var row in rows.Where(IsUnmatched))
         {
@@ -252,8 +256,8 @@ internal sealed class PeopleImport(
                 .GroupBy(candidate => keySelector(candidate.Key), candidate => candidate.Holder)
                 .ToDictionary(group => group.Key, group => new Queue<Holder>(group));
 
-            // A match is ambiguous if several valid certificates have the same key, or if rows with different email
-            // addresses do.
+            // A match is ambiguous if a row fits several unrevoked certificates, or if a certificate fits several rows
+            // with different email addresses.
             var sharedByRows = rows.Where(row => row is { Existing: null, IsCancelled: false })
                 .Select(row => (Key: keySelector(row.Key), row.Key.Email))
                 .Where(pair => available.ContainsKey(pair.Key))

@@ -1,6 +1,9 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>The normalised fields used to match an attendee during an import. Unknown fields are empty.</summary>
+/// <summary>
+/// The normalised ticket number, email address and name by which an import recognises an attendee. A missing value is
+/// an empty string.
+/// </summary>
 internal sealed record PersonKey(string Reference, string Email, string Name)
 {
     /// <summary>

@@ -107,7 +107,7 @@ internal sealed class PersonRow
         var last = table.GetCell(row, s_name);
         var reference = table.GetCell(row, s_reference);
 
-        // Some files have both a first name column and a full name column. Do not repeat the first name then.
+        // If the name column already holds full names, do not prepend the first name column.
         var isFullName = last != first && table.Rows.Take(NameSampleRows).Prepend(row).All(HasFullName);
         var name = isFullName ? last : $"{first} {last}".Trim();
         var attendeeEmail = table.GetCell(row, s_email);
@@ -210,7 +210,7 @@ internal sealed class PersonRow
         var status = NameKey.From(cell);
         if (status is "YES" or "OUI" or "TRUE" or "VRAI" or "1" or "X")
         {
-            // In a yes/no column, the header (such as "Cancelled") names the status.
+            // For a yes/no column, use its header as the status: "Yes" under "Cancelled" means cancelled.
             status = NameKey.From(table.Headers[table.Columns[s_status] - 1]);
         }
 

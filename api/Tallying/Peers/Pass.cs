@@ -1,18 +1,18 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>
-/// A peer pass: the credential with which a phone proves to other phones that it scans for a reader of the campaign.
-/// The API issues and signs it.
+/// A peer pass: a credential, signed by the API, with which a phone proves to other phones that it acts as one of the
+/// campaign's readers.
 /// </summary>
-/// <param name="Kind">Distinguishes a pass from other payloads signed with the same key.</param>
+/// <param name="Kind">Always "pass". It distinguishes a pass from other payloads signed with the same key.</param>
 /// <param name="Reader">The reader's public ID.</param>
 /// <param name="Name">The reader's name.</param>
 /// <param name="Key">The public key that verifies the phone's scans.</param>
 /// <param name="Issued">The issue time, in seconds since the Unix epoch.</param>
 /// <param name="Expires">The expiry time, in seconds since the Unix epoch.</param>
-/// <param name="Direction">The reader's direction when the pass was issued. Other phones enforce it.</param>
+/// <param name="Direction">Whether the reader may record entries, exits or both. Other phones enforce this.</param>
 /// <param name="NotBefore">
-/// When the reader was created, if known. Other phones treat a scan with an earlier time as made at this time.
+/// When the reader was created, if known. If a scan claims an earlier time, other phones use this time instead.
 /// </param>
 internal sealed record Pass(
     string Kind,
@@ -29,8 +29,8 @@ internal sealed record Pass(
     public const string PassKind = "pass";
 
     /// <summary>
-    /// Verifies and parses a peer pass. Returns null if the payload is not a pass or is not signed with the key. Expiry
-    /// is not checked, because an expired pass still authenticates the scans that were made before it expired.
+    /// Verifies and parses a peer pass. Returns null if the signature is invalid or the payload is not a pass. An
+    /// expired pass is accepted, because it is still needed to verify the scans made before it expired.
     /// </summary>
     public static Pass? Read(SignedPayload? signed, ECDsa key)
     {
@@ -44,8 +44,8 @@ internal sealed record Pass(
     }
 
     /// <summary>
-    /// Verifies relayed scans and returns the valid ones, each with its reader's public ID. A scan is valid if it is
-    /// signed with the key in one of the passes and was made before that pass expired.
+    /// Verifies relayed scans and returns the valid ones, each with its reader's public ID. A scan is valid if its
+    /// signature matches the public key in its phone's pass, and it was made before that pass expired.
     /// </summary>
     public static List<(Guid Reader, ScanReport Scan)> ReadScans(
         IEnumerable<Pass> passes,

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>The response to a phone's peer registration.</summary>
+/// <summary>The response to a phone that registers for direct connections to other phones.</summary>
 /// <param name="PassKey">
 /// The public key that verifies the campaign's peer passes, as a base64 SubjectPublicKeyInfo.
 /// </param>

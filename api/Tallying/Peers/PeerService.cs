@@ -15,7 +15,7 @@ internal sealed class PeerService(
 {
     private const int MaxCodeLength = 600;
 
-    /// <summary>Returns the reader if it is currently valid and may record scans, otherwise the error.</summary>
+    /// <summary>Looks up a reader by UUID. Returns an error instead if the reader may not record scans now.</summary>
     public async Task<(ReaderInfo? Reader, Problem? Problem)> OpenAsync(HttpContext http, string? uuid)
     {
         var (reader, problem) = await grains.OpenReaderAsync(uuid, time);
@@ -27,16 +27,16 @@ internal sealed class PeerService(
         return reader is { Tally: false } ? (null, TallyProblems.ReaderNotTallying) : (reader, problem);
     }
 
-    /// <summary>Registers a phone in the peer directory and issues its peer pass.</summary>
-    /// <exception cref="ProblemException">The public key or a call is not valid.</exception>
+    /// <summary>Adds a phone to the campaign's list of online phones, and issues its peer pass.</summary>
+    /// <exception cref="ProblemException">The public key or a signalling message is not valid.</exception>
     public async Task<PeerResponse> ReportAsync(ReaderInfo reader, PeerBody body, string network)
     {
         using var phoneKey = SignedPayload.ImportKey(body.Key)
             ?? throw new ProblemException(Problem.Invalid, "'key' must be a base64-encoded P-256 public key.");
         ImmutableArray<PeerCall> calls = [.. (body.Calls ?? []).Select(ValidateCall)];
 
-        // Derive the phone ID from the reader as well as the public key. Otherwise a phone could take the ID of another
-        // reader's phone by presenting that phone's public key.
+        // Include the reader in the hash that forms the phone's ID. With the public key alone, a phone could
+        // impersonate another reader's phone by sending that phone's public key.
         var readerId = ReaderRules.GetPublicId(reader.Id);
         var phone = HashedUuid.Create(Encoding.UTF8.GetBytes($"phone:{readerId}:{body.Key}"));
         var news = await grains
@@ -72,9 +72,9 @@ internal sealed class PeerService(
     }
 
     /// <summary>
-    /// Verifies and records the scans that a phone uploads on behalf of other phones. Returns the outcomes by event ID.
-    /// The outcome is <c>reader_ended</c> if the scan's reader may no longer record scans. Scans that fail verification
-    /// are omitted and do not affect the others.
+    /// Verifies and records the scans that a phone uploads on behalf of other phones. Returns the outcomes by event ID,
+    /// omitting scans that fail verification. If the reader that made a scan may no longer record scans, the outcome is
+    /// <c>reader_ended</c>.
     /// </summary>
     public async Task<Dictionary<Guid, string>> RelayAsync(
         ReaderInfo carrier,
@@ -98,8 +98,8 @@ internal sealed class PeerService(
         var unconfirmedCertificates = new HashSet<Guid>();
         foreach (var batch in CreateBatches(verified))
         {
-            // Once a scan of a certificate is unconfirmed, skip that certificate's later scans. Otherwise an exit could
-            // be processed before its entry.
+            // If a scan was not confirmed as stored, skip the later scans of the same certificate. Otherwise an exit
+            // could be processed before its entry.
             var request = new SyncRequest(
                 [.. batch.Where(scan => !unconfirmedCertificates.Contains(scan.CertificateId))],
                 After: 0,
@@ -151,9 +151,8 @@ internal sealed class PeerService(
     }
 
     /// <summary>
-    /// Groups scans into batches that each belong to one reader, keeping each certificate's scans in time order. The
-    /// batches are sent in numbered rounds. If a different reader made the certificate's previous scan, a scan goes
-    /// into the round after that one.
+    /// Splits scans into batches of one reader each, ordered so that each certificate's scans are processed in time
+    /// order. For example, if readers A, B and A scanned a certificate in turn, there are three batches.
     /// </summary>
     private static IEnumerable<IGrouping<(int Round, Guid Reader), ScanReport>> CreateBatches(
         IEnumerable<(Guid Reader, ScanReport Scan)> scans

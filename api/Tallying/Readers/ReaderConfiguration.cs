@@ -6,7 +6,9 @@ namespace Actors.Api.Tallying;
 /// </summary>
 internal static class ReaderConfiguration
 {
-    /// <summary>Returns the reader if it exists and is currently valid, otherwise the error.</summary>
+    /// <summary>
+    /// Looks up a reader by UUID. Returns an error instead if the reader is unknown, expired or not valid yet.
+    /// </summary>
     public static async Task<(ReaderInfo? Reader, Problem? Problem)> OpenReaderAsync(
         this IGrainFactory grains,
         string? uuid,

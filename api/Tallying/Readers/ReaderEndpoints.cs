@@ -3,7 +3,7 @@ namespace Actors.Api.Tallying;
 /// <summary>Endpoints that manage readers and serve the reader page and its web app manifest.</summary>
 internal static class ReaderEndpoints
 {
-    // Matches the page's colour, so that the installed app does not flash a different one at startup.
+    // The reader page's colour. The installed app uses it for its splash screen, to avoid a flash at startup.
     private const string ThemeColour = "#0b3f46";
     private const int MaxShortNameLength = 12;
 
@@ -139,7 +139,10 @@ internal static class ReaderEndpoints
         );
     }
 
-    /// <summary>Serves the reader page, even for an invalid reader, so that it can show a localised error.</summary>
+    /// <summary>
+    /// Serves the reader page. The page is served even for an unknown or expired reader, because it displays the error
+    /// in the user's language.
+    /// </summary>
     private static async Task<IResult> OpenAsync(
         HttpContext http,
         TallyService tally,

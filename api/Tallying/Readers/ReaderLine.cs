@@ -6,7 +6,7 @@ namespace Actors.Api.Tallying;
 /// <c>unused</c>, <c>online</c>, <c>offline</c>, <c>early</c> (not valid yet), <c>ended</c> (expired) or
 /// <c>verifying</c> (may verify certificates but not record scans).
 /// </param>
-/// <param name="Unsent">The number of scans queued on the device at its last contact, or null if unknown.</param>
+/// <param name="Unsent">How many scans the phone had yet to upload when it was last online, or null if unknown.</param>
 /// <param name="Entries">The number of this reader's scans that checked an attendee in.</param>
 public sealed record ReaderLine(
     Guid ReaderId,

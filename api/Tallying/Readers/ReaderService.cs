@@ -135,8 +135,10 @@ internal sealed class ReaderService(
         ReaderRules.GetOpenStatus(reader, time.GetUtcNow()) == ReaderStatus.Expired;
 
     /// <summary>Looks up a reader and runs an audited operation on it.</summary>
-    /// <param name="readerId">The reader's public ID or its UUID. Events and statistics can return either.</param>
-    /// <param name="act">Takes the reader's UUID and returns the reader whose link is the result.</param>
+    /// <param name="readerId">The reader's public ID or its UUID.</param>
+    /// <param name="act">
+    /// The operation. It receives the reader's UUID and returns the reader whose link to return.
+    /// </param>
     private Task<ReaderLink> WithReaderAsync(
         Caller caller,
         string slug,
@@ -173,7 +175,8 @@ internal sealed class ReaderService(
             return listed.Id;
         }
 
-        // Look up a UUID in the grain, so that a reader can be ended even if it is missing from the list.
+        // The ID may be a UUID. Query the grain directly, so that staff can expire a reader that is missing from the
+        // list table.
         var stored = await grains.GetReaderGrain(id).GetAsync();
         return stored?.Campaign == slug ? id : null;
     }

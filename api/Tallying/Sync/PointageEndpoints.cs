@@ -32,7 +32,7 @@ internal static class PointageEndpoints
             .WithMetadata(new RequestSizeLimitAttribute(RequestBodies.MaxSyncBytes))
             .WithExample(Examples.Sync, Examples.SyncResponse)
             .WithName("tally")
-            .WithSummary("Uploads scans like `POST /pointage/`, at the URL that Passerelle's QR code connector uses.");
+            .WithSummary("Same as `POST /pointage/`. This URL is for clients of the Passerelle integration platform.");
         pages
             .MapGet("/pointage/configuration", GetConfigurationAsync)
             .WithExample(response: Examples.Configuration)
@@ -111,8 +111,8 @@ internal static class PointageEndpoints
                 return Problem.Invalid.ToResult("'cursor' must be a value returned by this endpoint.");
             }
 
-            // The cursor records whether earlier pages included the certificates' data. If they did not and the reader
-            // may now download it, restart from the beginning.
+            // The cursor's prefix says whether the reader's earlier pages included the certificates' data fields. If
+            // the reader has since been allowed to download those fields, list all certificates again.
             var withData = (await RestrictAsync(grains, reader)).OfflineRoster;
             var changes = await grains
                 .GetCampaignGrain(reader.Campaign)
@@ -152,8 +152,8 @@ internal static class PointageEndpoints
         });
 
     /// <summary>
-    /// Looks up a short code. Codes are short enough to guess, so a reader is temporarily blocked after too many
-    /// failed lookups.
+    /// Returns the certificate with the given short code. To prevent guessing, a reader is temporarily blocked after
+    /// too many failed lookups.
     /// </summary>
     private static Task<IResult> FindByCodeAsync(
         HttpContext http,
@@ -225,7 +225,10 @@ internal static class PointageEndpoints
                 : TallyProblems.CertificateUnknown.ToResult();
         });
 
-    /// <summary>Applies the campaign's limits on what its readers may see.</summary>
+    /// <summary>
+    /// Returns the reader with its permissions adjusted to the campaign's settings: which metadata it may read, and
+    /// whether it may download the attendee list.
+    /// </summary>
     private static async Task<ReaderInfo> RestrictAsync(IGrainFactory grains, ReaderInfo reader) =>
         ReaderRules.Restrict(reader, (await grains.GetCampaignGrain(reader.Campaign).GetAsync())!.Doors);
 

@@ -18,7 +18,7 @@ internal sealed class PollCache : IDisposable
 
     /// <summary>Returns the cached result or runs the query. Check the caller's scope before calling this.</summary>
     /// <param name="key">
-    /// The cache key, to which <typeparamref name="T"/> is added. It must include all inputs of the query.
+    /// The cache key. It must include all inputs of the query. Results of different types are cached separately.
     /// </param>
     public Task<T> ReadAsync<T>(
         Caller caller,

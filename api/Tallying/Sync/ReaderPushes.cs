@@ -8,7 +8,10 @@ internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvid
     private static readonly TimeSpan s_retryDelay = TimeSpan.FromMilliseconds(500);
     private static readonly SerializedHubMessage s_missed = SerializeEvents(new EventsPush([], More: true));
 
-    /// <summary>Caches each serialised push, because all readers of a campaign receive the same events.</summary>
+    /// <summary>
+    /// The SignalR message for each push. All readers of a campaign receive the same push, so it is serialised only
+    /// once.
+    /// </summary>
     private static readonly ConditionalWeakTable<EventsPush, SerializedHubMessage> s_events = [];
 
     private int _pendingChanges;
@@ -33,8 +36,8 @@ internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvid
         };
 
     /// <summary>
-    /// Serialises a push of scan events. The cursor is left empty, because pushes can skip events and must not advance
-    /// the client's cursor. If a client does use the empty cursor, it only receives events again.
+    /// Serialises a push of scan events. The <c>cursor</c> property is left empty on purpose: pushes can be lost, so a
+    /// page that advanced its cursor from a push could miss events.
     /// </summary>
     private static SerializedHubMessage SerializeEvents(EventsPush push) => HubRecords.Invocation("Events", json =>
         {
@@ -44,8 +47,8 @@ internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvid
         });
 
     /// <summary>
-    /// Loads the reader's configuration, coalescing rapid changes into one message. It retries during an outage,
-    /// because this push is the page's only notification of the change.
+    /// Builds the message with the reader's new configuration, or returns null if another call is already building it.
+    /// Retries during an outage, because the page would not otherwise learn of the change.
     /// </summary>
     private async Task<SerializedHubMessage?> LoadConfigurationAsync()
     {
@@ -61,7 +64,8 @@ internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvid
             try
             {
                 var (opened, _) = await grains.OpenReaderAsync(reader.ToString(), time);
-                // If the reader is no longer valid, tell the page to sync. The rejected sync makes the page close.
+                // If the reader is no longer valid, tell the page to sync. The API then rejects the sync, which is how
+                // the page finds out.
                 var configuration = opened is null
                     ? s_missed
                     : HubRecords.Call("Configuration", await ReaderConfiguration.CreateAsync(opened, grains, time));

@@ -28,7 +28,9 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
 
     public override Task OnDisconnectedAsync(Exception? exception) => groups.UnsubscribeAsync(Context.ConnectionId);
 
-    /// <summary>Records one scan, <c>{certificate,event,timestamp,now?,more?}</c>, and returns its outcome.</summary>
+    /// <summary>
+    /// Records one scan and returns its outcome. The argument is <c>{certificate,event,timestamp,now?,more?}</c>.
+    /// </summary>
     public async Task<JsonElement> Scan(JsonElement scan)
     {
         if (!SyncBody.TryParseScan(scan, out var request, out var error))
@@ -45,8 +47,8 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
     }
 
     /// <summary>
-    /// Records a batch of scans, <c>{events,cursor,now?,limit?,more?}</c>, and returns their outcomes and the events
-    /// after the cursor.
+    /// Records a batch of scans. Returns their outcomes and the scan log events after <c>cursor</c>. The argument is
+    /// <c>{events,cursor,now?,limit?,more?}</c>.
     /// </summary>
     public async Task<JsonElement> Sync(JsonElement body)
     {
@@ -79,7 +81,9 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
         return JsonElement.Parse(buffer.Complete().Span);
     }
 
-    /// <summary>Rejects connections from unknown, expired or not yet valid readers with an HTTP error.</summary>
+    /// <summary>
+    /// Makes the hub return an HTTP error, before connecting, if the reader is unknown, expired or not valid yet.
+    /// </summary>
     private static void RejectInvalidReaders(EndpointBuilder endpoint)
     {
         var next = endpoint.RequestDelegate!;

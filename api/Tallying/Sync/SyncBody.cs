@@ -36,9 +36,7 @@ internal static class SyncBody
         [NotNullWhen(false)] out string? error
     ) => TryRead(body, Read, out request, out error);
 
-    /// <summary>
-    /// Parses a body that contains a single scan. The resulting request does not ask for other scan events.
-    /// </summary>
+    /// <summary>Parses a single scan into a sync request that only uploads that scan and downloads no events.</summary>
     public static bool TryParseScan(
         JsonElement body,
         [NotNullWhen(true)] out SyncRequest? request,
@@ -187,7 +185,9 @@ internal static class SyncBody
         };
     }
 
-    /// <summary>Reads one event: an entry, an exit, an undo, a conflict resolution or a local rejection.</summary>
+    /// <summary>
+    /// Parses one scan event: an entry, an exit, an undo, a conflict resolution or a scan that the phone rejected.
+    /// </summary>
     private static ScanReport ReadScan(JsonElement item)
     {
         if (item.ValueKind != JsonValueKind.Object)
@@ -289,7 +289,7 @@ internal static class SyncBody
             return null;
         }
 
-        // The hyphenated form is parsed without allocating a string.
+        // Fast path: TryGetGuid parses the usual hyphenated form without allocating a string.
         if (value.TryGetGuid(out var uuid) && uuid != Guid.Empty)
         {
             return uuid;

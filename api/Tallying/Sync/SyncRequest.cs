@@ -5,7 +5,7 @@ namespace Actors.Api.Tallying;
 /// <param name="NumericCursor">Whether the sender is a legacy client, which uses a numeric cursor.</param>
 /// <param name="ReaderNow">The reader's clock when it sent the request, if provided.</param>
 /// <param name="Limit">The maximum number of events to return, or 0 for none.</param>
-/// <param name="More">Whether the next request continues the same sync.</param>
+/// <param name="More">Whether the reader's upload continues in another request.</param>
 /// <param name="Unsent">The number of scans still queued on the device, if provided.</param>
 /// <param name="Relayed">Whether another reader's phone relayed the scans.</param>
 internal sealed record SyncRequest(

@@ -76,7 +76,7 @@ internal static class SyncResponseWriter
     }
 
     /// <summary>Writes the <c>events</c> property.</summary>
-    /// <param name="self">The UUID of the receiving reader. Omit it for a broadcast.</param>
+    /// <param name="self">The UUID of the reader that receives the events. Omit it if all readers receive them.</param>
     public static void WriteEvents(Utf8JsonWriter json, IEnumerable<TallyEvent> events, Guid self = default)
     {
         json.WriteStartArray("events");
@@ -123,8 +123,8 @@ internal static class SyncResponseWriter
     }
 
     /// <summary>
-    /// Writes the <c>first</c> property, if the certificate has a first scan. Hub messages and sync responses name two
-    /// of its fields differently, so these names are parameters. The defaults are for hub messages.
+    /// Writes a certificate's first scan, if any, as the <c>first</c> property. The last two parameters are JSON
+    /// property names, which differ between hub messages (the default) and sync responses.
     /// </summary>
     public static void WriteFirst(
         Utf8JsonWriter json,

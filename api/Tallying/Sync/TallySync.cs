@@ -8,14 +8,14 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
     private const int MaxScansPerCall = 1_000;
 
     /// <summary>
-    /// The maximum number of scans of the same certificate in one batch. Such scans are committed one after another, so
-    /// a full batch of them would exceed the timeout on a slow disk.
+    /// The maximum number of scans of the same certificate in one batch. A certificate's scans are written to disk one
+    /// at a time, so many more could exceed the timeout.
     /// </summary>
     private const int MaxScansPerCertificate = 100;
 
     /// <summary>
-    /// The timeout for one batch, including retries. It is shorter than the reader page's timeout, so that the page
-    /// receives the error response.
+    /// The timeout for one batch of scans, including retries. It is shorter than the reader page's timeout, so that the
+    /// page receives an error response before it gives up.
     /// </summary>
     private static readonly TimeSpan s_syncTimeout = TimeSpan.FromSeconds(10);
 
@@ -58,7 +58,7 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
         var remaining = request.Scans;
         while (true)
         {
-            // All batches of a request belong to one sync. Only the last batch requests the event list.
+            // Send the scans to the grain in batches. Request the campaign's new events only with the last batch.
             var batch = GetNextBatch(remaining);
             remaining = remaining[batch.Length..];
             var list = remaining.IsEmpty && request.Limit > 0 ? new ListEvents(request.After, request.Limit) : null;
@@ -90,7 +90,9 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
         }
     }
 
-    /// <summary>Returns the longest prefix of the scans that one grain call can process within the timeout.</summary>
+    /// <summary>
+    /// Returns the next batch from the start of the list: at most 1,000 scans, and at most 100 per certificate.
+    /// </summary>
     internal static ImmutableArray<ScanReport> GetNextBatch(ImmutableArray<ScanReport> scans)
     {
         if (scans.Length <= MaxScansPerCertificate)
@@ -116,8 +118,8 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
     }
 
     /// <summary>
-    /// Sends one batch to the reader grain, and retries once if a scan is unconfirmed. This is common on a silo that
-    /// has just started, where the first calls to certificate grains can time out.
+    /// Sends one batch of scans to the reader grain, and retries once if any scan is not confirmed as stored. That
+    /// often happens just after a silo starts, when the first calls to certificate grains can time out.
     /// </summary>
     private async Task<SyncOutcome> SyncAsync(
         IReaderGrain reader,

@@ -3,7 +3,7 @@ namespace Actors.Meetings;
 /// <summary>Tests the connectivity, secret and clock of BigBlueButton servers, and suggests a fix on failure.</summary>
 public sealed class BbbCheck(BbbHttp http, BbbServers servers, IOptions<MeetingOptions> options, TimeProvider time)
 {
-    /// <summary>The largest accepted clock difference. TLS certificates and meeting times rely on the clock.</summary>
+    /// <summary>The test fails if a server's clock differs from this host's by more than this.</summary>
     private static readonly TimeSpan s_maxClockSkew = TimeSpan.FromMinutes(2);
 
     /// <summary>Tests all servers concurrently and returns the results ordered by name.</summary>
@@ -123,8 +123,8 @@ public sealed class BbbCheck(BbbHttp http, BbbServers servers, IOptions<MeetingO
     }
 
     /// <summary>
-    /// Returns the name to use for a setting in a suggested fix, such as <c>Bbb:Servers:main:Url</c>. A server that was
-    /// added at run time has no such setting, so <paramref name="fallback"/> is returned instead.
+    /// Returns the full name of a server's setting, such as <c>Bbb:Servers:main:Url</c>, for use in a suggested fix.
+    /// Returns <paramref name="fallback"/> for a server that is stored in the database instead of the settings.
     /// </summary>
     private string DescribeSetting(ServerCheck check, string key, string fallback) =>
         options.Value.Servers.ContainsKey(check.Name) ? $"Bbb:Servers:{check.Name}:{key}" : fallback;

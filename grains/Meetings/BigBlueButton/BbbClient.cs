@@ -5,7 +5,9 @@ namespace Actors.Meetings;
 /// <summary>Implements the BigBlueButton API with signed HTTP requests.</summary>
 public sealed class BbbClient(BbbHttp http, BbbServers servers) : IBbbApi
 {
-    /// <summary>The secret that each server last accepted. During a secret rotation, it is tried first.</summary>
+    /// <summary>
+    /// The secret that each server last accepted. If a server has two secrets, this one is tried first.
+    /// </summary>
     private readonly ConcurrentDictionary<string, string> _acceptedSecrets = new(StringComparer.Ordinal);
 
     public async Task<BbbCreateResult> CreateAsync(

@@ -65,9 +65,9 @@ public sealed class BbbHttp(IOptions<MeetingOptions> options, TimeProvider time)
     }
 
     /// <summary>
-    /// Converts a redirect to an error, because redirects are never followed. A permanent redirect or a change of
-    /// scheme means that the configured URL is wrong, so a failed response is returned. Any other redirect, such as to
-    /// a maintenance page, may be transient and throws <see cref="IOException"/>.
+    /// Converts a redirect to an error, because redirects are never followed. A permanent redirect or a change between
+    /// HTTP and HTTPS means that the configured URL is wrong, so the method returns a failed response. Other redirects
+    /// may be temporary (a maintenance page), so it throws <see cref="IOException"/>.
     /// </summary>
     private static BbbResponse HandleRedirect(HttpStatusCode status, Uri address, Uri target)
     {

@@ -3,7 +3,7 @@ namespace Actors.Meetings;
 /// <summary>Builds and signs request URLs (BigBlueButton API, "API Security Model").</summary>
 public static class BbbQuery
 {
-    /// <summary>Encodes parameters as the query string that is both signed and sent.</summary>
+    /// <summary>Encodes parameters as a query string. The checksum must be computed over this exact string.</summary>
     public static string Encode(ImmutableArray<MeetingParameter> parameters) =>
         string.Join(
             '&',

@@ -13,7 +13,8 @@ internal sealed partial class BbbServerGrain(
     private const int NotifyBatchSize = 16;
 
     /// <summary>
-    /// How long polling stays at <c>Bbb:PollInterval</c> after a meeting is queried or a conference is created.
+    /// How long the grain keeps polling at the fast rate (<c>Bbb:PollInterval</c>) after a caller asks about a meeting
+    /// or creates a conference.
     /// </summary>
     private static readonly TimeSpan s_activePollingDuration = TimeSpan.FromMinutes(2);
 
@@ -27,8 +28,8 @@ internal sealed partial class BbbServerGrain(
     private readonly List<DateTimeOffset> _placements = [];
 
     /// <summary>
-    /// The participant counts that each meeting grain last received. A failed notification is not recorded here, so the
-    /// next poll retries it.
+    /// The participant counts last sent successfully to each meeting grain. If a call fails, its entry stays out of
+    /// date, so the counts are sent again after the next poll.
     /// </summary>
     private readonly Dictionary<Guid, MeetingPresence> _notified = [];
 
@@ -121,7 +122,7 @@ internal sealed partial class BbbServerGrain(
         _activeUntil = time.GetUtcNow() + s_activePollingDuration;
         if (!_polling.IsCompleted)
         {
-            // The poll in progress may be using the old URL or secret, so wait for it first.
+            // A poll is in progress and may be using the old URL or secret. Wait for it to finish, then poll again.
             await PollAsync();
         }
 
@@ -216,8 +217,7 @@ internal sealed partial class BbbServerGrain(
     }
 
     /// <summary>
-    /// Notifies each meeting grain whose participant counts changed or whose conference ended. The calls are made in
-    /// batches.
+    /// Sends the new participant counts to each meeting grain whose counts changed or whose conference ended.
     /// </summary>
     private async Task NotifyAsync(DateTimeOffset polledAt)
     {
@@ -246,7 +246,7 @@ internal sealed partial class BbbServerGrain(
         }
         catch (Exception exception) when (exception is TimeoutException or OrleansException or IOException)
         {
-            // The next successful poll retries the notification.
+            // The meeting grain did not get the counts. They are sent again after the next successful poll.
             return;
         }
 

@@ -11,7 +11,9 @@ public sealed class BbbServerOptions
     [Required]
     public string? Secret { get; set; }
 
-    /// <summary>The old secret during a rotation. Whichever secret the BigBlueButton server accepts is used.</summary>
+    /// <summary>
+    /// The old secret, while the secret is being changed. Actors uses whichever of the two the server accepts.
+    /// </summary>
     public string? PreviousSecret { get; set; }
 
     /// <summary>The checksum algorithm: sha1, sha256, sha384 or sha512. Default: sha256.</summary>

@@ -22,8 +22,8 @@ public sealed class BbbServerSet
     public IReadOnlyDictionary<string, AddedBbbServer> Added { get; }
 
     /// <summary>
-    /// Returns the names of the servers in a pool, or of the single server that the slug names. Returns an empty list
-    /// if the slug is unknown.
+    /// Returns the server names that a slug stands for: all servers of a pool, or a single server. Returns an empty
+    /// list if the slug is unknown.
     /// </summary>
     public IReadOnlyList<string> GetServerNames(string slug) =>
         [

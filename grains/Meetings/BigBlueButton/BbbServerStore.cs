@@ -12,8 +12,8 @@ public sealed class BbbServerStore(Tables tables)
         );
 
     /// <summary>
-    /// Adds a server, or does nothing if an identical one exists. Returns false if a different server has the same
-    /// name.
+    /// Adds a server. Returns true if it was added or an identical server exists. Returns false if the name is already
+    /// used by a server with different values.
     /// </summary>
     public Task<bool> AddAsync(AddedBbbServer server, CancellationToken cancellationToken) =>
         WriteAsync(

@@ -21,7 +21,10 @@ public sealed class BbbServers(BbbServerStore store, IOptions<MeetingOptions> op
         return servers;
     }
 
-    /// <summary>Reads the servers, falling back to the cache so that joins work during a database outage.</summary>
+    /// <summary>
+    /// Reads the servers from the database. If the database is down or slow, returns the cached servers, so that
+    /// participants can still join.
+    /// </summary>
     internal async Task<BbbServerSet> ReadOrCachedAsync()
     {
         try

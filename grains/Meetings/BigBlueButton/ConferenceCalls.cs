@@ -21,8 +21,8 @@ internal static class ConferenceCalls
         [
             new("name", Truncate(content.Name)),
             new("meetingID", meeting.ToString("D")),
-            // Always send the same two passwords. Otherwise BigBlueButton rejects a repeated create call
-            // (protocols/facts.md, 1.3).
+            // Use the same two passwords in every create call for this meeting. BigBlueButton rejects a repeated call
+            // whose passwords differ (protocols/facts.md, 1.3).
             new("attendeePW", attendee),
             new("moderatorPW", moderator),
             new("meetingEndedURL", endedUrl),

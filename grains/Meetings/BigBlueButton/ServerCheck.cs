@@ -6,12 +6,12 @@ namespace Actors.Meetings;
 /// <param name="Problem">A description of the failure, or null if the test passed.</param>
 /// <param name="Remedy">The suggested fix, or null if the test passed.</param>
 /// <param name="Version">
-/// The BigBlueButton version if the server reports it, otherwise its API version, otherwise null.
+/// The BigBlueButton version. If the server does not report it, its API version. Null if it reports neither.
 /// </param>
-/// <param name="Milliseconds">The latency of the first request, or null if it failed.</param>
+/// <param name="Milliseconds">The response time of the test's first request, or null if that request failed.</param>
 /// <param name="ClockSkewSeconds">The BigBlueButton server's time minus this host's time, or null if unknown.</param>
 /// <param name="Secret">
-/// The secret that was accepted: <c>current</c>, <c>previous</c> (the rotation is not finished) or <c>none</c>.
+/// Which secret the server accepted: <c>current</c>, <c>previous</c> (it still uses the old secret) or <c>none</c>.
 /// </param>
 /// <param name="Drained">Whether the server has weight 0 and therefore gets no new conferences.</param>
 /// <param name="Meetings">The number of conferences, including those created by other applications.</param>

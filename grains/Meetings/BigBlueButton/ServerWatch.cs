@@ -1,6 +1,8 @@
 namespace Actors.Meetings;
 
-/// <summary>Keeps the grain of each BigBlueButton server active, so that polling continues without callers.</summary>
+/// <summary>
+/// Calls each BigBlueButton server's grain every 30 seconds, so that the grain stays active and keeps polling.
+/// </summary>
 internal sealed class ServerWatch(
     IGrainFactory grains,
     BbbServers servers,

@@ -7,8 +7,8 @@ using Calendar = Ical.Net.Calendar;
 namespace Actors.Meetings;
 
 /// <summary>
-/// Builds the iCalendar attachment of an invitation. The attachment uses the PUBLISH method. With REQUEST, calendar
-/// apps would reply to the organizer's mailbox, which is not monitored (RFC 5546, sections 3.2.1 and 3.2.2).
+/// Builds the iCalendar attachment of an invitation. The attachment's METHOD is PUBLISH, not REQUEST. REQUEST would
+/// make calendar apps send replies to a mailbox that is never read (RFC 5546, sections 3.2.1 and 3.2.2).
 /// </summary>
 internal static class Appointment
 {

@@ -15,7 +15,7 @@ public sealed class InvitationTexts
 
     public TimeZoneInfo Zone { get; }
 
-    /// <summary>Gets the calendar location for a meeting that specifies no place.</summary>
+    /// <summary>Gets the location shown in the calendar event when the meeting has no physical place.</summary>
     public string Video => _isFrench ? "Visioconférence" : "Video conference";
 
     /// <summary>

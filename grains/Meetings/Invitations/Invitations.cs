@@ -12,8 +12,8 @@ internal sealed class Invitations(MailQueue mails, MailOptions mail, IOptions<Pu
         var texts = InvitationTexts.For(invitation.Person.Locale, organisation.Value.Zone);
         var organizer = mail.From is null ? null : MailAddresses.Parse(mail.From);
 
-        // The mail queue ignores duplicate IDs. A retry has the same sequence number and is ignored. A resend or
-        // cancellation has a new number and is sent.
+        // The mail queue ignores an email whose ID it already has. The ID includes the sequence number, which stays the
+        // same for a retry but increases when an invitation is resent or cancelled.
         var created = invitation.Created.ToUnixTimeSeconds();
         var id = $"meeting-{invitation.Meeting:N}-{invitation.Link}-{created}-{invitation.Sequence}";
         var recipient = MailAddresses.Parse(invitation.Person.Email!) with { Name = invitation.Person.Name };

@@ -1,8 +1,8 @@
 namespace Actors.Meetings;
 
 /// <summary>
-/// Periodically checks whether the conferences recorded as running have ended. This ensures that the
-/// <c>meeting.ended</c> webhook is sent even if the grains missed the end.
+/// Checks every 30 seconds whether the running conferences have ended. This is a fallback that sends the
+/// <c>meeting.ended</c> webhook if a meeting grain missed the end of its conference, for example after a restart.
 /// </summary>
 internal sealed class ConferenceEndPoller(
     IGrainFactory grains,

@@ -84,6 +84,6 @@ internal sealed class MeetingEvents(Tables tables)
 internal sealed record StartedConference(Guid Meeting, string Server, ConferenceData Data);
 
 /// <summary>
-/// The payload of a <c>meeting.ended</c> event. It omits the meeting's GUID, which would give access to a join link.
+/// The payload of a <c>meeting.ended</c> event. It omits the meeting's GUID, because anyone who knows it can join.
 /// </summary>
 internal sealed record ConferenceData(string Slug, string IdempotentId, string Name, DateTimeOffset StartedAt);

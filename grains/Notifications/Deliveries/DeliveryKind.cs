@@ -5,6 +5,8 @@ public enum DeliveryKind
 {
     Show = 0,
 
-    /// <summary>Removes a displayed notification that the user acknowledged or dismissed elsewhere.</summary>
+    /// <summary>
+    /// A push that tells the device to hide a notification, because the user read or dismissed it elsewhere.
+    /// </summary>
     Remove = 1,
 }

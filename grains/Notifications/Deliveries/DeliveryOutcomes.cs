@@ -4,10 +4,11 @@ namespace Actors.Notifications;
 internal static class DeliveryOutcomes
 {
     /// <summary>
-    /// Returns the outcome of a notification on each device. If there are no devices, returns one entry that says so.
+    /// Returns the outcome of a notification on each device. If the user had no devices, returns a single entry whose
+    /// device is null.
     /// </summary>
     /// <param name="devices">
-    /// The user's devices when the notification was created. Null for old notifications that did not record them.
+    /// The devices that the user had when notified. Null if the notification was stored by an older version of Actors.
     /// </param>
     /// <param name="readAt">When the user acknowledged or dismissed the notification, or null.</param>
     public static IReadOnlyList<DeviceFate> Explain(

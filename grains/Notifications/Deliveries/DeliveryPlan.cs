@@ -45,8 +45,8 @@ internal static class DeliveryPlan
     }
 
     /// <summary>
-    /// Returns a snapshot of the devices, with the reason if a device was skipped or its delivery was deferred. The
-    /// reason is stored because it cannot be worked out again after the user's preferences change.
+    /// Records for each device whether its delivery was skipped or deferred, and why. Staff see this in the message
+    /// history. It must be recorded now, because the user's preferences may change later.
     /// </summary>
     public static List<NotifiedDevice> Explain(List<StoredDevice> devices, ImmutableArray<NewDelivery> plan) =>
         devices.ConvertAll(device => new NotifiedDevice(
@@ -79,7 +79,10 @@ internal static class DeliveryPlan
             now + TimeSpan.FromHours(1)
         );
 
-    /// <summary>Creates the silent pushes that remove a notification from the other devices that received it.</summary>
+    /// <summary>
+    /// Creates the deliveries that remove a notification from the user's devices, except the device on which the user
+    /// read or dismissed it.
+    /// </summary>
     public static ImmutableArray<NewDelivery> CreateRemovals(
         string user,
         UserState state,

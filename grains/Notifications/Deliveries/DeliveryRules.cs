@@ -6,7 +6,10 @@ internal static class DeliveryRules
     /// <summary>The number of queue partitions per push service.</summary>
     public const int PartitionCount = 8;
 
-    /// <summary>Returns the queue partition of a user. The mapping is persisted and must not change.</summary>
+    /// <summary>
+    /// Returns the queue partition for a user's deliveries. Stored deliveries contain this number, so the hash function
+    /// must not change.
+    /// </summary>
     public static int GetPartition(string user)
     {
         // Use FNV-1a, because string.GetHashCode differs between processes.
@@ -29,8 +32,8 @@ internal static class DeliveryRules
         && new Uri(endpoint).Host.Split('.') is not [.., "apple" or "mozilla", "com"];
 
     /// <summary>
-    /// Returns the delay before a retry, using exponential backoff with jitter. The jitter scales the delay to between
-    /// 50 and 100 %, so that deliveries that failed together are not retried together.
+    /// Returns the delay before a retry, using exponential backoff. The delay is multiplied by a random factor from 0.5
+    /// to 1, so that deliveries that failed together are not retried together.
     /// </summary>
     /// <param name="attempts">The number of attempts so far, at least 1.</param>
     /// <param name="random">A random number between 0 and 1.</param>

@@ -143,7 +143,9 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         );
     }
 
-    /// <summary>Returns the deliveries that display a notification, ordered by device ID.</summary>
+    /// <summary>
+    /// Returns a notification's deliveries of kind <see cref="DeliveryKind.Show"/>, ordered by device ID.
+    /// </summary>
     public ValueTask<ImmutableArray<DeliveryInfo>> ListAsync(
         string notification,
         int limit,
@@ -172,8 +174,8 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         );
 
     /// <summary>
-    /// Counts a message's deliveries by state. Deliveries that remove a notification are not counted, and states with a
-    /// count of 0 are omitted.
+    /// Counts a message's deliveries of kind <see cref="DeliveryKind.Show"/> in each state. States without deliveries
+    /// are omitted.
     /// </summary>
     internal ValueTask<ImmutableArray<DeliveryCount>> CountAsync(string message, CancellationToken cancellationToken) =>
         tables.ListAsync(
@@ -260,7 +262,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         );
 
     /// <summary>
-    /// Returns the devices that are still registered with a push endpoint URL, except the most recent one.
+    /// Returns the former owners of a push endpoint URL: every device registered with it except the latest.
     /// </summary>
     public ValueTask<ImmutableArray<(string User, string Device)>> ListFormerOwnersAsync(
         string endpoint,
@@ -277,8 +279,8 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         );
 
     /// <summary>
-    /// Returns up to 1,000 devices whose push endpoint is registered to more than one user. Earlier versions of Actors
-    /// allowed this.
+    /// Returns up to 1,000 devices whose push endpoint is registered to more than one user. Such duplicates were
+    /// created by earlier versions of Actors.
     /// </summary>
     internal ValueTask<ImmutableArray<(string User, string Device, string Endpoint)>> ListSharedDevicesAsync(
         CancellationToken cancellationToken
@@ -369,10 +371,12 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Deletes a batch of deliveries queued before a time, and returns how many were deleted.</summary>
+    /// <summary>
+    /// Deletes old deliveries, queued earlier than <paramref name="before"/>, and returns how many were deleted.
+    /// </summary>
     /// <remarks>
-    /// Only the <paramref name="limit"/> earliest inserted rows are checked. This is enough because rows are inserted
-    /// in nearly chronological order.
+    /// For speed, only the first <paramref name="limit"/> rows in insertion order are examined. These are normally the
+    /// oldest.
     /// </remarks>
     internal ValueTask<int> DeleteAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(

@@ -6,7 +6,10 @@ namespace Actors.Notifications;
 /// <summary>Creates the webhook events that report failed deliveries.</summary>
 internal static class DeliveryWebhookEvents
 {
-    /// <summary>Creates an event for each notification delivery that failed permanently.</summary>
+    /// <summary>
+    /// Creates an event for each delivery that failed, expired or lost its device. Ignores deliveries that only remove
+    /// a notification.
+    /// </summary>
     public static WebhookEvent[] FromDeliveries(IEnumerable<(string User, DeliveryResult Result)> deliveries) =>
         [
             .. from delivery in deliveries

@@ -17,7 +17,7 @@ public enum PushFate
     Shown = 8,
     Refused = 9,
 
-    /// <summary>The push service rejects this installation's VAPID keys.</summary>
+    /// <summary>The push service rejected the VAPID keys with which Actors authenticates.</summary>
     KeysRefused = 10,
     Expired = 11,
     ExpiredInQuietHours = 12,

@@ -18,8 +18,8 @@ internal sealed partial class PushQueueGrain(
     private const int ReadAhead = 256;
 
     /// <summary>
-    /// How many extra concurrent requests are allowed for messages to a single user, so that these do not wait behind
-    /// bulk messages.
+    /// How many concurrent requests, on top of <c>Push:Window</c>, are reserved for messages that have a single
+    /// recipient. This keeps them from waiting behind bulk messages.
     /// </summary>
     private const int ReservedDirectSlots = 8;
 
@@ -163,8 +163,8 @@ internal sealed partial class PushQueueGrain(
     }
 
     /// <summary>
-    /// Loads due deliveries from the database into the buffer. Deliveries of single-user messages go ahead of bulk
-    /// ones.
+    /// Loads due deliveries from the database into the buffer. Messages with a single recipient are placed before bulk
+    /// messages.
     /// </summary>
     private async Task FillAsync()
     {
@@ -214,7 +214,7 @@ internal sealed partial class PushQueueGrain(
     {
         if (_health.IsDown)
         {
-            // Probe an unavailable push service with one delivery at a time.
+            // While the push service is down, send one delivery at a time to find out when it is back.
             return 1;
         }
 

@@ -4,7 +4,7 @@ namespace Actors.Notifications;
 internal static class PushQueues
 {
     /// <summary>
-    /// Wakes queue grains without awaiting the calls. If a call is lost, <see cref="NotificationCleanUp"/> wakes the
+    /// Wakes queue grains without awaiting the calls. If a call is lost, <see cref="NotificationSweep"/> wakes the
     /// queue on its next run.
     /// </summary>
     public static void WakeQueues(this IGrainFactory grains, IEnumerable<string> queues)

@@ -1,4 +1,4 @@
 namespace Actors.Notifications;
 
-/// <summary>A delivery with its push service, due time and expiry, as read for the staff history.</summary>
+/// <summary>A delivery with the extra details that staff see in the message history.</summary>
 internal sealed record TracedDelivery(DeliveryInfo Info, string Service, DateTimeOffset Due, DateTimeOffset Expires);

@@ -1,4 +1,6 @@
 namespace Actors.Notifications;
 
-/// <summary>A user's membership in a group. The user receives only messages created after being added.</summary>
+/// <summary>
+/// A user's membership in a group. The user does not receive group messages that were created before they joined.
+/// </summary>
 public sealed record GroupMembership(string Group, string User, DateTimeOffset Added);

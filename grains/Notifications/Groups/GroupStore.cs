@@ -9,7 +9,9 @@ internal sealed class GroupStore(Tables tables)
             SELECT @group, value, @at FROM {tables.JsonValues("@users")} AS item WHERE true ON CONFLICT DO NOTHING
             """;
 
-    /// <summary>Replaces all members in one transaction. Existing members keep the time they were added.</summary>
+    /// <summary>
+    /// Replaces all members in one transaction. Users who stay in the group keep their original join time.
+    /// </summary>
     public async ValueTask ReplaceAsync(
         string group,
         ImmutableArray<string> users,

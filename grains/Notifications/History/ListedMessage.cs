@@ -1,7 +1,8 @@
 namespace Actors.Notifications;
 
 /// <summary>
-/// A message as shown to staff. The ID and URL are omitted, because they can give access to a personal link.
+/// A message as shown to staff. Its URL is omitted because it can be a personal link. Its ID is omitted because the ID
+/// can be used to look up the URL.
 /// </summary>
 /// <param name="Reference">
 /// Identifies the message in staff URLs. It is the first 24 hexadecimal digits of the SHA-256 hash of the message ID.

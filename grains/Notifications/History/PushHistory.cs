@@ -3,9 +3,9 @@ using System.Data.Common;
 namespace Actors.Notifications;
 
 /// <summary>
-/// Lets staff query the messages of all senders. A message can contain a personal URL, such as a meeting link, and any
-/// sender who knows the message ID can read that URL. Results therefore omit the URL and identify each message by a
-/// hash of its ID, called the reference.
+/// Lets staff query the messages of all senders. Results omit each message's URL, which can be a personal meeting link.
+/// They also omit the message ID, which can be used to look up the URL. A message is identified by its
+/// <em>reference</em> instead, which is a hash of the ID.
 /// </summary>
 public sealed class PushHistory(Tables tables)
 {
@@ -48,7 +48,8 @@ public sealed class PushHistory(Tables tables)
 
     /// <summary>Lists the recipients of a message with the outcome on each of their devices.</summary>
     /// <param name="undelivered">
-    /// Whether to list only recipients who have not read the message and for whom no push was sent successfully.
+    /// If true, lists only the recipients who were not reached: no push was sent to them, and they have not read the
+    /// message.
     /// </param>
     public Task<ListPage<PushReceipt>> ListRecipientsAsync(
         string reference,
@@ -248,8 +249,7 @@ public sealed class PushHistory(Tables tables)
     private static ListedMessage ReadMessage(DbDataReader row)
     {
         var content = ContentCodec.Decode(row.Bytes(1));
-        // Hide the body of messages to internal recipients. It contains a print PIN, which gives access to the file to
-        // print.
+        // Hide the body of a message that delivers a print PIN. Anyone who sees the PIN could print the file.
         var body = PrivateUsers.IsPrivate(row.TextOrNull(4)) ? "" : content.Body;
         return new(
             GetReference(row.GetString(0)),

@@ -2,8 +2,8 @@ namespace Actors.Notifications;
 
 /// <inheritdoc cref="IMessageGrain"/>
 /// <remarks>
-/// The grain has no grain state: the message and its progress are one database row. A new activation resumes from the
-/// stored progress and may notify some users again, which is safe because user grains deduplicate notifications.
+/// The message and its progress are stored in one database row, not in grain state. After a crash, the grain resumes
+/// from the stored progress and may notify some users again. User grains ignore such duplicates.
 /// </remarks>
 internal sealed partial class MessageGrain(
     MessageStore messages,
@@ -125,7 +125,7 @@ internal sealed partial class MessageGrain(
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            // NotificationCleanUp wakes this grain on its next run, which retries the batch.
+            // NotificationSweep wakes this grain again later, and the batch is then retried.
             LogInterrupted(exception, Id);
         }
         finally

@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 
 namespace Actors.Notifications;
 
-/// <summary>Stores messages with their recipients and fan-out progress.</summary>
+/// <summary>Stores messages, their recipients and how many of the recipients have been notified.</summary>
 internal sealed class MessageStore(Tables tables)
 {
     /// <summary>
@@ -92,7 +92,9 @@ internal sealed class MessageStore(Tables tables)
         return [.. chunks.SelectMany(chunk => chunk).Skip(from - (first * ChunkSize)).Take(limit)];
     }
 
-    /// <summary>Stores the fan-out progress. A finished message is never updated again.</summary>
+    /// <summary>
+    /// Stores how many recipients have been notified. Does nothing if the message is already finished.
+    /// </summary>
     public async ValueTask AdvanceAsync(string id, MessageProgress progress, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             "UPDATE push_message SET told = @Notified, last = @Last, done = @IsDone WHERE id = @id AND NOT done",
@@ -106,7 +108,7 @@ internal sealed class MessageStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Returns the ids of due messages whose fan-out is unfinished, earliest first.</summary>
+    /// <summary>Returns the IDs of the due messages that still have recipients to notify, earliest first.</summary>
     public ValueTask<ImmutableArray<string>> ListUnfinishedAsync(
         DateTimeOffset now,
         int limit,
@@ -119,7 +121,10 @@ internal sealed class MessageStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Deletes a batch of finished messages created before a time, including their recipient lists.</summary>
+    /// <summary>
+    /// Deletes up to <paramref name="limit"/> finished messages that were created earlier than
+    /// <paramref name="before"/>, with their recipient lists.
+    /// </summary>
     /// <returns>The number of messages deleted.</returns>
     public async ValueTask<int> DeleteAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken)
     {

@@ -2,12 +2,13 @@ namespace Actors.Notifications;
 
 /// <summary>A row of the <c>push_message</c> table.</summary>
 /// <param name="Fingerprint">
-/// A hash of the content and recipients. If the message ID already exists, the hash shows whether a request is a retry
-/// or a different message.
+/// A hash of the content and recipients. A later request with the same message ID is a retry if its hash is equal, and
+/// is rejected otherwise.
 /// </param>
 /// <param name="Total">The number of recipients, or 0 for a message to a group.</param>
 /// <param name="SearchKey">
-/// The normalized title and sender, which <see cref="PushHistory"/> searches. Empty when this record is read back.
+/// The normalized title and sender, for <see cref="PushHistory"/> searches. It is only written to the database, so it
+/// is empty in a record that was loaded.
 /// </param>
 internal sealed record StoredMessage(
     string Id,

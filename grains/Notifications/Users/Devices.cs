@@ -44,8 +44,8 @@ internal static class Devices
             ? [.. devices, subscribed]
             : devices.Select(device => device.Id == known.Id ? subscribed : device).ToImmutableArray();
 
-        // The new endpoint may already belong to a device, for example if another browser tab registered it first. In
-        // that case, remove the device that the command was meant to replace.
+        // If another device already has the new endpoint (for example, a second browser tab registered it first), that
+        // device was renewed above. The device named in command.Replaces is then a leftover, so remove it.
         var replaced =
             same is not null && command.Replaces is not null && command.Replaces != same.Id
                 ? all.Where(device => device.Id == command.Replaces).ToImmutableArray()
@@ -99,8 +99,8 @@ internal static class Devices
         new Uri(subscription.Endpoint).GetLeftPart(UriPartial.Authority);
 
     /// <summary>
-    /// Hashes a push endpoint URL. A page can recognize its own device by the hash, so the API never has to reveal the
-    /// endpoints of the user's other devices.
+    /// Hashes a push endpoint URL. The API returns this hash instead of the URL, which must stay private. A page
+    /// compares hashes to find its own browser in the device list.
     /// </summary>
     public static string HashEndpoint(string endpoint) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(endpoint)).AsSpan(0, 8));

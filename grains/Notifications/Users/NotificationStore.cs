@@ -105,8 +105,8 @@ internal sealed class NotificationStore(Tables tables)
     /// from other devices.
     /// </summary>
     /// <remarks>
-    /// The UPDATE of the mark must come last, because the earlier statements run only if the stored mark is lower than
-    /// the new one.
+    /// The mark is updated in the last SQL statement, because the earlier statements must still see the old mark. They
+    /// do nothing if the notification already has the new mark.
     /// </remarks>
     /// <returns>The previous mark, or null if the notification does not exist.</returns>
     public async ValueTask<NotificationMark?> MarkAsync(
@@ -142,10 +142,12 @@ internal sealed class NotificationStore(Tables tables)
         return before.IsEmpty ? null : before[0];
     }
 
-    /// <summary>Deletes a batch of notifications created before a time, and returns how many were deleted.</summary>
+    /// <summary>
+    /// Deletes old notifications, created earlier than <paramref name="before"/>, and returns how many were deleted.
+    /// </summary>
     /// <remarks>
-    /// Only the <paramref name="limit"/> earliest inserted rows are checked. This is enough because rows are inserted
-    /// in nearly chronological order.
+    /// For speed, only the first <paramref name="limit"/> rows in insertion order are examined. These are normally the
+    /// oldest.
     /// </remarks>
     public ValueTask<int> DeleteAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(

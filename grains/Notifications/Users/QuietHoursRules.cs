@@ -4,8 +4,8 @@ namespace Actors.Notifications;
 internal static class QuietHoursRules
 {
     /// <summary>
-    /// Returns when the current quiet hours end. Returns <paramref name="time"/> unchanged if it is outside quiet
-    /// hours.
+    /// If <paramref name="time"/> is within the quiet hours, returns when they end. Otherwise returns
+    /// <paramref name="time"/>.
     /// </summary>
     public static DateTimeOffset GetEnd(QuietHours? quiet, DateTimeOffset time)
     {
@@ -28,7 +28,7 @@ internal static class QuietHoursRules
         var day = spansMidnight && minute >= quiet.From ? local.Date.AddDays(1) : local.Date;
         var end = day.AddMinutes(quiet.To);
 
-        // If daylight saving time skips the end time, use the following hour.
+        // If the end time does not exist because the clocks go forward that night, end one hour later.
         end = zone.IsInvalidTime(end) ? end.AddHours(1) : end;
         return new DateTimeOffset(end, zone.GetUtcOffset(end)).ToUniversalTime();
     }

@@ -1,10 +1,13 @@
 namespace Actors.Notifications;
 
 /// <summary>A notification in a user's list.</summary>
-/// <param name="Id">The message ID. For a message to a list or group: <c>{message ID}.{hash of user ID}</c>.</param>
+/// <param name="Id">
+/// The notification ID. It equals the message ID if the message has a single recipient. For a message to a list or
+/// group, it is <c>{message ID}.{hash of user ID}</c>.
+/// </param>
 /// <param name="Devices">
-/// The user's devices when the notification was created. Stored for <see cref="PushHistory"/>, and null when this
-/// record is read back.
+/// The devices that the user had when notified. They are stored for <see cref="PushHistory"/> only, so this is null in
+/// a record that was loaded.
 /// </param>
 internal sealed record StoredNotification(
     string User,

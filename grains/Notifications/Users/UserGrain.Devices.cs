@@ -16,8 +16,8 @@ internal sealed partial class UserGrain
             time.GetUtcNow()
         );
 
-        // Point pending deliveries at the new subscription before saving the device. In the other order, a crash
-        // between the two steps would leave them addressed to the old subscription.
+        // Point pending deliveries at the new subscription before saving the device. If the device were saved first, a
+        // crash could leave its deliveries addressed to the old subscription.
         await deliveries.RedirectAsync(
             User,
             subscribed.Id,

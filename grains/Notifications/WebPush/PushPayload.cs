@@ -103,9 +103,9 @@ internal static class PushPayload
     private static byte[] Write(object payload) => JsonSerializer.SerializeToUtf8Bytes(payload, s_options);
 
     /// <summary>
-    /// Shortens a text by one character for every six excess bytes. A character takes at most six bytes in JSON, so
-    /// this removes little more than necessary, and the caller repeats it until the payload fits. Never splits a
-    /// surrogate pair.
+    /// Removes one character from the end of a text for every six excess bytes, because a character takes up to six
+    /// bytes in JSON. This may not be enough, so the caller repeats it until the payload fits. Never splits a surrogate
+    /// pair.
     /// </summary>
     private static string Truncate(string text, int excessBytes)
     {

@@ -196,8 +196,8 @@ public sealed class PushSender : IPushSender, IDisposable
     }
 
     /// <summary>
-    /// Adjusts the Web Push library's requests. It includes the port in the VAPID token's audience, requests HTTP/2,
-    /// and discards the response body without reading it.
+    /// Adjusts the HTTP requests that the Web Push library makes. The handler adds the port to the VAPID token's
+    /// audience, asks for HTTP/2, and discards the response body.
     /// </summary>
     private sealed class RequestHandler(PushSender sender, HttpMessageHandler next) : DelegatingHandler(next)
     {

@@ -10,9 +10,9 @@ namespace Actors.Notifications;
 internal static class Topics
 {
     /// <summary>
-    /// Returns the Topic header for a delivery. It is derived from the topic that the sender chose or, without one,
-    /// from the notification ID. A push that removes a notification never uses the sender's topic, because it could
-    /// then replace a newer notification with that topic.
+    /// Returns the Topic header for a delivery: a hash of the message's topic, or of the notification ID if the message
+    /// has no topic. A push that removes a notification always uses the ID. Otherwise it could replace a newer
+    /// notification that has the same topic.
     /// </summary>
     public static string Create(NewDelivery delivery, NotificationContent content) =>
         (delivery.Kind, content.Topic) switch

@@ -1,8 +1,8 @@
 namespace Actors.Notifications;
 
 /// <summary>
-/// Warns at startup about a missing or unreachable VAPID subject. Otherwise the only symptom would be that Apple
-/// devices receive no notifications.
+/// Logs a warning at startup if <c>Push:Subject</c> is missing or is not a public address. Apple rejects all pushes in
+/// that case, which would otherwise be hard to diagnose.
 /// </summary>
 internal sealed partial class VapidSubjectCheck(IOptions<PushOptions> settings, ILogger<VapidSubjectCheck> logger)
     : IHostedService

@@ -1,11 +1,11 @@
 namespace Actors.Permits;
 
-/// <summary>Opens, updates and closes the alerts of a dossier to match the result of the rules.</summary>
+/// <summary>Opens, updates and closes a dossier's alerts according to the result of <see cref="AlertRules"/>.</summary>
 internal static class AlertLifecycle
 {
     private const int MaxInstructorsLength = 1_000;
 
-    /// <summary>How long after a dossier is decided an alert email may still be sent.</summary>
+    /// <summary>Alert emails are sent only within this time after the decision on the dossier.</summary>
     private static readonly TimeSpan s_mailWindow = TimeSpan.FromDays(2);
 
     /// <summary>The alerts that are emailed to the applicant. All of them concern invalid permit dates.</summary>

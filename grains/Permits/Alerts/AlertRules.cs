@@ -9,7 +9,7 @@ internal sealed class AlertRules(WorkCalendar calendar, IOptions<PermitOptions> 
     private const int MaxPermitMonths = 12;
     private readonly PermitOptions _options = options.Value;
 
-    /// <summary>Returns the alerts that apply now, and the next deadline at which another alert will apply.</summary>
+    /// <summary>Returns the alerts that apply to a dossier now, and when the dossier will become overdue.</summary>
     public AlertEvaluation Evaluate(Dossier dossier, DateTimeOffset now) =>
         dossier.State switch
         {
@@ -42,8 +42,8 @@ internal sealed class AlertRules(WorkCalendar calendar, IOptions<PermitOptions> 
             (AlertCode.StartMissing, dossier.Starts is null),
             (AlertCode.EndMissing, dossier.Ends is null),
             (AlertCode.EndBeforeStart, dossier.Ends < dossier.Starts),
-            // AddMonths rounds down to the end of the month, so a permit that starts on 29 February may last until 28
-            // February of the next year.
+            // A permit that starts on 29 February may last until 28 February of the next year, because AddMonths
+            // returns the last day of the month if the same day does not exist.
             (AlertCode.TooLong, dossier.Ends > dossier.Starts?.AddMonths(MaxPermitMonths)),
         }
             .Where(rule => rule.Applies && !dossier.IsIntroduction)

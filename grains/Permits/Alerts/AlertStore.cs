@@ -21,7 +21,7 @@ public sealed class AlertStore(Tables tables)
             + (filter.Group is null ? "" : " AND group_id = @Group")
             + (filter.Code is null ? "" : " AND code = @Code")
             + (filter.Mail is null ? "" : " AND mail = @Mail");
-        // Open and closed alerts are indexed separately. Listing both with UNION ALL lets each half use its index.
+        // The index covers open and closed alerts separately. To list both, query each kind and combine the results.
         var listed = filter.IsOpen switch
         {
             true => $"{rows} AND NOT closed",

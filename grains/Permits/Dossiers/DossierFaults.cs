@@ -1,6 +1,9 @@
 namespace Actors.Permits;
 
-/// <summary>Collects up to 20 distinct data errors of a dossier, worded in French for staff.</summary>
+/// <summary>
+/// Collects the faults of a dossier: French descriptions of missing or invalid data. Keeps at most 20, without
+/// duplicates.
+/// </summary>
 internal sealed class DossierFaults
 {
     private const int MaxCount = 20;

@@ -40,8 +40,8 @@ internal sealed class DossierForm
             && zone.ToLocalTime(time.Value) is { TimeOfDay.Ticks: 0 } midnight
         )
         {
-            // The value is local midnight, which JavaScript serializes as a UTC time on the previous day. Use the local
-            // date.
+            // JavaScript serializes a date as midnight converted to UTC, which can fall on the previous day. For
+            // example, 2 March in Paris arrives as 1 March, 23:00 UTC. Use the local date.
             return DateOnly.FromDateTime(midnight);
         }
 

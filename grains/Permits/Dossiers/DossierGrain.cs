@@ -4,7 +4,8 @@ using Orleans.Storage;
 namespace Actors.Permits;
 
 /// <summary>
-/// The only writer of a dossier, its alerts and its permit, which are stored together in database tables.
+/// Manages one dossier with its alerts and its permit. They are stored in database tables, not in grain state, and only
+/// this grain writes them.
 /// </summary>
 internal sealed partial class DossierGrain(
     DossierStore dossiers,
@@ -77,8 +78,8 @@ internal sealed partial class DossierGrain(
                 await RevokeAsync(certificate);
             }
 
-            // Delete the dossier only if its certificate is still the one that was just revoked. If a duplicate
-            // activation has issued a new one, the loop runs again and revokes that too.
+            // Delete the dossier only if it still has the certificate that was just revoked. A second activation of
+            // this grain may have issued a new one in the meantime. In that case, loop and revoke it too.
             await ChangeAsync(current => current.Certificate == old.Certificate ? null : current);
         }
 
@@ -151,7 +152,8 @@ internal sealed partial class DossierGrain(
         var certificate = stored.Certificate;
         if (certificate?.Campaign != campaign)
         {
-            // A revocation is permanent, so check the campaign first. Campaigns are never deleted.
+            // Check that the new campaign exists before revoking the old certificate, because revoking cannot be
+            // undone. The check stays valid, because campaigns are never deleted.
             if (await GrainFactory.GetCampaignGrain(campaign).GetAsync() is null)
             {
                 return new(IssueStatus.UnknownCampaign, Certificate: null);
@@ -176,7 +178,7 @@ internal sealed partial class DossierGrain(
 
         await ChangeAsync(old => old with { Certificate = null });
 
-        // Revoked means that staff revoked the certificate outside this grain. Issue a new one.
+        // If staff revoked the certificate directly in its campaign, call this method again to issue a new one.
         return status is SaveCertificateStatus.Revoked
             ? await IssueAsync(campaign)
             : new(IssueStatus.UnknownCampaign, Certificate: null);
@@ -317,10 +319,11 @@ internal sealed partial class DossierGrain(
         StoreAsync(old => old is null ? null : change(old));
 
     /// <summary>
-    /// Applies a change with optimistic concurrency. After a write conflict, reloads the dossier and retries.
+    /// Applies a change to the dossier and saves it. After a version conflict, reloads the dossier and tries again.
     /// </summary>
     /// <param name="change">
-    /// A function that returns the new state. It returns its argument to skip the write, or null to delete the dossier.
+    /// Computes the new dossier from the current one. If it returns the same instance, nothing is written. If it
+    /// returns null, the dossier is deleted.
     /// </param>
     private async Task StoreAsync(Func<StoredDossier?, StoredDossier?> change)
     {

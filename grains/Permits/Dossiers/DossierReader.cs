@@ -13,7 +13,7 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
     private const int MaxShortTextLength = 32;
 
     /// <summary>
-    /// The form fields that a validity check returns besides names and dates, as in the legacy back office.
+    /// The extra form fields that the public validity check shows. The list comes from the legacy back office.
     /// </summary>
     private static readonly string[] s_publicFields =
     [
@@ -138,7 +138,7 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
     }
 
     /// <summary>
-    /// Returns a fault for each missing value that an alert rule, a report or a validity check needs.
+    /// Returns an error description for each value that the dossier lacks but alerts, reports or validity checks need.
     /// </summary>
     private static IEnumerable<string> FindMissingValues(Dossier dossier) =>
         new (bool IsMissing, string Fault)[]

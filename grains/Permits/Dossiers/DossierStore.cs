@@ -22,8 +22,8 @@ public sealed class DossierStore(Tables tables)
         $"UPDATE permit_case SET ({Columns}) = ({Values}) WHERE key = @key AND version = @Version - 1";
 
     /// <summary>
-    /// A SQL condition that is true only if this transaction wrote the dossier row. The statements for alerts, the
-    /// permit and webhooks include it, so that they do nothing after a version conflict.
+    /// A SQL condition that is true if this transaction has written the dossier row. The other statements in the
+    /// transaction include this condition, so that they do nothing if that write failed with a version conflict.
     /// </summary>
     private const string WasWritten = "EXISTS (SELECT 1 FROM permit_case WHERE key = @key AND etag = @etag)";
     private const string InsertPermitSql = $"""
@@ -258,9 +258,7 @@ public sealed class DossierStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>
-    /// Searches the dossiers that have missing or invalid data. The search text matches key and department.
-    /// </summary>
+    /// <summary>Searches the dossiers that have missing or invalid data, by dossier key or department.</summary>
     public Task<ListPage<FaultyDossier>> SearchFaultyAsync(ListQuery query, CancellationToken cancellationToken) =>
         tables.PageAsync(
             new(FaultyColumns, "permit_case", "key")
@@ -280,7 +278,9 @@ public sealed class DossierStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Returns the number of dossiers per department and state, ordered by both.</summary>
+    /// <summary>
+    /// Returns the number of dossiers for each department and state, ordered by department and then state.
+    /// </summary>
     public ValueTask<ImmutableArray<DossierCount>> CountAsync(CancellationToken cancellationToken) =>
         tables.ListAsync(
             """

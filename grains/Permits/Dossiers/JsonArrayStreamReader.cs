@@ -11,7 +11,9 @@ internal static class JsonArrayStreamReader
 {
     private const int ChunkBytes = 64 << 10;
 
-    /// <summary>The nesting depth of an element: the root object is 1 and the array is 2.</summary>
+    /// <summary>
+    /// The nesting depth of the array's elements. The root object has depth 1, and the array has depth 2.
+    /// </summary>
     private const int ElementDepth = 3;
 
     private static readonly SearchValues<byte> s_delimiters = SearchValues.Create("\"{}[]"u8);

@@ -24,8 +24,8 @@ internal sealed partial class KintoSource(
     private const int MaxAttempts = 5;
 
     /// <summary>
-    /// How far before the previous run each run starts fetching. Changes can become visible in Kinto out of order, so
-    /// without this overlap some would be missed.
+    /// Each run also refetches the changes made this long before the previous run. Changes can become visible in Kinto
+    /// late, and would otherwise be missed.
     /// </summary>
     private static readonly TimeSpan s_overlap = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan s_baseRetryDelay = TimeSpan.FromSeconds(1);
@@ -75,8 +75,8 @@ internal sealed partial class KintoSource(
             cancellationToken
         );
 
-        // Kinto can hold several records for one dossier, and an earlier run may have skipped the older ones. Before
-        // deleting a dossier, fetch its remaining records so that one of them can replace the deleted record.
+        // Kinto can hold several records for one dossier. If one of them was deleted, fetch the others. The dossier is
+        // deleted only if no record remains.
         foreach (var ids in run.Deleted.Chunk(KeysPerRequest).ToList())
         {
             var keys = await Task.WhenAll(
@@ -188,8 +188,8 @@ internal sealed partial class KintoSource(
     }
 
     /// <summary>
-    /// Deletes the dossiers whose Kinto records were deleted. Call this after saving all pages. A dossier that was
-    /// recreated under a new record ID then no longer matches the deleted ID, so it is kept with its alerts.
+    /// Deletes the dossiers whose Kinto records were deleted. Call this only after all fetched records are saved.
+    /// Otherwise a dossier that was deleted and recreated in Kinto would lose its alerts.
     /// </summary>
     private Task<long> DeleteAsync(SyncRun run, CancellationToken cancellationToken) =>
         FanOut.CountAsync(
@@ -216,8 +216,8 @@ internal sealed partial class KintoSource(
         var dossier = grains.GetDossierGrain(key);
         if (run.Outdated.TryGetValue(key, out var older) && !run.Deleted.Contains(older.SourceId ?? ""))
         {
-            // Kinto still has an older record for this dossier, so save that instead of deleting the dossier. Give it
-            // the stored timestamp. Otherwise the grain would ignore it as outdated.
+            // Kinto still has an older record for this dossier, so save that record instead of deleting the dossier.
+            // Copy the stored dossier's UpdatedAt to it, or the grain would ignore it as outdated.
             var current = await dossier.GetAsync();
             return await SaveAsync(older with { UpdatedAt = current?.Record.UpdatedAt }, run);
         }
@@ -375,8 +375,8 @@ internal sealed partial class KintoSource(
     /// <summary>The state that a synchronization collects in order to apply deletions at the end.</summary>
     /// <param name="Deleted">The ids of the deleted Kinto records.</param>
     /// <param name="Outdated">
-    /// The records that were ignored because a newer one was stored, by dossier key. Such a record is used if the newer
-    /// one turns out to be deleted.
+    /// The fetched records that were ignored because the stored dossier is newer, by dossier key. If the newer record
+    /// was deleted in Kinto, the ignored one replaces it.
     /// </param>
     private sealed record SyncRun(HashSet<string> Deleted, ConcurrentDictionary<string, Dossier> Outdated);
 }

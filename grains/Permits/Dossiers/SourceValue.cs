@@ -4,7 +4,7 @@ namespace Actors.Permits;
 /// Reads an untrusted JSON value leniently. A missing value is read as null. A value of the wrong type is read as null
 /// and recorded as a fault.
 /// </summary>
-/// <param name="Name">The name of the value in fault messages.</param>
+/// <param name="Name">The name by which error messages refer to this value.</param>
 internal readonly record struct SourceValue(JsonElement Json, string Name, DossierFaults Faults)
 {
     private const int MaxTextLength = 250;
@@ -97,14 +97,14 @@ internal readonly record struct SourceValue(JsonElement Json, string Name, Dossi
             : Fault<DateTimeOffset?>($"est « {text} », qui n'est pas une date");
     }
 
-    /// <summary>Records a fault and returns the default value.</summary>
+    /// <summary>Reports the value as invalid (see <see cref="AddFault"/>) and returns <c>default</c>.</summary>
     private T? Fault<T>(string description)
     {
         AddFault(description);
         return default;
     }
 
-    /// <summary>Records a fault, unless the value is missing.</summary>
+    /// <summary>Adds an error about this value to the dossier's faults. Does nothing if the value is missing.</summary>
     private void AddFault(string description)
     {
         if (Json.ValueKind is not JsonValueKind.Undefined)

@@ -4,8 +4,8 @@ namespace Actors.Permits;
 internal static class PermitMailValues
 {
     /// <summary>
-    /// How many days after its start a permit can be renewed. The email for a permit that exceeds 12 months shows this
-    /// date.
+    /// A permit can be renewed this many days after its start. The alert email for a permit longer than 12 months shows
+    /// the resulting date.
     /// </summary>
     private const int RenewalDays = 330;
 

@@ -15,8 +15,8 @@ internal sealed class ReportGrain(
 ) : Grain, IReportGrain
 {
     /// <summary>
-    /// The number of days from which a permit is reported as "over three months", counting its first and last day. The
-    /// value comes from the legacy back office.
+    /// The minimum length in days, including the first and last day, of a permit that the report counts as "over three
+    /// months". The value comes from the legacy back office.
     /// </summary>
     private const int MinLongPermitDays = 91;
 

@@ -16,8 +16,8 @@ public sealed class ReportStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Stores a revision in place of the previous one, with optimistic concurrency.</summary>
-    /// <returns>False if the stored revision is not the previous one. In that case nothing is written.</returns>
+    /// <summary>Stores a new revision of a report, with optimistic concurrency.</summary>
+    /// <returns>False if another revision was stored in the meantime. In that case nothing is written.</returns>
     internal async ValueTask<bool> WriteAsync(StoredReport report, CancellationToken cancellationToken)
     {
         const string InsertSql = """

@@ -1,8 +1,8 @@
 namespace Actors.Permits;
 
 /// <summary>
-/// The scheduled jobs. Each must be idempotent, because a process can stop after doing the work but before recording
-/// that it is done.
+/// The scheduled jobs for permits. Each job must be idempotent, because it runs again if the process stops before the
+/// run is recorded as finished.
 /// </summary>
 public sealed class PermitJobs(
     IDossierSource source,
@@ -20,7 +20,9 @@ public sealed class PermitJobs(
     /// <summary>The job that fetches changed dossiers, which keeps the public validity check up to date.</summary>
     public const string Checks = "validity-checks";
 
-    /// <summary>The job that deletes expired permits, old lookups and old run history.</summary>
+    /// <summary>
+    /// The job that deletes expired permits, and old entries in the logs of validity checks and job runs.
+    /// </summary>
     public const string Cleaning = "validity-cleaning";
 
     /// <summary>The job that fetches changed dossiers and then re-evaluates the alerts of all dossiers.</summary>
@@ -123,8 +125,8 @@ public sealed class PermitJobs(
     {
         await source.SyncAsync(since, cancellationToken);
 
-        // Start with the month of the last run, because that month had not ended and was not reported. Always include
-        // the previous month, because its dossiers may have been corrected.
+        // Report every month from that of the last successful run up to the previous month, at most 12 months. The
+        // previous month is included even if it was already reported, because its dossiers may have been corrected.
         var previous = current.AddMonths(-1);
         var oldest = current.AddMonths(-MaxCatchUpMonths);
         var from = since is { } lastRun ? calendar.GetMonth(lastRun) : previous;
@@ -149,7 +151,7 @@ public sealed class PermitJobs(
     /// Computes the reports of all departments for each month from <paramref name="from"/> (inclusive) to
     /// <paramref name="until"/> (exclusive).
     /// </summary>
-    /// <returns>The number of reports emailed. If the reports are not to be emailed, the number computed.</returns>
+    /// <returns>The number of reports that were emailed, or that were computed if emailing is turned off.</returns>
     private async Task<long> ComputeReportsAsync(
         DateOnly from,
         DateOnly until,

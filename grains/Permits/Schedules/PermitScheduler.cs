@@ -32,8 +32,8 @@ internal sealed class PermitScheduler(
 
     private async Task EvaluateDueDossiersAsync(CancellationToken cancellationToken)
     {
-        // Fetch another batch only if a full batch was evaluated and every dossier in it changed. Unchanged dossiers
-        // are still due, so continuing could loop forever. The next run retries them.
+        // Continue with another batch only if this one was full and every dossier in it changed. A dossier that did not
+        // change would be fetched again, so the loop might never end.
         long done;
         do
         {

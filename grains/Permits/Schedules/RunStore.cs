@@ -40,7 +40,8 @@ public sealed class RunStore(Tables tables)
         );
 
     /// <summary>
-    /// Deletes up to <paramref name="limit"/> runs that started before a time, and returns the number deleted.
+    /// Deletes up to <paramref name="limit"/> runs that started earlier than <paramref name="before"/>, and returns how
+    /// many were deleted.
     /// </summary>
     internal ValueTask<int> DeleteAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(

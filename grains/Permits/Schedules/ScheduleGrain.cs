@@ -3,9 +3,9 @@ using Cronos;
 namespace Actors.Permits;
 
 /// <summary>
-/// Runs a job on its cron schedule. Each run is saved in the grain state before it starts. If the grain is activated
-/// twice, only one activation can save and start the run. After a crash, the next activation finds the saved run and
-/// restarts it.
+/// Runs a job on its cron schedule. Each run is saved in the grain state before it starts, so that it is restarted
+/// after a crash. This also prevents two activations of the grain from both starting the job, because only one of their
+/// writes can succeed.
 /// </summary>
 internal sealed partial class ScheduleGrain(
     [PersistentState("schedule")] IPersistentState<ScheduleState> state,

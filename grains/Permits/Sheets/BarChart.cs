@@ -5,7 +5,9 @@ namespace Actors.Permits;
 /// <param name="Top">The zero-based row of the top edge.</param>
 /// <param name="Labels">The cell range of the bar labels, such as <c>$B$17:$B$26</c>.</param>
 /// <param name="Values">The cell range of the bar values.</param>
-/// <param name="Bars">A cached copy of those cells, for viewers that do not resolve cell references.</param>
+/// <param name="Bars">
+/// The labels and values themselves, for spreadsheet viewers that do not read them from the cells.
+/// </param>
 internal sealed record BarChart(
     string Title,
     int Left,

@@ -119,7 +119,8 @@ internal sealed class ReportSummary(MonthlyReport report)
     }
 
     /// <summary>
-    /// A four-column section of the sheet for accepted permits: either those over three months or those under.
+    /// A four-column section of the sheet. There are two: one for accepted permits longer than three months, and one
+    /// for shorter permits.
     /// </summary>
     private sealed record Block(char LabelColumn, string Title, ReportCount Accepted)
     {

@@ -1,9 +1,9 @@
 namespace Actors.Printing;
 
 /// <summary>
-/// Deletes expired files, old printer jobs, and content that was orphaned by a crash during an upload.
+/// Deletes expired print files, old jobs of personal printers, and PDFs left behind by a crash during an upload.
 /// </summary>
-/// <remarks>This is an hourly sweep because a reminder per file cost a quarter of the throughput.</remarks>
+/// <remarks>It runs hourly. Using one Orleans reminder per file instead reduced throughput by a quarter.</remarks>
 internal sealed partial class FileCleanUp(
     FileExpiryStore expiries,
     FileExpiryMigration migration,
@@ -33,8 +33,7 @@ internal sealed partial class FileCleanUp(
 
     private async Task DeleteFilesAsync(CancellationToken cancellationToken)
     {
-        // Treat stored content as orphaned once it is twice as old as the retention time. No file that is still in use
-        // can be that old.
+        // Files expire after STORAGE_TIME, so a stored PDF that is twice that old belongs to no file.
         var age = 2 * TimeSpan.FromHours(options.Value.StorageTime);
         var counts = await Task.WhenAll(ExpireAsync(), DeleteAsync());
         if (counts.Sum() > 0)

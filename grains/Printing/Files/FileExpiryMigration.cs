@@ -1,10 +1,10 @@
 namespace Actors.Printing;
 
-/// <summary>Adds the files of version 0.1.0 to <see cref="FileExpiryStore"/>.</summary>
+/// <summary>Adds the print files that version 0.1.0 created to <see cref="FileExpiryStore"/>.</summary>
 /// <remarks>
-/// It runs in <see cref="FileCleanUp"/> and not at startup, because old silos keep creating files during a rolling
-/// upgrade. Jobs run in the oldest active silo, so no old silo is active by then. One may still be shutting down, which
-/// is why the migration completes only with a later pass.
+/// During a rolling upgrade, 0.1.0 silos keep creating files, so running this at startup would miss some. Instead,
+/// <see cref="FileCleanUp"/> runs it. That job runs in the oldest active silo, so by then every 0.1.0 silo has stopped
+/// or is stopping. A second pass, at least 30 minutes later, adds any files created in the meantime.
 /// </remarks>
 internal sealed class FileExpiryMigration(
     GrainStateReader states,
@@ -16,10 +16,14 @@ internal sealed class FileExpiryMigration(
     private const string StartedSetting = "print-expiry-migration-started";
     private const string CompletedSetting = "print-expiry-migrated";
 
-    /// <summary>The time after the first pass by which every old silo has stopped.</summary>
+    /// <summary>
+    /// How long a 0.1.0 silo may take to shut down. The last pass runs at least this long after the first.
+    /// </summary>
     private static readonly TimeSpan s_shutdownAllowance = TimeSpan.FromMinutes(30);
 
-    /// <summary>Runs one pass, unless the migration has completed.</summary>
+    /// <summary>
+    /// Adds the files that are missing from the expiry table. Does nothing once the migration is complete.
+    /// </summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         if (await settings.ReadAsync(CompletedSetting, cancellationToken) is not null)

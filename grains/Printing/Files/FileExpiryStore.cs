@@ -2,15 +2,15 @@ namespace Actors.Printing;
 
 /// <summary>Stores the PIN and expiry time of every print file, including files that were never uploaded.</summary>
 /// <remarks>
-/// A row is added before the file's grain state is written, and removed after that state is cleared. A crash can
-/// therefore leave a row without a file, but never a file that the cleanup cannot find. The row of a file that is
-/// deleted early stays until its expiry time. It holds no personal data.
+/// The cleanup job uses this table to find expired files. A row is added before the file is created and removed after
+/// the file is deleted, so a crash never leaves a file without a row. If a user deletes a file, its row stays until the
+/// expiry time. Rows hold no personal data.
 /// </remarks>
 internal sealed class FileExpiryStore(Tables tables, TimeProvider time)
 {
     private const string Columns = "pin text, expires_at bigint";
 
-    /// <summary>Adds the rows that do not exist yet.</summary>
+    /// <summary>Records the PIN and expiry time of each file, unless they are already recorded.</summary>
     public async Task AddAsync(
         IEnumerable<(string Pin, DateTimeOffset ExpiresAt)> files,
         CancellationToken cancellationToken
@@ -28,7 +28,7 @@ internal sealed class FileExpiryStore(Tables tables, TimeProvider time)
         );
     }
 
-    /// <summary>Removes the rows of a PIN that expire at or before <paramref name="now"/>.</summary>
+    /// <summary>Deletes this PIN's rows whose expiry time is <paramref name="now"/> or earlier.</summary>
     public async Task RemoveExpiredAsync(string pin, DateTimeOffset now, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             "DELETE FROM print_file_expiry WHERE pin = @pin AND expires_at <= @now",
@@ -36,13 +36,13 @@ internal sealed class FileExpiryStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Returns the PINs that have an expired row.</summary>
+    /// <summary>Returns the PINs of the files whose expiry time has passed.</summary>
     public ValueTask<ImmutableArray<string>> ListExpiredAsync(CancellationToken cancellationToken) =>
         ListPinsAsync("SELECT DISTINCT pin FROM print_file_expiry WHERE expires_at <= @now", cancellationToken);
 
     /// <summary>
-    /// Returns the unexpired PINs that are missing from <see cref="PrintFileList"/>. They include files that were
-    /// deleted or never uploaded.
+    /// Returns the unexpired PINs that are missing from the help desk's file list. The result includes the PINs of
+    /// files that were deleted or never uploaded.
     /// </summary>
     public ValueTask<ImmutableArray<string>> ListUnlistedAsync(CancellationToken cancellationToken) =>
         ListPinsAsync(

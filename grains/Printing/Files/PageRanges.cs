@@ -1,8 +1,7 @@
 namespace Actors.Printing;
 
 /// <summary>
-/// A page selection: comma-separated, one-based numbers and ranges such as <c>1-5,3,2</c>, in any order and with
-/// repeats. Ranges are never expanded, so a large one uses no extra memory.
+/// A selection of pages, such as <c>1-5,3,2</c>. Page numbers start at 1, and may repeat or be in any order.
 /// </summary>
 /// <param name="Text">The selection without white space. Empty for all pages.</param>
 /// <param name="Count">The number of selected pages including repeats, or 0 for all pages.</param>
@@ -42,7 +41,8 @@ public sealed record PageRanges(string Text, long Count, int Last)
     }
 
     /// <summary>
-    /// Removes the pages beyond the end of a document from a selection. Returns null if no page remains.
+    /// Limits a page selection to the document's length: for 5 pages, <c>2-9,12</c> becomes <c>2-5</c>. Returns null if
+    /// no page remains.
     /// </summary>
     /// <param name="text">A valid selection in the format of <see cref="Text"/>.</param>
     public static string? Clip(string text, int pages)

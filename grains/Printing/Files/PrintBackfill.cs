@@ -1,8 +1,8 @@
 namespace Actors.Printing;
 
 /// <summary>
-/// Periodically fills in data that the help desk's searches need: members' search keys and rows of the file list. The
-/// data can be missing after an upgrade, or after a crash during an upload.
+/// Periodically adds missing data for staff searches: members' search keys, and files in the help desk's list. The data
+/// can be missing after an upgrade, or after a crash during an upload.
 /// </summary>
 internal sealed class PrintBackfill(
     MemberDirectory members,

@@ -12,15 +12,18 @@ internal sealed class PrintFileGrain(
     TimeProvider time
 ) : Grain, IPrintFileGrain, IMayBeEmpty
 {
-    /// <summary>Requests from the same terminal within this time count as one print.</summary>
+    /// <summary>If a terminal fetches the file by PIN again within this time, no second print is counted.</summary>
     private static readonly TimeSpan s_deduplicationWindow = TimeSpan.FromMinutes(1);
 
-    /// <summary>A print by PIN holds its sheets only until it is counted. This limit applies after a crash.</summary>
+    /// <summary>
+    /// The lifetime of the quota reservation made when a terminal fetches the file by PIN. The reservation is normally
+    /// removed in the same call, so this matters only after a crash.
+    /// </summary>
     private static readonly TimeSpan s_reservationLifetime = TimeSpan.FromMinutes(2);
 
     private readonly PrintingOptions _options = options.Value;
 
-    /// <summary>The last persisted file. Interleaved calls read this copy, so they never see a pending write.</summary>
+    /// <summary>The file as last saved. Read-only calls use this copy, so they never see an unsaved change.</summary>
     private StoredPrintFile? _file;
 
     private string Pin => this.GetId();
@@ -44,7 +47,7 @@ internal sealed class PrintFileGrain(
 
         await ClearAsync();
 
-        // Record the expiry before the state, so that the cleanup job finds the file even after a crash.
+        // Record the expiry time before saving the file, so that the cleanup job finds the file even after a crash.
         var expiresAt = time.GetUtcNow() + TimeSpan.FromHours(_options.StorageTime);
         await expiries.AddAsync([(Pin, expiresAt)], CancellationToken.None);
         await StoreAsync(
@@ -118,8 +121,8 @@ internal sealed class PrintFileGrain(
                 }
             }
 
-            // Count the print before returning the file. If the state write below fails, the terminal's retry is
-            // counted again, which is preferable to a print that is not counted.
+            // Charge the print before saving the state. If saving fails, the terminal retries and the print is charged
+            // twice, which is better than a free print.
             try
             {
                 await facts.AddAsync(print, CancellationToken.None);
@@ -197,7 +200,8 @@ internal sealed class PrintFileGrain(
             await ClearAsync();
         }
 
-        // Use the same time as above. A later time could remove the row of a file that has expired in between.
+        // Reuse "now" from the check above. With a later time, a file that expired just after the check would lose its
+        // expiry row and never be deleted.
         await expiries.RemoveExpiredAsync(Pin, now, CancellationToken.None);
         return isExpired;
     }

@@ -39,7 +39,9 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
         );
     }
 
-    /// <summary>Records the progress of prints. Each file's row keeps only the most recently requested print.</summary>
+    /// <summary>
+    /// Updates each file's row with the progress of its latest print. Progress of older prints is ignored.
+    /// </summary>
     internal async Task SetProgressAsync(IEnumerable<FileProgress> prints, CancellationToken cancellationToken)
     {
         var rows = prints

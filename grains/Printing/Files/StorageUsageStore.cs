@@ -3,8 +3,10 @@ namespace Actors.Printing;
 /// <summary>Tracks the number and size of stored files per member and per IP address, for storage quotas.</summary>
 public sealed class StorageUsageStore(Tables tables, TimeProvider time)
 {
-    /// <summary>Records an entry and returns the resulting totals for its member and its IP address.</summary>
-    /// <remarks>An existing entry is updated, but an unfinished upload never extends its expiry.</remarks>
+    /// <summary>
+    /// Adds or updates a file's storage usage, and returns the new totals for its member and IP address.
+    /// </summary>
+    /// <remarks>While an upload is unfinished, an update changes the size but not the expiry time.</remarks>
     /// <exception cref="DependencyUnavailableException">The database is unavailable.</exception>
     public async ValueTask<StorageUsage> RecordAsync(StorageUsageEntry file, CancellationToken cancellationToken)
     {
@@ -31,9 +33,9 @@ public sealed class StorageUsageStore(Tables tables, TimeProvider time)
     }
 
     /// <summary>
-    /// Deletes the entry with this ID, or the entries of the file with this ID. Also deletes all expired entries.
+    /// Deletes the storage usage entries whose own ID or file ID is <paramref name="id"/>, and all expired entries.
     /// </summary>
-    /// <remarks>A file's unfinished uploads keep their entries, because they still occupy disk space.</remarks>
+    /// <remarks>Deleting by file ID skips unfinished uploads, because they still occupy disk space.</remarks>
     public async ValueTask RemoveAsync(Guid id, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             "DELETE FROM print_kept WHERE id = @id OR (file = @id AND upload_key IS NULL) OR until < @now",
@@ -42,10 +44,10 @@ public sealed class StorageUsageStore(Tables tables, TimeProvider time)
         );
 
     /// <summary>
-    /// Makes earlier attempts at the same upload expire within <paramref name="grace"/>, which frees their quota for
-    /// this attempt.
+    /// Makes the storage reservations of earlier attempts at this upload expire. They last at most
+    /// <paramref name="grace"/> longer, and then this attempt can use the space.
     /// </summary>
-    /// <returns>Whether any earlier attempt still counts against the quota.</returns>
+    /// <returns>Whether an earlier attempt still has space reserved.</returns>
     public async ValueTask<bool> SupersedeAsync(
         StorageUsageEntry upload,
         TimeSpan grace,
@@ -72,7 +74,8 @@ public sealed class StorageUsageStore(Tables tables, TimeProvider time)
     }
 
     /// <summary>
-    /// Returns whether an unfinished upload may continue: it has not expired, and no retry has replaced it.
+    /// Returns whether an unfinished upload may continue. Returns false if its storage reservation has expired or a
+    /// retry has replaced the upload.
     /// </summary>
     public ValueTask<bool> IsCurrentAsync(StorageUsageEntry upload, CancellationToken cancellationToken) =>
         tables.FindAsync(

@@ -59,10 +59,12 @@ public sealed class MemberDirectory(Tables tables)
         return ids.FirstOrDefault();
     }
 
-    /// <summary>Creates or replaces members by number, atomically.</summary>
+    /// <summary>
+    /// Adds members in one transaction. Each replaces any existing member who has the same union or student number.
+    /// </summary>
     /// <remarks>
-    /// A replaced member keeps the same ID, because the print log refers to it. If one new member replaces several, the
-    /// lowest ID is kept.
+    /// A new member inherits the ID of the member it replaces, because the print log refers to that ID. If it replaces
+    /// several members, it inherits the lowest ID.
     /// </remarks>
     public async ValueTask ReplaceAsync(ImmutableArray<NewMember> members, CancellationToken cancellationToken)
     {
@@ -77,8 +79,8 @@ public sealed class MemberDirectory(Tables tables)
         var rows = members
             .Select(member =>
             {
-                // Spreadsheets drop leading zeros, so number 7 replaces number 007 if the surnames match. Otherwise
-                // they are two different members.
+                // Spreadsheets drop leading zeros, so treat 7 and 007 as the same member's number, but only if the
+                // surnames match too.
                 var ids = FindReplacedIds(byUnion, member.UnionNumber, old => old.UnionNumber)
                     .Concat(FindReplacedIds(byStudent, member.StudentNumber, old => old.StudentNumber));
                 var searchKey = GetSearchKey(member);
@@ -226,8 +228,8 @@ public sealed class MemberDirectory(Tables tables)
                 Filled = GetSearchKey(new(member.Surname, member.UnionNumber, member.StudentNumber)),
             });
 
-            // Use length(search_key) = 0 instead of search_key = ''. Otherwise SQLite uses the index and scans every
-            // row with an empty key.
+            // The condition is length(search_key) = 0 because search_key = '' would make SQLite use the search_key
+            // index and scan every row with an empty key, instead of looking up rows by ID.
             await tables.WriteAsync(
                 $"""
                 UPDATE print_member SET search_key = item.filled FROM {tables.JsonRows(
@@ -245,7 +247,7 @@ public sealed class MemberDirectory(Tables tables)
     public async ValueTask<bool> DeleteAsync(long id, CancellationToken cancellationToken) =>
         await tables.WriteAsync("DELETE FROM print_member WHERE id = @id", new { id }, cancellationToken) > 0;
 
-    /// <summary>Deletes the members that <see cref="FindIdsAsync"/> finds. Returns false if there are none.</summary>
+    /// <summary>Deletes the members with this union or student number. Returns false if there are none.</summary>
     public async ValueTask<bool> DeleteAsync(string number, CancellationToken cancellationToken)
     {
         var isDeleted = false;
@@ -258,8 +260,8 @@ public sealed class MemberDirectory(Tables tables)
     }
 
     /// <summary>
-    /// Returns the IDs of the members with this union or student number. Without an exact match, ignores spaces, dashes
-    /// and leading zeros, provided that only one member then matches.
+    /// Returns the IDs of the members with this union or student number. A number that differs only in spaces, dashes
+    /// or leading zeros also matches, but only if it identifies a single member.
     /// </summary>
     public async ValueTask<List<long>> FindIdsAsync(string number, CancellationToken cancellationToken)
     {

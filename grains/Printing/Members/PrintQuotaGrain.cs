@@ -50,7 +50,7 @@ internal sealed class PrintQuotaGrain(
 
         if (!added.IsEmpty)
         {
-            // If a job never ends, its reservation expires after the files' retention time.
+            // By default, a reservation lasts as long as files are kept, in case its job never ends.
             var retention = TimeSpan.FromHours(_options.StorageTime);
             var reservations = added.Select(print => new HeldSheets(
                 print.Print,

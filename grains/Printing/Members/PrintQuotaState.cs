@@ -4,7 +4,9 @@ namespace Actors.Printing;
 [GenerateSerializer, Alias("actors.printing.quota-state")]
 internal sealed class PrintQuotaState
 {
-    /// <summary>The reservations of queued prints. The array is <c>default</c> until the first write.</summary>
+    /// <summary>
+    /// The sheets reserved for queued prints. The array is uninitialized until the state is first saved.
+    /// </summary>
     [Id(0)]
     public ImmutableArray<HeldSheets> Held { get; set; }
 }

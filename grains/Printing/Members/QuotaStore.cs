@@ -53,7 +53,9 @@ public sealed class QuotaStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Adds sheets to the current month's quota. Idempotent by member and ID.</summary>
+    /// <summary>
+    /// Adds sheets to a member's quota for the current month. Repeating a call with the same ID has no effect.
+    /// </summary>
     internal async Task GrantAsync(Guid id, long member, int sheets, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             """

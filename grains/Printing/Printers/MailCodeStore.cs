@@ -103,7 +103,9 @@ public sealed class MailCodeStore(Tables tables, TimeProvider time)
         return addresses.FirstOrDefault();
     }
 
-    /// <summary>Removes a +tag, because most providers deliver ann+tag@example.org to ann@example.org.</summary>
+    /// <summary>
+    /// Turns ann+tag@example.org into ann@example.org. Both usually reach the same mailbox, so they share a rate limit.
+    /// </summary>
     private static string RemovePlusTag(string address)
     {
         var at = address.LastIndexOf('@');

@@ -9,7 +9,7 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
     public const int MaxJobs = 200;
 
     /// <summary>
-    /// The time after which an unfinished job counts as aborted, on the assumption that its client or API process has
+    /// An unfinished job counts as aborted this long after it was created. Its client or API process has probably
     /// stopped.
     /// </summary>
     public static readonly TimeSpan JobTimeout = TimeSpan.FromMinutes(20);
@@ -26,9 +26,9 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
 
     /// <summary>Adds a printer. Returns false if the member already has <see cref="MaxPrinters"/>.</summary>
     /// <remarks>
-    /// Only printers created under the member's current surname count towards the limit. The oldest printer is not
-    /// evicted to make room, because anyone who knows the member's surname and number could then revoke the member's
-    /// printers.
+    /// Only printers created under the member's current surname count towards the limit. A new printer never replaces
+    /// an old one. Otherwise, anyone who knows the member's surname and number could revoke the member's printers by
+    /// creating new ones.
     /// </remarks>
     public async Task<bool> AddAsync(PersonalPrinter printer, CancellationToken cancellationToken)
     {
@@ -155,7 +155,9 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Moves a job to a later state. Returns false if it has ended or already reached that state.</summary>
+    /// <summary>
+    /// Moves a job to a later state. Returns false if the job has already ended or reached that state.
+    /// </summary>
     public async Task<bool> AdvanceAsync(PrinterJob job, PrinterJobState state, string? problem = null)
     {
         var setEndedAt = state >= PrinterJobState.Canceled ? ", ended_at = @now" : "";

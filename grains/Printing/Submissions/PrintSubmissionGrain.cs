@@ -2,8 +2,9 @@ namespace Actors.Printing;
 
 /// <inheritdoc cref="IPrintSubmissionGrain"/>
 /// <remarks>
-/// The terminal's acceptance is the commit point. Before it, a submission is undone, and after it, it is completed.
-/// This is not part of <see cref="TerminalGrain"/> because file grains call that grain, which could deadlock.
+/// An interrupted submission is completed if its job is already in the terminal's queue, and undone otherwise. This is
+/// a separate grain because it calls file grains, which call <see cref="TerminalGrain"/>. Doing the same work in the
+/// terminal grain could deadlock.
 /// </remarks>
 internal sealed partial class PrintSubmissionGrain(
     [PersistentState("print-submission")] IPersistentState<PrintSubmissionState> state,
@@ -12,14 +13,17 @@ internal sealed partial class PrintSubmissionGrain(
 {
     private const string RecoveryReminder = "recovery";
 
-    /// <summary>Beyond this number, the oldest intent is dropped, and its reservations are left to expire.</summary>
+    /// <summary>
+    /// The maximum number of unfinished submissions to remember. Beyond that, the oldest is forgotten, and its quota
+    /// reservations eventually expire.
+    /// </summary>
     private const int MaxPending = 50;
 
     private static readonly TimeSpan s_recoveryInterval = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// The submissions that are not settled. Settling is idempotent, so a removal is not worth a write of its own. It
-    /// is persisted with the next submission or by the reminder.
+    /// The submissions that have not yet been completed or undone. Removals from this list are saved later, with the
+    /// next submission or reminder. Losing a removal is harmless, because recovering a submission twice is safe.
     /// </summary>
     private ImmutableArray<QueuePrint> _pending = [];
 
@@ -39,7 +43,8 @@ internal sealed partial class PrintSubmissionGrain(
     {
         if (await Terminal.GetJobAsync(command.Id) is not null)
         {
-            // This is a retry. The job may have ended already, so reserving its sheets again would leak them.
+            // This is a retry of a job that was already queued. Do not reserve its sheets again: if the job has ended,
+            // nothing would remove the new reservation.
             await TrySettleAsync(command, RecoverAsync);
             return new(QueueStatus.Queued, ExceededQuota: null);
         }
@@ -94,7 +99,7 @@ internal sealed partial class PrintSubmissionGrain(
 
     private async Task StoreIntentAsync(QueuePrint command)
     {
-        // Register the reminder before writing the state, so that a stored intent is always recovered.
+        // Register the reminder before saving the submission, so that recovery runs even after a crash in between.
         if (!_isReminderRegistered)
         {
             await this.RegisterOrUpdateReminder(RecoveryReminder, s_recoveryInterval, s_recoveryInterval);
@@ -123,7 +128,10 @@ internal sealed partial class PrintSubmissionGrain(
         return new(await Terminal.PrintAsync(command), ExceededQuota: null);
     }
 
-    /// <summary>Runs the last step of a submission. If it fails, the intent stays pending for the reminder.</summary>
+    /// <summary>
+    /// Runs the step that completes or undoes a submission. If the step fails, the submission stays pending, and the
+    /// reminder retries it.
+    /// </summary>
     private async Task TrySettleAsync(QueuePrint command, Func<QueuePrint, Task> settle)
     {
         try
@@ -137,10 +145,11 @@ internal sealed partial class PrintSubmissionGrain(
         }
     }
 
-    /// <summary>Completes or undoes a submission whose progress is unknown.</summary>
+    /// <summary>Completes an interrupted submission if its job was queued, and undoes it otherwise.</summary>
     private async Task RecoverAsync(QueuePrint command)
     {
-        // A terminal forgets only jobs that have ended, and those need no reservation either.
+        // If the terminal grain does not know the job, the job was never queued or ended long ago. In both cases, its
+        // quota reservations can be removed.
         if (await Terminal.GetJobAsync(command.Id) is not { } job)
         {
             await ReleaseSheetsAsync(command);
@@ -150,7 +159,7 @@ internal sealed partial class PrintSubmissionGrain(
         await Task.WhenAll(command.Files.Select(file => BindUnlessSupersededAsync(file, job)));
     }
 
-    /// <summary>Binds a file to a job, unless it is already bound to that job or to a newer one.</summary>
+    /// <summary>Records a job as a file's latest job, unless the file already has that job or a newer one.</summary>
     private async Task BindUnlessSupersededAsync(QueuedFile file, PrintJobInfo job)
     {
         var current = await GrainFactory.GetPrintFileGrain(file.Pin).GetAsync();
@@ -174,7 +183,7 @@ internal sealed partial class PrintSubmissionGrain(
         var location = new PrintJobLocation(job, TerminalId);
         if (!await GrainFactory.GetPrintFileGrain(file.Pin).BindJobAsync(file.File, location))
         {
-            // Deleting a file cancels its job, but this file was deleted before it was bound.
+            // The file was deleted before it knew about this job, so deleting it did not cancel the job. Cancel it now.
             await Terminal.CancelAsync(job);
         }
     }

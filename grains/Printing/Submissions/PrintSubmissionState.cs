@@ -1,10 +1,12 @@
 namespace Actors.Printing;
 
-/// <summary>The persistent intents to queue jobs at one terminal.</summary>
+/// <summary>The persistent state of a <see cref="PrintSubmissionGrain"/>.</summary>
 [GenerateSerializer, Alias("actors.printing.submission-state")]
 internal sealed class PrintSubmissionState
 {
-    /// <summary>The submissions that may be incomplete, oldest first. <c>default</c> until the first write.</summary>
+    /// <summary>
+    /// The submissions that may be incomplete, oldest first. The array is uninitialized until the state is first saved.
+    /// </summary>
     [Id(0)]
     public ImmutableArray<QueuePrint> Pending { get; set; }
 }

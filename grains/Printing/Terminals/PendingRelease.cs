@@ -1,5 +1,7 @@
 namespace Actors.Printing;
 
-/// <summary>A print that was counted or has ended, and whose sheets must be released from a member's quota.</summary>
+/// <summary>
+/// A quota reservation that must be removed, because its print was charged, was cancelled or failed.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("actors.printing.pending-release")]
 internal sealed record PendingRelease(long Member, Guid Print);

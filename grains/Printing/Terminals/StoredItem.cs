@@ -1,9 +1,11 @@
 namespace Actors.Printing;
 
 /// <summary>A persisted job or command in a terminal's queue.</summary>
-/// <param name="TakenAt">When the terminal acknowledged the item, or null if it has not.</param>
-/// <param name="Fetched">The print IDs of the files that have been downloaded.</param>
-/// <param name="IsPlain">Whether the item was sent in the legacy format, which cannot be acknowledged.</param>
+/// <param name="TakenAt">When the terminal acknowledged the job, or null if it has not.</param>
+/// <param name="Fetched">
+/// The files that the terminal has downloaded, identified by <see cref="QueuedFile.Print"/>.
+/// </param>
+/// <param name="IsPlain">Whether the job was sent in the legacy format, which the terminal cannot acknowledge.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.stored-item")]
 internal sealed record StoredItem(
     TerminalItem Item,
@@ -16,7 +18,7 @@ internal sealed record StoredItem(
 {
     public bool IsTaken => TakenAt is not null;
 
-    /// <summary>The item without the files that have already been downloaded.</summary>
+    /// <summary>The job or command, without the files that the terminal has already downloaded.</summary>
     public TerminalItem Rest =>
         Fetched.IsEmpty ? Item : Item with { Files = Item.Files.RemoveAll(file => Fetched.Contains(file.Print)) };
 

@@ -6,12 +6,14 @@ internal sealed partial class TerminalGrain
     private const int MaxTokenAttempts = 16;
 
     /// <summary>
-    /// The number of stored QR tokens at which expired ones are released immediately, without waiting for the cleanup
-    /// timer.
+    /// Expired QR tokens are normally freed by a timer. Once the terminal holds this many QR tokens, the expired ones
+    /// are freed immediately.
     /// </summary>
     private const int MaxTokens = 50;
 
-    /// <summary>The maximum number of unused claims per terminal. One more invalidates the oldest claim.</summary>
+    /// <summary>
+    /// The maximum number of unused claims per terminal. At this limit, a new claim invalidates the oldest.
+    /// </summary>
     private const int MaxClaims = 30;
 
     /// <summary>
@@ -23,8 +25,8 @@ internal sealed partial class TerminalGrain
     private static readonly TimeSpan s_redeliveryInterval = TimeSpan.FromSeconds(30);
 
     /// <summary>
-    /// The delay before expired QR tokens are released. When many terminals connect together, it lets them receive
-    /// their QR tokens before the cleanup runs.
+    /// How long to wait before freeing expired QR tokens. When many terminals connect at the same time, this keeps the
+    /// cleanup from delaying their first QR tokens.
     /// </summary>
     private static readonly TimeSpan s_cleanupDelay = TimeSpan.FromSeconds(1);
 
@@ -194,7 +196,8 @@ internal sealed partial class TerminalGrain
     }
 
     /// <summary>
-    /// Returns the state with a new QR token to display. The previous QR token stays valid for the grace period.
+    /// Returns the state with a new QR token to display. The previous QR token stays valid for another
+    /// <c>Print:QR_TOKEN_DELAY</c> seconds.
     /// </summary>
     private async Task<TerminalState> WithNextTokenAsync(TerminalState before)
     {
@@ -235,21 +238,21 @@ internal sealed partial class TerminalGrain
     }
 
     /// <summary>
-    /// Releases used and expired QR tokens, and reserves the next one. Runs on a timer, so that requests do not wait
-    /// for it.
+    /// Frees used and expired QR tokens, and reserves the next QR token to display. Runs on a timer, so that no request
+    /// waits for this work.
     /// </summary>
     private async Task CleanUpTokensAsync()
     {
         _cleanupTimer?.Dispose();
         _cleanupTimer = null;
 
-        // This change is saved with the next state write. Losing it is harmless: a QR token is then released twice, or
-        // expires unused.
+        // Do not save the state now. If the change is lost, a QR token is freed twice or expires unused, and both are
+        // harmless.
         _state = await ReleaseExpiredTokensAsync(_state);
         if (_state.Spare is null && IsConnected)
         {
-            // The spare QR token waits for one display period, is displayed for another, and then stays valid for the
-            // grace period.
+            // Reserve the next QR token for long enough: it waits while the current one is displayed, is then displayed
+            // itself, and finally stays valid for the grace period.
             var until = time.GetUtcNow() + DisplayDuration + DisplayDuration + GracePeriod;
             _state = _state with { Spare = new StoredQrToken(await ReserveTokenAsync(until), until, until) };
         }
@@ -311,7 +314,9 @@ internal sealed partial class TerminalGrain
     private partial void LogReplaced(string terminal);
 }
 
-/// <summary>A terminal's active connection. It is kept in memory under a lease that the API process renews.</summary>
+/// <summary>
+/// A terminal's active connection. It is kept only in memory, and expires unless the API process renews it.
+/// </summary>
 internal sealed record TerminalConnection(Guid Id, IPushObserver Observer)
 {
     public required TerminalAbilities Abilities { get; set; }
@@ -321,7 +326,9 @@ internal sealed record TerminalConnection(Guid Id, IPushObserver Observer)
     /// <summary>When the pending jobs and commands were last sent to the terminal.</summary>
     public DateTimeOffset OfferedAt { get; set; }
 
-    /// <summary>A new connection that will replace this one if this one does not answer a ping.</summary>
+    /// <summary>
+    /// The ID of a newer connection, which replaces this one unless the terminal answers a ping here.
+    /// </summary>
     public Guid? Challenger { get; set; }
 
     /// <summary>Whether the terminal has answered the latest ping on this connection.</summary>

@@ -13,12 +13,12 @@ internal sealed partial class TerminalGrain(
 {
     private readonly PrintingOptions _options = options.Value;
 
-    /// <summary>The current state. Interleaved calls read this copy, so they never see a write in progress.</summary>
+    /// <summary>The current state. Read-only calls use this copy, so they never see a write in progress.</summary>
     private TerminalState _state = TerminalState.None;
 
     /// <summary>
-    /// The state as of the last update of <see cref="PrintFileList"/>. The next update writes only the jobs that differ
-    /// from it.
+    /// The terminal's state when the help desk's file list was last updated. Comparing it with the current state shows
+    /// which jobs have changed since.
     /// </summary>
     private TerminalState _listed = TerminalState.None;
 
@@ -51,7 +51,8 @@ internal sealed partial class TerminalGrain(
             };
         }
 
-        // A legacy terminal prints without acknowledging first, so a job sent to it cannot be cancelled.
+        // It is too late to cancel if the terminal has the job. Assume that a connected legacy terminal has it, because
+        // such a terminal prints without acknowledging.
         if (
             found.IsTaken
             || found.IsPlain
@@ -99,7 +100,7 @@ internal sealed partial class TerminalGrain(
     {
         if (_connection?.Id == connection && _state.Items.Any(item => items.Contains(item.Item.Id)))
         {
-            // Persist this so that a reboot command is not sent again after the terminal restarts.
+            // Save the state now. Otherwise, a reboot command could be sent again when the terminal reconnects.
             await StoreAsync(_state.MarkSentWithoutId(items));
         }
     }
@@ -189,7 +190,10 @@ internal sealed partial class TerminalGrain(
             )
         );
 
-    /// <summary>Queues an item idempotently. If a QR token is given, validates and consumes it.</summary>
+    /// <summary>
+    /// Queues a job or command, unless its ID is already known. If a QR token is given, it must be valid, and cannot be
+    /// used again.
+    /// </summary>
     private async Task<QueueStatus> QueueAsync(TerminalItem item, string? token)
     {
         if (_state.Contains(item.Id))
@@ -277,12 +281,13 @@ internal sealed partial class TerminalGrain(
                     .GetPrintQuotaGrain(member.Key)
                     .ReleaseAsync([.. member.Select(release => release.Print)]);
 
-                // Persisted with the next change. If this is lost, the sheets are released twice, which is harmless.
+                // Do not save the state now. If this change is lost, the reservations are removed twice, which is
+                // harmless.
                 _state = _state.RemoveReleases(member.Key);
             }
             catch (Exception exception) when (exception is not OutOfMemoryException)
             {
-                // The next state change, such as a token rotation, retries the release.
+                // The next state change, such as a QR token rotation, tries again to remove the reservations.
                 LogReleaseFailed(exception, Id);
             }
         }

@@ -1,6 +1,6 @@
 namespace Actors.Printing;
 
-/// <summary>The persistent state of a terminal. Its methods are pure state transitions.</summary>
+/// <summary>The persistent state of a terminal. It is immutable: methods that change it return a copy.</summary>
 [GenerateSerializer, Immutable, Alias("actors.printing.terminal-state")]
 internal sealed record TerminalState
 {
@@ -20,8 +20,7 @@ internal sealed record TerminalState
         };
 
     /// <summary>
-    /// The QR tokens still reserved for this terminal, including claims (longer-lived tokens issued in exchange for a
-    /// scanned one). The last entry is on the screen.
+    /// The QR tokens and claims that are reserved for this terminal. The last entry is the QR token on the screen.
     /// </summary>
     [Id(0)]
     public ImmutableArray<StoredQrToken> Tokens { get; init; }
@@ -50,11 +49,14 @@ internal sealed record TerminalState
     [Id(6)]
     public bool IsRemoved { get; init; }
 
-    /// <summary>The outbox of quota releases. An entry is written together with the change that causes it.</summary>
+    /// <summary>
+    /// The quota reservations that have yet to be removed. They are saved together with the job's new state, so that a
+    /// crash cannot lose them.
+    /// </summary>
     [Id(7)]
     public ImmutableArray<PendingRelease>? Releases { get; init; }
 
-    /// <summary>Replaces the <c>default</c> arrays that deserialization can produce with empty ones.</summary>
+    /// <summary>Returns a copy in which arrays left uninitialized by deserialization are empty.</summary>
     public TerminalState Normalize() =>
         this with
         {
@@ -87,7 +89,10 @@ internal sealed record TerminalState
 
     public StoredItem? Find(Guid id) => Items.FirstOrDefault(item => item.Item.Id == id);
 
-    /// <summary>Finds the oldest unacknowledged job that has yet to download the file with this stored name.</summary>
+    /// <summary>
+    /// Returns the oldest unacknowledged job that contains this file, skipping jobs for which the terminal has already
+    /// downloaded it. Returns null if there is none.
+    /// </summary>
     public (StoredItem Item, QueuedFile File)? FindUnfetched(string storedName)
     {
         foreach (var item in Items.Where(item => !item.IsTaken))
@@ -124,13 +129,18 @@ internal sealed record TerminalState
         return next.Rest.Files.IsEmpty ? End(next) : Replace(next).AddReleases([file]);
     }
 
-    /// <summary>Marks a job as acknowledged. An acknowledged command is complete.</summary>
+    /// <summary>
+    /// Records the terminal's acknowledgement. A job stays in the queue, and a command is removed from it.
+    /// </summary>
     public TerminalState Acknowledge(StoredItem item, DateTimeOffset now) =>
         item.Item.Command is null
             ? Replace(item with { TakenAt = now, Progress = item.Progress with { State = PrintState.Taken } })
             : End(item);
 
-    /// <summary>Removes an item from the queue. A job moves to <see cref="Ended"/> and releases its sheets.</summary>
+    /// <summary>
+    /// Removes a job or command from the queue. A job is added to <see cref="Ended"/>, and its quota reservations are
+    /// marked for removal.
+    /// </summary>
     public TerminalState End(StoredItem item) =>
         AddReleases(item.Item.Files) with
         {
@@ -151,8 +161,8 @@ internal sealed record TerminalState
 
     /// <summary>Returns the state after the terminal has disconnected.</summary>
     /// <remarks>
-    /// Acknowledged jobs become <see cref="PrintState.Unknown"/>, and leave the queue if they were acknowledged more
-    /// than a day ago. Unacknowledged items are sent again when the terminal reconnects.
+    /// Acknowledged jobs get the state <see cref="PrintState.Unknown"/>. Those acknowledged more than a day ago are
+    /// also removed from the queue. Unacknowledged jobs and commands are resent when the terminal reconnects.
     /// </remarks>
     public TerminalState Disconnect(DateTimeOffset now)
     {
@@ -173,7 +183,7 @@ internal sealed record TerminalState
             .Aggregate(lost, static (next, item) => next.End(item));
     }
 
-    /// <summary>Removes a member's entries from <see cref="Releases"/>.</summary>
+    /// <summary>Returns a copy without this member's entries in <see cref="Releases"/>.</summary>
     public TerminalState RemoveReleases(long member) =>
         this with
         {

@@ -5,8 +5,13 @@ namespace Actors.Tallying;
 /// </summary>
 internal static class Conflicts
 {
-    /// <summary>Returns the conflict that a duplicate scan caused, or null if either scan was undone.</summary>
-    /// <param name="byRelated">The undo and resolve rows, grouped by the ID of the scan that they apply to.</param>
+    /// <summary>
+    /// Builds the conflict between a duplicate scan and the other scan that admitted the attendee. Returns null if
+    /// either scan was undone.
+    /// </summary>
+    /// <param name="byRelated">
+    /// The log rows that undo a scan or resolve its conflict, grouped by that scan's ID.
+    /// </param>
     public static ConflictInfo? Describe(TallyRow duplicate, ILookup<Guid?, TallyRow> byRelated)
     {
         var scan = duplicate.Scan;
@@ -26,10 +31,12 @@ internal static class Conflicts
     }
 
     /// <summary>
-    /// Returns a notification for each of the two readers if the row is a conflict. A duplicate scan is a conflict if
-    /// it was made offline, or if it is earlier than the first scan. Any other duplicate was rejected at the door, so
-    /// the attendee was not admitted twice.
+    /// If the row's scan caused a conflict, returns a notification for each of the two readers involved.
     /// </summary>
+    /// <remarks>
+    /// A duplicate scan is a conflict only if it was made offline or before the first scan. In all other cases, the
+    /// reader reported the duplicate in time and the attendee was not admitted twice.
+    /// </remarks>
     public static IEnumerable<(Guid Reader, ScanConflict Conflict)> GetNotifications(TallyRow row, TimeSpan lateAfter)
     {
         var scan = row.Scan;
@@ -41,8 +48,8 @@ internal static class Conflicts
         // Older clients do not flag offline scans, so a long upload delay also counts as offline.
         var wasOffline = scan.Offline || scan.ReceivedAt - scan.Time > lateAfter;
 
-        // If this scan replaced the first scan, it conflicts with the replaced one. If it was made offline, it
-        // conflicts with the current first scan.
+        // Find the other scan of the conflict. It is the scan that this one displaced or, if this one was made offline,
+        // the visit's first scan.
         var other = row.Decision.Displaced ?? (wasOffline ? first : null);
         if (other is null || other.ReaderId == scan.ReaderId)
         {

@@ -1,13 +1,15 @@
 namespace Actors.Tallying;
 
-/// <summary>Decides which scans a reader's direction allows at a given time.</summary>
+/// <summary>Enforces a reader's direction setting: entries only, exits only, or both.</summary>
 public static class DirectionRules
 {
     /// <summary>
-    /// The outcome that is stored, with the type <see cref="TallyEventType.Refused"/>, for a scan in the wrong
-    /// direction. The pair is unambiguous, because reader pages cannot upload it. It reuses an existing outcome,
-    /// because older API processes and pages could not read a new value during an upgrade.
+    /// The outcome that is stored for a scan in the wrong direction, such as an exit at an entry-only reader.
     /// </summary>
+    /// <remarks>
+    /// An existing value is reused because older API processes and pages could not read a new one during an upgrade.
+    /// The event type <see cref="TallyEventType.Refused"/> tells this use apart from the value's usual meaning.
+    /// </remarks>
     public const ScanOutcome Refusal = ScanOutcome.Absent;
 
     private const int MaxPastDirections = 32;
@@ -16,7 +18,9 @@ public static class DirectionRules
     public static bool IsRefusal(TallyEventType type, ScanOutcome outcome) =>
         type == TallyEventType.Refused && outcome == Refusal;
 
-    /// <summary>Returns whether the direction that the reader had at the given time allows this type of scan.</summary>
+    /// <summary>
+    /// Returns whether the reader was set to accept this type of scan (entry or exit) at the given time.
+    /// </summary>
     internal static bool Allows(ReaderInfo reader, TallyEventType type, DateTimeOffset time)
     {
         var past = reader.PastDirections?.FirstOrDefault(period => time < period.Until);
@@ -29,7 +33,9 @@ public static class DirectionRules
         };
     }
 
-    /// <summary>Returns the direction history to store when a reader is saved.</summary>
+    /// <summary>
+    /// Returns the reader's past directions. If the direction is being changed, the old one is appended.
+    /// </summary>
     /// <param name="stored">The reader before the save, or null for a new one.</param>
     internal static PastDirection[] GetHistoryAfterSave(
         ReaderInfo? stored,
@@ -46,7 +52,10 @@ public static class DirectionRules
         return [.. history.TakeLast(MaxPastDirections - 1), new PastDirection(stored.Direction, now)];
     }
 
-    /// <summary>Returns whether this is an entry reader that was last saved before directions were enforced.</summary>
+    /// <summary>
+    /// Returns whether this is an entry reader that was last saved by an older release, in which entry readers could
+    /// also record exits.
+    /// </summary>
     internal static bool IsLegacyEntryReader(ReaderInfo reader) =>
         reader is { Direction: ReaderDirection.Entry, PastDirections: null };
 }

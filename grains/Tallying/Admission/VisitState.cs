@@ -3,8 +3,8 @@ using System.Text.Json.Serialization;
 namespace Actors.Tallying;
 
 /// <summary>
-/// A certificate's check-in state. It holds the current visit, and enough history to decide late uploads and to give a
-/// retried scan its original outcome. It is stored as JSON in the scan log.
+/// A certificate's check-in state, stored as JSON in the scan log. It holds the current visit and a short history. The
+/// history is needed for scans that are uploaded late or retried.
 /// </summary>
 public sealed record VisitState
 {
@@ -12,28 +12,28 @@ public sealed record VisitState
     public const int MaxDisplacements = 32;
 
     /// <summary>
-    /// How many closed visits, and how many undos, are kept to answer retries. Retries arrive within seconds, so a few
-    /// are enough.
+    /// The maximum length of <see cref="Closed"/> and of <see cref="Undone"/>. These lists let a retried scan get its
+    /// original outcome. Retries arrive within seconds, so a few items are enough.
     /// </summary>
     public const int MaxPast = 8;
 
     /// <summary>
-    /// The ID of the scan that opened the current visit and received the outcome <see cref="ScanOutcome.First"/>.
-    /// Unlike <see cref="First"/>, it does not change when an earlier scan is uploaded late. Empty if the attendee is
-    /// not inside.
+    /// The ID of the scan that started the current visit, or an empty GUID if the attendee is not inside. Unlike
+    /// <see cref="First"/>, it does not change when an earlier scan is uploaded late.
     /// </summary>
     public Guid OpenedBy { get; init; }
 
     /// <summary>The earliest entry scan of the current visit, or null if the attendee is not inside.</summary>
     public FirstScan? First { get; init; }
 
-    /// <summary>The cases in which an earlier scan, uploaded late, replaced the first scan. Oldest first.</summary>
+    /// <summary>One record for each time that a late upload displaced the first scan, oldest first.</summary>
     public List<Displacement> Displacements { get; init; } = [];
 
-    /// <summary>
-    /// Whether the certificate is revoked. The flag is copied here so that the scan log's sequence number check covers
-    /// it. Otherwise a duplicate activation of the grain could admit a revoked certificate.
-    /// </summary>
+    /// <summary>Whether the certificate is revoked.</summary>
+    /// <remarks>
+    /// This copy of the flag makes a revocation write a scan log row. If the grain has a second, stale activation, its
+    /// next write then conflicts with that row, so it cannot admit the revoked certificate.
+    /// </remarks>
     public bool Revoked { get; init; }
 
     /// <summary>
@@ -46,14 +46,15 @@ public sealed record VisitState
     public List<UndoAnswer> Undone { get; init; } = [];
 
     /// <summary>
-    /// How many times entry-only readers have changed this state with an undo. The count is limited, because an undo
+    /// How many undos entry-only readers have applied to this certificate. The number is limited, because each undo
     /// lets the certificate be used again.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int EntryReaderUndos { get; init; }
 
     /// <summary>
-    /// The time of the latest entry scan that was replaced as first scan by an earlier one, or null if there is none.
+    /// The latest scan time among the entry scans that were displaced by an earlier scan, or null if none was
+    /// displaced.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public DateTimeOffset? LatestDisplacedAt { get; init; }

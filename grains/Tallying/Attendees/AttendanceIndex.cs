@@ -4,10 +4,13 @@ using System.Runtime.InteropServices;
 namespace Actors.Tallying;
 
 /// <summary>
-/// Maintains the tables <c>tally_person</c> and <c>tally_conflict</c>, which are read models of the certificates and
-/// the scan log. They are updated before each query instead of on each scan, so that a scan writes only one row. A
-/// campaign that has not been indexed yet is backfilled on its first query.
+/// Keeps the lists of attendees and conflicts (tables <c>tally_person</c> and <c>tally_conflict</c>) up to date with
+/// the certificates and the scan log.
 /// </summary>
+/// <remarks>
+/// The lists are updated before each query instead of on each scan, so that a scan writes only one row. A campaign's
+/// first query builds its lists from scratch.
+/// </remarks>
 public sealed class AttendanceIndex(Tables tables, AttendanceStore store, SkippedItems skipped)
 {
     /// <summary>
@@ -24,7 +27,7 @@ public sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skippe
 
     private readonly ConcurrentDictionary<string, SemaphoreSlim> _campaignLocks = new(StringComparer.Ordinal);
 
-    /// <summary>Updates the read models with everything that was stored before the call.</summary>
+    /// <summary>Brings the campaign's lists of attendees and conflicts up to date.</summary>
     /// <param name="campaign">The slug of an existing campaign.</param>
     /// <param name="lateAfter">
     /// A duplicate scan whose upload took longer than this is treated as an offline scan.
@@ -118,10 +121,11 @@ public sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skippe
         }
     }
 
-    /// <summary>
-    /// Returns how far the campaign has been indexed. For a campaign that has never been indexed, the cursor starts at
-    /// the first certificate but at the end of the scan log, because indexing a certificate reads all its scans anyway.
-    /// </summary>
+    /// <summary>Returns the last certificate change and the last scan that have been indexed.</summary>
+    /// <remarks>
+    /// A campaign that has never been indexed starts at its first certificate and skips the existing scan log. No scan
+    /// is missed, because indexing a certificate also reads all its scans.
+    /// </remarks>
     private async Task<Cursor> FindCursorAsync(string campaign, Cursor end, CancellationToken cancellationToken) =>
         await tables.FindAsync<Cursor?>(
             "SELECT change, place FROM tally_person_cursor WHERE campaign = @campaign",
@@ -153,8 +157,8 @@ public sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skippe
     }
 
     /// <summary>
-    /// Writes a batch and advances the cursor. Does nothing if another process has moved the cursor, because that
-    /// process may have written newer rows.
+    /// Writes a batch of attendees and their conflicts, and advances the index cursor. Does nothing if another process
+    /// has advanced the cursor in the meantime, to avoid overwriting newer rows.
     /// </summary>
     private async Task WriteAsync(
         string campaign,

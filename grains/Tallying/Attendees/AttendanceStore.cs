@@ -4,11 +4,12 @@ using System.Runtime.CompilerServices;
 namespace Actors.Tallying;
 
 /// <summary>
-/// Queries a campaign's attendees. Lists and counts reflect the last <see cref="AttendanceIndex.UpdateAsync"/>.
+/// Queries a campaign's attendees. To get up-to-date lists and counts, call <see cref="AttendanceIndex.UpdateAsync"/>
+/// first.
 /// </summary>
 public sealed class AttendanceStore(Tables tables)
 {
-    /// <summary>An additional status filter that matches all attendees who have checked in at least once.</summary>
+    /// <summary>A value for the status filter that matches every attendee who has checked in at least once.</summary>
     public const string Came = "came";
 
     private const string LineColumns = "p.certificate, p.name, p.email, p.reference, p.status, p.first_entry, p.gate";
@@ -16,8 +17,8 @@ public sealed class AttendanceStore(Tables tables)
     private const int PageSize = 1_000;
 
     /// <summary>
-    /// Returns the attendees who hold the given certificates. A replaced certificate resolves to its replacement. The
-    /// result is always current, because it does not come from <see cref="AttendanceIndex"/>.
+    /// Returns the attendees who hold the given certificates, or who held them before they were replaced. The result is
+    /// always up to date, because it is read directly from the certificates and the scan log.
     /// </summary>
     public async Task<List<Attendee>> FindAsync(
         string campaign,
@@ -60,8 +61,8 @@ public sealed class AttendanceStore(Tables tables)
     }
 
     /// <summary>
-    /// Records that a certificate has been replaced. Call this method before saving the new certificate. Saving it
-    /// makes <see cref="AttendanceIndex"/> update the attendee, and the index needs this record to merge the two.
+    /// Records that a certificate has been replaced. Call this method before saving the new certificate. Otherwise,
+    /// <see cref="AttendanceIndex"/> could list the old and the new certificate as two attendees.
     /// </summary>
     internal async Task SaveReplacementAsync(Guid certificate, Guid replacement, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
@@ -85,7 +86,8 @@ public sealed class AttendanceStore(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        // The coalesce keeps the query planner on the index tally_person_name, which covers all filtered columns.
+        // Use coalesce instead of IS NOT NULL so that the query planner still picks the index tally_person_name, which
+        // has all the filtered columns.
         var statusFilter = status switch
         {
             null => "",

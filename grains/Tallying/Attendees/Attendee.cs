@@ -9,8 +9,8 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
     public const string ReferenceField = "reference";
 
     /// <summary>
-    /// The maximum length of <see cref="SearchKey"/>. It shares a PostgreSQL index entry with the name, and the size of
-    /// an index entry is limited.
+    /// The maximum length of <see cref="SearchKey"/>. The search key is stored in a PostgreSQL index together with the
+    /// name, and PostgreSQL limits the size of an index row.
     /// </summary>
     private const int MaxSearchLength = 600;
 
@@ -74,10 +74,11 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
         }
     }
 
-    /// <summary>
-    /// The attendee's very first check-in, or null. <see cref="VisitState"/> keeps only the last few visits, so the
-    /// check-in is read from a log row that was written before the oldest visit was dropped.
-    /// </summary>
+    /// <summary>The attendee's very first check-in, or null if they never checked in.</summary>
+    /// <remarks>
+    /// <see cref="VisitState"/> keeps only the last few visits. For an attendee with more visits than that, the
+    /// check-in is read from an older log row that still has the first visit.
+    /// </remarks>
     public FirstScan? FirstEntry =>
         Rows.Where(row => row.Visit is not null)
             .GroupBy(row => row.Certificate, row => row.Visit!)
@@ -93,7 +94,8 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
     public Scan? UndoableScan => FindRow(Visit.First?.EventId ?? Visit.Closed.LastOrDefault()?.ClosedBy)?.Scan;
 
     /// <summary>
-    /// The entry scan of an attendee who is still checked in with an old certificate that has been replaced, or null.
+    /// If the attendee is still checked in with a certificate that has been replaced, the log row of that check-in.
+    /// Otherwise null.
     /// </summary>
     public TallyRow? OpenEntryOnReplacedCertificate =>
         Visits
@@ -113,11 +115,11 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
     /// </summary>
     public HashSet<Guid> GetMovedEventIds() => [.. GetRelatedEventIds(TallyEventType.Seen)];
 
-    /// <summary>
-    /// Returns the IDs of the scans that were undone. This excludes entries that were undone only to move them to a
-    /// replacement certificate. It also excludes <see cref="UndoableScan"/>, which still counts: an earlier attempt to
-    /// undo it had no effect.
-    /// </summary>
+    /// <summary>Returns the IDs of the scans that were undone.</summary>
+    /// <remarks>
+    /// Two kinds of undo are ignored: an undo that only moved a check-in to a replacement certificate, and an undo that
+    /// had no effect because its scan is still the attendee's current check-in or check-out.
+    /// </remarks>
     public HashSet<Guid> GetUndoneEventIds() =>
         [
             .. GetRelatedEventIds(TallyEventType.Undo)

@@ -2,8 +2,9 @@ namespace Actors.Tallying;
 
 /// <inheritdoc cref="IAttendeeGrain"/>
 /// <remarks>
-/// Every step is idempotent, so a reminder repeats all of them until the intent is cleared. This is not part of
-/// <see cref="CertificateGrain"/>, whose activation would then have to read grain state before each first scan.
+/// The grain stores the pending operation (its intent) before it starts. Every step is idempotent, so after a failure a
+/// reminder simply runs all steps again. This logic is kept out of <see cref="CertificateGrain"/>, because loading the
+/// intent on activation would slow down each certificate's first scan.
 /// </remarks>
 internal sealed class AttendeeGrain(
     [PersistentState("attendee-intent")] IPersistentState<AttendeeIntent> intent,
@@ -45,7 +46,8 @@ internal sealed class AttendeeGrain(
 
     private async Task BeginAsync(AttendeeIntent next)
     {
-        // Register the reminder first, so that a stored intent always has one.
+        // Register the reminder before storing the intent. Otherwise, a crash in between would leave an intent that is
+        // never resumed.
         await this.RegisterOrUpdateReminder(ResumeReminder, s_retryInterval, s_retryInterval);
         await this.StoreAsync(intent, next);
     }
@@ -99,12 +101,13 @@ internal sealed class AttendeeGrain(
     }
 
     /// <summary>
-    /// Moves an active check-in from a replaced certificate to the current one. The attendee is still counted once,
-    /// can check out with the new code, and cannot use it to admit a second person.
+    /// If the attendee is checked in with a replaced certificate, moves the check-in to their current certificate. They
+    /// can then check out with the new QR code, and cannot use it to admit a second person.
     /// </summary>
     private async Task MoveCheckInAsync(string campaign)
     {
-        // Undoing a scan that displaced another makes the displaced scan the first again, so repeat.
+        // One undo may not be enough. If the undone scan had displaced another scan, that scan becomes the check-in
+        // again and must be undone too.
         for (var step = 0; step <= VisitState.MaxDisplacements; step++)
         {
             var people = await attendance.FindAsync(campaign, [Id], CancellationToken.None);
@@ -131,8 +134,8 @@ internal sealed class AttendeeGrain(
     }
 
     /// <summary>
-    /// Records an undo event with the original scan's time and gate, so that the same counters are decremented.
-    /// Readers receive the event from the log.
+    /// Undoes a scan. The undo gets the scan's time and gate, so that it decrements the same counters that the scan
+    /// incremented. Readers are not notified here, because their silos poll the scan log.
     /// </summary>
     private Task<ScanResponse> RecordUndoAsync(Guid certificate, Guid undoId, Scan scan) =>
         GrainFactory

@@ -5,7 +5,7 @@ namespace Actors.Tallying;
 /// </summary>
 /// <param name="Code">The short code, formatted for printing.</param>
 /// <param name="Change">
-/// The position of the certificate in the feed of changed certificates. It increases with every change.
+/// A number that increases whenever the certificate changes. It is the cursor for listing changed certificates.
 /// </param>
 public sealed record Holder(
     Guid Id,
@@ -32,7 +32,7 @@ public sealed record Holder(
     public string Reference => Get(Metadata, Attendee.ReferenceField);
 
     /// <summary>
-    /// Returns a copy of the key-value pairs with a key set to a value. An empty value removes the key.
+    /// Returns a copy of the fields in which one field is added or updated. An empty value removes the field.
     /// </summary>
     public static ImmutableArray<TextPair> Set(ImmutableArray<TextPair> entries, string key, string value)
     {

@@ -1,8 +1,8 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// A stored snapshot of a campaign's counts, up to the scan log position <c>Cursor</c>. It preserves the counts after
-/// old scans are deleted. A timer writes it, so scans never wait for it.
+/// A snapshot of a campaign's scan counts, up to the scan log position <c>Cursor</c>. It is stored so that the counts
+/// survive the deletion of old scans. It is saved on a timer, so scans never wait for the write.
 /// </summary>
 [GenerateSerializer, Alias("actors.tallying.campaign-counts")]
 internal sealed record CampaignCounts(

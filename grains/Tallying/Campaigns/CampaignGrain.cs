@@ -15,7 +15,10 @@ internal sealed partial class CampaignGrain(
 {
     private const int MaxConflictsPerCertificate = 1_000;
 
-    /// <summary>The last committed state. Interleaved calls read it so that they never see a pending write.</summary>
+    /// <summary>
+    /// The state as last saved. Interleaved calls read this copy, so they never see a change that is still being
+    /// written.
+    /// </summary>
     private CampaignState? _current;
     private ECDsa? _signer;
 
@@ -34,7 +37,8 @@ internal sealed partial class CampaignGrain(
         _tally = new CampaignTally(counts.RecordExists ? counts.State : null);
         try
         {
-            // Repair the row if its last write failed, or if an older silo changed the state during an upgrade.
+            // The campaign's row in the campaign list may be stale: its last write may have failed, or an older silo
+            // may have changed the campaign during an upgrade.
             await UpdateListAsync();
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
@@ -228,7 +232,7 @@ internal sealed partial class CampaignGrain(
         }
         else
         {
-            // This may be the retry of a command that stored the state but not the row.
+            // The state is unchanged, but an earlier attempt may have failed before it updated the campaign list.
             await UpdateListAsync();
         }
 

@@ -3,7 +3,9 @@ namespace Actors.Tallying;
 /// <summary>The stored state of a campaign.</summary>
 /// <param name="Keys">The signing keys, oldest first. The last key signs new certificates.</param>
 /// <param name="Capacity">The maximum number of attendees inside, or null for no limit.</param>
-/// <param name="CreationRequestId">The ID passed to <see cref="ICampaignAdminGrain.CreateAsync"/>, if any.</param>
+/// <param name="CreationRequestId">
+/// The idempotency key of the request that created the campaign, or null if the request had none.
+/// </param>
 [GenerateSerializer, Alias("actors.tallying.campaign-state")]
 internal sealed record CampaignState(
     string Name,
@@ -13,7 +15,9 @@ internal sealed record CampaignState(
     Guid? CreationRequestId = null
 )
 {
-    /// <summary>The number of keys is limited because every reader downloads all of them.</summary>
+    /// <summary>
+    /// The maximum number of signing keys. There is a limit because every reader downloads all of them.
+    /// </summary>
     public const int MaxKeys = 16;
 
     /// <summary>Derives the campaign's secret (HKDF, RFC 5869) from its first key, which is never removed.</summary>
@@ -25,7 +29,7 @@ internal sealed record CampaignState(
             info: "actors certificate secret"u8.ToArray()
         );
 
-    /// <summary>Returns the state with the new name and with the settings that the change specifies.</summary>
+    /// <summary>Returns a copy of this state with the change applied.</summary>
     public CampaignState Apply(CampaignChange change)
     {
         var next = this with { Name = change.Name };

@@ -1,8 +1,8 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// Stores the lists of campaigns and readers, and each reader's last contact. The lists are copies of grain state
-/// without private keys, and each grain keeps its own row up to date.
+/// Stores the lists of campaigns and readers, and when each reader was last online. Each campaign or reader grain
+/// copies its own settings, without private keys, into its list.
 /// </summary>
 public sealed class CampaignStore(Tables tables)
 {
@@ -39,7 +39,9 @@ public sealed class CampaignStore(Tables tables)
         return await UpgradeReadersAsync(campaign, [.. readers], cancellationToken);
     }
 
-    /// <summary>Copies a campaign into the list. Writes nothing if the list has this version or a newer one.</summary>
+    /// <summary>
+    /// Adds or updates a campaign's row in the campaign list, unless the row has this version or a newer one.
+    /// </summary>
     /// <param name="version">The version of the grain state, which is its ETag.</param>
     internal async Task PutCampaignAsync(
         string slug,
@@ -79,7 +81,9 @@ public sealed class CampaignStore(Tables tables)
         );
     }
 
-    /// <summary>Copies a reader into the list. Writes nothing if the list has this version or a newer one.</summary>
+    /// <summary>
+    /// Adds or updates a reader's row in the reader list, unless the row has this version or a newer one.
+    /// </summary>
     /// <param name="reader">The reader, with its ID set.</param>
     /// <param name="version">The version of the grain state, which is its ETag.</param>
     internal async Task PutReaderAsync(ReaderInfo reader, long version, CancellationToken cancellationToken)
@@ -114,8 +118,9 @@ public sealed class CampaignStore(Tables tables)
     }
 
     /// <summary>
-    /// Returns the readers, with legacy entry readers changed to <see cref="ReaderDirection.Both"/> where needed.
-    /// Before directions were enforced, an entry reader could also record exits. Those that did must keep this ability.
+    /// Adapts readers that were saved by an older release, in which entry readers could also record exits. An entry
+    /// reader that did record exits is returned with the direction <see cref="ReaderDirection.Both"/>, so that it keeps
+    /// working.
     /// </summary>
     /// <param name="readers">The campaign's stored readers, with their IDs set.</param>
     internal async Task<List<ReaderInfo>> UpgradeReadersAsync(

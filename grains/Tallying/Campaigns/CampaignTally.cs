@@ -77,7 +77,7 @@ internal sealed class CampaignTally
         CountQuarter(tallyEvent, entries, exits);
         if (tallyEvent is { Type: TallyEventType.Seen, RelatedEventId: not null })
         {
-            // This entry was copied from a lost certificate to its replacement, so do not count it as a scan.
+            // This check-in was only copied from a lost certificate to its replacement. Nothing was scanned.
             return;
         }
 

@@ -3,8 +3,8 @@ using System.Threading.Channels;
 namespace Actors.Tallying;
 
 /// <summary>
-/// Caches a campaign's occupancy counters on this silo. New events trigger a rate-limited refresh from the campaign
-/// grain, and changed counters are pushed to the reader pages.
+/// Caches a campaign's occupancy counters on this silo. After new scans, it reloads the counters from the campaign
+/// grain at a limited rate, and pushes any change to the reader pages.
 /// </summary>
 internal sealed partial class CounterCache
 {
@@ -51,8 +51,8 @@ internal sealed partial class CounterCache
             await Task.Delay(_services.Options.CounterInterval, _services.Time);
             if (!_refreshRequests.Reader.TryPeek(out var _))
             {
-                // No further refresh is pending, but the campaign grain may have just missed the newest scans. Load
-                // once more. Otherwise the counters would stay wrong until the next scan.
+                // The previous load may have just missed the newest scans, and no other refresh is pending. Load once
+                // more, or the counters would stay wrong until the next scan.
                 await LoadCountersAsync();
             }
         }

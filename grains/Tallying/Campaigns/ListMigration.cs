@@ -1,6 +1,6 @@
 namespace Actors.Tallying;
 
-/// <summary>Fills the lists of campaigns and readers from grain state.</summary>
+/// <summary>A one-time migration that adds the existing campaigns and readers to their list tables.</summary>
 internal sealed class ListMigration(GrainStateReader states, CampaignStore store, SettingStore settings)
     : StartupMigration(settings, "tally-lists-migrated")
 {

@@ -7,7 +7,7 @@ internal static class SigningKeys
 {
     public static ECDsa Create() => ECDsa.Create(ECCurve.NamedCurves.nistP256);
 
-    /// <summary>Returns the first 8 bytes of the SHA-256 hash of the SubjectPublicKeyInfo.</summary>
+    /// <summary>Computes a key's ID: the first 8 bytes of the SHA-256 hash of its SubjectPublicKeyInfo.</summary>
     public static byte[] KeyId(ECDsa key) => SHA256.HashData(key.ExportSubjectPublicKeyInfo())[..8];
 
     public static SigningKeyInfo Describe(ECDsa key, DateTimeOffset createdAt)

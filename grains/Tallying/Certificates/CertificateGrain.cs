@@ -2,11 +2,12 @@ using Orleans.Storage;
 
 namespace Actors.Tallying;
 
-/// <summary>
-/// Decides scans from cached state and appends them to the scan log with optimistic concurrency. Each row takes the
-/// certificate's next sequence number. If the log rejects the row because the scan is already stored, the grain returns
-/// the stored decision. If another activation took the sequence number, the grain reloads its state and retries.
-/// </summary>
+/// <summary>Decides the outcome of each scan of one certificate, and appends the scan to the scan log.</summary>
+/// <remarks>
+/// The grain decides from cached state and relies on optimistic concurrency. Each log row carries the certificate's
+/// next sequence number. If a duplicate activation of the grain has already used that number, the write fails, and the
+/// grain reloads its state and retries. A scan that is already in the log gets its stored decision.
+/// </remarks>
 internal sealed partial class CertificateGrain(
     CertificateStore store,
     ITallyLog tallyLog,
@@ -124,8 +125,8 @@ internal sealed partial class CertificateGrain(
         {
             if (VisitRules.ExceedsUndoLimit(_cached.Visit, scan))
             {
-                // This reader has no undos left for the certificate. Clear the ID of the scan to undo, so that
-                // consumers of the scan log do not treat that scan as undone.
+                // This reader has reached its undo limit for the certificate. Log the undo without the ID of its target
+                // scan. Otherwise, code that reads the log would treat that scan as undone.
                 scan = scan with { RelatedEventId = null };
             }
 
@@ -158,8 +159,9 @@ internal sealed partial class CertificateGrain(
     }
 
     /// <summary>
-    /// Decides a scan. Before rejecting it as unknown, foreign, early or expired, reloads the certificate, because
-    /// another activation may have changed it. The sequence number check does not detect such changes.
+    /// Decides the outcome of a scan. Before rejecting a certificate as unknown, from another campaign or outside its
+    /// validity period, reloads it from the database. The cached copy may be stale if a duplicate activation of this
+    /// grain created or edited the certificate.
     /// </summary>
     private async Task<VisitDecision> DecideAsync(Scan scan)
     {
@@ -192,10 +194,13 @@ internal sealed partial class CertificateGrain(
     }
 
     /// <summary>
-    /// Returns whether an undo or a resolve may apply to the scan <paramref name="related"/>. That scan must be an
-    /// entry or exit of this certificate. A reader may undo only its own scans, but may resolve any scan in its
-    /// campaign. Staff, who have an empty reader ID, may undo or resolve any scan in the campaign.
+    /// Returns whether the sender of <paramref name="scan"/> may undo the earlier scan <paramref name="related"/>, or
+    /// resolve its conflict.
     /// </summary>
+    /// <remarks>
+    /// The earlier scan must be an entry or exit of this certificate. A reader may undo only its own scans, but may
+    /// resolve any conflict in its campaign. Staff (an empty reader ID) may do both for any scan in the campaign.
+    /// </remarks>
     private async Task<bool> IsValidTargetAsync(Scan scan, Guid related)
     {
         var target = await tallyLog.FindAsync(related);

@@ -4,7 +4,8 @@ namespace Actors.Tallying;
 public static class CertificateLimits
 {
     /// <summary>
-    /// The maximum size of a certificate's data. It still fits in the largest QR code at error correction level Q.
+    /// The maximum size of a certificate's data fields. With this much data, the signed certificate still fits in the
+    /// largest QR code at error correction level Q.
     /// </summary>
     public const int MaxDataBytes = 1_400;
 
@@ -12,7 +13,9 @@ public static class CertificateLimits
     private const int MaxKeyLength = 100;
     private const int MaxMetadataBytes = 32_768;
 
-    /// <summary>Returns whether the entries are within the count and size limits and have unique keys.</summary>
+    /// <summary>
+    /// Returns whether a certificate's fields are within the count and size limits and have unique keys.
+    /// </summary>
     public static bool Allow(ImmutableArray<TextPair> data, ImmutableArray<TextPair> metadata) =>
         HaveValidKeys(data)
         && HaveValidKeys(metadata)

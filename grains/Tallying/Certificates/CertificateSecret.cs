@@ -10,7 +10,9 @@ public sealed class CertificateSecret(ImmutableArray<byte> secret)
 {
     private const int KeyBytes = 16;
 
-    /// <summary>Returns the access key for the URL of a certificate's QR code: 22 base64url characters.</summary>
+    /// <summary>
+    /// Returns the 22-character base64url key that a URL must contain to show the certificate's QR code.
+    /// </summary>
     public string GetAccessKey(Guid certificate) =>
         Base64Url.EncodeToString(Hash("key", certificate).AsSpan(0, KeyBytes));
 
@@ -24,8 +26,8 @@ public sealed class CertificateSecret(ImmutableArray<byte> secret)
     public string GetShortCode(Guid certificate) => ShortCode.FromHash(Hash("code", certificate));
 
     /// <summary>
-    /// Returns the UUID that replaces a lost certificate or reader. It is deterministic, but cannot be computed from
-    /// the lost UUID without the secret.
+    /// Derives the UUID for the replacement of a lost certificate or reader. The result is always the same, but a
+    /// person who finds the lost UUID cannot compute it without the campaign's secret.
     /// </summary>
     public Guid GetReplacementId(Guid lost) => HashedUuid.Create(Hash("replacement", lost));
 

@@ -12,7 +12,7 @@ public class CertificateStore : IDisposable
     private static readonly string s_columns = Tables.GetColumnNames(ColumnDefinitions);
 
     /// <summary>
-    /// The timeout for a batch of reads. Without it, a silently dropped database connection would block all later
+    /// The timeout for a batch of reads. Without it, one silently dropped database connection would block all later
     /// reads.
     /// </summary>
     private static readonly TimeSpan s_readTimeout = TimeSpan.FromSeconds(2);

@@ -10,7 +10,9 @@ internal static class ClaimsCodec
     private const int IssuedAt = 6;
     private const int CertificateId = 7;
 
-    /// <summary>A private claim (RFC 8392 §9.1.1 leaves everything below -65536 to private use).</summary>
+    /// <summary>
+    /// The claim key for the certificate's data fields. Keys below -65536 are for private use (RFC 8392 §9.1.1).
+    /// </summary>
     private const int Data = -65537;
 
     public static byte[] Encode(CertificateClaims claims)
@@ -44,7 +46,7 @@ internal static class ClaimsCodec
         }
     }
 
-    /// <summary>Returns the size of the data entries in CBOR, in bytes.</summary>
+    /// <summary>Returns how many bytes a certificate's key-value pairs take when they are encoded as CBOR.</summary>
     public static int GetDataLength(ImmutableArray<TextPair> data)
     {
         const int MaxMapHeaderLength = 2;

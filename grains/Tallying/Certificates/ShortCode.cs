@@ -4,11 +4,12 @@ using System.Diagnostics.CodeAnalysis;
 namespace Actors.Tallying;
 
 /// <summary>
-/// Formats and parses short codes. A short code is printed under the QR code, so that staff can type it instead of
-/// scanning. It is the first 40 bits of an HMAC, as 8 characters of Crockford's Base32 (see
-/// <see cref="CertificateSecret.GetShortCode"/>). Readers do not have the HMAC key, so they can look up a code only
-/// online.
+/// Formats and parses the short code that is printed under a QR code, which staff can type instead of scanning.
 /// </summary>
+/// <remarks>
+/// A short code is the first 40 bits of an HMAC, written as 8 characters of Crockford's Base32. Readers do not have the
+/// HMAC key, so they must be online to look up a code.
+/// </remarks>
 public static class ShortCode
 {
     private const int Length = 8;

@@ -6,9 +6,9 @@ namespace Actors.Tallying;
 /// The outbox for QR code emails. It has one row per certificate, which prevents emailing an attendee twice.
 /// </summary>
 /// <remarks>
-/// The <c>state</c> column is -1 (stopped), 0 (requested) or a <see cref="MailState"/>. The <c>entry</c> column holds
-/// the JSON of the certificate's <c>email</c> metadata at the time of the request. If the certificate's metadata no
-/// longer contains this JSON, the email address has changed.
+/// The <c>state</c> column is -1 (cancelled), 0 (requested but not queued yet) or a <see cref="MailState"/>. The
+/// <c>entry</c> column is a JSON copy of the certificate's <c>email</c> field, taken when the email was requested.
+/// Queries detect a changed address by checking whether the certificate's metadata still contains that JSON.
 /// </remarks>
 public sealed class CodeMailStore(Tables tables, TimeProvider time)
 {
@@ -50,7 +50,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
     /// address is cancelled.
     /// </summary>
     /// <param name="statesToResend">
-    /// The states, such as failed, in which an earlier email to the same address is sent again.
+    /// Also emails the attendees whose previous email is in one of these states, such as failed.
     /// </param>
     /// <returns>The number of emails requested.</returns>
     public async Task<int> RequestAsync(
@@ -135,12 +135,12 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
     }
 
     /// <summary>
-    /// Returns the next requested emails to add to the mail queue. Emails are skipped if the attendee's address has
-    /// changed since the request.
+    /// Returns the next QR code emails that were requested but are not queued yet. Skips an email if the attendee's
+    /// address changed after it was requested.
     /// </summary>
     /// <param name="window">
-    /// The maximum number of QR code emails in the mail queue that have not been attempted yet, including those
-    /// returned.
+    /// How many QR code emails may wait in the mail queue for their first attempt. The method returns only enough
+    /// emails to reach this number.
     /// </param>
     public async Task<ImmutableArray<RequestedMail>> ListRequestedAsync(int window, CancellationToken cancellationToken)
     {
@@ -187,8 +187,8 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
         );
 
     /// <summary>
-    /// Copies the delivery state of each email from the mail queue to this outbox. Only changed rows are written,
-    /// because SQLite has a single writer and scans would have to wait.
+    /// Copies the delivery state of QR code emails from the mail queue to this outbox. Unchanged rows are skipped,
+    /// because on SQLite every write blocks scans.
     /// </summary>
     /// <param name="added">The certificates whose emails were just enqueued.</param>
     public async Task SyncWithQueueAsync(IEnumerable<Guid> added, CancellationToken cancellationToken)
@@ -273,7 +273,9 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
     }
 
     /// <summary>Returns a page of a campaign's QR code emails.</summary>
-    /// <param name="failed">Whether to return only emails that failed permanently or on their last attempt.</param>
+    /// <param name="failed">
+    /// Whether to return only the emails that have an error, including those that will be retried.
+    /// </param>
     public Task<ListPage<CodeMail>> ListAsync(
         string campaign,
         ListQuery query,

@@ -4,10 +4,13 @@ using System.Threading.Channels;
 namespace Actors.Tallying;
 
 /// <summary>
-/// Caches a campaign's recent scan events on this silo and distributes new ones. Each new event is pushed to the reader
-/// pages of this silo. It is also forwarded to four other silos: three random ones and the next one in ID order. Random
-/// choices alone could miss a silo.
+/// Caches a campaign's recent scan events on this silo, and distributes new events to the silo's reader pages and to
+/// other silos (gossip).
 /// </summary>
+/// <remarks>
+/// Each event is forwarded to up to four silos. Three are chosen at random. The fourth is the next silo in ID order,
+/// which guarantees that every silo is reached.
+/// </remarks>
 internal sealed partial class CampaignGossip
 {
     private const int RandomPeers = 3;
@@ -15,13 +18,13 @@ internal sealed partial class CampaignGossip
     private const int MaxContacts = 1_000;
 
     /// <summary>
-    /// Throttles the loading of a backlog. After each page, loading pauses this many times as long as the page took.
+    /// Slows down the loading of old events. If a page took 100 ms to load, a factor of 3 adds a pause of 300 ms.
     /// </summary>
     private const int CatchUpDelayFactor = 3;
 
     /// <summary>
-    /// The number of reader grains that a silo lists as recipients for gossip. It lists several because a grain can
-    /// move to another silo.
+    /// How many of its reader grains this silo advertises to other silos, which forward scan events by calling one of
+    /// them. One would not be enough, because a grain can move to another silo.
     /// </summary>
     private const int MaxAddresses = 4;
 
@@ -37,7 +40,7 @@ internal sealed partial class CampaignGossip
     private readonly Dictionary<Guid, ReaderContact> _contacts = [];
     private readonly ConcurrentDictionary<IPushObserver, DateTimeOffset> _observers = [];
 
-    // The event cache: by event ID, by certificate, and the event IDs in arrival order for eviction.
+    // The event cache, indexed by event ID and by certificate. The queue gives the order of eviction.
     private readonly Dictionary<Guid, TallyEvent> _events = [];
     private readonly Dictionary<Guid, ImmutableArray<TallyEvent>> _eventsByCertificate = [];
     private readonly Queue<Guid> _arrivals = new();
@@ -72,7 +75,10 @@ internal sealed partial class CampaignGossip
     /// <summary>Whether none of the campaign's readers is active on this silo.</summary>
     public bool IsIdle => _readers.Count == 0;
 
-    /// <summary>Registers an active reader. The first reader makes this silo join the campaign's gossip.</summary>
+    /// <summary>
+    /// Registers a reader that is active on this silo. The first one makes the silo start exchanging scan events with
+    /// other silos.
+    /// </summary>
     public void Join(Guid reader)
     {
         lock (_lock)
@@ -151,11 +157,12 @@ internal sealed partial class CampaignGossip
         }
     }
 
-    /// <summary>
-    /// Returns cached scan events after a log position, for use while the database is unavailable. The returned cursor
-    /// advances only as far as the cache is known to be complete. If the cache cannot serve the next page completely,
-    /// the method returns the newest events instead.
-    /// </summary>
+    /// <summary>Returns a page of cached scan events, for use while the database is unavailable.</summary>
+    /// <remarks>
+    /// The cache may lack some events. The returned cursor never moves past a possibly missing event, so that the
+    /// caller can still fetch it later. If the events that directly follow <paramref name="after"/> may be incomplete,
+    /// the page holds the newest events instead.
+    /// </remarks>
     public EventPage Read(long after, int limit)
     {
         lock (_lock)
@@ -180,8 +187,8 @@ internal sealed partial class CampaignGossip
     }
 
     /// <summary>
-    /// Returns a certificate's first scan according to the cache. The cache may be incomplete, so null does not prove
-    /// that the certificate is unused.
+    /// Returns the scan that checked the attendee in, according to the cache. The cache may be incomplete, so null does
+    /// not prove that the attendee is outside.
     /// </summary>
     public FirstScan? FindFirst(Guid certificate)
     {
@@ -271,7 +278,7 @@ internal sealed partial class CampaignGossip
                 return;
             }
 
-            // The backlog after a start can be large. Throttle the catch-up so that live scans have priority.
+            // A silo that has just started may have many events to load. Pause so that live scans have priority.
             await Task.Delay(CatchUpDelayFactor * _services.Time.GetElapsedTime(startedAt), _services.Time);
         }
     }
@@ -286,14 +293,13 @@ internal sealed partial class CampaignGossip
         }
         catch (DependencyUnavailableException)
         {
-            // The database is unavailable. Keep the initial cursor, so that all events cached by other silos are
-            // loaded.
+            // The database is unavailable, so no events are skipped. They are loaded from another silo's cache.
         }
     }
 
     /// <summary>
     /// Reads the next page of the scan log. If the database is unavailable, reads from another silo's cache instead.
-    /// The cursor from that silo skips no events, because it never goes beyond what that silo has read from the log.
+    /// That silo's cursor is safe to continue from, because it never moves past an event that may be missing.
     /// </summary>
     private async Task<EventPage> ReadNextAsync()
     {
@@ -365,8 +371,8 @@ internal sealed partial class CampaignGossip
     }
 
     /// <summary>
-    /// Pushes and forwards new events. After each send, it waits for the push interval, so that events are batched
-    /// under load.
+    /// Sends new events to reader pages and other silos. It pauses after each send, so that under load many events go
+    /// out in one batch.
     /// </summary>
     private async Task RunSendLoopAsync()
     {

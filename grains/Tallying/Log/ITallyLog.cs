@@ -1,10 +1,13 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// The append-only scan log, with one row per scan. Rows are totally ordered across all campaigns, so reading from a
-/// cursor never misses a row. Two unique keys reject concurrent and repeated writes: (certificate, sequence number) and
-/// the event ID.
+/// The append-only scan log, with one row per scan. All campaigns share one row order, so reading from a cursor never
+/// misses a row.
 /// </summary>
+/// <remarks>
+/// The table has two unique keys. The event ID rejects a scan that is written twice. The pair (certificate, sequence
+/// number) rejects concurrent writes for the same certificate.
+/// </remarks>
 internal interface ITallyLog
 {
     /// <summary>Appends a row and returns once it is durable.</summary>
@@ -29,14 +32,20 @@ internal interface ITallyLog
     /// <summary>Returns a page of a campaign's events, in log order.</summary>
     /// <param name="campaign">The campaign's slug.</param>
     /// <param name="after">The position after which to start.</param>
-    /// <param name="limit">The maximum number of rows, 1 to 1,000. A row can produce two events.</param>
+    /// <param name="limit">
+    /// The maximum number of log rows, 1 to 1,000. The page can hold more events than this, because a scan that
+    /// displaces the first scan produces two.
+    /// </param>
     Task<EventPage> ReadAsync(string campaign, long after, int limit, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Returns a page of the events after the cursor <paramref name="after"/>. If the cursor is 0, starts at the time
-    /// <paramref name="since"/> instead. A cursor beyond the end of the log is also treated as 0. Such a cursor was
-    /// issued before the database was restored from a backup, and using it would skip new events.
+    /// Returns a page of the events after the cursor <paramref name="after"/>. If the cursor is 0, returns the events
+    /// from the time <paramref name="since"/> instead.
     /// </summary>
+    /// <remarks>
+    /// After the database is restored from a backup, a client may hold a cursor beyond the end of the log. That cursor
+    /// is treated as 0, or the client would miss new events.
+    /// </remarks>
     async Task<EventPage> ReadSinceAsync(string campaign, long after, int limit, DateTimeOffset since)
     {
         if (after > 0)
@@ -67,10 +76,10 @@ internal interface ITallyLog
         Guid? certificate = null
     );
 
-    /// <summary>Returns a cursor that skips all but the last <paramref name="newest"/> rows of a campaign.</summary>
+    /// <summary>Returns the cursor from which to read only a campaign's most recent rows.</summary>
     /// <param name="campaign">The campaign's slug.</param>
     /// <param name="after">The lowest cursor to return.</param>
-    /// <param name="newest">The maximum number of rows after the returned cursor.</param>
+    /// <param name="newest">How many recent rows to include at most.</param>
     Task<long> FindStartAsync(string campaign, long after, int newest);
 
     /// <summary>Returns the position of the newest row across all campaigns.</summary>

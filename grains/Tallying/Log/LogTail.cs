@@ -3,14 +3,14 @@ using System.Runtime.InteropServices;
 namespace Actors.Tallying;
 
 /// <summary>
-/// An in-memory cache of the newest rows that this process wrote to the scan log. Readers request new events with every
-/// scan, and this cache saves a database query for each request. It has every row after the position <c>_start</c>.
+/// An in-memory cache of the newest rows that this process wrote to the scan log. Readers ask for new events each time
+/// they upload a scan, and this cache avoids a database query for each of these requests.
 /// </summary>
 internal sealed class LogTail
 {
     /// <summary>
-    /// The number of rows at which the older half is evicted. The remaining half must still hold what a busy silo
-    /// writes in the 3 seconds between two polls of the scan log.
+    /// The cache's capacity. When it is exceeded, the older half of the rows is evicted. The other half must cover at
+    /// least 3 seconds on a busy silo, because the scan log is polled every 3 seconds.
     /// </summary>
     private const int MaxRows = 131_072;
 
@@ -33,7 +33,7 @@ internal sealed class LogTail
 
     public bool IsInitialized => Volatile.Read(ref _start) != long.MaxValue;
 
-    /// <summary>Initializes the empty tail at the current end of the log. Later calls have no effect.</summary>
+    /// <summary>Starts caching from the given end position of the scan log. Later calls have no effect.</summary>
     public void Initialize(long end)
     {
         lock (_lock)
@@ -48,8 +48,8 @@ internal sealed class LogTail
 
     /// <summary>Adds a batch of rows that was just written.</summary>
     /// <param name="previous">
-    /// The log position that precedes the batch. If it differs from the end of the cache, another process has written
-    /// rows in between, and the cache is cleared.
+    /// The position at which the log ended before these rows were written. If the cache ends elsewhere, it has missed
+    /// rows from another process and is cleared.
     /// </param>
     /// <param name="rows">The rows, in log order.</param>
     public void Add(long previous, long end, IEnumerable<TallyRow> rows)

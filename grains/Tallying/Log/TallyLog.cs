@@ -10,8 +10,8 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     private const int DeleteBatchSize = 1_000;
 
     /// <summary>
-    /// The type of the rows that record a revocation. Lists of scan events omit these rows. They exist so that even a
-    /// duplicate activation of the certificate grain sees the revocation before it stores its next scan.
+    /// The event type of a revocation, as an integer for SQL. Lists of scan events omit revocations. They are logged
+    /// only so that a duplicate activation of the certificate grain cannot overlook them.
     /// </summary>
     private const int Revoked = (int)TallyEventType.Revoked;
 
@@ -39,7 +39,8 @@ internal sealed class TallyLog : ITallyLog, IDisposable
 
     /// <inheritdoc/>
     /// <remarks>
-    /// The row is serialized here, before it is queued, to take work off the batch writer, which is the bottleneck.
+    /// Rows are written in batches by a single writer, which is the bottleneck. To spare it work, the row is serialized
+    /// here, before it is queued.
     /// </remarks>
     public Task<long?> AppendAsync(TallyRow row) => _appends.AddAsync((row, ToColumnValues(row)));
 
@@ -113,8 +114,9 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         const int Duplicate = (int)ScanOutcome.Duplicate;
         var certificateFilter = certificate is null ? "" : "AND certificate = @certificate";
 
-        // Select the duplicate scans that may have admitted an attendee: those made offline, uploaded late or earlier
-        // than the first scan. Also select the undo and resolve rows of the same certificates.
+        // Select the duplicate scans that may have let an attendee in a second time: those that were made offline,
+        // uploaded late, or made before the first scan. Also select the rows that undo or resolve scans of those
+        // certificates.
         var rows = await _tables.ListAsync(
             $"""
             WITH found AS (
@@ -205,8 +207,8 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     }
 
     /// <summary>
-    /// Returns whether <see cref="LogTail"/> has the newest rows of the scan log. With a shared database, other
-    /// processes can add rows, so the result is reused for only 10 ms before the database is queried again.
+    /// Returns whether the in-memory cache (<see cref="LogTail"/>) has the newest rows of the scan log. If other
+    /// processes share the database, this is checked with a query, whose result is reused for 10 ms.
     /// </summary>
     private async ValueTask<bool> IsTailCurrentAsync(CancellationToken cancellationToken)
     {
@@ -326,7 +328,10 @@ internal sealed class TallyLog : ITallyLog, IDisposable
             row.GetInt64(19)
         );
 
-    /// <summary>Lists the campaigns with an index skip scan, because there are few campaigns but many rows.</summary>
+    /// <summary>
+    /// Lists the campaigns that appear in the log. The query emulates an index skip scan, because there are few
+    /// campaigns but many rows.
+    /// </summary>
     private ValueTask<ImmutableArray<string>> ListCampaignsAsync(CancellationToken cancellationToken) =>
         _tables.ListAsync(
             """

@@ -19,7 +19,8 @@ public sealed record TallyRow(
 )
 {
     /// <summary>
-    /// Converts the row to a scan event. If the scan replaced the visit's first scan, a reorder event follows.
+    /// Converts the row to its scan event. If the scan displaced the visit's first scan, also returns a
+    /// <see cref="TallyEventType.Reorder"/> event.
     /// </summary>
     internal IEnumerable<TallyEvent> ToEvents()
     {

@@ -1,20 +1,22 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// Tracks the time of a reader's last complete sync. Scans that the reader uploads afterwards cannot be dated earlier
-/// than this time.
+/// Tracks when a reader last finished uploading all its scans. Scans that it uploads afterwards cannot be backdated to
+/// before that time.
 /// </summary>
 /// <remarks>
-/// A sync can consist of several batches, and the time advances only after the last one, or after <c>maxSpan</c>.
-/// Otherwise the offline scans in the second batch would be dated after the arrival of the first batch. The time also
-/// advances only if every scan was stored, because unconfirmed scans are uploaded again and must keep their times.
+/// A large upload is split into batches, and the time advances only after the last batch, or once the upload has lasted
+/// <c>maxSpan</c>. Otherwise, the first batch would make the offline scans in the second batch look backdated. For the
+/// same reason, the time does not advance if a scan is unconfirmed and will be uploaded again.
 /// </remarks>
 internal sealed class LastSyncTracker(TimeSpan maxSpan)
 {
     private DateTimeOffset? _firstBatchAt;
     private bool _isComplete = true;
 
-    /// <summary>Whether <see cref="Last"/> is initialized. If not, the caller must load it from storage.</summary>
+    /// <summary>
+    /// Whether <see cref="Last"/> has been set. If not, load it from storage and call <see cref="SetLast"/>.
+    /// </summary>
     public bool IsInitialized { get; private set; }
 
     /// <summary>The time of the last complete sync, or null if there has been none.</summary>
@@ -27,7 +29,8 @@ internal sealed class LastSyncTracker(TimeSpan maxSpan)
     }
 
     /// <summary>
-    /// Starts a batch. Returns the earliest time that its scans can be given, or null if there is no limit.
+    /// Records the arrival of a batch of scans. Returns the earliest scan time to accept in this batch, or null if
+    /// there is no limit.
     /// </summary>
     public DateTimeOffset? BeginBatch(DateTimeOffset received)
     {

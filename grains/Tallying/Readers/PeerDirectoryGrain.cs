@@ -9,14 +9,15 @@ internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time)
     private const int MaxWaitingCalls = 32;
 
     /// <summary>
-    /// The maximum number of one reader's phones in a list of proposed peers. Anyone with a reader's URL can register
-    /// fake phones, which must not crowd out the real ones.
+    /// How many phones of the same reader can be suggested as peers. Anyone with a reader's URL can register fake
+    /// phones, which must not crowd out the real ones.
     /// </summary>
     private const int MaxProposedPerReader = 3;
     private const int MaxWaitingCallsPerReader = 4;
 
     /// <summary>
-    /// The maximum number of revoked readers to list. Phones forward the list to each other in a single message.
+    /// The maximum length of the list of revoked readers. The list must fit in one message, because phones forward it
+    /// to each other.
     /// </summary>
     private const int MaxRevoked = 2_000;
 
@@ -75,11 +76,11 @@ internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time)
         return countForReader == 0 || (countForReader < MaxPhonesPerReader && _phones.Count < MaxPhones);
     }
 
-    /// <summary>
-    /// Returns the phones that the caller should connect to, those on its own network first. Phones are arranged in a
-    /// ring by ID, and the caller gets its successors, so that all phones end up connected. The list takes one phone
-    /// from each reader before it takes a second from any.
-    /// </summary>
+    /// <summary>Chooses the phones that the caller should connect to.</summary>
+    /// <remarks>
+    /// Phones on the caller's network come first. Next, readers take turns, so that one reader's phones cannot fill the
+    /// list. Finally, the caller gets the phones that follow it in ID order, which links all phones in a ring.
+    /// </remarks>
     private ImmutableArray<Guid> Propose(PeerReport caller)
     {
         var ring = _phones
@@ -112,8 +113,10 @@ internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time)
         }
     }
 
-    /// <summary>A phone that is online, with the end of its lease.</summary>
-    /// <param name="Calls">The latest undelivered signalling message from each other phone, by sender ID.</param>
+    /// <summary>A phone that is online. It is removed unless it reports again before <c>Until</c>.</summary>
+    /// <param name="Calls">
+    /// The signalling messages waiting for this phone, by sender ID. Only each sender's latest message is kept.
+    /// </param>
     private sealed record OnlinePhone(
         Guid Reader,
         string Network,

@@ -34,7 +34,8 @@ internal sealed class ReaderDirectoryGrain(CampaignStore store, TimeProvider tim
 
         if (_unsaved.Count > 0 && now - _savedAt >= s_saveInterval)
         {
-            // Not awaited, because gossip must work without the database. A lost write only leaves "last seen" stale.
+            // Do not await the write, because silos must be able to register while the database is down. If it fails,
+            // only the readers' "last seen" times are out of date.
             store.SaveContactsAsync(this.GetId(), [.. _unsaved.Select(reader => _contacts[reader])]).Ignore();
             _unsaved.Clear();
             _savedAt = now;

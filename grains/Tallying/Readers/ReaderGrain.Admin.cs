@@ -1,13 +1,13 @@
 namespace Actors.Tallying;
 
-// The staff commands of IReaderAdminGrain, and the reader's row in the list of readers.
+// This part implements IReaderAdminGrain and keeps the reader's row in the reader list up to date.
 internal sealed partial class ReaderGrain
 {
     public async Task<SaveReaderStatus> CreateAsync(ReaderInfo reader)
     {
         if (_reader?.Campaign == reader.Campaign)
         {
-            // This may be the retry of a command that stored the state but not the row.
+            // The reader exists, but an earlier attempt may have failed before it updated the reader list.
             await UpdateListAsync();
             return SaveReaderStatus.Saved;
         }
@@ -35,7 +35,8 @@ internal sealed partial class ReaderGrain
             id = secret.GetReplacementId(id);
         }
 
-        // No intent is stored. An interruption leaves only an unused reader, and a retry returns that same reader.
+        // A crash between the next two steps needs no recovery. It leaves only an unused new reader, which a retry
+        // finds again because its ID is deterministic.
         var status = await GrainFactory.GetReaderAdminGrain(id).CreateAsync(AsReopened(reader));
         if (status != SaveReaderStatus.Saved)
         {
@@ -65,8 +66,8 @@ internal sealed partial class ReaderGrain
     }
 
     /// <summary>
-    /// Repairs the row if its last write failed, or if an older silo changed the state during an upgrade. A failure
-    /// must not prevent scans, so it is only logged.
+    /// Rewrites this reader's row in the reader list if it is stale. That happens after a failed write, or if an older
+    /// silo changed the reader during an upgrade. Errors are only logged, because they must not prevent scans.
     /// </summary>
     private async Task RepairListAsync()
     {

@@ -19,13 +19,14 @@ internal sealed partial class ReaderGrain(
     private const int MaxScans = 1_000;
 
     /// <summary>
-    /// The maximum number of conflicts pushed to one reader per batch. The others are still in the scan log.
+    /// How many conflicts one uploaded batch of scans can push to each reader. Further conflicts are not pushed, but
+    /// can be read from the scan log.
     /// </summary>
     private const int MaxConflicts = 100;
 
     /// <summary>
-    /// The timeout for reading the scan log. It is shorter than the API process's timeout, which leaves time to fall
-    /// back to the event cache.
+    /// The timeout for reading the scan log. It must be short enough that the grain can still respond from the event
+    /// cache before the API process times out.
     /// </summary>
     private static readonly TimeSpan s_logReadTimeout = TimeSpan.FromSeconds(1.5);
 
@@ -34,7 +35,10 @@ internal sealed partial class ReaderGrain(
     private readonly Watchers _watchers = new(time, logger);
     private readonly LastSyncTracker _syncTracker = new(options.Value.SyncSpan);
 
-    /// <summary>The last committed state. Interleaved calls read it so that they never see a pending write.</summary>
+    /// <summary>
+    /// The reader as last saved. Interleaved calls read this copy, so they never see a change that is still being
+    /// written.
+    /// </summary>
     private ReaderInfo? _reader;
     private CampaignGossip? _gossip;
     private DateTimeOffset _savedLastSync;
@@ -136,7 +140,7 @@ internal sealed partial class ReaderGrain(
             _watchers.Add(observer);
             if (ReaderRules.GetOpenStatus(reader, time.GetUtcNow()) == ReaderStatus.Expired)
             {
-                // A lost phone may keep its connection open, so stop pushing events to an expired reader.
+                // Stop pushing events to an expired reader. Its phone may have been lost and still be connected.
                 _gossip!.Unwatch(observer);
                 return _watchers.ActivationId;
             }
@@ -240,8 +244,7 @@ internal sealed partial class ReaderGrain(
 
         if (scans.Count > 0 && _syncTracker.Last - _savedLastSync >= s_lastSyncSaveInterval)
         {
-            // Save the last sync time for the next activation. Writes are throttled, so it can be 10 seconds out of
-            // date.
+            // Save the last sync time, at most every 10 seconds, so that it survives this grain's deactivation.
             _savedLastSync = _syncTracker.Last!.Value;
             tallyLog.SaveLastSyncAsync(Id, _savedLastSync).Ignore();
         }
@@ -264,8 +267,8 @@ internal sealed partial class ReaderGrain(
     }
 
     /// <summary>
-    /// Builds the result of a scan. If the certificate grain did not respond, the outcome is unconfirmed, and the
-    /// certificate's first scan is taken from this silo's event cache as a hint.
+    /// Builds the result of a scan. If the certificate grain did not respond, the outcome is unconfirmed. The result
+    /// then includes any check-in found in this silo's event cache, as a hint for the reader page.
     /// </summary>
     private ScanResult CreateResult(ScanReport report, ScanResponse? response)
     {

@@ -8,8 +8,7 @@ public static class ReaderRules
     /// be shown to other readers.
     /// </summary>
     /// <param name="self">
-    /// The UUID of the reader that will see the ID. If it equals <paramref name="reader"/>, the UUID is returned
-    /// instead of the hash.
+    /// The UUID of the reader to which the ID will be shown. A reader sees its own UUID instead of the hash.
     /// </param>
     public static Guid GetPublicId(Guid reader, Guid self = default)
     {
@@ -27,7 +26,8 @@ public static class ReaderRules
     }
 
     /// <summary>
-    /// Returns a copy of the reader whose permissions are limited by, or inherited from, the campaign's settings.
+    /// Returns a copy of the reader with its effective permissions. A reader that follows its campaign gets the
+    /// campaign's permissions. Any other reader keeps only those of its own permissions that the campaign allows.
     /// </summary>
     public static ReaderInfo Restrict(ReaderInfo reader, DoorSettings? doors) =>
         reader with

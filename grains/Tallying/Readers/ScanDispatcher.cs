@@ -1,9 +1,8 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// Sends a batch of scans to their certificate grains. Different certificates are called concurrently. The scans of one
-/// certificate are sent in time order, so that the earliest entry is decided first and an undo follows the scan that it
-/// cancels.
+/// Sends a batch of scans to their certificate grains. Different certificates are processed concurrently. Scans of the
+/// same certificate are sent one at a time, oldest first, so that an undo arrives after the scan that it cancels.
 /// </summary>
 internal sealed partial class ScanDispatcher(
     IGrainFactory grains,
@@ -15,7 +14,9 @@ internal sealed partial class ScanDispatcher(
 {
     private static readonly TimeSpan s_retryDelay = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>Returns the responses by event and certificate. Scans that failed or timed out are omitted.</summary>
+    /// <summary>
+    /// Sends the scans and returns the response to each one. Scans that failed or timed out are omitted.
+    /// </summary>
     public async Task<Dictionary<(Guid Event, Guid Certificate), ScanResponse>> DecideAsync(
         IReadOnlyList<ReceivedScan> scans
     )
@@ -101,7 +102,8 @@ internal sealed partial class ScanDispatcher(
     }
 
     /// <summary>
-    /// Appends a refused scan directly to the log, without a sequence number, because its certificate may not exist.
+    /// Writes a refused scan directly to the scan log. It bypasses the certificate grain, because the certificate may
+    /// not exist.
     /// </summary>
     private async Task<ScanResponse> AppendRefusedAsync(ReceivedScan received)
     {
@@ -111,8 +113,9 @@ internal sealed partial class ScanDispatcher(
         var wrongDirection = DirectionRules.IsRefusal(received.Scan.Type, received.Problem);
         if (wrongDirection && position is null)
         {
-            // This is a retry of a stored scan. The retry can get a later corrected time, and the reader's direction
-            // may have changed by then. If the certificate grain decided the original, return that decision.
+            // This scan is already stored, so this is a retry. The first attempt may have passed the direction check,
+            // because a retry can get a later corrected time and the reader's direction can change. In that case,
+            // return the original decision.
             var original = await tallyLog.FindAsync(received.Scan.EventId);
             if (original is { Number: not null } && original.Certificate == received.Certificate)
             {

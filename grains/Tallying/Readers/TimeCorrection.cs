@@ -1,9 +1,8 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// Corrects scan times for the reader's clock skew. The corrected time is the reader's time plus the clock offset
-/// measured at upload. It is then clamped between the reader's last sync and the time of the upload, so that a wrong
-/// clock cannot backdate a scan.
+/// Corrects scan times for the error of the reader's clock, which is measured when the scans are uploaded. The result
+/// is clamped between the reader's last sync and the upload, so that a wrong clock cannot backdate a scan.
 /// </summary>
 internal static class TimeCorrection
 {

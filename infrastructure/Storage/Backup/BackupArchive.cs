@@ -23,8 +23,8 @@ internal static partial class BackupArchive
     private const int BufferBytes = 1 << 16;
 
     /// <summary>
-    /// The passphrase hashing cost, as the highest coded count that RFC 4880, 3.7.1.3 allows. Each guess of the
-    /// passphrase then requires hashing 62 MiB.
+    /// The cost of deriving the key from the passphrase. 0xff is the maximum in the one-byte encoding of RFC 4880,
+    /// 3.7.1.3. It makes an attacker hash 62 MiB for each guess.
     /// </summary>
     private const int PassphraseRounds = 0xff;
 

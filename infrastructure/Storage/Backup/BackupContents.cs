@@ -2,6 +2,7 @@ namespace Actors.Storage;
 
 /// <summary>A summary of the contents of a backup.</summary>
 /// <param name="MissingUploads">
-/// How many unexpired print files have no content in the backup, estimated by comparing the two counts.
+/// An estimate of how many uploaded files the backup lacks: the number of unexpired print files minus the number of
+/// uploads.
 /// </param>
 public sealed record BackupContents(DateTimeOffset MadeAt, long Rows, long Uploads, long MissingUploads);

@@ -7,9 +7,8 @@ using Npgsql;
 namespace Actors.Storage;
 
 /// <summary>
-/// Creates online backups and restores them. A backup always has the layout of a SQLite data folder, whichever database
-/// it came from. It can therefore be restored into either database, and a newer version migrates it like any other
-/// data folder.
+/// Creates backups while the system is running, and restores them. A backup is always a SQLite data folder, even if it
+/// was made from PostgreSQL. It can be restored into either database, also by a newer program version.
 /// </summary>
 /// <param name="connectionString">The PostgreSQL connection string, or null for the embedded database.</param>
 /// <param name="uploadFolder">The configured upload folder, or null for the default.</param>
@@ -301,8 +300,8 @@ public sealed class Backups(
         // A file truncated to zero bytes passes SQLite's integrity checks, so check that a known table exists.
         state.ExecuteScalar("SELECT 1 FROM grain_state LIMIT 1");
 
-        // Take consistent snapshots of both database files. A read transaction's snapshot starts at its first read. If
-        // the state database was changed between the two first reads, the snapshots may disagree, so retry.
+        // Start a read transaction on both database files, so that they are copied as of the same moment. If the state
+        // database changes between the two starts, the copies could disagree, so retry.
         const string BeginReading = "BEGIN; SELECT count(*) FROM sqlite_schema";
         for (var attempt = 1; ; attempt++)
         {
@@ -361,7 +360,8 @@ public sealed class Backups(
 
     private void RestorePostgres(SqliteConnection copy, bool replace, CancellationToken cancellationToken)
     {
-        // Use a different application name, so that connections from silos and API processes can be counted below.
+        // Connect under a different application name, so that this connection is not mistaken below for a running silo
+        // or API process.
         var settings = PostgresSetup.Parse(connectionString!)!;
         var applicationName = settings.ApplicationName ?? PostgresSetup.ApplicationName;
         settings.ApplicationName = $"restore by {applicationName}";
@@ -395,8 +395,8 @@ public sealed class Backups(
         }
 
         tables.CopyToPostgres(cancellationToken);
-        // Give the database a new id. A process that was disconnected during the restore then detects the replacement
-        // when it reconnects, and shuts down (see GenerationGuard).
+        // Give the database a new id. If a process is still running with data from before the restore, it sees the new
+        // id when it reconnects, and shuts down (see GenerationGuard).
         postgres.Execute("UPDATE storage_generation SET id = gen_random_uuid()");
         transaction.Commit();
     }

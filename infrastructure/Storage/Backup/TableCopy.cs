@@ -11,7 +11,9 @@ namespace Actors.Storage;
 /// <param name="postgres">A PostgreSQL connection with the same schema version and an open transaction.</param>
 internal sealed class TableCopy(SqliteConnection sqlite, NpgsqlConnection postgres)
 {
-    /// <summary>The only copied table that has rows in a new database, because a migration inserts them.</summary>
+    /// <summary>
+    /// The table of log position counters. Unlike the other copied tables, it already has rows in a new database.
+    /// </summary>
     private const string LogHeadTable = "log_head";
 
     /// <summary>Internal tables that are specific to each database and are not copied.</summary>
@@ -88,9 +90,9 @@ internal sealed class TableCopy(SqliteConnection sqlite, NpgsqlConnection postgr
             Verify(table, sent, postgres, cancellationToken);
             if (table.Identity is not null)
             {
-                // Advance the identity sequence past every id that was ever used. Otherwise a new member could inherit
-                // the quota and prints of a deleted one. Never lower the sequence, because a rollback does not undo
-                // setval.
+                // Advance the identity sequence past every id that was ever used. Otherwise a new member could get the
+                // id of a deleted one, and with it that member's quota and prints. Never lower the sequence: if the
+                // restore fails, the rollback does not undo setval.
                 var last = sqlite.ExecuteScalar<long>(
                     "SELECT coalesce(max(seq), 0) FROM sqlite_sequence WHERE name = @Name",
                     new { table.Name }

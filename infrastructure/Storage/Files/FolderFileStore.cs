@@ -54,8 +54,8 @@ public sealed class FolderFileStore(string folder) : IFileStore
     public async ValueTask SaveAsync(string name, string path, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();
-        // Move before flushing: one file system commit then covers content and name, which makes the second flush
-        // cheap. Cancellation is ignored after the move, because the caller would not know that the file was stored.
+        // Move the file first, then flush the file and its folder. In this order, one file system commit covers both
+        // flushes. After the move, ignore cancellation, or the caller would not know that the file was stored.
         try
         {
             File.Move(path, GetPath(name), overwrite: false);

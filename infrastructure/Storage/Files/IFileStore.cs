@@ -4,8 +4,8 @@ namespace Actors.Storage;
 public interface IFileStore
 {
     /// <summary>
-    /// The folder for the temporary (spool) files of uploads in progress. If the store is a folder, the spool folder is
-    /// on the same disk.
+    /// The folder for the temporary (spool) files of uploads in progress. If uploads are stored in a folder, both
+    /// folders are on the same disk.
     /// </summary>
     string Spool { get; }
 

@@ -24,7 +24,9 @@ internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvide
         await SaveAsync(name, file, time.GetUtcNow(), cancellationToken);
     }
 
-    /// <summary>Stores a stream as a file. Its age for deletion is counted from <paramref name="savedAt"/>.</summary>
+    /// <summary>
+    /// Stores a stream as a file. <paramref name="savedAt"/> determines when the file is old enough to be deleted.
+    /// </summary>
     public async Task SaveAsync(
         string name,
         Stream content,

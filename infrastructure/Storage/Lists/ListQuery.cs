@@ -18,8 +18,8 @@ public sealed record ListQuery(
     int Limit = 50
 )
 {
-    // The request delegate generator emits invalid code for a nullable string constructor parameter, so the
-    // parameters are declared non-nullable and the properties are redeclared here.
+    // These properties are redeclared to make them nullable. The constructor parameters cannot be nullable, because
+    // ASP.NET Core's request delegate generator would then emit invalid code.
     public string? Search { get; init; } = Search;
 
     public string? Sort { get; init; } = Sort;

@@ -7,9 +7,9 @@ namespace Actors.Storage;
 /// Detects that the PostgreSQL database was replaced or restored from a backup while this process was running.
 /// </summary>
 /// <remarks>
-/// Each new connection checks that the database has the same id, and that neither its generation (a counter of process
-/// starts) nor its write-ahead log (WAL) position has decreased. After a failed check, all access is rejected, because
-/// further writes would be based on data that no longer exists.
+/// Each new connection checks three values. The database id must be the same. The generation, which counts process
+/// starts, and the write-ahead log (WAL) position must not have decreased. If a check fails, all further access is
+/// rejected, because this process's memory no longer matches the database.
 /// </remarks>
 /// <param name="onReplaced">Called each time a replacement is detected.</param>
 internal sealed class GenerationGuard(Action<DatabaseRestoredException>? onReplaced = null) : IDisposable
@@ -29,8 +29,8 @@ internal sealed class GenerationGuard(Action<DatabaseRestoredException>? onRepla
     private volatile DatabaseRestoredException? _replaced;
 
     /// <summary>
-    /// Increments the database's generation, so that every earlier backup has a lower one. Then records the values that
-    /// later checks compare with.
+    /// Increments the generation counter in the database, so that restoring any earlier backup would lower it. Then
+    /// records the database id, generation and WAL position for later checks.
     /// </summary>
     public void Initialize(NpgsqlConnection connection)
     {

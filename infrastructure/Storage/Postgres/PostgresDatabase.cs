@@ -14,8 +14,8 @@ public sealed partial class PostgresDatabase : IDisposable
     private const int MembershipConnections = 2;
 
     /// <summary>
-    /// The command timeout for batch writes, which normally take about 20 ms. It is short because a stuck batch delays
-    /// every ticket scan in the process: they all share one connection.
+    /// The command timeout for batch writes, which normally take about 20 ms. It is short because all scans in this
+    /// process are written over one connection, so a stuck batch delays them all.
     /// </summary>
     private const int BatchTimeoutSeconds = 5;
     private const int BatchBufferBytes = 1 << 20;

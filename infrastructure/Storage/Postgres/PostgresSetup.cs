@@ -79,8 +79,8 @@ internal static partial class PostgresSetup
         settings.ApplicationName ??= ApplicationName;
 
         // Apply the settings with SET, because connection poolers reject startup options. The timeouts keep a frozen
-        // process from holding row locks. Sequential scans are disabled to force the use of indexes. Otherwise a
-        // sequential plan that was cached while a table was empty would stay in use after the table has grown.
+        // process from holding row locks. Sequential scans are disabled because PostgreSQL would choose one for an
+        // empty table, and keep that cached plan after the table has grown.
         var statementTimeoutMs = options.CommandTimeoutSeconds * 1_000;
         var setup = $"""
             SET lock_timeout = 3000; SET idle_in_transaction_session_timeout = 2000;

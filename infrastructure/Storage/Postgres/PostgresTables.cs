@@ -10,7 +10,10 @@ internal sealed class PostgresTables : Tables, IDisposable
 {
     private const int MaxReadAttempts = 9;
 
-    /// <summary>The first of the two keys of every advisory lock. The second key is the lock id.</summary>
+    /// <summary>
+    /// PostgreSQL advisory locks take two integer keys. This constant is always the first, and the lock id is the
+    /// second.
+    /// </summary>
     private const int AdvisoryLockNamespace = 1097823347;
 
     private readonly PostgresDatabase _database;
@@ -37,8 +40,8 @@ internal sealed class PostgresTables : Tables, IDisposable
     /// different PostgreSQL backend with cold caches.
     /// </summary>
     /// <remarks>
-    /// The connection's write buffer is large enough for a whole batch. A process that freezes therefore cannot leave a
-    /// batch half executed.
+    /// The connection's write buffer holds a whole batch, so the batch is sent in one piece. PostgreSQL is then not
+    /// left waiting for the second half if this process freezes.
     /// </remarks>
     public override Tables ForBatches => _forBatches ?? this;
 
@@ -82,8 +85,8 @@ internal sealed class PostgresTables : Tables, IDisposable
             CancellationToken.None
         );
 
-        // The last result row holds the counter's new and previous log positions. Each other row holds the log position
-        // of a stored row.
+        // The query returns one row with the log position of each inserted row. A final row holds the position
+        // counter's new and previous values.
         var (end, previous) = results[^1];
         var stored = new bool[rows.Values.Count];
         var firstPosition = end - stored.Length + 1;

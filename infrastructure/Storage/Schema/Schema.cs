@@ -19,8 +19,8 @@ internal static class Schema
     public const string Tables = "tables";
 
     /// <summary>
-    /// The name of a variable that migration scripts use before they read a large table. On PostgreSQL, it expands to
-    /// SQL that disables the statement timeout and allows sequential scans.
+    /// The name of a DbUp variable that a migration script uses before it reads a large table. On PostgreSQL, the
+    /// variable expands to SQL that disables the statement timeout and allows sequential scans.
     /// </summary>
     private const string AllowFullScan = "allow_full_scan";
 
@@ -153,7 +153,9 @@ internal static class Schema
         }
     }
 
-    /// <summary>Returns the error message for data written before this program was based on Orleans.</summary>
+    /// <summary>
+    /// Returns the error message for a database from an unsupported early version of Actors, which did not use Orleans.
+    /// </summary>
     private static string GetLegacyDataMessage(string store) =>
         $"This {store} was written by an old version of this program and cannot be migrated. "
         + "It was not modified. Start with an empty one.";

@@ -3,8 +3,8 @@ using System.Data.Common;
 namespace Actors.Storage;
 
 /// <summary>
-/// Stores console sessions. A session is valid until it expires, reaches its idle timeout or is deleted, or until the
-/// token that opened it is revoked or expires.
+/// Stores console sessions. A session ends when it expires, is idle for too long or is deleted. It also ends when the
+/// token that was used to sign in is revoked or expires.
 /// </summary>
 public sealed class SessionStore(Tables tables, TimeProvider time)
 {
@@ -134,11 +134,11 @@ public sealed class SessionStore(Tables tables, TimeProvider time)
 
     /// <summary>Deletes and returns the sessions of a user who logged out at the identity provider.</summary>
     /// <remarks>
-    /// Sessions are matched by <paramref name="sid"/> if both the logout and the session have one, and otherwise by
-    /// <paramref name="subject"/>. A match by subject excludes sessions that logged in after
-    /// <paramref name="logoutTime"/>, so a replayed logout cannot end a newer session.
+    /// If the logout and a session both have a provider session id (<paramref name="sid"/>), those ids must be equal.
+    /// Otherwise the session must belong to the same user and be no newer than <paramref name="logoutTime"/>, so that a
+    /// replayed logout cannot end a later session.
     /// </remarks>
-    /// <param name="subject">The user, or empty.</param>
+    /// <param name="subject">The user who logged out, or empty if the provider did not say.</param>
     /// <param name="sid">The provider's session id, or empty.</param>
     /// <param name="logoutTime">When the user logged out, in Unix seconds on the provider's clock.</param>
     public ValueTask<ImmutableArray<StaffSession>> DeleteByProviderLogoutAsync(

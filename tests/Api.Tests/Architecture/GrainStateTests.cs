@@ -1,6 +1,8 @@
 namespace Actors.Api.Tests.Architecture;
 
-/// <summary>Keeps queries away from the table in which Orleans stores grain state.</summary>
+/// <summary>
+/// Checks that only migrations and backups query <c>grain_state</c>, the table in which Orleans stores grain state.
+/// </summary>
 public sealed class GrainStateTests
 {
     private static readonly string[] s_productFolders = ["infrastructure", "grain-interfaces", "grains", "silo", "api"];

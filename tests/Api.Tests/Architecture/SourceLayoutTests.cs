@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Actors.Api.Tests.Architecture;
 
-/// <summary>Enforces the conventions that make a type easy to find.</summary>
+/// <summary>Checks that each top-level class is in a file with the same name.</summary>
 public sealed partial class SourceLayoutTests
 {
     [GeneratedRegex(

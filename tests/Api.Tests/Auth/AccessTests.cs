@@ -460,7 +460,8 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
     }
 
     /// <summary>
-    /// Returns whether the hub accepts calls from the caller. An "unknown method" error counts as accepted.
+    /// Returns whether the hub accepts calls from the caller. The check calls a method that does not exist, so an
+    /// "unknown method" error means that the caller was accepted.
     /// </summary>
     private async Task<bool> CanCallHubAsync(string path, Caller caller)
     {

@@ -4,9 +4,9 @@ using Actors.Api.Tests.Tallying;
 namespace Actors.Api.Tests.Auth;
 
 /// <summary>
-/// An API in which every request waits until its audit record is written, instead of giving up after two seconds. It
-/// does this by stopping the audit trail's clock. As a side effect, failed writes are retried and summary rows are
-/// written only when the API stops.
+/// An API fixture in which a request always waits until its audit record is written. The fixture freezes the audit
+/// trail's clock, so the usual two-second timeout never expires. With that clock frozen, retries of failed writes and
+/// summary rows are delayed until the API stops.
 /// </summary>
 public sealed class AuditApi : TallyApi
 {

@@ -95,7 +95,8 @@ public sealed class AuditFloodTests(AuditFloodTests.Server server) : IClassFixtu
     }
 
     /// <summary>
-    /// Returns how many events an audit row stands for: 1, or the count at the start of a summary such as "150 more".
+    /// Returns how many events an audit row represents: 150 for a summary row that starts with "150 more", and 1 for an
+    /// ordinary row.
     /// </summary>
     private static int GetEventCount(AuditEntry line) =>
         line.About.Split(' ') is [var count, "more", ..] ? int.Parse(count, CultureInfo.InvariantCulture) : 1;

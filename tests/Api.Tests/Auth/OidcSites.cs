@@ -6,7 +6,7 @@ public sealed class OidcSites : IAsyncDisposable
     private readonly Dictionary<OidcFeatures, OidcSite> _sites = [];
 
     /// <summary>
-    /// Returns the site for a configuration, after resetting the provider's and the API's clocks to real time.
+    /// Returns the site for a provider configuration, with the provider's and the API's clocks reset to real time.
     /// </summary>
     internal async Task<OidcSite> GetAsync(OidcFeatures features)
     {

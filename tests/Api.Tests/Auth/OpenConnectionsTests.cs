@@ -29,8 +29,8 @@ public sealed class OpenConnectionsTests
         _clock.Advance(s_lifetime);
         await Eventually.TrueAsync(() =>
         {
-            // Keep advancing the clock, because the service may have created its one-second timer only after the first
-            // advance.
+            // Advance the clock on every poll. The service may create its one-second timer too late for the first
+            // advance to fire it.
             _clock.Advance(TimeSpan.FromSeconds(1));
             return expired.Task.IsCompleted;
         });

@@ -20,10 +20,14 @@ internal sealed partial class ProviderBrowser(ApiFactory api) : IDisposable
     [GeneratedRegex("&(prompt|max_age)=[^&]*", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
     private static partial Regex LoginDemand { get; }
 
-    /// <summary>Removes the parameters that force a new login from the provider's authorization URL.</summary>
+    /// <summary>
+    /// Returns the provider's authorization URL without the query parameters that make the user log in again.
+    /// </summary>
     public static Uri WithoutLoginDemand(Uri url) => new(LoginDemand.Replace(url.AbsoluteUri, ""));
 
-    /// <summary>Starts a sign-in and returns the provider's URL without opening it.</summary>
+    /// <summary>
+    /// Starts a sign-in and returns the provider URL to which the API redirects, without following the redirect.
+    /// </summary>
     public async Task<Uri> ChallengeAsync()
     {
         using var response = await _site.GetAsync("/console/oidc".ToUri(), Stop);

@@ -3,7 +3,8 @@ namespace Actors.Api.Tests.Auth;
 public sealed class TokenExpiryTests(ClockedApi api) : IClassFixture<ClockedApi>
 {
     /// <summary>
-    /// The lifetime of the tokens under test. It is short enough that neither a session nor a user token expires first.
+    /// The lifetime of the API tokens under test. It is shorter than that of console sessions and user tokens, so the
+    /// API token always expires first.
     /// </summary>
     private static readonly TimeSpan s_lifetime = TimeSpan.FromMinutes(10);
 

@@ -1,7 +1,7 @@
 namespace Actors.Api.Tests.Chaos;
 
 /// <summary>
-/// Tests that the chaos runs' history checker detects each kind of violation and reports no false positives.
+/// Tests that <c>HistoryChecker</c> detects each kind of lost or double-counted scan, and accepts correct histories.
 /// </summary>
 public sealed class HistoryCheckerTests
 {

@@ -11,7 +11,8 @@ using TestContext = Xunit.TestContext;
 namespace Actors.Api.Tests.StaffConsole;
 
 /// <summary>
-/// The API that all console tests share. The tests run one at a time and in any order, so each uses unique names.
+/// The API fixture that all console tests share. The tests run one at a time in any order, so each test must give
+/// unique names to the items that it creates.
 /// </summary>
 [CollectionDefinition(nameof(ConsoleHost))]
 public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost>
@@ -81,7 +82,7 @@ public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost
         return await SignInAsync((string)created["token"]!);
     }
 
-    /// <summary>Posts the sign-in form and returns the user that its cookie authenticates.</summary>
+    /// <summary>Signs in with the token and returns the user of the resulting session.</summary>
     internal async Task<ClaimsPrincipal> SignInAsync(string token)
     {
         using var browser = _api.CreateClient(new() { AllowAutoRedirect = false });

@@ -13,8 +13,9 @@ using TestContext = Xunit.TestContext;
 namespace Actors.Api.Tests.StaffConsole;
 
 /// <summary>
-/// One open console, rendered by bUnit with the services of the API. Controls are found by their labels, in the open
-/// dialog if there is one. Each action returns when its result is rendered, so assertions need no waiting.
+/// A console page under test, rendered by bUnit with the API's real services. Its methods find controls by label, and
+/// search only the dialog if one is open. Each action completes after its result is rendered, so a test can assert
+/// immediately.
 /// </summary>
 /// <remarks>
 /// There is no browser: scripts, drafts, focus and attributes such as <c>required</c> are left to Browser.Tests.
@@ -54,7 +55,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     /// <summary>Returns the visible text of each element that matches a CSS selector.</summary>
     public string[] Texts(string selector) => [.. _root.FindAll(selector).Select(GetText)];
 
-    /// <summary>Returns the text of the <c>dd</c> element that follows the <c>dt</c> element with this name.</summary>
+    /// <summary>Returns the value (<c>dd</c>) that a definition list shows for the given label (<c>dt</c>).</summary>
     public string Value(string name) =>
         GetText(FindOne(_root.FindAll("dt").Where(term => GetText(term) == name), name).NextElementSibling!);
 
@@ -145,7 +146,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
         await SubmitAsync();
     }
 
-    /// <summary>Reloads the page's data, as its polling does.</summary>
+    /// <summary>Reloads the page's data once, without waiting for the polling timer.</summary>
     public async Task RefreshAsync()
     {
         // Repeat until no new components appear, because loading data can render components that load their own.
@@ -237,8 +238,8 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     {
         var path = Path;
         await _root.InvokeAsync(action);
-        // Refresh only after a navigation. Otherwise the refresh would hide an action that leaves stale data on the
-        // screen.
+        // Refresh only if the action navigated to another page. Refreshing after every action would hide bugs in which
+        // an action leaves stale data on the screen.
         if (Path != path)
         {
             await RefreshAsync();

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.StaffConsole;
 
-/// <summary>One item of each kind, so that every page has something to render.</summary>
+/// <summary>Creates one sample record of each kind, so that every console page has data to render.</summary>
 internal sealed class SampleData
 {
     private const string Name = "sample";

@@ -26,7 +26,7 @@ internal sealed class SampleEvent(ConsoleHost host, string certificate, string r
         return new SampleEvent(host, certificate, reader);
     }
 
-    /// <summary>Scans Ada's code with Marie's reader and returns the outcome.</summary>
+    /// <summary>Scans the attendee's ticket with the sample reader and returns the outcome.</summary>
     public async Task<string?> ScanAsync(bool offline = false)
     {
         var id = Guid.NewGuid().ToString();

@@ -2,7 +2,9 @@ using Actors.Silo.Hosting;
 
 namespace Actors.Api.Tests.Hosting;
 
-/// <summary>Tests the form in which an outage is sent to other processes.</summary>
+/// <summary>
+/// Tests that an outage exception is converted to built-in .NET exception types before it is sent to another process.
+/// </summary>
 public sealed class OutageCallFilterTests
 {
     [Fact]

@@ -18,7 +18,8 @@ public sealed class BudgetApi : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        // Use a one-day window, so that the negotiation limit cannot replenish during a test on a slow machine.
+        // Make the rate limit on SignalR negotiate requests reset only once a day. Otherwise, it could reset in the
+        // middle of a slow test.
         Api = await ApiServer.StartAsync(services =>
             services.AddSingleton(_ => new NegotiationLimiter(TimeSpan.FromDays(1)))
         );
@@ -40,7 +41,7 @@ public sealed class BudgetApi : IAsyncLifetime
         return (string)(await TallyCampaign.ReadDataAsync(response))["uuid"]!;
     }
 
-    /// <summary>Waits until closed connections have released their bytes and the whole budget is free.</summary>
+    /// <summary>Waits until the whole memory budget is free again, after a test has closed its connections.</summary>
     public async Task WaitForUnusedBudgetAsync()
     {
         var budget = Api.Services.GetRequiredService<BodyBudget>();

@@ -2,13 +2,15 @@ using Actors.Api.Limits;
 
 namespace Actors.Api.Tests.Limits;
 
-/// <summary>Freezes the clock of an API's guess limiter, so that failed attempts cannot expire during a test.</summary>
+/// <summary>
+/// Freezes the clock of <see cref="GuessLimiter"/>, so that the failed attempts it counts cannot expire during a test.
+/// </summary>
 internal sealed class GuessClock
 {
     private readonly FakeTimeProvider _clock = new();
 
     /// <summary>
-    /// Replaces the guess limiter's clocks and removes its delays. <see cref="GuessLimiterTests"/> tests the delays.
+    /// Makes the limiter use the frozen clock and skip its delays. <see cref="GuessLimiterTests"/> covers the delays.
     /// </summary>
     public void Install(IServiceCollection services)
     {

@@ -40,7 +40,8 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
         await AssertRateLimitedAsync(right);
         using var file = await RegisterAsync(stranger);
         await AssertRateLimitedAsync(file);
-        // With v=1, the body must be false and not an error object, because legacy bots read any JSON object as "yes".
+        // With v=1, a rate-limited request must get the body "false". Legacy bots would treat any JSON object, even an
+        // error, as "this person is a member".
         using var bot = await stranger.GetAsync(
             $"/print/is_union_member?surname={Surname}&number={Number}&v=1".ToUri(),
             Stop

@@ -3,7 +3,8 @@ using System.Net.Sockets;
 namespace Actors.Api.Tests.Limits;
 
 /// <summary>
-/// Tests that a client still receives an early error response if it sends its whole request body before reading.
+/// Tests that a client can read an error response that the API sent before the request body was complete. The client
+/// sends its whole body first and only then reads.
 /// </summary>
 [Collection(BudgetCollection.Name)]
 public sealed class LingeringTests(BudgetApi server)

@@ -9,7 +9,10 @@ public sealed class UnknownKeyTests(UnknownKeyTests.UnlimitedApi api) : IClassFi
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
-    /// <summary>In the path, {0} is a new uuid, {1} a new code of six symbols and {2} a counter.</summary>
+    /// <summary>
+    /// Requests each path with many made-up IDs. {0} is replaced by a new UUID, {1} by a new six-character code, and
+    /// {2} by a counter.
+    /// </summary>
     [Theory]
     [InlineData("/pointage/configuration?uuid={0}", false)]
     [InlineData("/hubs/readers?reader={0}", false)]

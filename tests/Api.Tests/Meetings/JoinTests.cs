@@ -248,7 +248,9 @@ public sealed class JoinTests(MeetingApi api)
             return true;
         });
 
-    /// <summary>Opens a link until it leads to a live server, and enters the conference there.</summary>
+    /// <summary>
+    /// Retries a join link until it redirects to a running BigBlueButton server, and then enters the conference.
+    /// </summary>
     /// <param name="deadPort">
     /// The port of a stopped server. The API may still redirect to it for a second after its last response.
     /// </param>

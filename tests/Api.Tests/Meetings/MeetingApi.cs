@@ -1,8 +1,8 @@
 namespace Actors.Api.Tests.Meetings;
 
 /// <summary>
-/// An API process with three fake BigBlueButton servers. One is standalone and is configured once for each of the four
-/// checksum algorithms. The other two form a pool.
+/// An API fixture with three fake BigBlueButton servers. Two of them form a pool. The third is registered under four
+/// names, one for each checksum algorithm.
 /// </summary>
 public sealed class MeetingApi : IAsyncLifetime
 {
@@ -67,7 +67,7 @@ public sealed class MeetingApi : IAsyncLifetime
     public Task<JsonNode> CreateAsync(string slug = "sha256") =>
         CreateAsync(new { name = "Rendez-vous", idempotent_id = NewId() }, slug);
 
-    /// <summary>Requests a link, by default as a browser would.</summary>
+    /// <summary>Sends a GET request to a join link. By default, it asks for HTML, as a browser does.</summary>
     public Task<HttpResponseMessage> OpenAsync(JsonNode link, string accept = "text/html", string query = "")
     {
         var request = new HttpRequestMessage(HttpMethod.Get, (string)link! + query);

@@ -9,7 +9,8 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     /// <summary>
-    /// Removes this test's empty conferences. Otherwise every poll would list them and slow down later tests.
+    /// Removes this test's empty conferences from the fake BigBlueButton server. Otherwise, they would slow down the
+    /// polling of that server in later tests.
     /// </summary>
     public void Dispose() => api.Standalone.ExpireEmpty();
 

@@ -64,8 +64,8 @@ public sealed class PoolTests
 
         Assert.Equal((3, 9), (one.Conferences.Count, other.Conferences.Count));
 
-        // The next meeting goes to the first server, which then exceeds its share. When that conference ends and is
-        // joined again, it is recreated on the other server.
+        // A 13th meeting goes to the first server. When its conference ends and a visitor joins again, the server is
+        // chosen anew, and the conference moves to the second server.
         using var visitor = new HttpClient();
         var meeting = await CreateAsync(api, "again");
         Assert.Contains((string)meeting["guid"]!, one.Conferences.Keys);

@@ -260,7 +260,7 @@ public sealed class DeliveryTests(PushApi api)
         var id = await api.SendAsync(one);
         await api.WaitForDeliveryAsync(id, "retrying");
 
-        // Retry-After also holds back later messages to the same push service.
+        // The Retry-After header also delays other messages to the same push service.
         var before = service.Requests;
         var second = await api.SendAsync(one);
         await api.WaitUntilAsync(second, body => (bool)body["done"]!);

@@ -37,7 +37,7 @@ public abstract class PushFixture : IAsyncLifetime
 
     public static string NewUser() => $"ada-{Interlocked.Increment(ref s_users)}";
 
-    /// <summary>Creates a client with a user token, as the user's page would have.</summary>
+    /// <summary>Creates an HTTP client that is authenticated with a user token for the given user.</summary>
     public async Task<HttpClient> CreateUserClientAsync(string user)
     {
         using var response = await Portal.PostAsync(
@@ -91,14 +91,16 @@ public abstract class PushFixture : IAsyncLifetime
         return await response.ReadJsonAsync();
     }
 
-    /// <summary>Polls the status of a notification until it meets the condition, and returns it.</summary>
+    /// <summary>Polls the status of a notification, and returns the first status that meets the condition.</summary>
     public Task<JsonNode> WaitUntilAsync(string notification, Func<JsonNode, bool> condition) =>
         WaitUntilAsync(Portal, $"/api/notifications/{notification}", condition);
 
     public Task<JsonNode> WaitUntilAsync(HttpClient client, string path, Func<JsonNode, bool> condition) =>
         client.GetUntilAsync(path, condition);
 
-    /// <summary>Waits until the only delivery of a notification has the given state, and returns it.</summary>
+    /// <summary>
+    /// Waits until a notification has exactly one delivery, in the given state. Returns that delivery.
+    /// </summary>
     public async Task<JsonNode> WaitForDeliveryAsync(string notification, string state)
     {
         var status = await WaitUntilAsync(notification, body =>

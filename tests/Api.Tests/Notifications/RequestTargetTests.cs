@@ -5,8 +5,8 @@ using System.Text.RegularExpressions;
 namespace Actors.Api.Tests.Notifications;
 
 /// <summary>
-/// Tests that a crafted URL cannot obtain another user's token. This matters when a proxy restricts a caller to the
-/// token URL of one user.
+/// Tests that a crafted URL cannot obtain another user's token. A reverse proxy may allow a caller only the URL of one
+/// user's token, so the API must read the same user from the path as the proxy does.
 /// </summary>
 [Collection(PushCollection.Name)]
 public sealed partial class RequestTargetTests(PushApi api)
@@ -34,7 +34,9 @@ public sealed partial class RequestTargetTests(PushApi api)
     public async Task Token_ForAPathWithDotSegments_IsRejected(string target) =>
         Assert.StartsWith("HTTP/1.1 400 ", await SendAsync(target), StringComparison.Ordinal);
 
-    /// <summary>Sends the request over a raw socket, because <see cref="HttpClient"/> normalises the target.</summary>
+    /// <summary>
+    /// Sends the request over a raw socket, because <see cref="HttpClient"/> would normalise the URL.
+    /// </summary>
     private async Task<string> SendAsync(string target)
     {
         using var connection = new TcpClient();

@@ -62,8 +62,9 @@ public sealed class BadItemTests
         var path = await CreateWebhookAsync(client, "alert.opened");
         await api.RejectRowsAsync("mail");
 
-        // Put the webhook one failure away from being disabled. Its URL is a private address, so the next attempt fails
-        // immediately. Increment the version, so that a delivery in progress cannot overwrite the failure count.
+        // Set the failure count so that one more failure disables the webhook. The next attempt does fail, because the
+        // URL is a private address. Also increment the row version, so that a delivery in progress cannot overwrite the
+        // count.
         await api.ExecuteSqlAsync(
             """
             UPDATE webhook SET failures = 11, url = 'https://10.0.0.1/', version = version + 1;

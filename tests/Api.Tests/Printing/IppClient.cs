@@ -22,7 +22,7 @@ internal sealed class IppClient(PrintClient api)
         return [.. new IppMessage(0x0200, (ushort)operation, 1, [(IppTag.Operation, all)]).Write()];
     }
 
-    /// <summary>Creates a printer for the member, by default for a new one.</summary>
+    /// <summary>Creates a personal printer. If no member is given, also creates a member to own it.</summary>
     public async Task<TestPrinter> NewPrinterAsync(string language = "en", (long Id, string Number)? member = null)
     {
         if (member is null)

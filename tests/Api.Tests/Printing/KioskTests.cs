@@ -99,7 +99,7 @@ public sealed class KioskTests(PrintApi api)
         await api.WaitForDisconnectAsync(id);
         await using var again = await KioskPage.OpenAsync(api.BaseAddress, token);
         Assert.Equal(left, (string)(await again.NextAsync("Job"))["id"]!);
-        // The acknowledged job is not redelivered. Only the terminal can report its outcome.
+        // The API does not resend the acknowledged job. It waits for the kiosk to report how that job ended.
         await again.ProgressAsync(taken, "failed", reason: "reloaded");
         Assert.False(await again.AcknowledgeAsync(taken));
         Assert.True(await again.AcknowledgeAsync(left));

@@ -4,7 +4,7 @@ using System.Threading.Channels;
 namespace Actors.Api.Tests.Printing;
 
 /// <summary>
-/// A fake document converter. It responds to requests for its supported formats, and lets the test respond to each
+/// A fake document converter. It reports its supported formats automatically, but the test must respond to each
 /// conversion request.
 /// </summary>
 internal sealed class ManualConverter : IAsyncDisposable

@@ -8,7 +8,7 @@ namespace Actors.Api.Tests.Printing;
 /// </summary>
 public class PrintApi : PrintClient, IAsyncLifetime
 {
-    // These durations are deliberately unusual. The test clock identifies the timers to fire by their duration.
+    // Keep these durations unique. The test clock finds the timer to fire by its duration.
     private static readonly TimeSpan s_codeLifetime = TimeSpan.FromSeconds(3_607);
     private static readonly TimeSpan s_probeTime = TimeSpan.FromSeconds(59);
 
@@ -101,8 +101,8 @@ public class PrintApi : PrintClient, IAsyncLifetime
         );
         await ConnectAsync(Server.BaseAddress, ApiFactory.AdminToken);
 
-        // Wait until the converter has listed its formats. IPP printer descriptions wait only two seconds for that
-        // list.
+        // Wait until the API has loaded the converter's list of formats. Otherwise, an IPP request could miss the list,
+        // because it waits only two seconds for it.
         await Server.Services.GetRequiredService<DocumentConverter>().SupportsAsync("jpeg", CancellationToken.None);
     }
 
@@ -118,8 +118,7 @@ public class PrintApi : PrintClient, IAsyncLifetime
     public Task RotateCodesAsync() => _clock.FireAsync(s_codeLifetime);
 
     /// <summary>
-    /// Ends the wait for a terminal's old connection to answer a ping. If it has not answered, the new connection
-    /// replaces it.
+    /// Makes the ping to a terminal's old connection time out now, so that the terminal's new connection takes over.
     /// </summary>
     public Task EndProbeAsync() => _clock.FireAsync(s_probeTime);
 

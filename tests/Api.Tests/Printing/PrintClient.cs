@@ -99,7 +99,7 @@ public abstract class PrintClient
         return list!["terminals"]!.AsArray().Single(terminal => (string)terminal!["id"]! == id)!;
     }
 
-    /// <summary>Prints at the terminal that shows a QR token.</summary>
+    /// <summary>Requests printing of the files at the terminal that displays the given QR token.</summary>
     public Task<HttpResponseMessage> PrintAsync(string qrToken, params string[] pins) =>
         Anonymous.PostAsJsonAsync("/print/qr".ToUri(), new { qr_token = qrToken, files = pins }, Cancel);
 
@@ -114,7 +114,7 @@ public abstract class PrintClient
         return await Anonymous.PutAsync($"/api/print/files/{pin}/document", content, cancellationToken);
     }
 
-    /// <summary>Requests a file as a terminal does when its PIN is typed.</summary>
+    /// <summary>Sends the request that a terminal makes when a member types a PIN.</summary>
     public async Task<HttpResponseMessage> TypePinAsync(string terminalToken, string pin)
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, $"/print/file/{pin}");

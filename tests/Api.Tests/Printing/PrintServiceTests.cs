@@ -2,7 +2,9 @@ using Actors.Api.Printing;
 
 namespace Actors.Api.Tests.Printing;
 
-/// <summary>Tests that a print request that is rejected or fails leaves nothing behind.</summary>
+/// <summary>
+/// Tests that a rejected or failed print request neither disturbs earlier jobs nor keeps quota reserved.
+/// </summary>
 [Collection(PrintCollection.Name)]
 public sealed class PrintServiceTests(PrintApi api)
 {

@@ -2,7 +2,9 @@ using System.Text.RegularExpressions;
 
 namespace Actors.Api.Tests.Printing;
 
-/// <summary>The API with printing by mail enabled, the member Ann, and a real SMTP server for its emails.</summary>
+/// <summary>
+/// An API fixture with printing by email enabled. It has one member, Ann, and sends its emails to a real SMTP server.
+/// </summary>
 internal partial class PrinterMailApi : IAsyncDisposable
 {
     private MailServer? _smtp;

@@ -3,8 +3,8 @@ using Microsoft.AspNetCore.SignalR;
 namespace Actors.Api.Tests.Printing;
 
 /// <summary>
-/// Tests storage limits and the monthly sheet quota. Sheets are reserved while a job is queued, charged when it is
-/// printed, and released otherwise.
+/// Tests storage limits and the monthly quota of paper sheets. A queued job reserves part of the quota. The reservation
+/// is charged if the job is printed, and given back otherwise.
 /// </summary>
 public sealed class QuotaTests(QuotaTests.QuotaApi api) : IClassFixture<QuotaTests.QuotaApi>
 {
@@ -22,18 +22,18 @@ public sealed class QuotaTests(QuotaTests.QuotaApi api) : IClassFixture<QuotaTes
         var refused = await Assert.ThrowsAsync<HubException>(() => kiosk.PrintAsync(pin));
         Assert.Equal("quota_exceeded: 5 sheets a month are allowed, 1 are left", refused.Message);
 
-        // A failed job releases its sheets.
+        // A failed job gives its reserved quota back.
         Assert.True(await kiosk.AcknowledgeAsync(first));
         await kiosk.ProgressAsync(first, "failed", reason: "jam");
         var second = (string)(await kiosk.PrintAsync(pin))["id"]!;
 
-        // A cancelled job releases its sheets.
+        // A cancelled job gives its reserved quota back.
         using var cancelled = await api.Anonymous.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
         Assert.Equal(HttpStatusCode.NoContent, cancelled.StatusCode);
         Assert.False(await kiosk.AcknowledgeAsync(second));
         var third = (string)(await kiosk.PrintAsync(pin))["id"]!;
 
-        // A printed job is charged.
+        // A printed job is charged to the quota.
         Assert.True(await kiosk.AcknowledgeAsync(third));
         await kiosk.ProgressAsync(third, "done", 4, 4);
         using var again = await api.TypePinAsync(token, pin);

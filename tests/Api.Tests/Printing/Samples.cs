@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Printing;
 
-/// <summary>The files of tests/samples.</summary>
+/// <summary>Provides the sample files in <c>tests/samples</c>.</summary>
 internal static class Samples
 {
     public static string GetPath(string name) => Repository.PathOf($"tests/samples/{name}");

@@ -12,7 +12,7 @@ internal sealed class StalledUploads(Uri server, string dataPath, int sentBytes)
     private readonly List<Task> _requests = [];
 
     /// <summary>
-    /// The bytes of each upload that must have reached the disk. The API may still hold the rest in a buffer.
+    /// How many bytes of each upload to expect on disk. It is less than was sent, because the API buffers some data.
     /// </summary>
     public int StoredBytes => sentBytes - (128 << 10);
 
@@ -69,13 +69,13 @@ internal sealed class StalledUploads(Uri server, string dataPath, int sentBytes)
         }
         catch (IOException)
         {
-            // A closed connection ends the request, just as a response does.
+            // The API closed the connection. Treat this as a response, because the request is over either way.
         }
     }
 
     /// <summary>
-    /// Starts an upload without finishing it. Then waits until each upload has either been rejected or reached its
-    /// spool file.
+    /// Starts an upload without finishing it. Then waits until the API has either rejected or written to disk every
+    /// upload started so far.
     /// </summary>
     private async Task BeginAsync(
         string route,

@@ -132,7 +132,7 @@ public sealed class TerminalTests(PrintApi api)
         Assert.Equal(HttpStatusCode.OK, good.StatusCode);
         Assert.NotEqual(before, current);
 
-        // The job came with a new QR token. After one more rotation, that token and its successor are both valid.
+        // The job came with a new QR token. After one rotation, it is the previous token, which must still be accepted.
         var next = (string)(await terminal.ReadUntilAsync("files", Cancel))["qr_token"]!;
         var after = await NextCodeAsync(terminal);
         using var one = await api.PrintAsync(next, pin);

@@ -65,8 +65,8 @@ public class ApiFactory : WebApplicationFactory<NewToken>
         // TestServer does not support body size limits, and routing would log a warning for every request.
         builder.UseSetting("Logging:LogLevel:Microsoft.AspNetCore.Routing", "Error");
         builder.ConfigureServices(services => services.AddSingleton<DisposalSignal>());
-        // Shrink the grain directory cache. The default takes 18 MB, and slows the full garbage collections that every
-        // later silo start triggers.
+        // Shrink Orleans' grain directory cache from its default of 18 MB. Each silo start runs a full garbage
+        // collection, and the caches of earlier silos would slow it down.
         builder.ConfigureServices(services =>
             services.Configure<GrainDirectoryOptions>(directory => directory.CacheSize = 1_000)
         );
@@ -80,8 +80,8 @@ public class ApiFactory : WebApplicationFactory<NewToken>
     protected override IHost CreateHost(IHostBuilder builder)
     {
         var host = builder.Build();
-        // Create the signal before the host starts. Services are disposed in reverse order of creation, so it then
-        // fires after the database has closed.
+        // Resolve DisposalSignal before the host starts and opens the database. Services are disposed in reverse order
+        // of creation, so the signal fires only after the database has closed.
         var signal = host.Services.GetRequiredService<DisposalSignal>();
         host.Start();
         _hostDisposed = signal.Disposed;
@@ -91,8 +91,8 @@ public class ApiFactory : WebApplicationFactory<NewToken>
     public override async ValueTask DisposeAsync()
     {
         await base.DisposeAsync();
-        // Wait before deleting the folder. Program's own thread also disposes the host, and may still be closing the
-        // database.
+        // Wait for the database to close before deleting the data folder. The thread that runs the API's Main method
+        // also disposes the host, and may not have finished.
         await _hostDisposed;
         if (_ownsData && Directory.Exists(DataPath))
         {

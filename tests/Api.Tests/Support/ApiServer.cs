@@ -8,8 +8,8 @@ using Microsoft.Extensions.Logging;
 namespace Actors.Api.Tests.Support;
 
 /// <summary>
-/// The API in this process, on Kestrel and a loopback port. Use it instead of <see cref="ApiFactory"/> for WebSockets,
-/// connection limits, callbacks from other servers, and restarts.
+/// Hosts the API in the test process, on a real loopback port with Kestrel. Use it instead of <see cref="ApiFactory"/>
+/// for WebSockets, connection limits, callbacks from other servers, and restarts.
 /// </summary>
 public sealed class ApiServer : IAsyncDisposable
 {
@@ -43,7 +43,9 @@ public sealed class ApiServer : IAsyncDisposable
         return server;
     }
 
-    /// <summary>Stops the server gracefully if it runs, and starts it on the same data folder and port.</summary>
+    /// <summary>
+    /// Restarts the API with the same data folder and port. If the API is running, it is stopped gracefully first.
+    /// </summary>
     public async Task RestartAsync(params string[] arguments)
     {
         await StopAsync();

@@ -4,7 +4,7 @@ using Orleans.TestingHost;
 
 namespace Actors.Api.Tests.Support;
 
-/// <summary>The API with a wall clock that the test moves forward. Timers keep running in real time.</summary>
+/// <summary>An API fixture whose current time a test can move forward. Timers still run in real time.</summary>
 public class ClockedApi : ApiFactory
 {
     private readonly OffsetClock _clock = new();
@@ -15,7 +15,10 @@ public class ClockedApi : ApiFactory
 
     public void ResetClock() => _clock.Offset = TimeSpan.Zero;
 
-    /// <summary>Advances to the start of the next period, so that a short test stays within one period.</summary>
+    /// <summary>
+    /// Advances the clock to the next multiple of <paramref name="period"/>, such as the next midnight UTC for one day.
+    /// A short test then cannot cross that boundary.
+    /// </summary>
     public void AdvanceToNext(TimeSpan period) => Advance(period - TimeSpan.FromTicks(Now.Ticks % period.Ticks));
 
     protected override void ConfigureWebHost(IWebHostBuilder builder)

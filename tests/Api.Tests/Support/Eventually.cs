@@ -17,7 +17,9 @@ internal static class Eventually
             TestContext.Current.CancellationToken
         );
 
-    /// <summary>Reads a route until its response meets the condition, and fails with the last response.</summary>
+    /// <summary>
+    /// Repeats a GET request until the response meets the condition. On timeout, the error shows the last response.
+    /// </summary>
     public static async Task<JsonNode> GetUntilAsync(
         this HttpClient client,
         string path,
@@ -36,7 +38,7 @@ internal static class Eventually
         return response;
     }
 
-    /// <summary>Waits until a finding on the status page contains the text.</summary>
+    /// <summary>Waits until the status page reports a problem that contains the text.</summary>
     public static Task<JsonNode> WaitForFindingAsync(this HttpClient client, string text) =>
         client.GetUntilAsync("/api/status", status =>
             status["findings"]!.ToJsonString().Contains(text, StringComparison.Ordinal)

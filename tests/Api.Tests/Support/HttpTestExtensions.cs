@@ -8,7 +8,9 @@ internal static class HttpTestExtensions
     public static async Task<JsonNode> ReadJsonAsync(this HttpResponseMessage response) =>
         (await response.Content.ReadFromJsonAsync<JsonNode>(TestContext.Current.CancellationToken))!;
 
-    /// <summary>Asserts that the response is a problem with this status and code, and returns its body.</summary>
+    /// <summary>
+    /// Asserts that the response is a problem details error with this status and code, and returns its body.
+    /// </summary>
     public static async Task<JsonNode> ShouldBeProblemAsync(
         this HttpResponseMessage response,
         HttpStatusCode status,

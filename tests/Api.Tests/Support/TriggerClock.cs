@@ -14,10 +14,12 @@ internal sealed class TriggerClock : TimeProvider
         return timer;
     }
 
-    /// <summary>Waits until a timer is set to exactly this due time, and fires all such timers once.</summary>
+    /// <summary>
+    /// Waits until a timer with exactly this delay exists, and then fires every timer with that delay once.
+    /// </summary>
     public Task FireAsync(TimeSpan dueTime) => FireAsync(due => due == dueTime);
 
-    /// <summary>Waits until a timer's due time matches, and fires all such timers once.</summary>
+    /// <summary>Waits until a timer's delay matches the predicate, and then fires every matching timer once.</summary>
     public async Task FireAsync(Predicate<TimeSpan> matches)
     {
         List<Timer> timers = [];
@@ -35,7 +37,8 @@ internal sealed class TriggerClock : TimeProvider
 
         public bool Change(TimeSpan dueTime, TimeSpan period)
         {
-            // The lock keeps a test that sees the new due time from firing the timer before it has been set.
+            // Record the due time and set the timer in one step. Otherwise, a test could fire the timer in between, and
+            // setting it would then undo that.
             lock (_lock)
             {
                 clock._dueTimes[this] = dueTime;

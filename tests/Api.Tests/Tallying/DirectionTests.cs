@@ -215,7 +215,10 @@ public sealed class DirectionTests(SharedApiFactory api)
         }
     }
 
-    /// <summary>Stores all readers as entry readers of version 0.1.0, and reverts the schema scripts.</summary>
+    /// <summary>
+    /// Simulates a database of version 0.1.0. Makes every reader an entry reader, and undoes the schema scripts that
+    /// migrate readers, so that they run again.
+    /// </summary>
     private static async Task RevertToReleasedStorageAsync(string dataPath)
     {
         await using var tables = new SqliteConnection($"Data Source={dataPath}/actors.db;Pooling=false");

@@ -107,7 +107,7 @@ public sealed class ExitRouteTests(SharedApiFactory api)
         Assert.Equal(wrong, (string)log[1]!["related"]!);
         Assert.All(log, row => Assert.Equal("Nord", (string)row!["gate"]!));
 
-        // A legacy client, identified by its numeric cursor, receives no undos, exits or refusals.
+        // A request with a numeric cursor comes from a legacy client, so its response omits undos, exits and refusals.
         Assert.Equal(
             ["seen", "seen"],
             (await campaign.SyncAsync(door, new { since = 1 }))["events"]!
@@ -162,7 +162,7 @@ public sealed class ExitRouteTests(SharedApiFactory api)
             await csv.Content.ReadAsStringAsync(TestContext.Current.CancellationToken)
         );
 
-        // Renaming keeps the capacity. A capacity of 0 removes it.
+        // Renaming the campaign keeps its capacity limit. Setting the capacity to 0 removes the limit.
         using var renamed = await campaign.Staff.PutAsJsonAsync(
             $"/api/campaigns/{campaign.Slug}".ToUri(),
             new { name = "Expo 2" },

@@ -313,7 +313,7 @@ public sealed class HubTests(SharedApiFactory api)
         Assert.Equal(now + expected, (double)tallied!["timestamp"]!, tolerance: 60);
     }
 
-    /// <summary>Covers clients behind a proxy that blocks WebSockets.</summary>
+    /// <summary>Tests the transports that SignalR uses when a proxy blocks WebSockets.</summary>
     [Theory]
     [InlineData(HttpTransportType.ServerSentEvents)]
     [InlineData(HttpTransportType.LongPolling)]

@@ -5,7 +5,8 @@ namespace Actors.Api.Tests.Tallying;
 public sealed partial class ImportTests
 {
     /// <summary>
-    /// The expected top left corners, in points, were computed from the Avery templates of gLabels 3.4.1.
+    /// The test data is the top left corner of each format's last label, in points. It was computed from the Avery
+    /// templates of gLabels 3.4.1.
     /// </summary>
     [Theory]
     [InlineData("l7160", 395.6, 691.9)]

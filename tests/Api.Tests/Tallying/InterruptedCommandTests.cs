@@ -2,7 +2,9 @@ using Orleans.Concurrency;
 
 namespace Actors.Api.Tests.Tallying;
 
-/// <summary>Tests staff operations that overlap with another one, or whose API process fails halfway.</summary>
+/// <summary>
+/// Tests staff operations that run at the same time as another operation, or that are cut short by an API failure.
+/// </summary>
 public sealed class InterruptedCommandTests(InterruptedCommandTests.InterceptedApi api)
     : IClassFixture<InterruptedCommandTests.InterceptedApi>
 {
@@ -98,7 +100,7 @@ public sealed class InterruptedCommandTests(InterruptedCommandTests.InterceptedA
         using var response = await campaign.Staff.PostAsJsonAsync(path, body, Cancel);
     }
 
-    /// <summary>An API whose commands to grains can be intercepted.</summary>
+    /// <summary>An API fixture in which a test can delay or fail the grain calls that change data.</summary>
     public sealed class InterceptedApi : TallyApi
     {
         public InterceptedApi() =>
@@ -107,7 +109,10 @@ public sealed class InterruptedCommandTests(InterruptedCommandTests.InterceptedA
         internal CommandFilter Commands { get; } = new();
     }
 
-    /// <summary>Intercepts the commands that the API sends to tallying grains, but not calls between grains.</summary>
+    /// <summary>
+    /// Intercepts commands, which are the API's calls to tallying grains that change data. Calls between grains are not
+    /// affected.
+    /// </summary>
     internal sealed class CommandFilter : IOutgoingGrainCallFilter
     {
         private Func<Task>? _beforeCommand;
@@ -131,7 +136,7 @@ public sealed class InterruptedCommandTests(InterruptedCommandTests.InterceptedA
                 return operation();
             };
 
-        /// <summary>Runs an operation and fails all of its commands except the first.</summary>
+        /// <summary>Runs an operation, lets its first command through, and makes every later command fail.</summary>
         public async Task AllowOnlyOneAsync(Func<Task> operation)
         {
             var count = 0;
@@ -149,7 +154,10 @@ public sealed class InterruptedCommandTests(InterruptedCommandTests.InterceptedA
             }
         }
 
-        /// <summary>In tallying, queries interleave and the commands of staff do not.</summary>
+        /// <summary>
+        /// Returns whether the call changes a tallying grain. Read-only methods are recognized by their
+        /// <c>[AlwaysInterleave]</c> attribute.
+        /// </summary>
         private static bool IsTallyingCommand(IOutgoingGrainCallContext context) =>
             context.InterfaceMethod is { DeclaringType.Namespace: "Actors.Tallying" } method
             && !method.IsDefined(typeof(AlwaysInterleaveAttribute), inherit: false);

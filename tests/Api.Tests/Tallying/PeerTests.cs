@@ -164,7 +164,7 @@ public sealed class PeerTests(SharedApiFactory api)
         Assert.Equal(["Nord", "Sud", "Nord"], log.Select(row => (string?)row!["reader_name"]));
         Assert.Equal(now - 30, (double)log[0]!["timestamp"]!, precision: 2);
 
-        // A scan that another phone relayed does not update the last contact time of the reader that made it.
+        // Relaying a scan must not make the reader that made the scan appear recently online.
         var contacts = await WaitForTextAsync(
             async () =>
                 (
@@ -359,8 +359,8 @@ public sealed class PeerTests(SharedApiFactory api)
         }
 
         /// <summary>
-        /// Creates a phone whose reader has no creation time, so that the API does not clamp the times of backdated
-        /// scans.
+        /// Creates a phone whose reader has no creation time. The API never dates a scan before its reader was created,
+        /// so use this phone to backdate scans.
         /// </summary>
         public static async Task<Peer> OpenLegacyAsync(TallyCampaign campaign, string name, ReaderDirection direction)
         {

@@ -12,7 +12,7 @@ internal sealed class ReaderPage : IAsyncDisposable
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    /// <summary>Connects, and returns once the page receives pushes.</summary>
+    /// <summary>Connects to the readers' hub and waits until the connection is subscribed to live updates.</summary>
     public static async Task<ReaderPage> OpenAsync(TallyApi api, string reader)
     {
         var page = new ReaderPage(
@@ -23,8 +23,8 @@ internal sealed class ReaderPage : IAsyncDisposable
             )
         );
 
-        // Make a dummy call to wait for the subscription. The handshake can complete before OnConnectedAsync has
-        // subscribed the page, but a call cannot.
+        // Make a dummy call to wait for the subscription. SignalR handles calls only after OnConnectedAsync, which
+        // subscribes the page, has finished.
         await page.CallAsync("NoSuchMethod", new { });
         return page;
     }

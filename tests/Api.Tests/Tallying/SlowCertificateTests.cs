@@ -7,7 +7,7 @@ public sealed class SlowCertificateTests
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     /// <summary>
-    /// The test locks the database to make the certificate grain slow, as on a silo that has just started.
+    /// Simulates a slow certificate grain, such as one on a silo that has just started, by locking the database.
     /// </summary>
     [Fact]
     public async Task Scan_DecidedAfterTheReaderGrainTimesOut_StillReturnsItsOutcome()
@@ -38,7 +38,8 @@ public sealed class SlowCertificateTests
             await database.OpenAsync(Cancel);
             await using var writing = await database.BeginTransactionAsync(Cancel);
             scanning = ScanAsync();
-            // Trigger the call timeout. Its timer is set to whatever remains of the 44 seconds, so match a range.
+            // Fire the 44-second Tally:CallTimeout now. Its timer is set to the time that is left, which is slightly
+            // less, so match a range.
             await clock.FireAsync(due => due.TotalSeconds is > 35 and <= 44);
             await Eventually.TrueAsync(() =>
                 server.Log[logLength..].Contains("did not decide", StringComparison.Ordinal)

@@ -45,7 +45,8 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
     }
 
     /// <summary>
-    /// Stores a reader as version 0.1.0 did, without a creation time. Its scans can therefore be backdated.
+    /// Stores a reader without a creation time, as version 0.1.0 did. A scan is never dated before its reader was
+    /// created, so use this reader to backdate scans.
     /// </summary>
     public async Task<string> NewLegacyReaderAsync(string name = "Gate", ReaderDirection direction = default)
     {
@@ -56,7 +57,7 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
         );
         var reader = new ReaderInfo(Slug, name, [], Tally: true, OfflineRoster: false, null, null, null, direction);
         await storage.WriteStateAsync("reader", grain.GetGrainId(), new GrainState<ReaderInfo>(reader));
-        // The activation adds the reader to the list of readers.
+        // Activate the grain, so that it adds itself to the campaign's list of readers.
         await grain.GetAsync();
         return id.ToString();
     }
@@ -111,7 +112,9 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
     public static StringContent Json(string json, string type = "application/json") =>
         new(json, Encoding.UTF8, MediaTypeHeaderValue.Parse(type));
 
-    /// <summary>Asserts that the response is a success envelope, and returns its <c>data</c> property.</summary>
+    /// <summary>
+    /// Asserts that the response reports success, and returns the <c>data</c> property of its JSON body.
+    /// </summary>
     public static async Task<JsonNode> ReadDataAsync(HttpResponseMessage response)
     {
         using (response)
@@ -124,7 +127,9 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
         }
     }
 
-    /// <summary>Asserts that the response is an error envelope with the given status and code.</summary>
+    /// <summary>
+    /// Asserts that the response has the given HTTP status, and that its JSON body has the given error code.
+    /// </summary>
     public static async Task ShouldRefuseAsync(HttpResponseMessage response, HttpStatusCode status, string code)
     {
         using (response)

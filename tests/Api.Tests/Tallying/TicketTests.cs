@@ -107,7 +107,7 @@ public sealed class TicketTests(SharedApiFactory api)
             (picture.StatusCode, picture.Content.Headers.ContentType?.MediaType)
         );
 
-        // A certificate's key works neither for another certificate nor in another campaign.
+        // The key in a QR code URL must not work for another certificate or in another campaign.
         var key = new Uri(address).Query;
         var stranger = await campaign.NewCertificateAsync();
         foreach (

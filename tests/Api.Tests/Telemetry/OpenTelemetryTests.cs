@@ -6,8 +6,8 @@ using OpenTelemetry.Trace;
 namespace Actors.Api.Tests.Telemetry;
 
 /// <summary>
-/// Tests the OpenTelemetry setup. A system test covers trace export, because here an activity listener would also see
-/// the APIs of other tests.
+/// Tests the OpenTelemetry setup. Trace export is tested in System.Tests instead, because in this process the traces of
+/// concurrent tests would mix.
 /// </summary>
 public sealed class OpenTelemetryTests(SharedApiFactory plain)
 {

@@ -4,8 +4,8 @@ using Actors.Api.Webhooks;
 namespace Actors.Api.Tests.Webhooks;
 
 /// <summary>
-/// Tests the webhook routes. The tests reuse the notification fixture, whose API allows private IP addresses for push
-/// endpoints but not for webhooks.
+/// Tests the webhook routes. The fixture allows private IP addresses for Web Push, which must not allow them for
+/// webhooks too.
 /// </summary>
 [Collection(PushCollection.Name)]
 public sealed class WebhookRouteTests(PushApi api)

@@ -88,7 +88,8 @@ internal sealed class BrowserPush
     /// Delivers a message to the service worker once it is active, and waits until the worker has handled it.
     /// </summary>
     /// <remarks>
-    /// Do not list the notifications earlier: Chromium then discards one that is stored but not yet displayed.
+    /// Do not list the displayed notifications until this method completes. Listing them makes Chromium discard a
+    /// notification that is stored but not yet displayed.
     /// </remarks>
     public async Task DeliverAsync(PushedMessage message)
     {

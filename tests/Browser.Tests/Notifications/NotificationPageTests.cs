@@ -95,7 +95,7 @@ public sealed class NotificationPageTests
         await page.ReloadAsync();
         await ExpectAsync("#push-off", ann: 0, bob: 1);
 
-        // It is also renewed when the push service dropped it without the browser noticing.
+        // A subscription is also renewed if the push service dropped it without the browser noticing.
         portal.Service.Unsubscribe(device);
         await portal.SendAsync(
             new

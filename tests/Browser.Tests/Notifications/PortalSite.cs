@@ -5,8 +5,8 @@ using Microsoft.AspNetCore.Http;
 namespace Actors.Browser.Tests.Notifications;
 
 /// <summary>
-/// A portal on another origin, built as docs/how-to/notifications.md describes. Its own service worker imports the
-/// Actors worker, and its content security policy allows only itself and the API.
+/// A test website that uses Actors notifications from another origin, as docs/how-to/notifications.md describes. Its
+/// service worker imports the Actors service worker. Its content security policy allows only itself and the API.
 /// </summary>
 internal sealed class PortalSite : IAsyncDisposable
 {

@@ -64,7 +64,8 @@ public sealed class RealPushTests
             (bool)body["items"]!.AsArray().Single(item => (string?)item!["id"] == open)!["acked"]!
         );
 
-        // When a notification is read on another device, the open page removes it, so no push is needed.
+        // When a notification is read on another device, the page that is open in this browser removes it. The API
+        // sends no push for that.
         var elsewhere = await portal.SendAsync(
             new
             {
@@ -89,8 +90,8 @@ public sealed class RealPushTests
         await portal.UntilAsync($"/api/notifications/{last}", body => (int?)body["counts"]!["sent"] == 2);
         Assert.Equal(4, service.AcceptedCount);
 
-        // Subscribe without a user agent, so that the API does not know that this is Firefox and sends it a removal
-        // push. Firefox must display something for every push, so it shows a placeholder.
+        // Subscribe without a user agent, so that the API cannot recognise Firefox. The API then sends a push to remove
+        // the notification. Firefox must display something for every push, so a placeholder appears.
         var subscription = await firefox.RunAsync(
             "navigator.serviceWorker.ready.then((worker) => worker.pushManager.getSubscription()).then(JSON.stringify)"
         );

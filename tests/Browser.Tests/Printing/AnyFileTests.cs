@@ -5,7 +5,9 @@ namespace Actors.Browser.Tests.Printing;
 /// <summary>Tests the upload page with non-PDF files and with a personal printer.</summary>
 public sealed class AnyFileTests
 {
-    /// <summary>A script that returns the preview's colour at 2 %, 10 % and 90 % of its height.</summary>
+    /// <summary>
+    /// A script that samples the preview's colour at three points: 2 %, 10 % and 90 % of the way down.
+    /// </summary>
     private const string Colours = """
         canvas => [0.02, 0.1, 0.9].map(part => {
           const [red, green, blue] = canvas.getContext('2d').getImageData(canvas.width * 0.6, canvas.height * part, 1, 1).data;

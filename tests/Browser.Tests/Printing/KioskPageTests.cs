@@ -41,7 +41,8 @@ public sealed partial class KioskPageTests
         await Expect(kiosk.Page.Locator("#qr")).ToHaveAttributeAsync("data-token", Link());
         await Expect(kiosk.Page.Locator("#keys")).ToHaveTextAsync("23456789ABCDEFGHJKLMNPQRSTUVWXYZ");
 
-        // Press keys on Russian, Greek, AZERTY and QWERTZ layouts. The last, "0", occurs only in legacy PINs.
+        // Press keys on Russian, Greek, AZERTY and QWERTZ keyboards. The last key is "0", which only legacy PINs
+        // contain.
         (string, string)[] keys =
         [
             ("ф", "KeyA"),
@@ -169,7 +170,10 @@ public sealed partial class KioskPageTests
         await page.ExpectAsync(".job", "Printed at Hall");
     }
 
-    /// <summary>Queues a job for the terminal with its QR token, and disconnects the terminal.</summary>
+    /// <summary>
+    /// Connects as a legacy terminal, sends it a print job, and disconnects without fetching the job, so that the job
+    /// stays queued.
+    /// </summary>
     private static async Task QueueAsync(ApiServer api, HttpClient client, string token, string pin)
     {
         await using var before = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Token);

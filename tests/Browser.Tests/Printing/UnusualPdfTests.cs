@@ -3,7 +3,8 @@ using static Microsoft.Playwright.Assertions;
 namespace Actors.Browser.Tests.Printing;
 
 /// <summary>
-/// Tests that the web pages can render every PDF that the API accepts. The two use different PDF libraries.
+/// Tests that the web pages can render every PDF that the API accepts, although they use a different PDF library from
+/// the API.
 /// </summary>
 public sealed class UnusualPdfTests
 {

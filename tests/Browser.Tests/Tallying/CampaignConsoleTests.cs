@@ -13,7 +13,8 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        // Use a dedicated API, because opening a replaced reader's link counts against the shared rate limit.
+        // Use a dedicated API. A test opens a reader link that is no longer valid, which would use up the shared API's
+        // rate limit for failed attempts.
         _api = await TestApi.StartAsync();
         _door = await _api.OpenDoorAsync(_slug);
     }

@@ -36,8 +36,8 @@ public sealed class OnlineDuplicateTests
         using var response = await client.PostAsJsonAsync($"/pointage/?uuid={southReader.Segments[^1]}", body, Token);
         response.EnsureSuccessStatusCode();
 
-        // Create a real conflict as a marker. Once the page lists it, the page has also processed the earlier
-        // duplicate.
+        // Create a real conflict and wait for the page to list it. This proves that the page has also processed the
+        // earlier duplicate.
         var (later, laterCode) = await door.AddCertificateAsync("Grace Hopper", Token);
         await northPage.ScanAsync(laterCode, "first");
         await door.ScanAsync(southReader, later, Token, offline: true);

@@ -37,7 +37,7 @@ public abstract class PairedPhonesTests(bool isFirefox)
         );
         await a.Chromium!.Page.CheckAppearanceAsync("hand-4-isolated");
 
-        // Retry in the opposite order, with a late second scan.
+        // Retry the pairing. This time B scans first, and A scans only after B has shown a reminder.
         await a.Host.IsolateAsync(isIsolated: false);
         await a.TouchAsync("pairing-retry");
         await b.TouchAsync("pairing-retry");
@@ -63,7 +63,7 @@ public abstract class PairedPhonesTests(bool isFirefox)
         await b.Host.SetOutOfReachAsync(isOut: false);
         await ExpectKnownAsync(a, guests[1], "Door B", inside: 2);
 
-        // After reconnecting, the phones prepare new spare connections. These let them reconnect again even if one
+        // After reconnecting, the phones prepare new spare connections. With those, they can reconnect even if one
         // phone's IP address changes.
         await Task.WhenAll(a.UntilSparesExchangedAsync(), b.UntilSparesExchangedAsync());
         await a.Host.LeaveAsync();

@@ -32,7 +32,7 @@ public sealed class ReaderPage(Phone phone)
         await Page.WaitForFunctionAsync("() => navigator.serviceWorker.controller !== null");
     }
 
-    /// <summary>Types a code at the speed of a keyboard-wedge scanner.</summary>
+    /// <summary>Types a code at the speed of a handheld barcode scanner.</summary>
     public Task ScanByWedgeAsync(string code) => Page.EvaluateAsync(Phone.TypeAsScanner, code);
 
     /// <summary>
@@ -78,7 +78,7 @@ public sealed class ReaderPage(Phone phone)
     public Task OpenReviewAsync() => Page.EvaluateAsync("() => document.getElementById('review').click()");
 
     /// <summary>Waits until the page shows a scan result of the given kind.</summary>
-    /// <param name="tone">first, seen, refused, unconfirmed or valid.</param>
+    /// <param name="tone">The kind of result: first, seen, refused, unconfirmed or valid.</param>
     public async Task ExpectAnswerAsync(string tone)
     {
         try

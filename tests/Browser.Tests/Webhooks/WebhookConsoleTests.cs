@@ -79,7 +79,7 @@ public sealed class WebhookConsoleTests
         var secret = await desk.Main.Locator("code").InnerTextAsync();
         await desk.Page.CheckAppearanceAsync("console-webhooks");
 
-        // A test delivery bypasses the retry backoff.
+        // Put the webhook into a long retry backoff, to check that a test delivery is sent anyway.
         await using var storage = new ServiceCollection()
             .AddSqliteStorage(api.DataPath, exclusive: false)
             .AddCapabilityStores()

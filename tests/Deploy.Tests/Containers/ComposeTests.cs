@@ -87,8 +87,8 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
         });
         await StepAsync("all killed and recreated", async () =>
         {
-            // The cluster must recover although the killed silos are still listed as active in the membership table,
-            // and the new silos have different IP addresses.
+            // After this stop, the membership table still lists the old silos as active, and the new silos get
+            // different IP addresses. The cluster must recover anyway.
             await engine.RunAsync($"docker stop --time 0 $({Compose} ps -q)");
             await guide.RunSectionAsync("Upgrade or stop", Cancel);
             await ScanAsync();
@@ -142,7 +142,8 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
             Cancel
         );
         Assert.Contains("Zoé", await engine.RunAsync("pdftotext badges.pdf -"), StringComparison.Ordinal);
-        // A process fails to start if its image lacks the time zone, so this proves that the zone is installed.
+        // A process does not start if its time zone is missing from the image. So finding the zone in the running
+        // settings proves that it is installed.
         Assert.Contains(
             Zone,
             await Client.GetStringAsync("/api/settings?search=Public", Cancel),

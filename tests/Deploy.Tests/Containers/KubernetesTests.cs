@@ -4,7 +4,8 @@ using k8s.Models;
 namespace Actors.Deploy.Tests.Containers;
 
 /// <summary>
-/// Applies deploy/kubernetes to a real control plane. There is no node, so the test starts the pods' containers itself.
+/// Applies deploy/kubernetes to a real Kubernetes control plane. The cluster has no worker node, so the test starts the
+/// pods' containers itself.
 /// </summary>
 public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
 {
@@ -89,7 +90,8 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
     }
 
     /// <summary>
-    /// Checks the references between objects, which the Kubernetes API server accepts even when they are dangling.
+    /// Checks that every reference between the Kubernetes objects resolves. The Kubernetes API server does not check
+    /// this.
     /// </summary>
     private async Task CheckReferencesAsync(V1Pod silo, V1Pod api)
     {

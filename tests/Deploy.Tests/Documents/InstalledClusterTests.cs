@@ -55,7 +55,7 @@ public sealed class InstalledClusterTests(InstalledCluster machine) : IClassFixt
 
         await guide.RunNextAsync("Clock wrong", Cancel);
         await guide.RunNextAsync("Clock wrong", Cancel);
-        // A container cannot set the clock, so removing libfaketime simulates an NTP correction.
+        // Simulate an NTP correction by removing libfaketime, because the container cannot set the real clock.
         await guide.TypeAsync("sed -i /faketime/Id /etc/actors{,-silo}/secrets.env", Cancel);
         await guide.RunSectionAsync("Clock wrong", Cancel);
 

@@ -32,7 +32,7 @@ public class InstalledMachine : IAsyncLifetime
     protected static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     /// <summary>
-    /// Returns a shell command that retries another one for up to 90 seconds, and prints the journal on timeout.
+    /// Wraps a shell command so that it is retried for up to 90 seconds. On timeout, the systemd journal is printed.
     /// </summary>
     public static string Until(string command) =>
         $"SECONDS=0; until {command}; do [ $SECONDS -lt 90 ] || {{ journalctl -n 20; false; }}; sleep 0.5; done";
@@ -72,7 +72,8 @@ public class InstalledMachine : IAsyncLifetime
     }
 
     /// <summary>
-    /// Opens a document in a root shell in the container, in the release folder, with an admin token in TOKEN.
+    /// Opens a document whose commands run as root in the container's release folder. The TOKEN variable holds an admin
+    /// token.
     /// </summary>
     public Document Open(string name) =>
         new(name) { Bash = GetEnterCommand("--all"), Variables = { ["TOKEN"] = _token } };

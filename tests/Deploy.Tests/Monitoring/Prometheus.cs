@@ -45,8 +45,8 @@ internal sealed partial class Prometheus : IAsyncDisposable
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     /// <summary>
-    /// Matches a PromQL series selector. It can require braces, because every selector in deploy/monitoring filters by
-    /// job.
+    /// Matches a PromQL series selector, such as <c>up{job="actors"}</c>. Selectors without braces are not matched, but
+    /// deploy/monitoring has none.
     /// </summary>
     [GeneratedRegex(
         """\w+\{((?<label>\w+)[=!~]+"[^"]*"(, ?)?)+\}""",
@@ -83,8 +83,8 @@ internal sealed partial class Prometheus : IAsyncDisposable
     }
 
     /// <summary>
-    /// Returns the labels that the query or legend uses and that no matching series has. If a selector matches no
-    /// series, all its labels are returned.
+    /// Returns the labels that a query or its legend refers to but that Prometheus does not have for those series. If a
+    /// selector matches no series, all its labels are returned.
     /// </summary>
     public async Task<List<string>> FindUnknownAsync(string query, string legend)
     {

@@ -2,7 +2,7 @@ using Actors.Grains.Tests.Tallying;
 
 namespace Actors.Grains.Tests.Jobs;
 
-/// <summary>Tests when the recurring jobs of a cluster run, using the hourly log retention as the example.</summary>
+/// <summary>Tests the scheduling of cluster-wide recurring jobs. The hourly log retention job is the example.</summary>
 public sealed class RecurringJobTests
 {
     private readonly Faults _log = new();
@@ -12,7 +12,7 @@ public sealed class RecurringJobTests
     [Fact]
     public async Task Retention_OnTwoSilos_RunsOncePerInterval()
     {
-        // Disposing the cluster waits for the runs that have started.
+        // Disposing the cluster waits for running jobs to finish.
         await using (var cluster = await StartAsync())
         {
             cluster.Clock.Advance(TimeSpan.FromHours(1));

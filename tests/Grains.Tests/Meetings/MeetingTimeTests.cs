@@ -41,8 +41,8 @@ public sealed class MeetingTimeTests
         await using var world = await MeetingWorld.StartAsync();
         await world.AddAsync(MeetingWorld.Link(email: "marie@example.org"), invites: true);
         await world.TakeMailsAsync();
-        // Advance by a second, so that the reminder's due time differs from that of an unrelated one-minute timer. The
-        // test recognizes the reminder's timer by its due time.
+        // The test finds the reminder's timer by its due time. Advance by a second, so that an unrelated one-minute
+        // timer is not due at the same time.
         world.AdvanceSeconds(1);
         world.MailFaults.FailsEnqueue = true;
         await Assert.ThrowsAnyAsync<Exception>(() => world.Meeting.EndAsync(close: true));
@@ -102,7 +102,7 @@ public sealed class MeetingTimeTests
             MeetingWorld.PollInterval,
             TestContext.Current.CancellationToken
         );
-        // Polling runs at the full rate for the first two minutes. Skip them to measure the idle rate.
+        // For the first two minutes, even an idle server is polled on every tick. Skip that period before measuring.
         await AdvanceTicksAsync(world, 50);
 
         Assert.InRange(await AdvanceTicksAsync(world, 100), 9, 11);

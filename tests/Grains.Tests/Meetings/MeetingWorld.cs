@@ -7,7 +7,7 @@ internal sealed class MeetingWorld : IAsyncDisposable
 {
     public const string Server = "visio";
 
-    /// <summary>The name of the reminder that expires a meeting.</summary>
+    /// <summary>The name of the Orleans reminder that deletes an expired meeting.</summary>
     public const string Expiry = "expiry";
 
     /// <summary>
@@ -117,7 +117,9 @@ internal sealed class MeetingWorld : IAsyncDisposable
 
     public async Task<LinkInfo> InviteAgainAsync() => (await Meeting.InviteAsync("marie", PublicOrigin)).Link!;
 
-    /// <summary>Joins through a link, by default confirming if the link requires it.</summary>
+    /// <summary>
+    /// Joins the meeting through a personal link. By default, also gives the confirmation that a single-use link needs.
+    /// </summary>
     public async Task<JoinOutcome> JoinAsync(LinkInfo link, string visitor = "a", bool confirms = true) =>
         (await Meeting.JoinByLinkAsync(new JoinByLink(link.Key, visitor, confirms))).Outcome;
 
@@ -168,7 +170,7 @@ internal sealed class MeetingWorld : IAsyncDisposable
                 is not null
         );
 
-    /// <summary>Deletes sent mails from the queue, so that it no longer deduplicates them.</summary>
+    /// <summary>Deletes sent mails from the queue. The queue would then accept a mail with the same ID again.</summary>
     public async Task DeleteSentMailsAsync() =>
         await Cluster
             .Services.GetRequiredService<MailStore>()

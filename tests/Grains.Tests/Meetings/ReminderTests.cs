@@ -1,6 +1,6 @@
 namespace Actors.Grains.Tests.Meetings;
 
-/// <summary>Tests that users of personal links are reminded shortly before the meeting.</summary>
+/// <summary>Tests that the holder of a personal link gets a notification shortly before the meeting starts.</summary>
 public sealed class ReminderTests
 {
     private const string Remind = "remind";
@@ -18,8 +18,8 @@ public sealed class ReminderTests
 
         await UntilRemindedAsync(world, "marie");
         var (id, reminder) = ((await ListAsync(world, "marie"))[0].Id, (await ListAsync(world, "marie"))[0].Content);
-        // The notification contains the join link, and any sender that knows its ID can read it. The ID must therefore
-        // be unguessable.
+        // The notification's ID must be unguessable. Any sender that knows the ID can read the notification, which
+        // contains the join link.
         Assert.Matches("^meeting-[0-9a-f]{32}$", id);
         Assert.Equal(
             ("Bientôt : RDV", Urgency.High, "meetings"),
@@ -82,8 +82,8 @@ public sealed class ReminderTests
         );
 
     /// <summary>
-    /// Waits until the next reminder is registered. Call this before advancing the clock, because the grain sets the
-    /// reminder relative to the current time.
+    /// Waits until the grain has scheduled its next Orleans reminder. Call this before advancing the clock. Otherwise,
+    /// the grain could start the reminder's delay from the advanced time.
     /// </summary>
     private static Task UntilScheduledAsync(MeetingWorld world, DateTimeOffset due)
     {

@@ -1,11 +1,11 @@
 namespace Actors.Grains.Tests.Notifications;
 
-/// <summary>Tests when a notification is sent, retried and expired.</summary>
+/// <summary>Tests the timing of sending, retrying and expiring notifications.</summary>
 public sealed class DeliveryTimeTests
 {
     /// <summary>
-    /// How far the fake clock advances per poll. A slow machine polls more times, so a larger step could pass a
-    /// deadline by accident.
+    /// How far the fake clock advances each time a test checks its condition. It is small because a slow machine needs
+    /// many checks, and their steps must not add up to a message's lifetime.
     /// </summary>
     private static readonly TimeSpan s_smallStep = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan s_second = TimeSpan.FromSeconds(1);
@@ -87,8 +87,8 @@ public sealed class DeliveryTimeTests
                 : ScriptedSender.Success;
         await world.SubscribeAsync("ada");
         var first = await world.SendAsync("ada", "First");
-        // Wait until the queue has handled the 429 response and paused the push service. The sender records the attempt
-        // earlier, so waiting for that would not be enough.
+        // Wait until the queue has handled the 429 response and paused the push service. Checking Sender.Sent is not
+        // enough, because an attempt appears there before its response is handled.
         await world.AdvanceUntilAsync(() => IsRetryingAsync(world, first), s_smallStep);
         isBusy = false;
         var firstAttemptAt = world.Sender.Sent.First().At;
@@ -131,8 +131,8 @@ public sealed class DeliveryTimeTests
         world.Sender.Respond = _ => ScriptedSender.Success;
         await world.AdvanceUntilAsync(() => Task.FromResult(!world.Sender.Accepted.IsEmpty), s_second / 2);
 
-        // Stop the clock. If due messages are still sent, the queue partitions have resumed without waiting for their
-        // own backoff to end.
+        // Stop the clock, so that no backoff can end. Messages are then sent only if the first success has resumed all
+        // queue partitions.
         await world.AdvanceUntilAsync(
             () => Task.FromResult(world.Sender.Accepted.Count >= users.Count / 2),
             TimeSpan.Zero

@@ -23,7 +23,7 @@ internal sealed class ScriptedSender : IPushSender
     public async Task<PushResponse> SendAsync(PushMessage message, CancellationToken cancellationToken)
     {
         var sentAt = Time.GetUtcNow();
-        // A real request never completes synchronously.
+        // Yield, because a real HTTP request never completes synchronously.
         await Task.Yield();
         var response = Respond(message);
         Sent.Enqueue((sentAt, message));

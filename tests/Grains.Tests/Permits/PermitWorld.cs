@@ -54,7 +54,7 @@ internal sealed class PermitWorld : IAsyncDisposable
 
     public IScheduleGrain Schedule(string name) => Cluster.Grains.GetScheduleGrain(name);
 
-    /// <summary>Saves a dossier as if the source had just delivered it.</summary>
+    /// <summary>Saves a dossier as if it had just been imported.</summary>
     public async Task<SaveDossierStatus> SaveAsync(SampleDossier dossier)
     {
         using var document = JsonDocument.Parse(dossier.ToString());
@@ -81,7 +81,9 @@ internal sealed class PermitWorld : IAsyncDisposable
             .FindAsync(number, TestContext.Current.CancellationToken)
             .AsTask();
 
-    /// <summary>Advances the clock in one jump, and then by one more interval of the periodic dossier check.</summary>
+    /// <summary>
+    /// Advances the clock by the given time, and then far enough for the periodic dossier check to run.
+    /// </summary>
     public void Advance(TimeSpan time)
     {
         Cluster.Clock.Advance(time);

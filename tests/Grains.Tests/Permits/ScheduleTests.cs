@@ -135,7 +135,7 @@ public sealed class ScheduleTests
                 .WithState("closed", new(2025, 12, 31, 22, 59, 0, TimeSpan.Zero))
                 .WithDates(s_first, s_first.AddDays(90))
         );
-        // This is midnight in Paris, so the dossier belongs to January.
+        // 23:00 UTC on 31 December is midnight in Paris, so this dossier belongs in January's report.
         await world.SaveAsync(
             new SampleDossier().WithNumber(100_002).WithState("refused", new(2025, 12, 31, 23, 0, 0, TimeSpan.Zero))
         );

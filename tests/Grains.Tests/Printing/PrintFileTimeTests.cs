@@ -40,7 +40,7 @@ public sealed class PrintFileTimeTests
         Assert.NotNull(file);
         Assert.Equal("AB12CD", Assert.Single(await expiries.ListUnlistedAsync(Cancel)));
 
-        // A crash before the state write leaves only the row.
+        // Simulate a crash during a reservation: the expiry row was written, but the grain state was not.
         await expiries.AddAsync([("CRASH1", file.ExpiresAt)], Cancel);
 
         cluster.Clock.Advance(TimeSpan.FromHours(169));

@@ -1,6 +1,8 @@
 namespace Actors.Grains.Tests.Printing;
 
-/// <summary>Tests that a submission is idempotent, and is completed or undone after an interruption.</summary>
+/// <summary>
+/// Tests that submitting a print job is idempotent, and that an interrupted submission is later completed or undone.
+/// </summary>
 public sealed class PrintSubmissionTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -82,7 +84,9 @@ public sealed class PrintSubmissionTests
 
     private static async Task<Guid?> GetBoundJobAsync(PrintWorld world) => (await world.File.GetAsync())!.Job?.Job;
 
-    /// <summary>Discards the grains' memory, and advances the clock until no intent is stored.</summary>
+    /// <summary>
+    /// Deactivates all grains, as a crash would, and advances the clock until no unfinished submission is left.
+    /// </summary>
     private static async Task RecoverAsync(PrintWorld world)
     {
         await world.Cluster.DeactivateAllAsync();

@@ -1,6 +1,6 @@
 namespace Actors.Grains.Tests.Printing;
 
-/// <summary>A cluster with one member who has a monthly limit, and one uploaded file of that member.</summary>
+/// <summary>A test cluster with one member, who has a monthly sheet quota and one uploaded file.</summary>
 internal sealed class PrintWorld(GrainCluster cluster, GrainFaults faults) : IAsyncDisposable
 {
     public const string TerminalId = "hall";

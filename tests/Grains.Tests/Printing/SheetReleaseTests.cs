@@ -1,6 +1,6 @@
 namespace Actors.Grains.Tests.Printing;
 
-/// <summary>Tests that reserved sheets become available again after a failed attempt to release them.</summary>
+/// <summary>Tests that a member gets reserved quota back even if the first attempt to release it fails.</summary>
 public sealed class SheetReleaseTests
 {
     [Fact]

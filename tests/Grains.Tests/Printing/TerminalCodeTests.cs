@@ -46,9 +46,8 @@ public sealed class TerminalCodeTests
 
         cluster.Clock.Advance(displayTime);
         var second = (await screen.NextAsync()).Text;
-        // Wait until the grain has restarted its rotation timer, which happens after it pushes the QR token. Any grain
-        // call does this, because it queues behind the current turn. Checking the clock's timers would not work,
-        // because another timer has the same period.
+        // The grain restarts its rotation timer only after it has pushed the QR token. Wait for that with a grain call,
+        // which cannot run until the grain has finished its current work.
         await Terminal(cluster).GetAsync();
         cluster.Clock.Advance(gracePeriod + aSecond);
         Assert.Equal(QueueStatus.UnknownToken, await PrintAsync(cluster, first));

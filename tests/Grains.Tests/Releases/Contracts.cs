@@ -5,8 +5,8 @@ using System.Security.Cryptography;
 namespace Actors.Grains.Tests.Releases;
 
 /// <summary>
-/// Describes what processes of two versions must agree on, as <c>key = value</c> lines: grain calls, their arguments,
-/// stored state and the database schema.
+/// Lists everything that must stay compatible between versions, as <c>key = value</c> lines: grain methods, their
+/// arguments, stored state and the database schema.
 /// </summary>
 internal static class Contracts
 {
@@ -166,7 +166,7 @@ internal static class Contracts
         return lines;
     }
 
-    /// <summary>Returns the reasons why this build cannot run alongside or after a release.</summary>
+    /// <summary>Returns the incompatibilities between this build and the given release's contracts.</summary>
     public static IEnumerable<string> FindBreakingChanges(SortedDictionary<string, string> released)
     {
         var current = Describe();
@@ -220,7 +220,10 @@ internal static class Contracts
             _ => [$"{node.GetPath()}={node.ToJsonString()}"],
         };
 
-    /// <summary>Creates a value with no empty or default members, and collects the enum types in it.</summary>
+    /// <summary>
+    /// Creates an instance of the type with every member set to a non-default value. Adds each enum type that it uses
+    /// to <paramref name="enums"/>.
+    /// </summary>
     private static object CreateSample(Type type, HashSet<Type> enums)
     {
         type = Nullable.GetUnderlyingType(type) ?? type;

@@ -3,7 +3,9 @@ using Orleans.Storage;
 
 namespace Actors.Grains.Tests.Storage;
 
-/// <summary>Tests writes from a silo that resumes after a freeze, when its grains are active elsewhere.</summary>
+/// <summary>
+/// Tests that a silo that was frozen cannot overwrite the state of grains that have since moved to another silo.
+/// </summary>
 public sealed class StaleWriteTests
 {
     [Fact]

@@ -20,7 +20,7 @@ internal sealed class ConnectedPage(TallyWorld world) : IPushObserver
 
     public Task OnPushAsync(Push push) => _pushes.Writer.WriteAsync(push).AsTask();
 
-    /// <summary>Consumes the received pushes and returns whether one has the given type.</summary>
+    /// <summary>Removes the pushes received so far, and returns whether any of them has the given type.</summary>
     public bool Has<T>()
     {
         while (_pushes.Reader.TryRead(out var push))

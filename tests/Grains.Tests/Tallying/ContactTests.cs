@@ -1,6 +1,8 @@
 namespace Actors.Grains.Tests.Tallying;
 
-/// <summary>Tests the last contact time of each reader, whether or not it scans.</summary>
+/// <summary>
+/// Tests that the time when each reader was last online is recorded, even for a reader that scans nothing.
+/// </summary>
 public sealed class ContactTests
 {
     [Fact]

@@ -26,7 +26,7 @@ internal sealed class Faults : WatchedStorage
     /// <summary>The name of a grain state whose writes are committed but then reported as failed.</summary>
     public string? LostWriteResponses { get; set; }
 
-    /// <summary>The cutoff of each deletion from the log, on any silo.</summary>
+    /// <summary>The cutoff time of every call, on any silo, that deleted old rows from the scan log.</summary>
     public ConcurrentQueue<DateTimeOffset> Deletions { get; } = new();
 
     /// <summary>Wraps the registered stores with the fault-injecting ones.</summary>

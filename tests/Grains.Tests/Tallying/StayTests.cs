@@ -1,6 +1,8 @@
 namespace Actors.Grains.Tests.Tallying;
 
-/// <summary>Tests which scan of a certificate counts as the first, through the reader and certificate grains.</summary>
+/// <summary>
+/// Tests how the first scan of a certificate is chosen. The tests use the real reader and certificate grains.
+/// </summary>
 public sealed class StayTests
 {
     [Fact]

@@ -97,13 +97,13 @@ public sealed class TallyWorld : IAsyncDisposable
 
     public void AdvanceSeconds(double seconds) => Advance(TimeSpan.FromSeconds(seconds));
 
-    /// <summary>Returns the page of events that a reader receives for a cursor.</summary>
+    /// <summary>Returns the scan events after a log position, as the given reader receives them.</summary>
     public async Task<EventPage> ReadAsync(Guid reader, long after, int limit) =>
         (
             await Reader(reader).SyncAsync(new SyncScans([], ReaderNow: null, List: new ListEvents(after, limit)))
         ).Events!;
 
-    /// <summary>Returns the whole log of the campaign.</summary>
+    /// <summary>Returns all of the campaign's events in the scan log.</summary>
     public async Task<IReadOnlyList<TallyEvent>> ReadLogAsync()
     {
         var events = new List<TallyEvent>();

@@ -5,7 +5,9 @@ using Actors.Webhooks;
 
 namespace Actors.Grains.Tests.Webhooks;
 
-/// <summary>Tests webhooks from the originating grain to a real HTTP receiver, with a fake clock.</summary>
+/// <summary>
+/// Tests webhook delivery end to end, from the grain that raises an event to a real HTTP server. The clock is fake.
+/// </summary>
 public sealed class WebhookTests : IAsyncLifetime
 {
     private const string Hook = "crm";
@@ -112,8 +114,8 @@ public sealed class WebhookTests : IAsyncLifetime
         await PrintAsync("PIN002", "second");
         await AdvanceUntilAsync(async () =>
         {
-            // Jump to five seconds before the next retry. The rest passes in small steps, so that an early retry is
-            // detected.
+            // Jump to five seconds before the next retry. Advance the last seconds in small steps, so that the test
+            // notices if the retry comes too early.
             var hook = await Hooks.FindAsync(Hook, Cancel);
             var remaining = (hook!.RetryAt ?? _world.Now) - _world.Now;
             _world.AdvanceSeconds(Math.Max(0, remaining.TotalSeconds - 5));

@@ -3,7 +3,7 @@ using Dapper;
 
 namespace Actors.Silo.Tests.Storage;
 
-/// <summary>The backup tests that run on both databases.</summary>
+/// <summary>Backup tests that run on both SQLite and PostgreSQL.</summary>
 public abstract class BackupConformance : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

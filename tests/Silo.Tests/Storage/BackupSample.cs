@@ -46,7 +46,9 @@ internal static class BackupSample
         return await source.BackUpAsync(passphrase);
     }
 
-    /// <summary>Fills the source, restores its backup into the target, and checks what the target holds.</summary>
+    /// <summary>
+    /// Writes the sample data to the source, backs it up, restores it into the target, and verifies the target's data.
+    /// </summary>
     public static async Task AssertRoundTripAsync(Installation source, Installation target)
     {
         var certificate = Guid.NewGuid();

@@ -1,6 +1,6 @@
 namespace Actors.Silo.Tests.Storage;
 
-/// <summary>Provides a new database of one kind for each test.</summary>
+/// <summary>Provides a new, empty SQLite or PostgreSQL database for each test.</summary>
 public interface IStorageHarness : IDisposable
 {
     FakeTimeProvider Clock { get; }
@@ -9,8 +9,8 @@ public interface IStorageHarness : IDisposable
         where T : notnull;
 
     /// <summary>
-    /// Returns a separate instance of the service, as another process would have, if the database supports several
-    /// processes.
+    /// Returns the service as a second process would see it. This is a separate instance only on PostgreSQL, because
+    /// SQLite is used by a single process.
     /// </summary>
     T ServiceInAnotherProcess<T>()
         where T : notnull;

@@ -19,7 +19,9 @@ public sealed record Installation(string Folder, string? Database)
         ).BuildServiceProvider();
     }
 
-    /// <summary>Opens both SQLite files as one database.</summary>
+    /// <summary>
+    /// Opens a connection that can query both SQLite files. The grain state file is attached as <c>orleans</c>.
+    /// </summary>
     public SqliteConnection ConnectToSqlite()
     {
         var settings = new SqliteConnectionStringBuilder
@@ -46,7 +48,9 @@ public sealed record Installation(string Folder, string? Database)
         return output.ToArray();
     }
 
-    /// <summary>Asserts that a refused restore left only its lock files.</summary>
+    /// <summary>
+    /// Asserts that the data folder contains nothing but lock files, as it must after a refused restore.
+    /// </summary>
     public void AssertFolderIsEmpty() =>
         Assert.Equal(
             ["actors.lock", "backup.lock"],

@@ -6,8 +6,7 @@ namespace Actors.Silo.Tests.Storage;
 public sealed class SqliteStateTests
 {
     /// <summary>
-    /// Tests the fallback for a database file whose write-ahead log is missing, as after a rebuild, or cannot be
-    /// flushed.
+    /// Tests that a write succeeds even if SQLite's write-ahead log file is missing and therefore cannot be flushed.
     /// </summary>
     [Fact]
     public async Task Write_WithoutALogToFlush_IsCopiedIntoTheFile()

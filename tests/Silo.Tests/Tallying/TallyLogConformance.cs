@@ -247,8 +247,8 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
         }
 
         await done;
-        // Read the rest through a new instance. An instance that has just written may not yet see other instances'
-        // later writes.
+        // Read the remaining rows through a new log instance. An existing instance may briefly miss rows that other
+        // instances appended after its own last write.
         seen.AddRange(
             (
                 await Storage.ServiceInAnotherProcess<ITallyLog>().ReadAsync("expo", seen[^1].Position, 1_000, Cancel)

@@ -2,8 +2,8 @@ namespace Actors.SystemTests.Cluster;
 
 /// <summary>
 /// The cluster that most tests share: three silos, two API processes and PostgreSQL. Each test must leave it healthy.
-/// These tests run without parallelism, because their clients do not retry and silos that are short of CPU time evict
-/// each other.
+/// These tests run while no other test does. Otherwise silos could run short of CPU time and evict each other, and the
+/// test clients do not retry failed requests.
 /// </summary>
 [CollectionDefinition(Name, DisableParallelization = true)]
 public sealed class ClusterFixture : IAsyncLifetime, ICollectionFixture<ClusterFixture>

@@ -18,8 +18,8 @@ public sealed class ClusterGatewayTests(ClusterFixture fixture)
         Cluster.Silos[0].Gateway.Refuse(api.Id);
         try
         {
-            // Wait for recovery. Responses are lost until the silo stops routing them through its own gateway, which
-            // the API process can no longer reach.
+            // Wait for recovery. At first, the silo keeps routing responses through its own gateway. The API process
+            // can no longer reach that gateway, so those responses are lost.
             await Eventually.TrueAsync(() => AreAllAnsweredAsync(client));
             await CallEverySiloAsync();
         }
@@ -44,8 +44,8 @@ public sealed class ClusterGatewayTests(ClusterFixture fixture)
     }
 
     /// <summary>
-    /// Returns whether a request for every campaign gets a response within two seconds. Without this timeout, a lost
-    /// response would take ten seconds to fail with 503.
+    /// Sends one request per campaign, and returns whether all get a response within two seconds. The short timeout
+    /// saves time, because the API takes ten seconds to report a lost response as 503.
     /// </summary>
     private static async Task<bool> AreAllAnsweredAsync(HttpClient client)
     {

@@ -53,8 +53,8 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
     }
 
     /// <summary>
-    /// Makes the scan log unreadable once all readers know every scan. This can take several attempts, because scans
-    /// that the killed silo stored but did not share must first be read from the log.
+    /// Waits until all readers know every scan, then makes the scan log unreadable. This can take several attempts: if
+    /// the killed silo stored a scan without sharing it, the readers must first read that scan from the log.
     /// </summary>
     private async Task<IAsyncDisposable> HideLogOnceKnownAsync(
         Venue venue,

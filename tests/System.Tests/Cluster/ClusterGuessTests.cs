@@ -14,7 +14,7 @@ public sealed class ClusterGuessTests(ClusterFixture fixture)
 
         Assert.InRange(await CountGuessesUntilRefusedAsync(first), 2, int.MaxValue);
 
-        // Allow one more guess, in case the sliding rate-limit window has just moved on.
+        // The second API process may accept one guess, if an earlier guess has just left the rate-limit window.
         Assert.InRange(await CountGuessesUntilRefusedAsync(other), 0, 1);
     }
 

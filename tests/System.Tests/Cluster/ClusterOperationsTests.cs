@@ -4,7 +4,8 @@ using Actors.Api.Operations;
 namespace Actors.SystemTests.Cluster;
 
 /// <summary>
-/// Tests the settings, settings test and status endpoints in a cluster whose processes have different settings.
+/// Tests the endpoints that list settings, test connections and report status, in a cluster whose processes have
+/// different settings.
 /// </summary>
 [Collection(ExclusiveCollection.Name)]
 public sealed class ClusterOperationsTests
@@ -50,7 +51,8 @@ public sealed class ClusterOperationsTests
         Assert.Equal("This process is not set up to send mail.", found[GetProcessName(other)]);
         await AssertInvalidInputIsRejectedAsync(client);
 
-        // A silo that shuts down gracefully leaves the list. A killed one stays until it is deleted.
+        // A silo that shuts down gracefully disappears from the process list. A killed silo stays listed until staff
+        // delete it.
         await other.LeaveAsync();
         await mailing.KillAsync();
         await UntilAsync(status => status is { Processes.Count: 2, GrainsAnswer: false, Stored: not null });

@@ -28,8 +28,7 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
         await using var run = await FaultRun.StartAsync(Cluster, TestContext.Current.CancellationToken);
         var members = await Cluster.GetMembersAsync(run.Cancel);
 
-        // Run the other checks concurrently, because this one waits for idle connections to reach the handshake
-        // timeout.
+        // This check is slow, because it waits for idle connections to time out. Run the next two checks meanwhile.
         var connections = AssertConnectionsReceiveNothingAsync(run.Cancel);
         await AssertSecondSiloForAnAddressExitsAsync(run, members);
         await AssertSiloWithAnotherCertificateStaysOutAsync(run, members);
@@ -44,8 +43,9 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
     }
 
     /// <summary>
-    /// The TLS server name contains the target silo's generation, so a restarted silo rejects connections meant for its
-    /// predecessor. Otherwise Orleans would accept them and close them later, with calls in flight.
+    /// A restarted silo must reject connections that were meant for its previous process. It recognises them by the
+    /// Orleans generation in the TLS server name. Without this check, Orleans would accept such a connection and close
+    /// it later, with calls in flight.
     /// </summary>
     [Fact]
     public async Task Connection_ForAnEarlierSiloGeneration_IsRejected()

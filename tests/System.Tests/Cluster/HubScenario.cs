@@ -1,6 +1,8 @@
 namespace Actors.SystemTests.Cluster;
 
-/// <summary>Reader pages that stay connected to an API process while another process is killed.</summary>
+/// <summary>
+/// A test scenario that keeps reader pages connected to an API process while another process is killed.
+/// </summary>
 internal sealed class HubScenario : IAsyncDisposable
 {
     // Enough pages to place reader grains on every silo.
@@ -41,8 +43,9 @@ internal sealed class HubScenario : IAsyncDisposable
     }
 
     /// <summary>
-    /// Asserts that every page still receives updates, by renaming its reader through the given API process. The rename
-    /// is repeated, because pushes are lost until the page's subscription has moved to a live silo.
+    /// Asserts that every page still receives live updates, by renaming its reader through the given API process.
+    /// Repeats the rename until the update arrives, because updates are lost until the page is resubscribed on a
+    /// running silo.
     /// </summary>
     public async Task AssertUpdatesArriveAsync(ApiProcess through, CancellationToken cancellationToken)
     {

@@ -1,6 +1,8 @@
 namespace Actors.SystemTests.Cluster;
 
-/// <summary>Meetings that are created at one API process and joined at the other while a silo is killed.</summary>
+/// <summary>
+/// A test scenario that creates meetings at one API process, and joins them at the other after a silo is killed.
+/// </summary>
 internal sealed class MeetingScenario : IDisposable
 {
     // Enough meetings to place meeting grains on every silo.
@@ -67,7 +69,7 @@ internal sealed class MeetingScenario : IDisposable
             await UntilRunningAsync(_browser, ToOtherApi(meeting["is_running_url"]!), cancellationToken);
         }
 
-        // The same request returns the same meeting at the other API process.
+        // Repeating a create request at the second API process must return the existing meeting.
         using var other = _cluster.Apis[1].Process.CreateClient();
         var repeated = await CreateAsync(other, 0, cancellationToken);
         Assert.Equal((string)_running[0].Meeting["guid"]!, (string)repeated["guid"]!);

@@ -1,6 +1,6 @@
 namespace Actors.SystemTests.Cluster;
 
-/// <summary>An uploaded file that is sent to print terminals while a process is killed.</summary>
+/// <summary>A test scenario that uploads a file and sends it to print terminals while a process is killed.</summary>
 internal sealed class PrintScenario : IAsyncDisposable
 {
     private const string Number = "1815";

@@ -1,6 +1,8 @@
 namespace Actors.SystemTests.Cluster;
 
-/// <summary>A notification whose requests to the push service are in flight when a silo is killed.</summary>
+/// <summary>
+/// A test scenario that keeps a notification's requests to the push service in flight while a silo is killed.
+/// </summary>
 internal sealed class PushScenario : IAsyncDisposable
 {
     // Enough users that every silo has pushes to send.
@@ -53,7 +55,7 @@ internal sealed class PushScenario : IAsyncDisposable
     }
 
     /// <summary>
-    /// Releases the push service's responses and waits until the notification counts as sent to every user.
+    /// Lets the push service respond, and waits until the API reports the notification as sent to every user.
     /// </summary>
     public async Task AssertAllAreDeliveredAsync(ApiProcess api, CancellationToken cancellationToken)
     {

@@ -1,6 +1,6 @@
 namespace Actors.SystemTests.Documents;
 
-/// <summary>An API process after its first start, with default settings.</summary>
+/// <summary>A fixture that runs a freshly installed API process with default settings.</summary>
 public sealed class HowToServer : IAsyncLifetime
 {
     private ApiProcess? _api;

@@ -258,7 +258,7 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
     }
 
     /// <summary>
-    /// Runs convert.sh with commands in place of the conversion and a three-second limit, and returns its output.
+    /// Runs shell commands inside the converter's sandbox with a three-second time limit, and returns their output.
     /// </summary>
     private Task<string> RunInSandboxAsync(string commands) =>
         _scratch.RunAsync(

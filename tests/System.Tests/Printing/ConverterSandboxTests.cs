@@ -1,7 +1,8 @@
 namespace Actors.SystemTests.Printing;
 
 /// <summary>
-/// Tests what a malicious document can do after it has taken over a conversion, in both modes of convert.sh.
+/// Tests that the sandbox contains a malicious document that has taken over the converter. Covers both modes of
+/// convert.sh.
 /// </summary>
 public sealed class ConverterSandboxTests : IDisposable
 {
@@ -59,7 +60,9 @@ public sealed class ConverterSandboxTests : IDisposable
         Assert.Equal("5\nnext", response);
     }
 
-    /// <summary>Returns a command prefix that switches to a user that has no other processes.</summary>
+    /// <summary>
+    /// Returns a command prefix that runs a command under an unused user ID, which has no other processes.
+    /// </summary>
     private static string AsNewUser()
     {
         Prerequisites.Require(Prerequisite.Root);
@@ -89,7 +92,9 @@ public sealed class ConverterSandboxTests : IDisposable
             """
         );
 
-    /// <summary>Copies the script, with commands in place of the conversion and a work folder of its own.</summary>
+    /// <summary>
+    /// Writes a copy of convert.sh that runs the given commands instead of converting, in a separate work folder.
+    /// </summary>
     private async Task WriteScriptAsync(string commands)
     {
         var path = Repository.PathOf("api/Printing/convert.sh");

@@ -2,7 +2,7 @@ using Actors.Api.Tests.Printing;
 
 namespace Actors.SystemTests.Printing;
 
-/// <summary>The API in this process, converting documents with the real programs in their sandbox.</summary>
+/// <summary>An in-process API fixture that uses the real, sandboxed document converters.</summary>
 public sealed class ConvertingApi : PrintApi
 {
     protected override bool UsesRealConverter => true;

@@ -3,7 +3,7 @@ using Actors.Api.Tests.Printing;
 namespace Actors.SystemTests.Printing;
 
 /// <summary>
-/// An API process that was killed while uploads and print jobs were in various states, and then restarted on the same
+/// A fixture that creates uploads and print jobs in various states, kills the API process, and restarts it on the same
 /// data folder.
 /// </summary>
 public sealed class KilledApi : PrintClient, IAsyncLifetime

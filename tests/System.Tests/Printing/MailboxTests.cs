@@ -72,8 +72,8 @@ public sealed class MailboxTests : IAsyncDisposable
         {
             await _server.DeliverAsync(Passed + "From: bob@example.org\r\n", "quick", Essay);
 
-            // Let Ann's first photo use up her time slice (Mailbox:Interval). Her second photo is never converted, so
-            // Bob gets a reply only if his message is handled before it.
+            // Make Ann's first photo take longer than her time slice (Mailbox:Interval), so that Bob's message is
+            // handled next. Otherwise Bob would get no reply, because this test never converts Ann's second photo.
             _server.AddElapsedTime(1.5 * PrintMailboxServer.Interval);
             await first.GetStream().WriteAsync("0\n"u8.ToArray(), cancellationToken);
             Assert.Equal("""["bob@example.org"]""", (await _server.NextMailAsync())["to"]!.ToJsonString());
@@ -101,8 +101,8 @@ public sealed class MailboxTests : IAsyncDisposable
         var own = await _server.CreatePrinterAsync();
         await _server.BindAsync(own, "ann@example.org");
         var strangers = await _server.CreatePrinterAsync();
-        // Compute the code that an earlier version accepted in a subject line to bind the sender's address to a
-        // printer.
+        // An earlier version bound the sender's address to a printer if the subject contained that printer's code.
+        // Compute this code for the stranger's printer.
         var hash = SHA256.HashData(Encoding.UTF8.GetBytes($"mail {strangers.Split('/')[^1]}"));
         var code = string.Concat(hash.Take(20).Select(value => "abcdefghijkmnpqrstuvwxyz23456789"[value % 32]));
 

@@ -9,7 +9,7 @@ using MimeKit;
 
 namespace Actors.SystemTests.Printing;
 
-/// <summary>The API with Dovecot as its print mailbox.</summary>
+/// <summary>An API fixture that receives print-by-mail messages from a real IMAP server (Dovecot).</summary>
 internal sealed class PrintMailboxServer : PrinterMailApi
 {
     /// <summary>
@@ -131,7 +131,9 @@ internal sealed class PrintMailboxServer : PrinterMailApi
         }
     }
 
-    /// <summary>The real clock, with an offset on the timestamps that measure elapsed time.</summary>
+    /// <summary>
+    /// The real clock, except that a test can move <see cref="GetTimestamp"/> forward to simulate elapsed time.
+    /// </summary>
     private sealed class ElapsedTimeClock : TimeProvider
     {
         private long _offset;

@@ -91,8 +91,8 @@ public sealed class TcpRelayTests : IDisposable
     }
 
     /// <summary>
-    /// Waits long enough for a wrongly forwarded byte to arrive. Instead of sleeping, it sends 20 bytes one at a time
-    /// through a second relay.
+    /// Gives the relay under test enough time to forward a byte, so that a test can then assert that none arrived.
+    /// Instead of sleeping, this method sends 20 bytes one at a time through a second relay.
     /// </summary>
     private static async Task AllowTimeToForwardAsync()
     {

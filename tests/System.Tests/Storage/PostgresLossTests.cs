@@ -6,7 +6,7 @@ using Npgsql;
 namespace Actors.SystemTests.Storage;
 
 /// <summary>
-/// Tests connections and database servers that fail during a write, and databases that were restored or replaced.
+/// Tests writes while PostgreSQL is failing, and writes after the database was restored from a backup or replaced.
 /// </summary>
 public sealed class PostgresLossTests : IDisposable
 {

@@ -5,7 +5,9 @@ namespace Actors.SystemTests.Telemetry;
 /// </summary>
 public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactory>
 {
-    /// <summary>Sample values for the route parameters that grant access or can be guessed.</summary>
+    /// <summary>
+    /// Sample values for the route parameters that must not be logged, because they grant access or can be guessed.
+    /// </summary>
     private static readonly Dictionary<string, string> s_secrets = new(StringComparer.Ordinal)
     {
         ["uuid"] = "6a1f0c7e-52c4-4d8e-9a57-0f3f6d2b8c11",

@@ -73,8 +73,8 @@ public sealed class TraceExportTests
                 string.Join(' ', path.Select(span => span.Name))
             )
         );
-        // Allow one span above the limit. The SQL write of the batch's audit record is added to the trace separately,
-        // and the sampler does not count it.
+        // Allow one more child span than the sampler's limit, because the sampler does not count the span for writing
+        // the audit record.
         var maxChildren = collector.Spans.CountBy(span => span.Parent).Max(children => children.Value);
         Assert.InRange(maxChildren, RequestSampler.MaxChildren, RequestSampler.MaxChildren + 1);
         Assert.All(collector.Spans.Where(span => span.Parent is ""), root =>

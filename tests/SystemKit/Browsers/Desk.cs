@@ -82,7 +82,9 @@ public sealed class Desk : IAsyncDisposable
         await Expect(Dialog.Locator("form")).ToHaveTextAsync(Array.Empty<string>());
     }
 
-    /// <summary>Selects a file in the page's file input, once Blazor has attached its handler.</summary>
+    /// <summary>
+    /// Selects a file in the page's file input. First waits until Blazor has attached its event handler to the input.
+    /// </summary>
     public async Task ChooseFileAsync(string name, byte[] content)
     {
         await Page.WaitForFunctionAsync("() => document.querySelector('[type=file]')?._blazorInputFileNextFileId >= 0");

@@ -86,7 +86,9 @@ public sealed partial class Firefox : IAsyncDisposable
         return ConnectAsync(new Firefox(ProgramPath, port: 0, PushSettings(pushPort)), cancellationToken);
     }
 
-    /// <summary>Skips the test unless Firefox is installed or the variable FIREFOX names one.</summary>
+    /// <summary>
+    /// Skips the test unless Firefox is installed or the FIREFOX environment variable holds its path.
+    /// </summary>
     public static void Require()
     {
         if (Environment.GetEnvironmentVariable("FIREFOX") is null)
@@ -183,8 +185,8 @@ public sealed partial class Firefox : IAsyncDisposable
         ];
 
     /// <summary>
-    /// Evaluates a JavaScript expression in the page with user activation, awaits it and returns the result as a
-    /// string.
+    /// Evaluates a JavaScript expression in the page as if a user gesture had triggered it. Awaits the result and
+    /// returns it as a string.
     /// </summary>
     public Task<string?> RunAsync(string expression) => RunAsync(_page, expression);
 
@@ -226,7 +228,7 @@ public sealed partial class Firefox : IAsyncDisposable
     /// <param name="action">The action button to press, or null to click the notification itself.</param>
     public async Task ClickNotificationAsync(string title, string? action = null)
     {
-        // Simulate the button's event, because Firefox's notification windows have no buttons on this platform.
+        // Firefox shows no action buttons on this platform, so dispatch the event that a button click would raise.
         var press = action is null
             ? "shown.onAlertClick()"
             : "shown.arguments[10].observe({ QueryInterface: ChromeUtils.generateQI(['nsIAlertAction']), "

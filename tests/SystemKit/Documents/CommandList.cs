@@ -7,7 +7,9 @@ public static class CommandList
 {
     private static readonly string s_results = Repository.PathOf("artifacts/test-results");
 
-    /// <summary>The prefixes of commands that no test runs, each with the reason.</summary>
+    /// <summary>
+    /// The commands in the guides that no test runs. Each key is a command prefix, and its value is the reason.
+    /// </summary>
     public static IReadOnlyDictionary<string, string> Exceptions { get; } =
         new Dictionary<string, string>
         {

@@ -7,10 +7,10 @@ namespace Actors.SystemKit;
 /// <c>silo</c> run the built programs.
 /// </summary>
 /// <remarks>
-/// A failing command, an HTTP error from curl or an unset variable fails the test. A command with the comment
-/// <c># fails</c> must fail. <c>api</c> or <c>silo</c> without a subcommand starts a server, which keeps running in
-/// the background. A <c>text</c> or <c>json</c> block directly after the commands is
-/// <see cref="CommandBlock.MissingFrom">compared</see> with their output. The methods return standard output and
+/// The test fails if a command fails, curl gets an HTTP error or a variable is unset. A command marked <c># fails</c>
+/// is expected to fail. <c>api</c> or <c>silo</c> without a subcommand starts a server in the background. If a
+/// <c>text</c> or <c>json</c> block directly follows the commands, their output must <see
+/// cref="CommandBlock.MissingFrom">match</see> it. The methods that run commands return both standard output and
 /// standard error.
 /// </remarks>
 /// <param name="name">The document's path, relative to the repository root.</param>
@@ -35,8 +35,8 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
     public IDictionary<string, string> Replacements { get; } = new Dictionary<string, string>();
 
     /// <summary>
-    /// The command that starts the session, such as <c>podman exec -i box bash</c>. In a container, <c>api</c> and
-    /// <c>silo</c> are the programs installed there.
+    /// The command that starts the bash session, such as <c>podman exec -i box bash</c>. If the session runs in a
+    /// container, <c>api</c> and <c>silo</c> refer to the programs installed in that container.
     /// </summary>
     public string Bash { get; init; } = "bash";
 
@@ -59,9 +59,7 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
     /// <summary>Stops the session's servers with SIGTERM, newest first, and waits for them to exit.</summary>
     public Task StopServersAsync(CancellationToken cancellationToken) => TypeAsync("_stop", cancellationToken);
 
-    /// <summary>
-    /// Runs commands that are not in the document, in the same session and with the same failure rules.
-    /// </summary>
+    /// <summary>Runs extra commands in the document's bash session. If one of them fails, the test fails.</summary>
     public Task<string> TypeAsync(string commands, CancellationToken cancellationToken) =>
         SendAsync($"the test of {name}", commands, cancellationToken);
 

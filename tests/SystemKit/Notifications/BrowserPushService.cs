@@ -239,7 +239,8 @@ public sealed class BrowserPushService : IAsyncDisposable
     }
 
     /// <summary>
-    /// Sends a message if the browser is connected. Queued messages are resent after its next "hello".
+    /// Sends a message if the browser is connected. Unacknowledged push messages are sent again when the browser
+    /// reconnects.
     /// </summary>
     private async Task SendAsync(JsonObject message)
     {

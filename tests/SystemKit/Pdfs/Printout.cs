@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace Actors.SystemKit;
 
-/// <summary>A PDF as Poppler renders it.</summary>
+/// <summary>Inspects a PDF with Poppler: extracts its text, renders its pages and reads its QR codes.</summary>
 public sealed class Printout(byte[] pdf)
 {
     private const string Decode = """
@@ -37,8 +37,8 @@ public sealed class Printout(byte[] pdf)
     }
 
     /// <summary>
-    /// Returns a 640 by 480 JPEG centred on a point of a page, given in millimetres. A <see cref="Phone"/> can use it
-    /// as its camera feed.
+    /// Renders part of a page as a 640 by 480 JPEG that a <see cref="Phone"/> can use as its camera image. The image is
+    /// centred on <paramref name="x"/> and <paramref name="y"/>, in millimetres.
     /// </summary>
     public Task<byte[]> PhotographAsync(int page, int x, int y) =>
         RunAsync(

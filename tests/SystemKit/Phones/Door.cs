@@ -9,7 +9,7 @@ public sealed class Door(HttpClient admin, string campaign) : IDisposable
     public static Task<Door> OpenAsync(ApiProcess api, string campaign, CancellationToken cancellationToken) =>
         OpenAsync(api.CreateClient(), campaign, cancellationToken);
 
-    /// <summary>Creates the campaign and takes ownership of the client.</summary>
+    /// <summary>Creates the campaign. Disposing the result also disposes <paramref name="admin"/>.</summary>
     public static async Task<Door> OpenAsync(HttpClient admin, string campaign, CancellationToken cancellationToken)
     {
         var door = new Door(admin, campaign);

@@ -17,8 +17,8 @@ public sealed class DoorPhone : IAsyncDisposable
     public Phone? Chromium { get; private set; }
 
     /// <summary>
-    /// Opens the reader's page and waits until it can load offline and has its peer pass (the credential that phones
-    /// show each other). The camera is permitted but switched off.
+    /// Opens the reader page. Waits until the page can load offline and has its peer pass (the credential that phones
+    /// show each other). The page has camera permission, but the camera is off.
     /// </summary>
     public static async Task<DoorPhone> OpenAsync(WifiHost host, Uri address, bool isFirefox = false)
     {
@@ -98,7 +98,9 @@ public sealed class DoorPhone : IAsyncDisposable
         await RunAsync($"{Element(id)}.click()");
     }
 
-    /// <summary>Enters a code as a handheld scanner does, and returns the result dialog as "tone: text".</summary>
+    /// <summary>
+    /// Types a code as a handheld scanner does. Returns the kind of result and its text, such as "first: …".
+    /// </summary>
     /// <param name="picture">The name under which to save a screenshot of the result, or null for none.</param>
     public async Task<string> ScanAsync(string code, string? picture = null)
     {
@@ -170,8 +172,8 @@ public sealed class DoorPhone : IAsyncDisposable
     }
 
     /// <summary>
-    /// Starts recording the "spares" messages on each WebRTC data channel. With these messages, phones prepare spare
-    /// connections to use after a disconnection.
+    /// Starts recording the "spares" messages on each WebRTC data channel. Phones exchange these messages to prepare
+    /// standby connections, which they use if the current one breaks.
     /// </summary>
     public Task WatchSparesAsync() =>
         RunAsync(

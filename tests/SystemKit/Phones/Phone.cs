@@ -13,7 +13,7 @@ public sealed class Phone : IAsyncDisposable
         1_000 * float.Parse(Environment.GetEnvironmentVariable("ACTORS_PATIENCE") ?? "120");
 
     /// <summary>
-    /// A JavaScript function that types text as a keyboard-wedge scanner does, faster than a person can.
+    /// A JavaScript function that types text as a handheld barcode scanner does, faster than a person can.
     /// </summary>
     public const string TypeAsScanner = """
         typed => {
@@ -27,9 +27,9 @@ public sealed class Phone : IAsyncDisposable
         """;
 
     /// <summary>
-    /// The Chromium argument that disables the address bar's hidden pages and the spare renderer, which cost a second
-    /// of CPU time per start. It overrides Playwright's own <c>--disable-features</c>, so it also repeats Playwright's
-    /// list, which begins at AvoidUnnecessaryBeforeUnloadCheckSync.
+    /// Disables Chromium's spare renderer process and address bar popups, which cost a second of CPU time per start.
+    /// This argument replaces Playwright's own <c>--disable-features</c>, so it must repeat Playwright's entries
+    /// (AvoidUnnecessaryBeforeUnloadCheckSync and those after it).
     /// </summary>
     private const string UnusedFeatures =
         "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,SpareRendererForSitePerProcess,"
@@ -101,7 +101,9 @@ public sealed class Phone : IAsyncDisposable
         return new(await GetDriverAsync(), film, host);
     }
 
-    /// <summary>Skips the test unless Chromium is installed or the variable CHROMIUM names one.</summary>
+    /// <summary>
+    /// Skips the test unless Chromium is installed or the CHROMIUM environment variable holds its path.
+    /// </summary>
     public static void RequireChromium()
     {
         if (Environment.GetEnvironmentVariable("CHROMIUM") is null)
@@ -111,7 +113,7 @@ public sealed class Phone : IAsyncDisposable
     }
 
     /// <summary>
-    /// Returns the Playwright driver that all browsers share. It closes them when this process exits.
+    /// Returns the shared Playwright driver. The driver closes all its browsers when the test process exits.
     /// </summary>
     public static Task<IPlaywright> GetDriverAsync()
     {
@@ -139,7 +141,7 @@ public sealed class Phone : IAsyncDisposable
     /// <summary>Opens the browser. A phone with its own profile keeps the data that it stored earlier.</summary>
     /// <param name="locale">The browser's locale.</param>
     /// <param name="cameras">
-    /// The number of cameras. A single camera plays the video file. Several show Chromium's test pattern.
+    /// The number of cameras. With one camera, it plays the video file. With more, each shows Chromium's test pattern.
     /// </param>
     /// <remarks>
     /// A phone with a camera or a Wi-Fi host needs its own browser process. Other phones run as browser contexts in

@@ -77,7 +77,8 @@ public sealed class Wifi : IAsyncDisposable
         );
 
     /// <summary>
-    /// Forwards a loopback port of one namespace to the same port in another. Null means the namespace of this process.
+    /// Forwards a loopback port from one network namespace to the same port in another. A null namespace means the test
+    /// process's own.
     /// </summary>
     internal async Task RelayAsync(string? from, string? to, int port)
     {

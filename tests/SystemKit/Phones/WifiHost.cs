@@ -20,7 +20,10 @@ public sealed class WifiHost(Wifi wifi, string name, string bridge, string port,
     /// <summary>Lets this process reach a loopback port of the device.</summary>
     public Task ExposeAsync(int loopbackPort) => wifi.RelayAsync(from: null, to: name, loopbackPort);
 
-    /// <summary>Turns Wi-Fi client isolation on or off. Two isolated devices cannot reach each other.</summary>
+    /// <summary>
+    /// Turns Wi-Fi client isolation on or off for this device. Two devices cannot reach each other if both are
+    /// isolated.
+    /// </summary>
     public Task IsolateAsync(bool isIsolated = true) =>
         Wifi.RunAsync($"bridge -n {bridge} link set dev {port} isolated {(isIsolated ? "on" : "off")}");
 

@@ -4,8 +4,8 @@ using Npgsql;
 namespace Actors.SystemKit;
 
 /// <summary>
-/// A dedicated PostgreSQL server in a temporary folder, on a free loopback port, with fsync on. A watchdog stops and
-/// deletes it when this object is disposed or the test process exits.
+/// A dedicated PostgreSQL server in a temporary folder, on a free loopback port, with fsync on. A watchdog process
+/// stops the server and deletes the folder when this object is disposed or the test process exits.
 /// </summary>
 public sealed class PostgresServer : IAsyncDisposable
 {
@@ -115,8 +115,8 @@ public sealed class PostgresServer : IAsyncDisposable
             await RunAsCurrentUserAsync("chown", User, _folder);
         }
 
-        // The watchdog waits for its standard input to close, which happens however this process exits. It runs in its
-        // own session, so it survives a signal sent to this process group.
+        // The watchdog cleans up when its standard input closes, which happens even if the test process is killed. It
+        // runs in its own session, so that a signal to the test's process group does not kill it too.
         var start = CreateStartInfo(
             "sh",
             [

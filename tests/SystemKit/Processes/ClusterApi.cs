@@ -14,7 +14,7 @@ public sealed class ClusterApi : IAsyncDisposable
         _settings = settings;
     }
 
-    /// <summary>The relay between this node and the database.</summary>
+    /// <summary>The TCP proxy between this API process and the database.</summary>
     public TcpRelay Database { get; }
 
     /// <summary>The current process.</summary>

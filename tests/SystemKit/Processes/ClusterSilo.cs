@@ -4,8 +4,8 @@ namespace Actors.SystemKit;
 public sealed class ClusterSilo : IAsyncDisposable
 {
     /// <summary>
-    /// The IP address that the silo advertises to other nodes. Relays listen there, and forward to the silo's real
-    /// ports on <see cref="IPAddress.Loopback"/>.
+    /// The IP address that the silo advertises to other nodes. Its TCP proxies listen on this address and forward to
+    /// the silo's real ports on <see cref="IPAddress.Loopback"/>.
     /// </summary>
     private static readonly IPAddress s_advertisedAddress = IPAddress.Parse("127.0.0.2");
 
@@ -15,8 +15,10 @@ public sealed class ClusterSilo : IAsyncDisposable
     private readonly string[] _settings;
     private readonly SupervisedSilo _silo;
 
-    /// <param name="database">The connection string, which points at the silo's database relay.</param>
-    /// <param name="databaseRelay">The silo's database relay.</param>
+    /// <param name="database">
+    /// The connection string. Its host and port are those of <paramref name="databaseRelay"/>.
+    /// </param>
+    /// <param name="databaseRelay">The TCP proxy between this silo and the database.</param>
     /// <param name="settings">Additional command-line arguments.</param>
     internal ClusterSilo(string database, TcpRelay databaseRelay, string[] settings)
     {
@@ -43,16 +45,16 @@ public sealed class ClusterSilo : IAsyncDisposable
             .. _settings,
         ];
 
-    /// <summary>The silo and gateway endpoints that the process listens on, behind the relays.</summary>
+    /// <summary>The silo and gateway endpoints that the process really listens on, behind the TCP proxies.</summary>
     public IPEndPoint[] ListenEndpoints => [_listen, _gateway];
 
-    /// <summary>The relay through which other silos reach this silo.</summary>
+    /// <summary>The TCP proxy through which other silos reach this silo.</summary>
     public TcpRelay Network { get; }
 
-    /// <summary>The relay through which API processes reach this silo.</summary>
+    /// <summary>The TCP proxy through which API processes reach this silo.</summary>
     public TcpRelay Gateway { get; }
 
-    /// <summary>The relay between this silo and the database.</summary>
+    /// <summary>The TCP proxy between this silo and the database.</summary>
     public TcpRelay Database { get; }
 
     /// <summary>The output of the current and all earlier processes.</summary>

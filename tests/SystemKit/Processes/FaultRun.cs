@@ -29,7 +29,9 @@ public sealed class FaultRun : IAsyncDisposable
     /// <summary>Cancels the run's waits if the cluster does not recover in time.</summary>
     public CancellationToken Cancel => _deadline.Token;
 
-    /// <summary>Starts the scan load, and waits until every reader has had scans acknowledged.</summary>
+    /// <summary>
+    /// Starts the scan load, and waits until the cluster has acknowledged several scans from every reader.
+    /// </summary>
     public static async Task<FaultRun> StartAsync(ProcessCluster cluster, CancellationToken cancellationToken)
     {
         var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -47,8 +49,8 @@ public sealed class FaultRun : IAsyncDisposable
         return run;
     }
 
-    /// <summary>Waits until every reader has had more scans acknowledged.</summary>
-    /// <param name="by">Waits only for the doors that use this API process.</param>
+    /// <summary>Waits until the cluster has acknowledged several more scans from every reader.</summary>
+    /// <param name="by">If set, waits only for the readers that use this API process.</param>
     public Task WaitUntilServedAsync(ApiProcess? by = null) =>
         _load.WaitForAcknowledgementsAsync(Scans, Cancel, by?.BaseAddress);
 

@@ -3,8 +3,8 @@ using Npgsql;
 namespace Actors.SystemKit;
 
 /// <summary>
-/// Silos, API processes and a dedicated PostgreSQL server, each running as a process. Relays in front of each silo and
-/// between each process and the database let tests inject network faults.
+/// A test cluster of real processes: silos, API processes and a dedicated PostgreSQL server. Connections to the silos
+/// and the database pass through TCP proxies (<see cref="TcpRelay"/>), so that tests can inject network faults.
 /// </summary>
 public sealed class ProcessCluster : IAsyncDisposable
 {
@@ -32,7 +32,9 @@ public sealed class ProcessCluster : IAsyncDisposable
     /// <summary>The cluster's dedicated PostgreSQL server.</summary>
     public PostgresServer Server { get; }
 
-    /// <summary>A connection string that bypasses the relays.</summary>
+    /// <summary>
+    /// A connection string that reaches the database directly, unaffected by injected network faults.
+    /// </summary>
     public string Database { get; }
 
     public ImmutableArray<ClusterSilo> Silos { get; }

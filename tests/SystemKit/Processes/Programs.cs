@@ -1,7 +1,8 @@
 namespace Actors.SystemKit;
 
 /// <summary>
-/// Locates the programs under test: those built with the calling project, or those in <c>ACTORS_PROGRAMS</c>.
+/// Locates the API and silo programs to test. They come from the folder named by the <c>ACTORS_PROGRAMS</c> environment
+/// variable if it is set, and otherwise from the build output.
 /// </summary>
 public static class Programs
 {
@@ -9,8 +10,8 @@ public static class Programs
     public const string Silo = "Actors.Silo";
 
     /// <summary>
-    /// A folder with <c>Actors.Api/release</c> and <c>Actors.Silo/release</c>, such as <c>artifacts/publish</c>. Null
-    /// selects the build output.
+    /// The value of <c>ACTORS_PROGRAMS</c>: a folder such as <c>artifacts/publish</c> that contains
+    /// <c>Actors.Api/release</c> and <c>Actors.Silo/release</c>. If null, the build output is used.
     /// </summary>
     private static readonly string? s_published = Environment.GetEnvironmentVariable("ACTORS_PROGRAMS");
 

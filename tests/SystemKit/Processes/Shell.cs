@@ -6,7 +6,7 @@ namespace Actors.SystemKit;
 /// <param name="folder">The working directory; the repository by default.</param>
 public sealed class Shell(string? folder = null)
 {
-    /// <summary>Added to the environment of each command.</summary>
+    /// <summary>Environment variables that are set for each command.</summary>
     public IDictionary<string, string> Variables { get; } = new Dictionary<string, string>(StringComparer.Ordinal);
 
     /// <summary>Runs commands and returns their standard output and standard error.</summary>

@@ -13,8 +13,8 @@ public sealed class SiloProcess : IAsyncDisposable
     private volatile bool _isStopRequested;
 
     /// <summary>
-    /// How many of standard output and standard error are still open. Their last lines can arrive after the process has
-    /// exited.
+    /// The number of output streams (stdout and stderr) that are still open. Their last lines can arrive after the
+    /// process has exited.
     /// </summary>
     private int _openStreams = 2;
 

@@ -25,7 +25,9 @@ public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> st
     /// <summary>Starts a process, replacing the current one. Fails if it exits before it joins the cluster.</summary>
     public Task StartAsync(CancellationToken cancellationToken) => ReplaceAsync(_process, start, cancellationToken);
 
-    /// <summary>Starts processes until one joins. A start may fail while another fault is in effect.</summary>
+    /// <summary>
+    /// Starts the silo, retrying until it joins the cluster. A start can fail while another fault is active.
+    /// </summary>
     public Task StartWithRetriesAsync(CancellationToken cancellationToken) =>
         ReplaceAsync(_process, RetryStartAsync, cancellationToken);
 
@@ -38,7 +40,7 @@ public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> st
         }
     }
 
-    /// <summary>Replaces a process, unless a concurrent call has already replaced it.</summary>
+    /// <summary>Replaces the silo's process with a new one, unless a concurrent call has already done so.</summary>
     private async Task ReplaceAsync(
         SiloProcess? previous,
         Func<CancellationToken, Task<SiloProcess>> startNext,

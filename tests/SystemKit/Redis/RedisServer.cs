@@ -8,7 +8,9 @@ namespace Actors.SystemKit;
 /// </summary>
 public sealed class RedisServer : IAsyncDisposable
 {
-    /// <summary>Runs Redis until standard input closes, which happens however the test process exits.</summary>
+    /// <summary>
+    /// A script that runs Redis until standard input closes. That happens even if the test process is killed.
+    /// </summary>
     private const string Script =
         """redis-server --bind 127.0.0.1 --port "$0" --save '' >/dev/null & cat >/dev/null; kill $!; wait""";
 

@@ -5,8 +5,8 @@ using System.Security.Cryptography;
 namespace Actors.TestKit;
 
 /// <summary>
-/// A real OpenID Connect provider (npm oidc-provider) in a separate process. Its login page asks for a name and
-/// roles. The subject is <c>id-</c> followed by the name.
+/// A real OpenID Connect provider (npm oidc-provider) in a separate process. Its login page asks for a name and roles.
+/// The user "ada" gets the <c>sub</c> claim <c>id-ada</c>.
 /// </summary>
 public sealed class IdentityProvider : IAsyncDisposable
 {
@@ -16,19 +16,25 @@ public sealed class IdentityProvider : IAsyncDisposable
     private readonly RSA _key = RSA.Create(2048);
     private Process? _process;
 
-    /// <summary>The issuer URL. It uses <c>localhost</c>, which is a different cookie site from 127.0.0.1.</summary>
+    /// <summary>
+    /// The issuer URL. Its host is <c>localhost</c>, so browsers treat it as a different site from the API on
+    /// 127.0.0.1.
+    /// </summary>
     public string Issuer { get; } = $"http://localhost:{LoopbackPorts.Next()}";
 
-    /// <summary>Whether it offers pushed authorization requests (RFC 9126).</summary>
+    /// <summary>Whether the provider supports pushed authorization requests (RFC 9126).</summary>
     public bool PushedRequests { get; init; }
 
-    /// <summary>Whether it has an <c>end_session_endpoint</c>.</summary>
+    /// <summary>Whether the provider has an <c>end_session_endpoint</c>.</summary>
     public bool EndSession { get; init; } = true;
 
     /// <summary>Whether ID tokens have <c>auth_time</c> even if the request did not ask for a new login.</summary>
     public bool AlwaysSendsAuthTime { get; init; }
 
-    /// <summary>Starts the provider with the client <c>actors</c> registered for a site.</summary>
+    /// <summary>
+    /// Starts the provider, and registers the API at <paramref name="site"/> as the OpenID Connect client
+    /// <c>actors</c>.
+    /// </summary>
     public async Task StartAsync(Uri site)
     {
         var settings = new

@@ -7,7 +7,8 @@ using Actors.Tallying;
 namespace Actors.TestKit;
 
 /// <summary>
-/// An independent decoder for a certificate's QR code: base45 (RFC 9285), COSE (RFC 9052) and CWT (RFC 8392).
+/// Decodes a certificate's QR code without using the product's decoder. The format is base45 (RFC 9285), COSE (RFC
+/// 9052) and CWT (RFC 8392).
 /// </summary>
 public static class QrText
 {

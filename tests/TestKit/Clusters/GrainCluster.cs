@@ -73,7 +73,7 @@ public sealed class GrainCluster : IAsyncDisposable
     /// <summary>Deactivates every grain in memory, and waits until they are gone.</summary>
     public Task DeactivateAllAsync() => Grains.GetGrain<IManagementGrain>(0).ForceActivationCollection(TimeSpan.Zero);
 
-    /// <summary>Returns whether storage holds the grain's state with this name.</summary>
+    /// <summary>Returns whether the grain has a stored state with the given name.</summary>
     public async Task<bool> IsStoredAsync(IAddressable grain, string state)
     {
         var stored = new GrainState<object>();
@@ -110,7 +110,7 @@ public sealed class GrainCluster : IAsyncDisposable
         }
     }
 
-    /// <summary>Waits until a reminder that has fired is scheduled for its next tick.</summary>
+    /// <summary>Waits until Orleans has scheduled the next tick of a reminder that has just fired.</summary>
     public Task WaitForReminderScheduledAsync(IAddressable grain, string name)
     {
         var reminders = Services.GetRequiredService<IReminderTable>();
@@ -146,8 +146,8 @@ public sealed class GrainCluster : IAsyncDisposable
             }
         }
 
-        // Call StopAllSilosAsync so that the cluster can be garbage collected: it unregisters the cluster from the
-        // AppDomain. A leaked cluster slows down every later test, because each silo start forces full collections.
+        // StopAllSilosAsync unregisters the cluster from the AppDomain, which lets it be garbage collected. A leaked
+        // cluster would slow down later tests, because every silo start forces a full garbage collection.
         await _cluster.StopAllSilosAsync();
         await _cluster.DisposeAsync();
         _systemClock.CancelTimers();
@@ -180,9 +180,9 @@ public sealed class GrainCluster : IAsyncDisposable
     }
 
     /// <summary>
-    /// Keeps Orleans from reacting when another silo stops. Otherwise it starts a ten-second timer to close the
-    /// connection, and that timer keeps both silos in memory. This is only an optimization, so the tests still pass if
-    /// Orleans renames the listener class.
+    /// Unsubscribes Orleans' <c>SiloConnectionMaintainer</c> from silo status changes. Otherwise, when a silo stops, it
+    /// starts a ten-second timer that keeps both silos in memory. This only saves memory, so the tests still pass if
+    /// Orleans renames that class.
     /// </summary>
     private void IgnoreStoppedPeers()
     {
@@ -226,8 +226,8 @@ public sealed class GrainCluster : IAsyncDisposable
                         ReminderTimeProviderNames.Reminders,
                         new ReminderClock(Clock)
                     );
-                    // Load reminders ten years ahead, because tests advance the clock beyond Orleans' default loading
-                    // window.
+                    // Make Orleans load all reminders that are due within ten years. By default it loads only those
+                    // that are due soon, but tests move the clock much further.
                     silo.Configure<ReminderOptions>(reminders =>
                         reminders.ReminderLoadingWindow = TimeSpan.FromDays(3_650)
                     );

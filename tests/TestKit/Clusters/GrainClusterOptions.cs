@@ -5,12 +5,16 @@ namespace Actors.TestKit;
 /// <summary>Options for a <see cref="GrainCluster"/>.</summary>
 public sealed class GrainClusterOptions
 {
-    /// <summary>Adds or replaces silo services. It runs last, each time a silo starts.</summary>
+    /// <summary>
+    /// Adds or replaces silo services. It runs after the default registrations, each time a silo starts.
+    /// </summary>
     public Action<IServiceCollection> Services { get; set; } = _ => { };
 
     /// <summary>Whether grains use the system clock instead of <see cref="GrainCluster.Clock"/>.</summary>
     public bool RealTime { get; set; }
 
-    /// <summary>Another cluster whose storage and clock this one shares, without joining it.</summary>
+    /// <summary>
+    /// Another cluster whose storage and clock this cluster uses. The two remain separate Orleans clusters.
+    /// </summary>
     public GrainCluster? SharedWith { get; set; }
 }

@@ -1,9 +1,9 @@
 namespace Actors.TestKit;
 
 /// <summary>
-/// Wraps the test clock for Orleans reminders, and runs their timer callbacks on the thread pool. This avoids an
-/// endless loop: Orleans repeats Task.Delay until a reminder is due, and a delay under 1 ms completes immediately. If
-/// that loop ran on the thread that advances the clock, the clock would never reach the due time.
+/// The clock for Orleans reminders. It wraps the test clock, but runs timer callbacks on the thread pool. Orleans calls
+/// Task.Delay in a loop until a reminder is due, and a delay under 1 ms returns immediately. On the thread that
+/// advances the clock, that loop would spin forever.
 /// </summary>
 internal sealed class ReminderClock(TimeProvider inner) : TimeProvider
 {

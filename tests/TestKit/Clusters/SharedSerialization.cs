@@ -5,8 +5,8 @@ using Orleans.Serialization.TypeSystem;
 namespace Actors.TestKit;
 
 /// <summary>
-/// Speeds up test startup by sharing Orleans' serializer type metadata among all silos, or among all clients. The
-/// metadata is slow to build, and depends only on the loaded assemblies.
+/// Speeds up test startup by building Orleans' serializer type metadata only once for all silos, and once for all
+/// clients. The metadata depends only on the loaded assemblies, so it is safe to share.
 /// </summary>
 internal sealed class SharedSerialization
 {

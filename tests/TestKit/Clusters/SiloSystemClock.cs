@@ -1,8 +1,8 @@
 namespace Actors.TestKit;
 
 /// <summary>
-/// A real-time clock for Orleans' background work, whose timers can all be cancelled. Orleans leaves some timers
-/// running when a silo stops, and they would otherwise keep the whole silo in memory.
+/// A real-time clock for Orleans' background work that can cancel all its timers. Orleans leaves some timers running
+/// when a silo stops. Unless they are cancelled, they keep the whole silo in memory.
 /// </summary>
 internal sealed class SiloSystemClock : TimeProvider
 {

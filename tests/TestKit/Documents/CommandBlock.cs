@@ -3,7 +3,7 @@ using Markdig.Syntax;
 
 namespace Actors.TestKit;
 
-/// <summary>A fenced code block marked <c>sh</c>.</summary>
+/// <summary>A block of shell commands in a Markdown document: a fenced code block marked <c>sh</c>.</summary>
 /// <param name="Sections">The enclosing headings, outermost first.</param>
 /// <param name="ExpectedOutput">The <c>text</c> or <c>json</c> block that directly follows, if any.</param>
 public sealed partial record CommandBlock(
@@ -20,8 +20,9 @@ public sealed partial record CommandBlock(
     private static partial Regex Number { get; }
 
     /// <summary>
-    /// Returns the first part of the expected output that is missing, or null. Parts are separated by line breaks and
-    /// <c>…</c>, and must appear in order. Whitespace is ignored. In a <c>text</c> block, any number matches any other.
+    /// Compares a command's output with the expected output, and returns the first missing part, or null if all are
+    /// present. The expected output is split into parts at line breaks and at <c>…</c>. The parts must appear in order.
+    /// Whitespace is ignored, and so are the values of numbers in a <c>text</c> block.
     /// </summary>
     public string? MissingFrom(string output)
     {

@@ -7,8 +7,9 @@ using Microsoft.AspNetCore.WebUtilities;
 namespace Actors.TestKit;
 
 /// <summary>
-/// A fake BigBlueButton server over real HTTP. It verifies checksums of all four algorithms against the raw query,
-/// returns the documented XML, rejects a second create with different passwords, and can simulate faults.
+/// A fake BigBlueButton server over real HTTP. It verifies request checksums (SHA-1, SHA-256, SHA-384 or SHA-512),
+/// returns the documented XML and can simulate faults. It rejects a request to create an existing conference with
+/// different passwords.
 /// </summary>
 public sealed class BbbDouble : IAsyncDisposable
 {
@@ -30,7 +31,9 @@ public sealed class BbbDouble : IAsyncDisposable
     /// <summary>The current conferences by ID.</summary>
     public IReadOnlyDictionary<string, BbbConference> Conferences => _conferences;
 
-    /// <summary>Returns how many times an API call was received.</summary>
+    /// <summary>
+    /// Returns how many times the server has received a BigBlueButton API call, such as <c>create</c>.
+    /// </summary>
     public int GetCallCount(string call) => _calls.GetValueOrDefault(call);
 
     /// <summary>Creates and starts a server.</summary>
@@ -291,7 +294,9 @@ public sealed class BbbDouble : IAsyncDisposable
         );
     }
 
-    /// <summary>Adds the participant and returns null, or returns an error response.</summary>
+    /// <summary>
+    /// Adds a participant to a conference. Returns null on success, and otherwise the error response.
+    /// </summary>
     private XElement? Join(IQueryCollection query, out string person)
     {
         person = query["fullName"].ToString();
@@ -336,7 +341,10 @@ public sealed class BbbDouble : IAsyncDisposable
         return null;
     }
 
-    /// <summary>Returns the requested role, or the role that the password grants, or an empty string.</summary>
+    /// <summary>
+    /// Returns the role from the <c>role</c> parameter, or else the role that the password grants. Returns an empty
+    /// string if neither gives a role.
+    /// </summary>
     private static string GetRole(IQueryCollection query, BbbConference conference)
     {
         var role = query["role"].ToString();

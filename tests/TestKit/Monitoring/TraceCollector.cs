@@ -4,7 +4,10 @@ using Microsoft.AspNetCore.Http;
 
 namespace Actors.TestKit;
 
-/// <summary>Receives OTLP traces over HTTP. Field numbers come from opentelemetry/proto/trace/v1/trace.proto.</summary>
+/// <summary>
+/// A fake OpenTelemetry collector that receives traces over OTLP/HTTP. Its protobuf field numbers come from
+/// opentelemetry/proto/trace/v1/trace.proto.
+/// </summary>
 public sealed class TraceCollector : IAsyncDisposable
 {
     private readonly WebApplication _app = WebApplication
@@ -28,9 +31,8 @@ public sealed class TraceCollector : IAsyncDisposable
     }
 
     /// <summary>
-    /// Waits for at least <paramref name="count"/> chains of parent and child spans, and returns them. Each chain
-    /// starts at a root span whose name contains <paramref name="root"/>, and ends at a span whose text contains
-    /// <paramref name="leaf"/>.
+    /// Waits for at least <paramref name="count"/> span paths, and returns them. A path leads from a root span whose
+    /// name contains <paramref name="root"/> down to a descendant whose text contains <paramref name="leaf"/>.
     /// </summary>
     public async Task<ExportedSpan[][]> WaitForPathsAsync(
         string root,

@@ -42,7 +42,10 @@ public sealed class PushServiceDouble : IAsyncDisposable
     /// <summary>The origin, which VAPID tokens must have as their <c>aud</c> claim.</summary>
     public string Origin => Certificate is null ? $"http://127.0.0.1:{Port}" : $"https://{Host}:{Port}";
 
-    /// <summary>Overrides the response, given the subscription's path. If null, the status is 201.</summary>
+    /// <summary>
+    /// An optional handler that sets the response. Its first argument is the subscription's URL path. Without a
+    /// handler, the service returns 201.
+    /// </summary>
     public Func<string, HttpResponse, Task>? OnRequest { get; set; }
 
     /// <summary>The number of requests received so far.</summary>

@@ -1,7 +1,7 @@
 namespace Actors.TestKit;
 
 /// <summary>A message that a <see cref="PushServiceDouble"/> accepted.</summary>
-/// <param name="Endpoint">The path of the endpoint.</param>
+/// <param name="Endpoint">The URL path of the subscription that the message was sent to.</param>
 /// <param name="Headers">The request headers, with lowercase names.</param>
 /// <param name="Text">The decrypted payload.</param>
 /// <param name="Status">The status code of the response.</param>

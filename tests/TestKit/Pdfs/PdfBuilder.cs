@@ -33,7 +33,9 @@ public sealed class PdfBuilder
         return pdf.ToBytes();
     }
 
-    /// <summary>Creates a one-page file encrypted with 40-bit RC4. An empty password lets any reader open it.</summary>
+    /// <summary>
+    /// Creates a one-page file encrypted with 40-bit RC4. If the password is empty, any PDF viewer can open the file.
+    /// </summary>
     public static byte[] Encrypted(string password = "secret")
     {
         var id = new byte[16];
@@ -116,8 +118,8 @@ public sealed class PdfBuilder
     public static byte[] WrongChecksum() => WithFirstContent(1, [.. Deflate(Text(Square))[..^4], 0, 0, 0, 0]);
 
     /// <summary>
-    /// Creates one page and an unreadable object with number 6. Nothing refers to that object unless
-    /// <paramref name="trailer"/> or <paramref name="catalog"/> does.
+    /// Creates a one-page file in which object 6 is unreadable. By default, nothing refers to that object. Use
+    /// <paramref name="trailer"/> or <paramref name="catalog"/> to add a reference.
     /// </summary>
     public static byte[] UnreadableObject(string trailer = "", string catalog = "")
     {
@@ -175,8 +177,8 @@ public sealed class PdfBuilder
     }
 
     /// <summary>
-    /// Creates a page tree that reaches a single page many times. Each of the <paramref name="levels"/> nodes lists
-    /// the next node <paramref name="times"/> times.
+    /// Creates a file whose page tree refers to the same page many times. The tree is <paramref name="levels"/> nodes
+    /// deep, and each node lists its only child <paramref name="times"/> times.
     /// </summary>
     public static byte[] Branches(int times, int levels, int? declared = null)
     {
@@ -218,7 +220,8 @@ public sealed class PdfBuilder
             }
         }
 
-        // A cross-reference stream (7.5.8) locates the objects. The catalog is the first object in stream 1.
+        // Write a cross-reference stream (ISO 32000-1, 7.5.8). It says that the catalog is the first object inside
+        // object stream 1.
         var body = new MemoryStream();
         body.Write("%PDF-1.5\n"u8);
         var first = body.Position;

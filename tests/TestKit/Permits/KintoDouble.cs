@@ -18,7 +18,10 @@ public sealed class KintoDouble : IAsyncDisposable
     /// <summary>The URL of the collections, as an operator would configure it.</summary>
     public Uri Address => new($"{_app.Urls.Single()}/v1/buckets/ds_collector/collections");
 
-    /// <summary>Intercepts a request, given the number of earlier requests. Returns true if it handled it.</summary>
+    /// <summary>
+    /// A hook that runs before each request, with the request's zero-based index. It returns true if it has handled the
+    /// request itself.
+    /// </summary>
     public Func<int, HttpContext, Task<bool>> Fault { get; set; } = (_, _) => Task.FromResult(false);
 
     /// <summary>The query strings received so far.</summary>

@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 
 namespace Actors.TestKit;
 
-/// <summary>A webhook as it arrived.</summary>
+/// <summary>A webhook request that <see cref="WebhookReceiver"/> received.</summary>
 public sealed record WebhookPost(string Id, string Timestamp, string Signature, string Body)
 {
     public string Type => (string)JsonNode.Parse(Body)!["type"]!;

@@ -7,7 +7,8 @@ namespace Actors.Unit.Tests.Documents;
 public sealed class GuideTests
 {
     /// <summary>
-    /// Requires a language on every code block. Otherwise the commands in it would silently go untested.
+    /// Checks that every code block in the guides names its language. Commands in a block without one would not be
+    /// tested.
     /// </summary>
     [Fact]
     public void Blocks_OfEveryGuide_NameTheirLanguage() =>

@@ -3,8 +3,8 @@ using System.Security.Cryptography.X509Certificates;
 namespace Actors.Unit.Tests.Notifications;
 
 /// <summary>
-/// A push sender with a fake clock, and a fake push service. VAPID tokens and TLS certificates are validated against
-/// the system clock.
+/// Connects a real <see cref="PushSender"/> to a fake push service. The sender has a fake clock, but VAPID tokens and
+/// TLS certificates are validated against the system clock.
 /// </summary>
 internal sealed class PushSenderHarness : IAsyncDisposable
 {

@@ -1,6 +1,6 @@
 namespace Actors.Unit.Tests.Permits;
 
-/// <summary>Tests the nine alert rules on both sides of each limit.</summary>
+/// <summary>Tests the nine alert rules, with values just inside and just outside each limit.</summary>
 public sealed class AlertRulesTests
 {
     private static readonly DateTimeOffset s_now = Rules.Paris("2026-12-17T12:00");
@@ -15,9 +15,9 @@ public sealed class AlertRulesTests
     // Exactly twelve months, and one day more.
     [InlineData("2026-01-15", "2027-01-15", "")]
     [InlineData("2026-01-15", "2027-01-16", "103")]
-    // Actors raises an alert here. The legacy application did not, because it counted only whole months.
+    // Almost thirteen months raises an alert. The legacy application missed this, because it counted whole months.
     [InlineData("2026-01-15", "2027-02-14", "103")]
-    // Leap years: twelve months after 29 February is 28 February, and 28 February stays 28 February.
+    // Leap years: twelve months from either 28 or 29 February ends on 28 February.
     [InlineData("2024-02-29", "2025-02-28", "")]
     [InlineData("2024-02-29", "2025-03-01", "103")]
     [InlineData("2027-02-28", "2028-02-28", "")]

@@ -1,6 +1,6 @@
 namespace Actors.Unit.Tests.Permits;
 
-/// <summary>Creates alert rules with given options, and dossiers to evaluate.</summary>
+/// <summary>Creates the alert rules, calendars and dossiers that permit tests use.</summary>
 internal static class Rules
 {
     public static WorkCalendar Calendar(Action<PermitOptions>? configure = null) =>

@@ -24,7 +24,8 @@ async function createNativeDecoder(): Promise<Decoder | null> {
   try {
     if (!(await BarcodeDetector.getSupportedFormats()).includes('qr_code')) return null;
     const detector = new BarcodeDetector({ formats: ['qr_code'] });
-    // Some browser builds advertise the format but fail on the first frame.
+    // Try the detector on a blank image. Some browsers claim to support QR codes but throw on the first
+    // frame.
     const probe = document.createElement('canvas');
     probe.width = probe.height = 32;
     probe.getContext('2d');

@@ -4,9 +4,11 @@ const retryMs = 100;
 const absenceMs = 1_000;
 const absentFrames = 3;
 
-/** The maximum frame size in pixels for a quick decoding pass, which most frames get. */
+/**
+ * The longest side, in pixels, of the image in a quick decoding pass. Two frames in three get a quick pass.
+ */
 const quickSide = 720;
-/** The maximum frame size in pixels for a thorough pass, which finds small, blurred or inverted codes. */
+/** The longest side, in pixels, of the image in a thorough pass, which finds small or blurred codes. */
 const thoroughSide = 1080;
 const thoroughEvery = 3;
 
@@ -59,7 +61,7 @@ export class ScanLoop {
   private draw(canvas: HTMLCanvasElement, maxSide: number): boolean {
     const { videoWidth, videoHeight, clientWidth, clientHeight } = this.video;
     if (videoWidth === 0 || videoHeight === 0) return false;
-    // Reproduce the crop of `object-fit: cover`.
+    // Decode only the part that the user sees, by cropping the frame as CSS `object-fit: cover` does.
     const cover = Math.max(clientWidth / videoWidth, clientHeight / videoHeight);
     const isSized = clientWidth > 0 && clientHeight > 0;
     const cropWidth = isSized ? Math.min(videoWidth, clientWidth / cover) : videoWidth;
@@ -87,8 +89,8 @@ export class Presence {
     for (const [text, state] of this.inView) {
       if (texts.includes(text)) continue;
       state.absences++;
-      // A code has left the view only after both enough frames and enough time. Otherwise, a blurred frame or a
-      // slow decoder would cause a second scan.
+      // Forget a code only after it has been missing for 3 frames and at least 1 second. Otherwise, one
+      // blurred frame would make the same code count as a new scan.
       if (state.absences >= absentFrames && nowMs - state.seenAt >= absenceMs) this.inView.delete(text);
     }
     return texts.filter((text) => {

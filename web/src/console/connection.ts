@@ -9,8 +9,8 @@ const webSockets = 1;
 const state = document.documentElement.classList;
 
 /**
- * Resumes the Blazor circuit if it still exists. Otherwise reloads the page, which redirects to sign-in if
- * the session has ended.
+ * Reconnects to the API and resumes the Blazor circuit (the page's server-side state). If the circuit is gone
+ * or the user is signed out, reloads the page.
  */
 async function reconnect(): Promise<void> {
   if (state.contains('offline')) return;
@@ -36,7 +36,7 @@ export function connect(): Promise<void> {
   return Blazor.start({
     ssr: { disableDomPreservation: true },
     circuit: {
-      // Skip negotiation, so that a load balancer needs no sticky sessions.
+      // Skip SignalR's negotiation request, so that a load balancer does not need sticky sessions.
       configureSignalR: (builder: { withUrl(url: string, options: object): void }) =>
         builder.withUrl('/_blazor', { skipNegotiation: true, transport: webSockets }),
       reconnectionHandler: { onConnectionDown: reconnect, onConnectionUp: () => undefined },

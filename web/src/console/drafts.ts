@@ -14,8 +14,8 @@ const write = (drafts: Drafts): boolean => sessionData.setItem(key(), JSON.strin
 const formOf = (field: HTMLInputElement): string => field.form?.dataset['draft'] ?? '';
 
 /**
- * Saves a field's value. Fields are stored and later restored in the order they were edited, because changing one
- * field may reset another.
+ * Saves a field's value in its form's draft. The order of the edits is saved too, and fields are restored in
+ * that order, because changing one field may reset another.
  */
 export function saveDraft({ target }: Event): void {
   const field = target as HTMLInputElement;
@@ -44,7 +44,10 @@ export function forgetDrafts(): void {
   sessionData.removeItem(key());
 }
 
-/** Fills newly rendered fields from the saved drafts. With `resend`, also sends all draft values to Blazor again. */
+/**
+ * Fills newly rendered form fields from the saved drafts.
+ * @param resend Whether to also send Blazor the saved values of the fields that were already on the page.
+ */
 export function restoreDrafts(resend = false): void {
   const drafts = read();
   for (const button of document.querySelectorAll<HTMLElement>('[data-opens]')) {
@@ -64,7 +67,7 @@ export function restoreDrafts(resend = false): void {
 }
 
 function restore(field: HTMLElement, value: string | boolean | undefined, resend: boolean): void {
-  // Skip a select list until Blazor has rendered the saved option.
+  // Wait to restore a drop-down list until Blazor has rendered the option that was selected.
   if (
     value &&
     field instanceof HTMLSelectElement &&

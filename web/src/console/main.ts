@@ -33,7 +33,10 @@ function showDialogs(): void {
   }
 }
 
-/** Copies text. The clipboard API requires HTTPS, so over HTTP the text is only selected. */
+/**
+ * Selects an element's text and copies it to the clipboard. Without HTTPS, the text is selected but not
+ * copied.
+ */
 async function copy(button: Element, text: Element): Promise<void> {
   getSelection()?.selectAllChildren(text);
   await navigator.clipboard.writeText(text.textContent);

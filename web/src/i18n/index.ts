@@ -13,13 +13,15 @@ export class Translator extends Texts<MessageKey> {
     super(language, words);
   }
 
-  /** Translates an API error by its code, falling back to the English description. */
+  /**
+   * Returns the translated message for an API error code, or the API's English description if there is none.
+   */
   reason({ code, description }: { readonly code: string; readonly description: string }): string {
     const key = `reason.${code}`;
     return this.has(key) ? this.text(key) : description || code;
   }
 
-  /** Formats an age, such as "il y a 1 minute". Seconds are abbreviated because they update continuously. */
+  /** Formats how long ago something happened, such as "il y a 1 minute". */
   ago(seconds: number): string {
     if (seconds < 5) return this.text('time.now');
     const [value, unit] = toLargestUnit(seconds);

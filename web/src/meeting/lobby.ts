@@ -12,7 +12,7 @@ export interface Lobby {
   readonly participants: number;
   readonly asksName: boolean;
   readonly joinUrl: string;
-  /** The name under which the visitor joins. Null unless the link is personal. */
+  /** The name under which the visitor joins, if the join link was issued to one person. Otherwise null. */
   readonly person: string | null;
   /** Whether the visitor must wait for the opening time even if the meeting is already running. */
   readonly opensStrictly: boolean;
@@ -23,8 +23,10 @@ export interface Lobby {
 export type LobbyChange = Pick<Lobby, 'running' | 'participants' | 'opens' | 'closes' | 'over'>;
 
 /**
- * What the lobby shows. `early` opens later today, `other-day` opens on a later day, and `waiting` is open but has
- * not started.
+ * The state that the lobby page shows.
+ * - `other-day`: the meeting is on a later day.
+ * - `early`: the meeting is today, but visitors cannot join yet.
+ * - `waiting`: visitors can join, but the conference has not started.
  */
 export type LobbyState = 'other-day' | 'early' | 'waiting' | 'running' | 'over';
 
@@ -51,13 +53,16 @@ export function countdown(ms: number): string {
   return hours > 0 ? `${hours}:${pad(minutes)}:${pad(rest)}` : `${minutes}:${pad(rest)}`;
 }
 
-/** Applies a live update to the lobby. For a personal link, the link's own opening and closing times are kept. */
+/**
+ * Applies a live update to the lobby. If the visitor's link is personal, ignores the opening and closing
+ * times in the update, because such a link has its own.
+ */
 export const applyChange = (lobby: Lobby, change: LobbyChange): Lobby =>
   lobby.person === null
     ? { ...lobby, ...change }
     : { ...lobby, ...change, opens: lobby.opens, closes: lobby.closes };
 
-/** Returns the key of a personal link from the URL fragment. */
+/** Returns the secret key of a personal join link, which is in the URL fragment: `#link=…`. */
 export const parseLinkKey = (fragment: string): string =>
   new URLSearchParams(fragment.replace(/^#/, '')).get('link') ?? '';
 

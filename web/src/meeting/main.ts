@@ -26,7 +26,7 @@ const key = parseLinkKey(location.hash);
 const guid = decodeURIComponent(location.pathname.split('/')[2] ?? '');
 const texts = new MeetingTexts(preferredLanguage());
 let lobby: Lobby | null = null;
-/** Why the link cannot be used, or null if it can. */
+/** Why the visitor's join link cannot be used, or null if it can be used. */
 let linkError: 'unknown' | 'link-used' | 'link-revoked' | null = null;
 let isLive = false;
 let isOffline = false;

@@ -21,7 +21,9 @@ export interface Device {
   readonly name: string | null;
   readonly label: string;
   readonly lastSuccess: string | null;
-  /** The number of rejected deliveries since the last successful one. */
+  /**
+   * The number of deliveries that the push service rejected, or 0 if one succeeded after the last rejection.
+   */
   readonly strikes: number;
   readonly lastStatus: number | null;
   readonly on: boolean;

@@ -21,7 +21,7 @@ export class ListView {
     byId('more').addEventListener('click', () => void this.more());
   }
 
-  /** Reloads as many notifications as are currently shown. */
+  /** Reloads the list, including the extra pages that the user has loaded. */
   refresh(): Promise<void> {
     const requestId = ++this.latestRequestId;
     return this.service.attempt(async () => {

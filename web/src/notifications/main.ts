@@ -24,7 +24,7 @@ let isLive = false;
 let isOffline = false;
 
 const service: UserService = {
-  // `keepalive` lets the request complete when the click also navigates away.
+  // `keepalive` lets a POST finish even if the user leaves the page, as when opening a notification's link.
   request: (method, path, body) =>
     requestOrThrow(`/push/${path}`, { method, body, token, keepalive: method === 'POST' }),
   attempt,
@@ -102,8 +102,8 @@ async function refreshList(): Promise<void> {
 }
 
 /**
- * Refreshes the list and closes the system notification after it was read elsewhere. This is needed in Firefox and
- * Safari, which do not receive `remove` pushes.
+ * Handles a notification that was read or deleted elsewhere: reloads the list and closes the notification's
+ * pop-up. In Firefox and Safari, no push message closes the pop-up, so the page must do it.
  */
 async function onRead(id: string): Promise<void> {
   await refreshList();
@@ -136,6 +136,6 @@ async function run(): Promise<void> {
 
 byId('push-on').addEventListener('click', () => void change(() => subscribe({ token })));
 byId('push-off').addEventListener('click', () => void change(() => unsubscribe()));
-// Opening another user's link in this tab changes only the fragment, which does not reload the page.
+// Reload when the URL fragment changes, because the new fragment may hold another user's token.
 window.addEventListener('hashchange', () => location.reload());
 void run();

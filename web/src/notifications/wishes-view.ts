@@ -2,17 +2,17 @@ import { byId, create, setText } from '../ui/dom';
 import { fetchNotifications, type UserService, type Notice, type Preferences } from './api';
 import type { NotificationTexts } from './texts';
 
-/** The `origin` (sending service) of test notifications. Users send these to themselves and cannot mute them. */
+/** The sender name (`origin`) of test notifications. It is left out of the senders that a user can mute. */
 const testOrigin = 'test';
 
-/** Returns the distinct services that have sent notifications or are muted. */
+/** Returns the sorted names of the senders of `notices`, plus the senders that the user has muted. */
 export function listServices(notices: readonly Notice[], muted: readonly string[]): string[] {
   return [...new Set([...notices.map((notice) => notice.origin), ...muted])]
     .filter((origin) => origin !== testOrigin)
     .sort((one, other) => one.localeCompare(other));
 }
 
-/** Edits the user's preferences: quiet hours and muted services. */
+/** The form for the user's preferences: quiet hours and muted senders. */
 export class PreferencesView {
   private readonly zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
   private readonly isQuiet = byId<HTMLInputElement>('quiet-on');

@@ -33,18 +33,18 @@ export function parseCode(text: unknown): LinkCode | null {
 }
 
 /**
- * Returns the text of the QR code that this phone shows for pairing. If this phone has already scanned another
- * phone's link code, a short tag of that code is appended. A connection accepts only one remote code, so the tag
- * shows which code this connection is bound to.
+ * Returns the text of the QR code that this phone shows for pairing: its own link code. If it has already
+ * scanned the other phone, `=` and a tag (four characters of the scanned fingerprint) follow. The tag tells
+ * the other phone which of its link codes was scanned.
  */
 export const formatDisplayCode = (own: LinkCode, scanned: LinkCode | null): string =>
   scanned ? `${formatCode(own)}=${getTag(scanned)}` : formatCode(own);
 
 /**
- * Decides what to do with a link code scanned from another phone's screen. Returns null to ignore it. In the
- * result, `renew` means that this phone needs a new connection, and `connect` means that it can connect to `code`
- * now.
+ * Decides what to do with a link code scanned from another phone's screen.
  * @param own This phone's pairing connection, or null if there is none or it has ended.
+ * @returns Null to ignore the code. Otherwise, `renew` says whether this phone must create a new connection,
+ * and `connect` says whether to connect to `code` now.
  */
 export function pairingStep(
   text: string,
@@ -56,14 +56,14 @@ export function pairingStep(
   const isUsable = tag === undefined || (own !== null && tag === getTag(own.code));
   if (isUsable && code.fingerprint === own?.other?.fingerprint) return null;
   const renew = !own || own.other !== null;
-  // If the tag refers to a connection that this phone no longer offers, do not connect. The other phone must first
-  // scan this phone's new code.
+  // Do not connect if the tag shows that the other phone scanned an outdated code of this phone. The other
+  // phone must scan the new code first.
   return { code, renew, connect: tag === undefined || (isUsable && !renew) };
 }
 
 const getTag = ({ fingerprint }: LinkCode): string => fingerprint.slice(0, 4);
 
-/** Extracts the link code from the local session description. */
+/** Extracts this phone's link code from its WebRTC session description (SDP). */
 export function parseDescription(sdp: string): LinkCode {
   const field = (name: string) => new RegExp(`^a=${name}(\\S+)`, 'im').exec(sdp)![1]!;
   const bytes = field('fingerprint:sha-256 ').split(':');
@@ -80,8 +80,8 @@ export function parseDescription(sdp: string): LinkCode {
 }
 
 /**
- * Builds an SDP answer from the other phone's link code. Each phone creates an offer and treats the other's link
- * code as the answer, so either phone may scan first.
+ * Builds a WebRTC answer (SDP) from the other phone's link code. Both phones act as the caller and build the
+ * answer locally, so it does not matter which phone scans the other first.
  */
 export function buildSdpAnswer(own: LinkCode, other: LinkCode): string {
   const bytes = [...atob(other.fingerprint)].map((byte) => byte.charCodeAt(0).toString(16).padStart(2, '0'));
@@ -107,7 +107,8 @@ export function buildSdpAnswer(own: LinkCode, other: LinkCode): string {
 
 /**
  * Builds the ICE candidates for the addresses in a link code.
- * @param round Increase it to get new candidate IDs, which makes the browser retry addresses that have failed.
+ * @param round The retry number. A new number gives new candidate IDs, so the browser tries failed addresses
+ * again.
  */
 export const buildCandidates = ({ addresses }: LinkCode, round: number): RTCIceCandidateInit[] =>
   addresses.map(({ host, port }, index) => ({
@@ -115,7 +116,10 @@ export const buildCandidates = ({ addresses }: LinkCode, round: number): RTCIceC
     sdpMid: '0',
   }));
 
-/** Guesses from IP address prefixes whether two phones are on the same network. An mDNS name counts as a match. */
+/**
+ * Guesses whether two phones are on the same network, by comparing the start of their IP addresses. An mDNS
+ * name (`….local`) hides the address, so it is assumed to match.
+ */
 export function mayShareNetwork(one: LinkCode, other: LinkCode): boolean {
   const network = (host: string) => host.split(/[.:]/, 2).join();
   return one.addresses.some((a) =>

@@ -1,7 +1,10 @@
 import { buildSdpAnswer, buildCandidates, parseDescription, type LinkCode } from './code';
 
 const gatherTimeoutMs = 3_000;
-/** The interval for adding ICE candidates again. Firefox gives up permanently 5 seconds after the last one. */
+/**
+ * How often the other phone's addresses (ICE candidates) are given to the browser again while connecting.
+ * Firefox stops trying for good if it gets no candidate for 5 seconds.
+ */
 const candidateRetryMs = 2_000;
 
 /** A WebRTC data channel to another phone on the same network. It uses no signalling, STUN or TURN server. */
@@ -66,7 +69,7 @@ export class Connection {
       if (this.isClosed) return;
       this.timer = self.setTimeout(addCandidates, candidateRetryMs);
       if (['connected', 'completed'].includes(this.peer.iceConnectionState)) return;
-      // Chromium reports failure after 15 seconds without a response, but resumes when given a new candidate.
+      // Chromium gives up after 15 seconds without a response. Change the candidate IDs to make it try again.
       if (this.peer.connectionState === 'failed') round++;
       // Ignore candidates that this browser rejects.
       for (const candidate of buildCandidates(other, round))

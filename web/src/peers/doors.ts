@@ -18,7 +18,7 @@ export interface Door {
   readonly knownAt: number;
 }
 
-/** A phone of another reader, as known from peer links. */
+/** Another phone that this phone knows about, through a direct link or through other phones. */
 export interface PeerPhone {
   readonly reader: string;
   readonly name: string;
@@ -27,11 +27,11 @@ export interface PeerPhone {
 }
 
 /**
- * How recent a door's data must be for the door to count as reachable. This allows for heartbeats, which take 20
- * seconds per hop, and for contact times, which are fetched from the API every 30 seconds.
+ * A door counts as reachable if this phone's copy of its scans is at most this old. The value leaves room for
+ * the 20-second heartbeat between phones and the 30-second refresh from the API.
  */
 const freshSeconds = 70;
-/** A door whose data is older than this is hidden, because it was probably used on an earlier day. */
+/** A door that has not been heard from for this long is hidden. It was probably used on an earlier day. */
 const hideAfterSeconds = keptSeconds / 2;
 
 /**
@@ -51,7 +51,8 @@ export function listDoors(
     doors.set(door.reader, { ...best, knownAt: Math.max(door.knownAt, known?.knownAt ?? 0) });
   };
   for (const { reader, name, knownAt, link } of phones) {
-    // Just after a link goes down, its last data is still recent. Do not mistake that for relayed data.
+    // The phone's scans arrive through other phones if its data is recent without a direct link. This test
+    // does not work for a link that has just gone down, because the data from that link is still recent.
     const isRelayed = hasLink && knownAt > now - (link === 'down' ? 0 : freshSeconds);
     consider({ reader, name, way: getPeerWay(link, isRelayed), knownAt });
   }

@@ -22,13 +22,15 @@ export interface Transport {
    * or a storage failure.
    */
   onEnded(refusal: Refusal | null): void;
-  /** Called when the peer sends new scans (`scans`), or new revocations or heads (`doors`). */
+  /**
+   * Called when the peer sends something new: `scans` for scans, and `doors` for heads or a revocation list.
+   */
   onUpdate(kind: 'scans' | 'doors'): void;
   /** Called when the peer sends the link codes of its spare connections. */
   onSpares(message: Json): void;
 }
 
-/** The batch size for scans. It keeps a message well below the browsers' limit of 256 KiB. */
+/** The maximum number of scans in one message. It keeps messages well below the browsers' 256 KiB limit. */
 const scansPerMessage = 200;
 const headsPerMessage = 50;
 const maxMessageLength = 262_144;
@@ -38,8 +40,8 @@ const maxMessageLength = 262_144;
  */
 const maxWaiting = 100;
 /**
- * If a phone's head advances by more than this, the phone was out of reach. Its new head is then forwarded
- * immediately instead of with the next heartbeat.
+ * If a phone's new head is this much later than its previous one, the phone has just come back into reach.
+ * The head is then forwarded immediately instead of with the next heartbeat.
  */
 const absentSeconds = 60;
 
@@ -61,15 +63,17 @@ export class Gossip {
   lastReceivedAt = performance.now();
   /** How many scans the peer holds from each phone, or null until the peer has accepted this phone. */
   private peerCounts: Map<string, number> | null = null;
-  /** The issue time of the last pass sent for each phone, so that the same pass is not sent again. */
+  /** For each phone ID, the issue time of the pass last sent to the peer. It avoids sending a pass twice. */
   private readonly passes = new Map<string, number>();
-  /** The time of the newest head that the peer has for each phone. */
+  /** For each phone ID, the time of the newest head that the peer is known to have. */
   private readonly heads = new Map<string, number>();
-  /** The revoked readers that were last sent to the peer, joined by commas. */
+  /** The revocation list that was last sent to the peer, as comma-separated reader IDs. */
   private revoked = '';
   /** The IDs of the phones whose scans the peer did not accept. Sending resumes at the next heartbeat. */
   private readonly declined = new Set<string>();
-  /** The batch of scans that awaits acknowledgement: the phone that made them and the last sequence number. */
+  /**
+   * The batch that the peer has not acknowledged yet: which phone made its scans, and its last scan's number.
+   */
   private unacknowledged: { readonly phone: string; last: number } | null = null;
   private queue: Promise<void>;
   private waiting = 0;
@@ -97,7 +101,7 @@ export class Gossip {
       .finally(() => this.waiting--);
   }
 
-  /** Sends the periodic heartbeat, which is the only traffic on an idle link. */
+  /** Sends the peer any heads, revocations and scans that it lacks. Called every 20 seconds. */
   heartbeat(): void {
     this.declined.clear();
     this.shareDoors();
@@ -168,7 +172,8 @@ export class Gossip {
 
   private async handleHello({ pass, proof, revocations }: Json): Promise<void> {
     const { ledger, transport } = this;
-    // Apply the peer's revocation list first. It may be newer and show that the peer's reader is no longer revoked.
+    // Apply the peer's revocation list before checking its pass. If staff have restored the peer's reader,
+    // this phone's older list would still reject it.
     await ledger.acceptRevocations(revocations);
     const log = await ledger.acceptPass(pass);
     const payload = log && (await verify(log.key, 'proof', proof))?.payload;
@@ -201,7 +206,8 @@ export class Gossip {
       const scans = rows.map(({ signed }) => signed);
       return this.send({ kind: 'scans', ...this.introduce(log), first: rows[0].number, scans });
     }
-    // The remaining scans have been deleted locally, so treat them as acknowledged.
+    // This phone has already deleted the scans that the peer lacks. Skip them as if the peer had acknowledged
+    // them.
     this.handleGot({ count });
   }
 
@@ -243,7 +249,7 @@ export class Gossip {
     if (hasUpdate) this.transport.onUpdate('doors');
   }
 
-  /** Returns the message fields that identify a phone: its ID, plus its pass if the peer does not have that yet. */
+  /** Returns the message fields that identify a phone: its ID and, unless it was already sent, its pass. */
   private introduce({ pass: { phone, issued }, signedPass }: Log): Json {
     const isKnown = this.passes.get(phone) === issued;
     this.passes.set(phone, issued);

@@ -13,19 +13,19 @@ import { insideChange, isDisplacedBy, isRefusalOf, keptSeconds } from '../shared
 import { createKey, importKey, sign, verify } from './signed';
 
 /**
- * A credential, signed by the API, stating that a phone scans for a reader of this campaign. Times are Unix
- * seconds (API clock).
+ * A peer pass: a credential, signed by the API, which states that a phone acts as one of this campaign's
+ * readers. Times are Unix seconds (API clock).
  */
 export interface Pass {
   readonly phone: string;
-  /** The reader's public id. */
+  /** The reader's public ID. */
   readonly reader: string;
   readonly name: string;
   readonly key: string;
   readonly issued: number;
   readonly expires: number;
   readonly direction?: StoredReader['direction'];
-  /** When the reader was created. Earlier scan times are clamped to this. */
+  /** When the reader was created. A scan with an earlier timestamp is treated as made at this time. */
   readonly notBefore?: number | null;
 }
 
@@ -38,7 +38,7 @@ export interface Log {
   count: number;
   /** The time of the newest scan stored here, in Unix seconds. */
   last: number;
-  /** The time up to which all of the phone's scans are stored here. */
+  /** This copy has every scan that the phone made before this time, in Unix seconds. */
   knownAt: number;
   /** The phone's latest signed statement of how many scans it had made by a given time. */
   head: { readonly signed: Signed; readonly count: number; readonly time: number } | null;
@@ -59,7 +59,7 @@ interface SharedScan {
   readonly offline: boolean;
 }
 
-/** This phone's key pair, and the optional fields that the API issues at the first poll. */
+/** This phone's key pair and ID. The optional fields are missing until the API has issued the first pass. */
 interface Identity {
   readonly privateKey: CryptoKey;
   readonly publicKey: string;
@@ -78,30 +78,33 @@ export interface Context {
 
 export const maxPhones = 500;
 /**
- * The maximum number of phones stored per reader. One reader URL can obtain any number of passes, and could
- * otherwise use up `maxPhones`.
+ * The maximum number of phones stored per reader. Without it, anyone who has one reader's URL could register
+ * enough phones to reach `maxPhones` and lock out the other readers.
  */
 const maxPhonesPerReader = 50;
 const maxScanLength = 500;
 /**
- * How long a scan waits for the API's decision before it is shared anyway. It must be less than `shareAfterMs` in
- * reader/session.ts, so that the scan is ready when that timer fires.
+ * How long a new scan waits for the API's decision before it may be sent to peers without one. It must be
+ * shorter than `shareAfterMs` in reader/session.ts, the timer that triggers the sending.
  */
 const decisionWaitSeconds = 0.2;
 /**
- * How old missing scans must be before a gap in a phone's sequence numbers is accepted. This is the retention
- * period minus a margin for clock skew.
+ * A peer may skip some of a phone's scans only if they are at least this old, because old scans get deleted.
+ * The value is the retention period minus one hour for clock skew.
  */
 const gapSeconds = keptSeconds - 3600;
-/** How long to wait for a peer's online scan to appear in the API's log before relaying it. */
+/**
+ * If a peer says that the API already has a scan, this phone waits this long to see the scan in the scan log.
+ * If the scan does not appear, this phone relays it.
+ */
 const confirmSeconds = 120;
-/** The maximum skew between clocks that have been synchronised with the API. */
+/** How far in the future a head's time may be. The margin allows for clock differences between phones. */
 const skewSeconds = 300;
 /** How long a scan is kept if it may not have reached the API. */
 const undeliveredSeconds = 30 * 86_400;
 /**
- * This phone switches to a new pass when less than this fraction of the old one's lifetime remains. Switching at
- * every poll would be wasteful, because each new pass must be sent to every phone.
+ * The API issues a new pass at every poll, but this phone keeps its current pass while more than 98% of its
+ * lifetime remains. That saves traffic, because each new pass must be sent to every phone.
  */
 const renewalThreshold = 0.98;
 
@@ -119,8 +122,8 @@ export class Ledger {
   ) {}
 
   /**
-   * Loads the ledger from the database. If no key pair is stored, creates one, and the device starts as a new
-   * phone.
+   * Loads the ledger from the database. If no key pair is stored, creates one. Other phones then see this
+   * device as a new phone.
    */
   static async open(context: Context, database = openDatabase): Promise<Ledger> {
     const db = await database();
@@ -178,9 +181,10 @@ export class Ledger {
   }
 
   /**
-   * Verifies and stores a phone's pass, and returns that phone's log. Returns null if the pass is not for this
-   * campaign, expired more than 24 hours ago, or would exceed the limit on phones. For an unknown phone of a
-   * revoked reader, the log is returned but not stored.
+   * Verifies and stores a phone's pass, and returns the local copy of that phone's scans. If the phone is new
+   * and its reader is revoked, nothing is stored.
+   * @returns Null if the pass is not for this campaign, expired over 24 hours ago, or exceeds the limit on
+   * phones.
    */
   acceptPass(value: unknown): Promise<Log | null> {
     return this.enqueue(async () => {
@@ -213,8 +217,8 @@ export class Ledger {
   }
 
   /**
-   * Numbers and signs this phone's new scans, and returns whether there were any. The scans are stored before they
-   * are shared, so that a sequence number is never reused.
+   * Gives each of this phone's new scans a sequence number and a signature. Returns whether there were any.
+   * The result is stored before it is sent to peers, so that a crash cannot cause a number to be used twice.
    */
   seal(): Promise<boolean> {
     return this.enqueue(async () => {
@@ -297,8 +301,8 @@ export class Ledger {
         const scan = read && read.signed.text.length <= maxScanLength && parseScan(read.payload);
         if (!scan || scan.phone !== log.pass.phone) break;
         if (scan.number <= next.count) continue;
-        // Allow a gap in the sequence only if the missing scans are old enough to have been deleted everywhere.
-        // Otherwise, a relaying phone could hide scans permanently.
+        // Stop if scan numbers were skipped, unless the skipped scans are old enough to have been deleted.
+        // Otherwise, a phone that forwards scans could hide some of them.
         if (scan.number > next.count + 1 && scan.after > this.context.now - gapSeconds) break;
         scans.push({ scan, signed: read.signed });
         Object.assign(next, { count: scan.number, last: Math.min(scan.timestamp, this.context.now) });
@@ -321,8 +325,8 @@ export class Ledger {
   }
 
   /**
-   * Deletes old scans, but keeps those that may not have reached the API for up to 30 days. Then deletes the phones
-   * that have a long-expired pass and no scans left.
+   * Deletes old scans. A scan that may not have reached the API is kept until it is 30 days old. Then deletes
+   * each phone that has no scans left and whose pass expired more than 24 hours ago.
    */
   prune(): Promise<void> {
     return this.enqueue(async () => {
@@ -373,8 +377,8 @@ export class Ledger {
     const writes: Promise<unknown>[] = [this.putPhone(tx.objectStore('phones'), log), tx.done];
     for (const { scan, signed } of scans) {
       writes.push(tx.objectStore('peerScans').put(this.toRow(scan, signed)));
-      // Do not count a scan in a direction that the pass does not allow. It is still relayed, because only the API
-      // knows which direction the reader had at the time of the scan.
+      // Ignore the scan locally if its direction is not allowed, such as an exit from an entry-only reader.
+      // It is still relayed to the API, which knows whether the reader's direction was different at the time.
       if (!allows(log.pass, scan.type)) continue;
       const known = byCertificate.get(scan.certificate)!;
       const isItsOwn = ({ event_uuid, reader: by }: TallyRecord) =>
@@ -410,8 +414,8 @@ export class Ledger {
 
   private toRow({ phone, number, event, timestamp, offline }: SharedScan, signed: Signed): PeerScan {
     const time = Math.min(timestamp, this.context.now);
-    // Relay even a scan that the peer claims the API already has, unless it appears in the API's log in time.
-    // Otherwise, a scan could count at the doors without being visible to staff.
+    // Set when to relay the scan to the API: now if it was made offline, and in two minutes if a peer made it
+    // online. The second case guards against a peer that falsely claims that the API has the scan.
     const dueIfOnline = phone === this.identity.phone ? undefined : time + confirmSeconds;
     const due = offline ? time : dueIfOnline;
     return { phone, number, campaign: this.campaign, event, time, signed, due };
@@ -423,8 +427,8 @@ export class Ledger {
   }
 
   /**
-   * Saves a phone's pass and scan count. Keeps a higher stored count, because other readers that are open in this
-   * browser write the same row.
+   * Saves a phone's pass and scan count. Never lowers the stored count, which another reader page in this
+   * browser may have raised.
    */
   private async putPhone(
     phones: { get(phone: string): Promise<StoredPhone | undefined>; put(row: StoredPhone): Promise<unknown> },
@@ -440,7 +444,7 @@ export class Ledger {
     await (await this.database()).put('meta', this.identity, `identity-${this.context.reader.uuid}`);
   }
 
-  /** Serialises changes, because several links may deliver the same data concurrently. */
+  /** Runs changes one at a time, because several links may deliver the same data concurrently. */
   private enqueue<T>(work: () => Promise<T>): Promise<T> {
     const result = this.queue.then(work);
     this.queue = result.catch(() => {});

@@ -5,8 +5,8 @@ import { Gossip, type Refusal } from './gossip';
 import type { Ledger, Log } from './ledger';
 
 /**
- * A link counts as down after this long without a message, which is more than two heartbeat intervals. This detects
- * a page that the operating system has frozen, which stays connected but sends nothing.
+ * A link counts as down after this long without a message (two missed heartbeats). A page that the phone has
+ * suspended stays connected but sends nothing, so silence is the only sign.
  */
 const idleTimeoutMs = 50_000;
 /** The delay before an ended link is closed, so that its last message can still be sent. */
@@ -22,11 +22,14 @@ export interface LinkOwner {
 
 /** The two spare connections that a phone prepares, so that it can reconnect to a peer without the API. */
 interface Pair<T> {
-  /** The spare that listens in advance, so that its addresses can be sent to the peer before a disconnection. */
+  /**
+   * The spare connection that opens its ports in advance. The peer learns its addresses while the link still
+   * works.
+   */
   readonly home: T;
   /**
-   * The spare that opens its ports only after a disconnection, when this phone's address may have changed. It
-   * connects to the peer's `home` spare.
+   * The spare connection that opens its ports only after the link is lost, so it works even if this phone's
+   * IP address has changed. It connects to the peer's `home` connection.
    */
   readonly away: T;
 }
@@ -39,9 +42,12 @@ export class Link {
   gossip: Gossip | null = null;
   refusal: Refusal | null = null;
   isEnded = false;
-  /** When the link went down (monotonic clock), or null while it is up. */
+  /** The `performance.now()` time at which the link went down, or null while it is up. */
   downSince: number | null = null;
-  /** The links created from the spare connections, or null until the spares are used. */
+  /**
+   * The links that try to replace this one over its spare connections, or null if no reconnection has
+   * started.
+   */
   successors: Link[] | null = null;
   private spares: Pair<Connection> | null = null;
   private otherSpares: Pair<LinkCode> | null = null;
@@ -50,7 +56,7 @@ export class Link {
 
   /**
    * Creates a link over a connection that may not be open yet.
-   * @param deadline When the link is dropped if its handshake is still incomplete (monotonic clock).
+   * @param deadline The `performance.now()` time by which the handshake must finish, or the link is dropped.
    */
   constructor(
     private readonly owner: LinkOwner,
@@ -76,8 +82,8 @@ export class Link {
   }
 
   /**
-   * Creates new spare connections and sends their link codes to the peer. The peer then renews its own spares too,
-   * because a connection accepts only one remote link code.
+   * Replaces this link's spare connections and sends their link codes to the peer. The peer responds by
+   * replacing its own spares, because each spare can be matched with only one remote connection.
    */
   async renewSpares(generation = this.generation + 1): Promise<void> {
     this.dropSpares();
@@ -104,8 +110,8 @@ export class Link {
     this.spares = null;
     successors.push(...[spares.home, spares.away].map((spare) => new Link(this.owner, spare, Infinity)));
     successors.forEach(adopt);
-    // The peer's `away` spare has no addresses yet. Use those of its `home` spare as placeholders, because Firefox
-    // times out a connection that has none.
+    // The addresses of the peer's `away` connection are not known yet, and Firefox times out without any
+    // address. Pass the addresses of the peer's `home` connection as placeholders.
     await spares.home.connectTo({ ...otherSpares.away, addresses: otherSpares.home.addresses });
     while (!(await isInNetworkOf(otherSpares.home))) {
       await new Promise((resolve) => self.setTimeout(resolve, probeMs));
@@ -149,7 +155,7 @@ export class Link {
 
   private dropSpares(): void {
     if (this.spares) closeBoth(this.spares);
-    // Drop the replacement links only after a grace period, because the peer may already have connected to one.
+    // Give the replacement links 10 more seconds before they are dropped. The peer may already be using one.
     for (const link of this.successors ?? []) link.deadline = performance.now() + successorGraceMs;
     this.spares = this.otherSpares = this.successors = null;
   }
@@ -161,8 +167,8 @@ function closeBoth({ home, away }: Pair<Connection>): void {
 }
 
 /**
- * Returns whether this phone appears to be on the peer's network. A spare connection can open its ports only once,
- * so it must wait while this phone is offline or on mobile data.
+ * Returns whether this phone appears to be on the same network as the peer. It uses a throwaway connection to
+ * find this phone's IP addresses, because a spare connection can look them up only once.
  */
 async function isInNetworkOf(other: LinkCode): Promise<boolean> {
   const probe = await Connection.listening();

@@ -28,7 +28,9 @@ export class Mesh implements LinkOwner {
     return [...this.links].filter(({ peer }) => peer !== null);
   }
 
-  /** Creates a link that waits for the other phone's connection details (`LinkCode`). */
+  /**
+   * Creates a link and starts listening. The caller connects it once the other phone's link code is known.
+   */
   async open(timeoutMs: number): Promise<Link> {
     const link = new Link(this, await Connection.listening(), performance.now() + timeoutMs);
     this.adopt(link);

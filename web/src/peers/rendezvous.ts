@@ -15,12 +15,15 @@ const wantedLinks = 3;
 const maxLinks = 12;
 const maxCalls = 3;
 /**
- * The maximum number of pending answers to phones of one reader. One reader URL can be opened on any number of
- * phones, which could otherwise use up all links.
+ * The maximum number of connection offers from one reader's phones that this phone answers at a time. Without
+ * it, one reader URL opened on many phones could take up all of this phone's links.
  */
 const maxAnswersToReader = 2;
 const maxLinksToReader = maxLinks / 2;
-/** If a phone's data is older than this, connect to that phone even if there are already enough links. */
+/**
+ * If this phone's copy of another phone's scans is older than this, it connects to that phone directly, even
+ * if it already has enough links.
+ */
 const staleAfterSeconds = 90;
 
 /**
@@ -30,7 +33,7 @@ const staleAfterSeconds = 90;
 export class Rendezvous {
   /** The latest connection attempt for each phone. */
   private readonly attempts = new Map<string, { link: Link; count: number; at: number }>();
-  /** For each link that answers a connection offer, the reader of the phone that made the offer. */
+  /** Maps each incoming link to the public ID of the reader that offered the connection. */
   private readonly callers = new WeakMap<Link, PeerCall['reader']>();
   private outgoing: PeerCall[] = [];
   private failures = 0;
@@ -112,7 +115,10 @@ export class Rendezvous {
     return linked.length + calls < wantedLinks || knownAt < this.context.now - staleAfterSeconds;
   }
 
-  /** Opens a link and queues its link code for a phone: as an offer, or as the answer to the code in `answers`. */
+  /**
+   * Opens a link and queues its link code for the API to forward to another phone.
+   * @param answers The link code of the offer that this call answers. Omit it to make an offer.
+   */
   private async call(phone: string, answers?: string): Promise<Link> {
     const link = await this.mesh.open(callTimeoutMs);
     const last = this.attempts.get(phone);

@@ -32,7 +32,7 @@ const defaultWaitSeconds = 60;
 /** Checks a permit. Returns `invalid` only when the API says so explicitly, never after an error. */
 export async function check({ number, born }: PermitQuery): Promise<Outcome> {
   const result = await request(`/api/v1/apt_validity_check/${number}/${born}`, {
-    // Treat a response that is not JSON as empty. It comes from a proxy or captive portal.
+    // A response that is not JSON comes from a proxy or a Wi-Fi login page. Treat it as empty.
     read: async (response): Promise<unknown> => response.json().catch(() => null),
   });
   if (result.kind === 'offline') return result;
@@ -57,7 +57,7 @@ export interface ResultTexts {
 export interface Fact {
   readonly name: string;
   readonly value: string;
-  /** Whether the value is in French regardless of the page's language, because it comes from the permit application. */
+  /** Whether the value is French text copied from the permit application. Such text is not translated. */
   readonly isFrench: boolean;
 }
 

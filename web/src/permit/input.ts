@@ -33,8 +33,8 @@ export function parseBirthDate(text: string, today: Date): string | null {
 export const formatInputDate = (born: string): string => born.split('-').reverse().join('/');
 
 /**
- * Parses the permit number and date of birth from a shared link. They are in the URL fragment, so that opening the
- * link does not send them in the page request.
+ * Parses the permit number and date of birth from a shared link: `#123456/1990-12-31`. They are in the URL
+ * fragment because browsers do not send it to the web server.
  */
 export function parseSharedLink(fragment: string, today: Date): PermitQuery | null {
   const [, given, date] = /^#([^/]+)\/([^/]+)$/.exec(fragment) ?? [];

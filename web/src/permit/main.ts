@@ -103,8 +103,8 @@ async function share(question: PermitQuery): Promise<void> {
 }
 
 /**
- * Checks the permit in a shared link, if the page was opened with one. Removes the personal data from the URL, so
- * that the browser's next user cannot see it.
+ * If the page was opened from a shared link, checks the permit that the link names. Also removes the permit
+ * number and date of birth from the URL, so that the browser's next user cannot see them.
  */
 function open(): void {
   const question = parseSharedLink(location.hash, new Date());

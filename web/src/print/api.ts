@@ -123,7 +123,9 @@ const toContract = ({ pages, copies, twoSided }: PrintOptions): object => ({
   two_sided: twoSided,
 });
 
-/** The operation that a request performs. It selects the error message. */
+/**
+ * What a request was trying to do. The same HTTP status gets a different error message for each operation.
+ */
 export type Operation = 'register' | 'upload' | 'change' | 'print' | 'cancel' | 'remove' | 'printer';
 
 /** An error message to display: a text key and its placeholder values. */
@@ -151,7 +153,9 @@ export const limitValues = ({ maxSize, maxSheets, formats }: Limits): Problem['v
   formats: formatNames(formats),
 });
 
-/** Returns the message for a document that was sent by IPP or email and rejected. */
+/**
+ * Returns the message that explains why the personal printer rejected a document, given the API's error code.
+ */
 export const problemFromCode = (code: string, limits: Limits): Problem =>
   problem(keys[code] ?? 'not-converted', { ...limitValues(limits), pages: '?' });
 
@@ -168,8 +172,7 @@ export function toProblem(
   if (result.kind === 'ok') return null;
   if (result.kind === 'offline') return problem('offline');
   const seconds = result.retryAfterSeconds ?? 60;
-  // The print-api compatible routes return no structured error fields, so parse the remaining quota from the
-  // message.
+  // Read the number of sheets left in the quota from the error message. The legacy API has no field for it.
   const left = /(\d+) are left/.exec(result.message)?.[1];
   let key = getErrorKey(operation, result);
   if (key === 'wait' && seconds >= longWaitSeconds) key = 'wait-long';

@@ -9,8 +9,8 @@ export interface Claim {
 }
 
 /**
- * Returns the current claim, or null if there is none or it has expired. Claims are stored in `history.state`,
- * which survives a reload even if site data is blocked.
+ * Returns the current claim, or null if there is none or it has expired. The claim is kept in
+ * `history.state`, which survives a reload even if the browser blocks local storage.
  */
 export function currentClaim(): Claim | null {
   const claim = history.state as Claim | null;
@@ -24,7 +24,8 @@ export async function claimTerminal(qrToken: string): Promise<ApiResult<unknown>
   const result = await request<Claim & { expiresIn: number }>('/api/print/claims', { body: { qrToken } });
   if (result.kind === 'ok')
     setClaim({ ...result.value, expiresAt: Date.now() + result.value.expiresIn * 1_000 });
-  // After a transient failure, the QR token stays in the URL so that a reload retries it.
+  // Remove the QR token from the URL only after a permanent rejection. After a transient failure, a reload
+  // can retry it.
   else if (result.kind === 'refused' && result.status < 500 && result.status !== 429) setClaim(null);
   return result;
 }

@@ -32,7 +32,10 @@ export class FileCard {
   private readonly twoSided: HTMLInputElement;
   private readonly preview: Preview;
   private isCopied = false;
-  /** The `storedName` of the last converted file whose preview was opened automatically, so that it opens only once. */
+  /**
+   * The `storedName` of the upload whose preview was last opened automatically. It stops the preview from
+   * reopening after the user has closed it.
+   */
   private previewedName: string | null = null;
 
   constructor(

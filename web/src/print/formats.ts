@@ -1,6 +1,6 @@
 /**
- * The extensions of formats whose extension is not just the format name. The page checks extensions only to reject
- * unsupported files early. The API detects the format from the content.
+ * The file extensions of each format that has more than one. Other formats use their name as the extension.
+ * Extensions serve only to reject unsupported files early, because the API checks the content.
  */
 const extensions: Readonly<Record<string, readonly string[]>> = {
   jpeg: ['jpg', 'jpeg'],

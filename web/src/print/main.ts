@@ -108,8 +108,8 @@ function addCard(file: SentFile, isNew: boolean): void {
     if (file.problem?.key === 'not-a-member') promptForOwner('not-a-member');
     card.show();
     showSelection();
-    // Scroll to the card when its phase changes. On a small screen, its PIN or error would otherwise be out of
-    // view.
+    // Scroll to the card when the upload moves to its next step. On a small screen, the PIN or error would
+    // otherwise be out of view.
     if (owner && file.phase !== phase) card.element.scrollIntoView({ block: 'nearest' });
     phase = file.phase;
   };
@@ -118,7 +118,7 @@ function addCard(file: SentFile, isNew: boolean): void {
   else byId('files').append(card.element);
 }
 
-/** Shows the owner form, because the saved owner is missing or was rejected. */
+/** Shows the form for the member's surname and number, with a message that says why they are needed. */
 function promptForOwner(why: TextKey): void {
   if (owner) {
     field('surname').value = owner.surname;
@@ -139,7 +139,8 @@ function retryUploads(...reasons: readonly TextKey[]): void {
     for (const { file } of cards) {
       if (file.phase !== 'refused' || !reasons.some((reason) => reason === file.problem?.key)) continue;
       await file.send();
-      // Stop if the owner is still rejected, because each further file would count as another failed attempt.
+      // Stop if the API still rejects the surname and number. Each further upload would count as another
+      // wrong guess.
       if (file.problem?.key === 'not-a-member') return;
     }
   });
@@ -176,7 +177,9 @@ async function print(service: PrintService, code: string): Promise<Problem | nul
   return refused;
 }
 
-/** Prints at the claimed terminal, or prompts for a terminal code if there is no claim. */
+/**
+ * Prints the selected files. If the user has not scanned a terminal's QR code yet, first asks for the code.
+ */
 async function printNow(service: PrintService, dialog: PrintDialog): Promise<void> {
   showProblem('selection-problem', null);
   const claim = currentClaim();
@@ -261,7 +264,7 @@ async function begin(): Promise<void> {
   printer = createPrinterPanel(service);
   void printer.refresh();
   show();
-  // The Cache API fails if site data is blocked. No files can have been shared in that case.
+  // Add the files that another app shared with this page. If the browser blocks storage, there are none.
   accept(service, await takeSharedFiles().catch(() => []));
   if (location.hash === '#share-lost') setText(byId('page-problem'), texts.text('share-lost'));
   await refreshAll();
@@ -277,7 +280,7 @@ async function setUpApp(): Promise<void> {
     },
     hide: () => (byId('install').hidden = true),
   });
-  // Use a separate service worker, because the main one precaches the reader pages.
+  // The print page has its own service worker, because the main one would download the reader page's files.
   await navigator.serviceWorker?.register('/print-worker.js', { scope: '/print' });
 }
 
@@ -293,7 +296,7 @@ function localiseApp(): void {
 byId('forget').addEventListener('click', () => {
   if (!window.confirm(texts.text('forget-sure'))) return;
   forgetAll();
-  // Clear the saved data again on unload, in case a pending response has saved something since.
+  // Delete the saved data again when the page unloads, because a request still in progress may save more.
   window.addEventListener('pagehide', forgetAll);
   location.reload();
 });

@@ -9,7 +9,7 @@ const pageSize = 12;
 const thumbnailDpi = 22;
 const proofDpi = 40;
 
-/** Serialises loading and unloading, because all previews share one pdf.js worker. */
+/** Loads and unloads PDFs one at a time, because all previews share one pdf.js worker. */
 let loadQueue: Promise<void> = Promise.resolve();
 
 /** Shows page thumbnails, twelve at a time. Tapping one includes or excludes that page. */
@@ -144,8 +144,8 @@ export function formatPageRanges(numbers: readonly number[]): string {
 }
 
 /**
- * Adds or removes a page, preserving the order of the others. Returns the new page range: an empty string for
- * all pages, or null for none.
+ * Selects or deselects a page. Returns the new selection as a page range such as `1-3,7`, an empty string if
+ * all pages are selected, or null if none are.
  */
 export function togglePage(numbers: readonly number[], page: number, count: number): string | null {
   // Insert before the first larger number, so that a sorted list stays sorted.

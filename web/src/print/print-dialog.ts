@@ -9,7 +9,7 @@ export class PrintDialog {
   private readonly code = byId<HTMLInputElement>('code');
   private isBusy = false;
   private scanner: Scanner | null = null;
-  /** Incremented whenever the camera stops, so that a start that completes afterwards is discarded. */
+  /** Counts camera stops. If it changes while the camera is starting, the camera is turned off again. */
   private opened = 0;
 
   /**

@@ -22,7 +22,7 @@ interface Printer {
   readonly jobs: readonly { id: number; name: string; pin: string | null; problem: string | null }[];
 }
 
-/** The page services that the printer panel uses. */
+/** What the personal printer panel needs from the print page. */
 export interface PrinterPage {
   readonly limits: PrintConfiguration;
   owner(): Owner | null;
@@ -111,7 +111,9 @@ export class PrinterPanel {
     write.href = `mailto:${to}`;
   }
 
-  /** Sets up a form to send its single field to `path` under the printer's API route. */
+  /**
+   * Makes a form send its one field to the API when it is submitted. `path` is relative to the printer's URL.
+   */
   private submitMailForm(id: string, method: string, path: string, field: 'address' | 'code'): void {
     const input = byId<HTMLInputElement>(`mail-${field}`);
     let isSending = false;
@@ -143,8 +145,8 @@ export class PrinterPanel {
   }
 
   /**
-   * Handles a `#printer=…` link by saving that printer on this device. The user must first confirm the owner's
-   * surname, because the creator of the link can read everything printed through it.
+   * If the URL ends in `#printer=…`, saves that personal printer on this device. The user is first asked to
+   * confirm the owner's surname, because the printer's owner can read everything that is printed through it.
    */
   private async followLink(): Promise<void> {
     const linked = /^#printer=(\w+)$/.exec(location.hash)?.[1];
@@ -152,8 +154,8 @@ export class PrinterPanel {
     history.replaceState(null, '', location.pathname);
     byId<HTMLDetailsElement>('printer').open = true;
     if (linked === this.secret) return;
-    // Never replace this device's printer from a link, because a stranger can create a printer in the member's
-    // name.
+    // Never let a link replace the printer saved on this device. A stranger can create a printer in the
+    // member's name, send the link, and then read the member's documents.
     if (await this.hasPrinter()) {
       this.problem = problem('printer-kept');
       return;

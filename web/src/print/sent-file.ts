@@ -44,10 +44,10 @@ const retryableProblems: readonly string[] = [
 /** Returns a file's polling interval in milliseconds, or null while the page is hidden. */
 export function getPollIntervalMs(job: Job | null, isHidden: boolean): number | null {
   if (isHidden) return null;
-  // Poll every second during printing. Exclude 'taken', because a job stays in that state if its terminal does not
-  // report progress.
+  // Poll every second while the job is queued or printing. Do not do so in the `taken` state, which never
+  // ends if the terminal does not report progress.
   if (isInProgress(job) && job?.state !== 'taken') return 1_000;
-  // Keep polling, because the PIN may be typed at a terminal at any time.
+  // Otherwise poll slowly, because the user may type the PIN at a terminal at any time.
   return job?.state === 'done' ? 15_000 : 3_000;
 }
 
@@ -114,7 +114,7 @@ export class SentFile {
       return problem('copies-form', { sheets: maxSheets });
     const numbers = pageNumbers(pages, this.pages);
     if (numbers === 'form') return problem('pages-form');
-    // The page count is unknown before the upload.
+    // Report a page number beyond the last page only if the page count is known, which is after the upload.
     if (numbers === 'beyond' && this.pages > 0) return problem('beyond', { pages: this.pages });
     return (this.sheets ?? 0) > maxSheets ? problem('too-many-sheets', { sheets: maxSheets }) : null;
   }
@@ -159,8 +159,8 @@ export class SentFile {
   }
 
   /**
-   * Switches a photo between filling and fitting the page. An uploaded file cannot be changed, so this deletes the
-   * upload and its PIN. The caller must then call `send` again.
+   * Sets whether a photo is cropped to fill the page. This deletes the uploaded file and its PIN, because an
+   * upload cannot be changed. The caller must then call `send` again.
    */
   refit(fill: boolean): void {
     this.release();
@@ -258,8 +258,8 @@ export class SentFile {
     this.expiresAt = Date.parse(info.expiresAt);
     // Adopt the API's print options, unless the user has unsaved changes or made changes during the request.
     if (this.options === savedBefore) this.options = this.saved = info.options;
-    // Add the file to the saved list only once. Otherwise, it would reappear after the user clears the list,
-    // possibly in another tab.
+    // Save the file in this device's file list only once. Saving it at every poll would bring it back after
+    // the user clears the list.
     if (!this.isRemembered)
       rememberFile({ pin: info.pin, name: this.name, expiresAt: this.expiresAt }, Date.now());
     this.isRemembered = true;
@@ -267,7 +267,8 @@ export class SentFile {
 
   private handleDeleted(pin: string): void {
     forgetFile(pin, Date.now());
-    // Show an error for a file that was just uploaded. Remove older files silently.
+    // If the file was uploaded during this visit, show an error. If it is from an earlier visit, just remove
+    // it.
     if (this.file) this.setPhase('refused', problem('pin-gone'));
     else this.end();
   }

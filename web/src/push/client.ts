@@ -30,7 +30,7 @@ export interface Subscribed {
   readonly id: string;
 }
 
-/** This browser's device ID, if `update` found that it belongs to another user. */
+/** This browser's device ID if it is subscribed for a different user than the current one. Otherwise null. */
 let foreignDevice: string | null = null;
 
 /**
@@ -55,8 +55,8 @@ export async function subscribe(options: PushOptions): Promise<Subscribed> {
   if (!(await hasStorage())) throw new ApiError('unsupported', 'The browser blocks site data.');
   const own = await ownDevice();
   if (own && (await fetchDeviceStatus(own.id, options)) !== 'listed') {
-    // The existing subscription is no longer this user's. End it, so that pushes in flight to its previous user are
-    // not delivered.
+    // This browser has a subscription that is not registered for this user. End it first, so that messages
+    // meant for the previous user do not arrive.
     await endSubscription(options);
   }
   return renew(options);
@@ -74,7 +74,8 @@ export async function update(options: PushOptions): Promise<Subscribed | undefin
   await flush();
   const status = await fetchDeviceStatus(own.id, options);
   if (status === 'listed') return renew(options);
-  // Renew a subscription that has expired. Do not renew one that the user removed using another device.
+  // The API no longer lists this device. Subscribe again if the subscription expired. Otherwise the user
+  // removed this device on purpose, so unsubscribe.
   const subscription = await (await getWorker(options)).pushManager.getSubscription();
   if (!subscription || status === 'expired') {
     await subscription?.unsubscribe();
@@ -84,7 +85,7 @@ export async function update(options: PushOptions): Promise<Subscribed | undefin
   return undefined;
 }
 
-/** Ends the subscription of this browser, unless it is another user's. */
+/** Unsubscribes this browser. Does nothing if the subscription belongs to a different user. */
 export async function unsubscribe(options: Partial<PushOptions> = {}): Promise<void> {
   if (!(await hasStorage())) return;
   const own = await ownDevice();
@@ -149,8 +150,8 @@ async function endSubscription(options: Partial<PushOptions>): Promise<void> {
   await (await worker.pushManager.getSubscription())?.unsubscribe();
   await closeNotifications(worker);
   const own = await ownDevice();
-  // Ignore a failure of this request. At the next push, the push service tells the API that the subscription has
-  // ended.
+  // Tell the API, but ignore a failure. The API also finds out from the push service when it next sends a
+  // message.
   if (own)
     await request(`${own.base}/push/subscriptions/${encodeURIComponent(own.id)}`, {
       method: 'DELETE',

@@ -9,7 +9,7 @@ const metadataDismissAfterMs = 6_000;
 const kioskDismissAfterMs = 5_000;
 /** The minimum time for which an accepted scan is displayed before the next result replaces it. */
 const holdMs = 700;
-/** The minimum display time for other results, which the operator needs time to read. */
+/** The minimum time for which a warning or rejection is displayed, so that the operator can read it. */
 const problemHoldMs = 2_000;
 
 /**
@@ -96,8 +96,8 @@ export class ScanResultView {
   }
 
   /**
-   * Adds a certificate's metadata to the displayed result and extends the display time. If `metadata` is null,
-   * shows an offline notice instead.
+   * Adds a certificate's metadata (the fields stored on the server) to the displayed result, and keeps the
+   * result on the screen for longer. If `metadata` is null, says that it is unavailable offline.
    */
   showMetadata(certificate: string, metadata: Readonly<Record<string, string>> | null): void {
     if (this.answer?.certificate?.certificate !== certificate) return;
@@ -172,8 +172,8 @@ const nameKeys = /^(name|nom complet|full name|fullname|display_name|nom|last_na
 const givenKeys = /^(prénom|prenom|first_name|firstname|given_name|given name)$/i;
 
 /**
- * Splits certificate data into the display name and the other fields. Uses the first field if there is no
- * name field.
+ * Splits the fields of a certificate's QR code into the attendee's name and the other fields. If no field
+ * looks like a name, the first field is used.
  */
 export function splitData(data: Readonly<Record<string, string>> | null | undefined) {
   const all = Object.entries(data ?? {}).filter(([, value]) => value.trim() !== '');
@@ -184,8 +184,8 @@ export function splitData(data: Readonly<Record<string, string>> | null | undefi
 }
 
 /**
- * Returns the start of a certificate's UUID, for display when there is no name. It is too short to be used as a
- * credential.
+ * Returns the first eight characters of a certificate's UUID, to display when the attendee has no name. The
+ * full UUID is not shown, because it is a credential.
  */
 export const shortId = ({ certificate }: { readonly certificate: string }): string =>
   `${certificate.slice(0, 8)}…`;

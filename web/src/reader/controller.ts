@@ -18,8 +18,8 @@ import { listenToWedge } from './wedge';
 const tickMs = 1_000;
 const undoneMs = 4_000;
 /**
- * The rejection reasons that are reported to the API. Unrelated QR codes that the camera happens to see are not
- * reported.
+ * The reasons for rejecting a code that are reported to the API. `malformed` is left out, because the camera
+ * often sees QR codes that are not tickets.
  */
 const recordedProblems: readonly string[] = ['forged', 'foreign', 'expired', 'early', 'revoked'];
 
@@ -145,7 +145,7 @@ export class Controller {
   }
 
   private tick(): void {
-    // Reload the state during a sync, because each downloaded page may change the sync status.
+    // While a sync runs, reload the state from the database so that the status bar shows the progress.
     if (this.session.loop.isRunning && !this.isRefreshing) void this.refresh();
     else this.render();
   }
@@ -171,7 +171,7 @@ export class Controller {
     void this.loadDoors();
   }
 
-  /** Handles a scanned certificate or pairing code. Pairing codes are ignored at an unattended kiosk. */
+  /** Handles a scanned certificate or pairing code. Pairing codes are ignored in kiosk mode. */
   private read(text: string): void {
     if (!text.startsWith('AL1:')) this.scans.submit(text);
     else if (!this.answers.isKiosk) void this.doors?.pairing.handleCode(text);

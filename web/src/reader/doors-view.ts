@@ -46,7 +46,9 @@ export class DoorsView {
     return this.doors.filter(({ way }) => way === 'linked').map(({ name }) => name);
   }
 
-  /** Whether peer links reach every door that was recently active. */
+  /**
+   * Whether this phone receives the scans of every recently active door, directly or through other phones.
+   */
   get areAllReachable(): boolean {
     const doors = this.peers.doors(this.lastSync);
     const isMissing = ({ way, knownAt }: Door) =>
@@ -54,7 +56,10 @@ export class DoorsView {
     return doors.some(({ way }) => way === 'linked') && !doors.some(isMissing);
   }
 
-  /** The time up to which this phone has every other door's scans, or null if no door uses peer links. */
+  /**
+   * The time up to which this phone has the scans of all other doors. Null if no door is linked to this
+   * phone.
+   */
   get knownAt(): number | null {
     if (!this.doors.some(({ way }) => way !== 'server' && way !== 'silent')) return null;
     return Math.min(...this.doors.map((door) => door.knownAt));

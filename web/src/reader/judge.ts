@@ -33,7 +33,9 @@ interface CertificateContext {
 
 interface Scan extends CertificateContext {
   readonly event: string;
-  /** If the certificate was scanned again after an unconfirmed scan, the time of that first scan. Otherwise null. */
+  /**
+   * If this scan repeats one that the API had not confirmed, the time of the earlier scan. Otherwise null.
+   */
   readonly ownScanAt: number | null;
   /** Whether this is a re-entry after an exit. */
   readonly returning: boolean;
@@ -66,7 +68,10 @@ export type ScanResult =
       readonly detail?: string;
     });
 
-/** Returns whether this device accepted a scan without the API before it had downloaded all scans and revocations. */
+/**
+ * Returns whether the attendee was accepted using incomplete data: without the API, and before this device
+ * had downloaded all scans and revocations.
+ */
 export function isUnreliableAccept(answer: ScanResult): boolean {
   const isLocalAccept = answer.tone === 'valid' || (answer.tone === 'first' && answer.local);
   return isLocalAccept && answer.incomplete === true;
@@ -115,10 +120,13 @@ export class Judge {
     });
   }
 
-  /** Evaluates a trusted certificate: one from a verified QR code, a short code lookup or a name search. */
+  /**
+   * Decides whether to accept a certificate, and records the scan. The certificate must be authentic: from a
+   * verified QR code, a short code lookup or a name search.
+   */
   async judge(shown: StoredCertificate): Promise<ScanResult> {
-    // Check this before the lookups. Otherwise, a download that finished in between would make their stale results
-    // look complete.
+    // Check whether the downloaded data is complete before reading it. In the opposite order, the download
+    // could finish in between, and a result based on partial data would be marked as complete.
     const incomplete = await this.isIncomplete();
     const certificate = await this.remember(shown);
     const { reader, direction } = this.session;
@@ -150,7 +158,7 @@ export class Judge {
       await updateRecord(db, record.event_uuid, { answer: givenAnswer(answer) });
       return answer;
     } catch (error) {
-      // Never accept a scan that was not persisted.
+      // The scan could not be stored, so reject it.
       const detail = error instanceof Error ? error.message : String(error);
       return { ...refused('not-saved', about), detail };
     }
@@ -167,7 +175,7 @@ export class Judge {
     try {
       return isIncomplete(reader, await loadCursor(await this.database(), reader.uuid));
     } catch {
-      // Without storage, this device knows of no revocations.
+      // If storage fails, this device cannot know about revocations, so its data counts as incomplete.
       return true;
     }
   }
@@ -176,8 +184,8 @@ export class Judge {
     try {
       return await rememberCertificate(await this.database(), shown);
     } catch {
-      // Continue, because verification works without storage. If the scan must be recorded, that step reports the
-      // error.
+      // Ignore the storage failure, because a reader that only verifies certificates needs no storage. A
+      // reader that records scans reports the failure when it stores the scan.
       return shown;
     }
   }
@@ -217,7 +225,7 @@ function answerFromServer(event: Scan, decision: EventOutcome, reader: StoredRea
     case 'reinstated':
     case 'unchanged':
     case 'resolved':
-      // The last four are outcomes of undo and resolve events, which are not expected here.
+      // Only `unconfirmed` is expected here. The other four are outcomes of undo and resolve events.
       return { tone: 'unconfirmed', ...event };
     default:
       return refused(outcome, { certificate, outdated });
@@ -225,8 +233,9 @@ function answerFromServer(event: Scan, decision: EventOutcome, reader: StoredRea
 }
 
 /**
- * Returns the result of a scan that the API has not decided. A new scan made offline is accepted and marked as
- * local. A scan that timed out or repeats an unconfirmed scan is unconfirmed.
+ * Returns the result to show when the API gave no decision. If the phone is offline and the scan is new, the
+ * attendee is accepted. After a timeout, or if the scan repeats an unconfirmed one, the result is
+ * `unconfirmed`.
  */
 function answerLocally(event: Scan, submission: 'offline' | 'unknown', direction: Direction): ScanResult {
   return submission === 'offline' && event.ownScanAt === null

@@ -19,15 +19,15 @@ interface StoredLock {
 type UnlockResult = 'unlocked' | 'wrong' | { readonly waitSeconds: number };
 
 /**
- * Stores and checks the code that unlocks a reader in kiosk (unattended) mode. The code is stored as a PBKDF2 hash.
- * Repeated wrong codes cause a backoff that survives a reload.
+ * Stores and checks the code that unlocks a reader in kiosk mode. The code is stored as a PBKDF2 hash. After
+ * five wrong codes, the user must wait before each new attempt, even after a reload.
  */
 export class KioskLock {
   get isLocked(): boolean {
     return localData.getItem(storageKey) !== null;
   }
 
-  /** Locks the kiosk. Returns false if the code is too short. */
+  /** Turns kiosk mode on, with `code` as the unlock code. Returns false if the code is too short. */
   async lock(code: string): Promise<boolean> {
     if (code.length < minLength) return false;
     const salt = toHex(crypto.getRandomValues(new Uint8Array(16)));
@@ -40,7 +40,8 @@ export class KioskLock {
     if (stored === null) return 'unlocked';
     const lock = JSON.parse(stored) as StoredLock;
     const leftMs = lock.waitUntil - Date.now();
-    // A remaining time above the maximum means that the clock was set back, so ignore it.
+    // Enforce the wait after wrong codes. Skip it if it exceeds the maximum, which means that the clock was
+    // set back.
     if (leftMs > 0 && leftMs <= maxWaitMs) return { waitSeconds: Math.ceil(leftMs / 1000) };
     if ((await hashCode(code, lock.salt)) === lock.hash) {
       localData.removeItem(storageKey);
@@ -88,7 +89,7 @@ export class Kiosk {
       event.preventDefault();
       void this.submit();
     });
-    // Follow lock changes made in another tab.
+    // Update this page when another tab turns kiosk mode on or off.
     self.addEventListener('storage', ({ key }) => {
       if (key === storageKey) this.render();
     });
@@ -116,7 +117,7 @@ export class Kiosk {
     this.render();
   }
 
-  /** Locks or unlocks the kiosk. Returns an error message, or an empty string on success. */
+  /** Turns kiosk mode on or off. Returns an error message, or an empty string on success. */
   private async toggle(code: string): Promise<string> {
     if (!this.lock.isLocked) return (await this.lock.lock(code)) ? '' : translator.text('kiosk.short');
     const result = await this.lock.unlock(code);

@@ -3,9 +3,9 @@ import { backoffMs, type SyncResult } from '../shared/sync';
 export type Link = 'online' | 'offline' | 'slow';
 
 const timeoutsUntilDown = 2;
-/** How long scans skip the API after repeated timeouts. */
+/** After repeated timeouts, scans are decided locally for this long without calling the API. */
 const downMs = 15_000;
-/** How long scans skip the API after a network error. A successful sync ends this period early. */
+/** After a network error, scans are decided locally for this long, or until a sync succeeds. */
 const lostMs = 10_000;
 
 /** Tracks API connectivity as a circuit breaker, so that scans do not wait for repeated timeouts. */
@@ -20,7 +20,7 @@ export class LinkState {
     return navigator.onLine ? this.current : 'offline';
   }
 
-  /** Whether scans should skip the API. The sync loop keeps retrying in the meantime. */
+  /** Whether to decide scans locally without calling the API. Background syncs continue to try the API. */
   get isKnownToBeDown(): boolean {
     return !navigator.onLine || performance.now() < this.downUntil;
   }

@@ -93,7 +93,10 @@ async function run(reader: StoredReader): Promise<void> {
   await refreshed;
 }
 
-/** Refreshes the page after a session change, and suspends the reader while it is invalid or rejected. */
+/**
+ * Updates the page after the session changes. Shows an error screen instead of the camera if the reader has
+ * expired, is not valid yet, or was rejected by the API.
+ */
 async function changed(): Promise<void> {
   if (!session || !controller) return;
   await session.checkClock();

@@ -36,8 +36,8 @@ export interface Notice {
 }
 
 /**
- * Shows notices above the camera view. To leave room for the camera, at most two notices are visible, of which at
- * most one is informational.
+ * Shows notices above the camera view. To leave room for the camera, shows at most two notices, and never two
+ * of the `info` level.
  */
 class Notices {
   private readonly shown = new Map<NoticeId, Notice>();

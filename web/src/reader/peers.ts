@@ -10,15 +10,15 @@ import type { Session } from './session';
 import { isInMemory } from './storage';
 
 /**
- * How long a lost link is shown as reconnecting before the user is asked to pair the phones again. Retries
- * continue, but they cannot succeed after a router restart.
+ * How long a lost link is shown as "reconnecting". After that, the user is asked to pair the phones again,
+ * because automatic reconnection does not always work, for example after a router restart.
  */
 const reconnectGraceMs = 20_000;
 const contactsEveryMs = 25_000;
 const pruneEveryMs = 3_600_000;
 /**
- * The maximum random delay before uploading other phones' scans. It lets one phone upload a scan first, so that the
- * others find it in the API's log and skip it.
+ * The maximum random delay before uploading other phones' scans. It keeps all phones from uploading the same
+ * scan at the same time: the later ones find it in the scan log and skip it.
  */
 const maxRelayJitterMs = 3_000;
 
@@ -45,9 +45,9 @@ export class Peers {
   }
 
   /**
-   * Starts or refreshes the links when the network may have returned or the tab becomes visible. If another tab
-   * manages them, this tab takes over only while the API is reachable, because new links are set up through the
-   * API.
+   * Starts or refreshes the links to other phones. Called when the network returns or the tab becomes
+   * visible. If another tab holds the links, this tab takes over only if the API is reachable, because it
+   * needs the API to set them up again.
    */
   async wake(): Promise<void> {
     this.rendezvous?.request();
@@ -57,7 +57,10 @@ export class Peers {
       await this.acquireLinks({ steal: true });
   }
 
-  /** Requests the Web Lock that allows one tab to manage this reader's links, and starts the links if it is granted. */
+  /**
+   * Starts the links to other phones, if this tab obtains the Web Lock. Only one tab per reader may hold
+   * links.
+   */
   async acquireLinks(options: LockOptions): Promise<void> {
     await this.acquiring;
     if (this.mesh || !this.canLink) return;
@@ -94,12 +97,13 @@ export class Peers {
         let state: 'up' | 'down' | null = null;
         if (links.some(({ isUp }) => isUp)) state = 'up';
         else if (links.some(isReconnecting)) state = 'down';
-        // If the link is up and no scans are outstanding, this phone's copy is current.
+        // A linked phone's data is current if this phone has received as many scans as that phone has
+        // announced.
         const isLive = state === 'up' && log.count >= (log.head?.count ?? 0);
         return { ...log.pass, knownAt: isLive ? now : log.knownAt, link: state } as const;
       })
-      // List another phone of the same reader only while it has a link. Otherwise, this browser's own earlier
-      // identities would appear as doors.
+      // Hide phones that use this same reader, unless they are linked. Such a phone is usually this browser
+      // itself, under an ID that it had earlier.
       .filter((phone) => phone.link !== null || !isOwn(reader, phone.reader));
     const contacts = this.contacts.filter((contact) => !isOwn(reader, contact.reader));
     const doors = listDoors(phones, contacts, {

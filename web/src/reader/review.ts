@@ -76,7 +76,8 @@ export class ReviewList {
 
   private async renderRows(): Promise<void> {
     const items = this.items.slice(0, maxRows);
-    // Skip unchanged content, so that scans at other doors do not replace a button during a tap.
+    // Do not rebuild the list if it has not changed. Rebuilding could replace a button while it is being
+    // tapped.
     const content = JSON.stringify([translator.language, items]);
     if (content === this.shown) return;
     this.shown = content;

@@ -25,7 +25,7 @@ export class ScanService {
     if (!this.isRunning) void this.run();
   }
 
-  /** Updates the displayed result if it is unconfirmed and the API has since decided the scan. */
+  /** If the screen shows an unconfirmed scan and the API's decision has now arrived, shows that decision. */
   async recheck(): Promise<void> {
     const { answer } = this.view;
     if (this.isRunning || answer?.tone !== 'unconfirmed') return;

@@ -57,11 +57,11 @@ export type Snapshot = Awaited<ReturnType<Session['snapshot']>>;
 
 export type CodeProblem = 'invalid' | 'not-found' | 'offline' | 'limited';
 
-// The timeout for a scan sent over the hub. It is short, because the connection may be dead. Resending over HTTP is
-// safe, because the API deduplicates by event ID.
+// The timeout for a scan sent over SignalR, after which the scan is sent again over HTTP. It is short,
+// because the connection may be dead. The API ignores the duplicate, which has the same event ID.
 const hubTimeoutMs = 800;
 const httpTimeoutMs = 2_000;
-/** A scan is shared with peers when the API responds, or after this delay. */
+/** The longest time to wait for the API's response to a scan before sending the scan to peers. */
 const shareAfterMs = 250;
 const certificatesEveryMs = 60_000;
 const pruneEveryMs = 3_600_000;
@@ -79,7 +79,10 @@ export class Session {
   doors: { share(): void; readonly areAllReachable: boolean } | null = null;
   private readonly hub: ReconnectingHub;
   private readonly clock = new ClockWatch();
-  /** The forward clock jumps attributed to device sleep since the last time sync with the API. */
+  /**
+   * The forward jumps of the device clock, in seconds, that were assumed to be the phone waking from sleep.
+   * The list is cleared whenever the time is fetched from the API.
+   */
   private ignoredJumps: number[] = [];
   private clockChecked: Promise<unknown> = Promise.resolve();
   private isConfigurationDue = false;
@@ -144,7 +147,10 @@ export class Session {
     this.start();
   }
 
-  /** Returns the sync state, the number of unsent scans and the occupancy, including scans that the API lacks. */
+  /**
+   * Returns the sync state, the number of unsent scans and the occupancy. The occupancy also counts the scans
+   * that have not reached the API yet.
+   */
   async snapshot() {
     const db = await openDatabase();
     const [cursor, pending, counters, heard] = await Promise.all([
@@ -169,7 +175,7 @@ export class Session {
     return otherReaders(await this.records(), await this.contacts(), (id) => isOwn(this.reader, id));
   }
 
-  /** Returns the cached time of each reader's last contact with the API. */
+  /** Returns when each reader was last online, from the local cache. */
   async contacts(): Promise<readonly ReaderContact[]> {
     return ((await (await openDatabase()).get('meta', this.contactsKey)) ?? []) as readonly ReaderContact[];
   }
@@ -185,7 +191,7 @@ export class Session {
     this.onChange();
   }
 
-  /** Fetches and caches the readers' last contact times. Returns false on failure. */
+  /** Fetches and caches when each reader was last online. Returns false on failure. */
   async refreshContacts(): Promise<boolean> {
     const reply = this.link.isKnownToBeDown ? null : await fetchContacts(this.reader.uuid);
     if (reply?.kind !== 'ok') return false;
@@ -204,7 +210,7 @@ export class Session {
     this.changed();
   }
 
-  /** Marks a scan as resolved for all readers. */
+  /** Marks a scan in the review list as dealt with, which removes it from every reader's list. */
   async resolve(scan: TallyRecord): Promise<void> {
     await recordResolve(await openDatabase(), this.reader, scan);
     this.loop.request();
@@ -262,14 +268,15 @@ export class Session {
     const submission = await this.sendScan(db, record).finally(() => self.clearTimeout(slow));
     announceChange();
     if (submission.kind === 'decided') return submission;
-    // A concurrent sync may have stored the outcome.
+    // A background sync may have received the API's decision in the meantime, so check the database.
     const stored = await db.get('pointage', record.event_uuid);
     return (stored && knownOutcome(stored)) ?? submission;
   }
 
   private async sendScan(db: ActorsDb, record: TallyRecord): Promise<Submission> {
     if (this.link.isKnownToBeDown || (await awaitsRelay(db, record))) return { kind: 'offline' };
-    // If other scans are unsent, use HTTP. Only its `more` flag can tell the API that older scans will follow.
+    // Use HTTP instead of SignalR if older scans are still unsent. Only the HTTP request can tell the API
+    // that they will follow.
     const overtakes = (await countPending(db, this.reader.uuid)) > 1;
     const answer = overtakes ? null : await this.sendScanOverHub(record);
     if (answer) {
@@ -281,7 +288,8 @@ export class Session {
     if (reply.kind !== 'refused') this.link.record(reply.kind);
     if (reply.kind === 'offline') return reply;
     if (reply.kind === 'ok' && reply.value.more) this.loop.request();
-    // The Wi-Fi may have lost its internet connection. If peer links reach all doors, it is safe to decide locally.
+    // The request got no usable response, perhaps because the Wi-Fi has no internet access. If this phone
+    // receives every door's scans from peers, it can safely decide as if it were offline.
     if (reply.kind === 'unknown' && this.doors?.areAllReachable) return { kind: 'offline' };
     const outcome = reply.kind === 'ok' ? reply.value.outcomes.get(record.event_uuid) : undefined;
     return outcome ? { kind: 'decided', outcome } : { kind: 'unknown' };
@@ -326,7 +334,8 @@ export class Session {
     const result: SyncResult = tally ? await sync(db, this.reader) : { kind: 'synced', unconfirmed: 0 };
     if (result.kind !== 'synced') return result;
     if (this.isConfigurationDue) await this.refreshConfiguration();
-    // Prune only while online, because offline the local scans are the only way to detect duplicates.
+    // Delete old scans only after a successful sync. While offline, they are the only way to detect
+    // duplicates.
     if (performance.now() - this.prunedAt >= pruneEveryMs) {
       this.prunedAt = performance.now();
       await pruneScans(db, this.now);

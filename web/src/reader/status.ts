@@ -60,7 +60,7 @@ export class StatusBar {
     );
   }
 
-  /** Renders the direction selector, which is hidden for entry-only readers. */
+  /** Renders the entry/exit switch. It is hidden if the reader scans only entries. */
   private renderDirection(): void {
     const { reader, direction } = this.session;
     byId('direction').hidden = !reader.tally || (reader.direction ?? 'entry') === 'entry';

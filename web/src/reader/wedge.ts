@@ -3,22 +3,25 @@ import { looksLikeCertificate, parseCertificateText } from '../shared/certificat
 type Keystroke = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'altKey' | 'timeStamp'>;
 
 interface Character {
-  /** The character in the system's keyboard layout. */
+  /** The character that the key produces in the device's keyboard layout. */
   readonly typed: string;
-  /** The character in the US layout. Most scanners emulate a US keyboard, which other layouts garble. */
+  /** The character that the key produces on a US keyboard, which is the layout that most scanners assume. */
   readonly asUs: string;
   readonly time: number;
   /** The value of the focused field before this character was typed. */
   readonly fieldBefore: string;
 }
 
+/** A code typed by a barcode scanner that acts as a keyboard. */
 export interface WedgeScan {
   readonly text: string;
   /** The value of the focused field before the scanner typed into it. */
   readonly fieldBefore: string;
 }
 
-/** The longest pause within one code. It is generous, because wireless scanners and busy phones can stall. */
+/**
+ * The longest pause allowed between two characters of one code. Wireless scanners and busy phones can stall.
+ */
 const maxPauseMs = 5_000;
 const maxBurstGapMs = 50;
 const minBurstLength = 6;
@@ -27,7 +30,7 @@ const maxLength = 8_192;
 const carriageReturn = 13;
 
 /**
- * Detects input from a keyboard-wedge scanner, which types what it scans. Certificates are recognised by their
+ * Detects input from a barcode scanner that acts as a keyboard. Certificates are recognised by their `AC1:`
  * prefix, and other codes by the typing speed.
  */
 export class WedgeDetector {
@@ -40,22 +43,22 @@ export class WedgeDetector {
     if (pauseMs > maxPauseMs || this.characters.length >= maxLength) this.characters = [];
     let asUs = usCharacter(code, shiftKey);
     if (altKey && /^Numpad\d$/.test(code)) {
-      // In "Alt mode", a scanner types each character as Alt plus its decimal code. Wait for another digit while
-      // the code is below 13 (carriage return).
+      // Some scanners type a character as Alt plus its decimal code, such as Alt+6, Alt+5 for "A". The
+      // smallest code in use is 13 (Enter), so a smaller value needs another digit.
       this.altCode = this.altCode * 10 + Number(asUs);
       if (this.altCode < carriageReturn) return null;
       key = asUs = String.fromCharCode(this.altCode);
     }
     this.altCode = 0;
     if (['Enter', 'Tab', '\r'].includes(key) || code === 'Enter') return this.finish(time);
-    // For dead keys and input methods, `key` is a name, so use the US-layout character. Convert to upper case,
-    // because Caps Lock may be on.
+    // If `key` is a name such as "Dead" instead of a character, use the US keyboard's character. Certificates
+    // are in upper case, so convert letters in case Caps Lock has inverted them.
     const typed = key.length === 1 ? key.toUpperCase().charAt(0) : asUs;
     if (typed) this.characters.push({ typed, asUs: asUs ?? typed, time, fieldBefore });
     return null;
   }
 
-  /** Whether the buffer contains the start of a certificate. */
+  /** Whether the characters typed so far include a certificate's `AC1:` prefix. */
   get isScanning(): boolean {
     return this.candidates().length > 0;
   }
@@ -69,8 +72,8 @@ export class WedgeDetector {
   }
 
   /**
-   * Returns each part of the buffer that runs from a certificate prefix to the end, in both keyboard layouts. This
-   * skips any prefix that the scanner adds and the remains of an interrupted scan.
+   * Returns the possible certificates in the typed characters: the text from each `AC1:` to the end, in both
+   * keyboard layouts. Earlier characters, such as the remains of an interrupted scan, are dropped.
    */
   private candidates(): WedgeScan[] {
     return (['typed', 'asUs'] as const).flatMap((reading) => {
@@ -91,7 +94,10 @@ export class WedgeDetector {
   }
 }
 
-/** Captures keyboard-wedge scans anywhere on the page, and removes the typed text from the focused field. */
+/**
+ * Listens for a barcode scanner that acts as a keyboard. Removes what the scanner typed from the focused
+ * field.
+ */
 export function listenToWedge(onScan: (text: string) => void): void {
   const detector = new WedgeDetector();
   document.addEventListener(
@@ -102,8 +108,8 @@ export function listenToWedge(onScan: (text: string) => void): void {
       const field = event.target instanceof HTMLInputElement ? event.target : null;
       const scan = detector.press(event, field?.value);
       if (!scan) {
-        // During a scan, stop Space from pressing the focused button, and / and ' from opening Firefox's quick
-        // find.
+        // While a scanner is typing, block the keys that trigger browser actions. Space presses the focused
+        // button, and a slash or apostrophe opens Firefox's quick find.
         const acts = event.code === 'Space' || [' ', '/', "'"].includes(event.key);
         if (acts && !field && detector.isScanning) event.preventDefault();
         return;

@@ -129,13 +129,14 @@ export function parseCoseSign1(bytes: Uint8Array) {
   }
   const header = decodeCbor(protectedHeader);
   if (!(header instanceof Map) || header.get(cose.algorithm) !== cose.es256) return null;
-  // Reject unknown headers, because one of them may be marked as mandatory to process (RFC 9052 §3.1).
+  // Reject headers other than the algorithm and key ID. An unknown header could be a critical one, which a
+  // verifier must not ignore (RFC 9052 §3.1).
   if ([...header.keys()].some((label) => label !== cose.algorithm && label !== cose.keyId)) return null;
   const keyId = header.get(cose.keyId);
   return keyId instanceof Uint8Array ? { protectedHeader, keyId, payload, signature } : null;
 }
 
-/** Builds the Sig_structure (RFC 9052 §4.4) without external data. */
+/** Builds the bytes over which the signature is computed: the `Sig_structure` of RFC 9052 §4.4. */
 export function signedBytes(protectedHeader: Uint8Array, payload: Uint8Array): Uint8Array<ArrayBuffer> {
   const context = new TextEncoder().encode('Signature1');
   const [header, body] = [byteString(protectedHeader), byteString(payload)];

@@ -1,7 +1,7 @@
 import type { StoredReader } from './database';
 
 const minJumpSeconds = 2;
-/** How close to the true time a user is assumed to set the clock by hand. */
+/** A user who corrects the device clock by hand is assumed to be accurate to within this many seconds. */
 const correctedWithinSeconds = 120;
 
 /** Returns the estimated API time, in Unix seconds. */
@@ -13,7 +13,10 @@ export const serverNow = (reader: StoredReader): number => Date.now() / 1000 + r
  */
 export const origin = (): number => (Date.now() - performance.now()) / 1000;
 
-/** Returns whether a saved `getClockOrigin()` value still holds: same page, and no clock jump since. */
+/**
+ * Returns whether a saved `getClockOrigin()` value was taken by this page, and the clock has not jumped
+ * since.
+ */
 export const isCurrentOrigin = (known: number | undefined): boolean =>
   known !== undefined && Math.abs(origin() - known) < minJumpSeconds;
 
@@ -31,10 +34,11 @@ export class ClockWatch {
 }
 
 /**
- * Estimates the new offset (API clock minus device clock) after the device clock jumps. All values are seconds.
- * - A forward jump is usually just the phone waking from sleep. It changes the offset only if it corrects a slow
- *   clock.
- * - A backward jump changes the offset, unless it reverses one of the `ignored` forward jumps.
+ * Estimates the new clock offset (API clock minus device clock) after the device clock jumps. Values are
+ * seconds.
+ * A forward jump usually means that the phone woke from sleep, so the offset stays the same. It changes only
+ * if the jump is about the size of the offset, which means that the user corrected the clock.
+ * A backward jump changes the offset, unless it undoes one of the forward jumps in `ignored`.
  */
 export function offsetAfterJump(offset: number, jump: number, ignored: readonly number[] = []): number {
   if (ignored.some((forward) => Math.abs(forward + jump) < Math.min(correctedWithinSeconds, forward / 4)))

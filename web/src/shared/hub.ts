@@ -43,8 +43,8 @@ export class ReconnectingHub {
   }
 
   /**
-   * Invokes a hub method. Throws if the hub is disconnected. This deliberately does not check the connection state,
-   * because a handler may call it for a message that arrives before `start` completes.
+   * Invokes a hub method. Throws if the hub is disconnected. Unlike `activeConnection`, this also works from a
+   * message handler that runs before `start` has completed.
    */
   async invoke<T>(method: string, value: unknown): Promise<T> {
     if (!this.connection) throw new Error('not connected');

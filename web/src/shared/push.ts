@@ -82,7 +82,7 @@ async function report(next: Report): Promise<boolean> {
   return flush();
 }
 
-/** Adds a report to the outbox, dropping the oldest ones if it is full. */
+/** Adds a request to the outbox. If the outbox is full, drops its oldest requests. */
 export async function enqueueReport(next: Report): Promise<void> {
   const change = (await openPushDatabase()).transaction('outbox', 'readwrite');
   await change.store.add(next);
@@ -104,7 +104,7 @@ export async function flush(): Promise<boolean> {
       if (!next || !device) break;
       const status = await send(device, next);
       if (status === 401) {
-        // The device is no longer registered, so its remaining reports would be rejected too.
+        // The device is no longer registered, so the API would reject the rest of the outbox too.
         await forgetDevice();
         return true;
       }

@@ -5,15 +5,18 @@ import { postRelay } from './server';
 const batchSize = 500;
 const maxBatches = 400;
 /**
- * The delay before a scan is relayed again, by the outcome that the API returned. `reader_ended` is retried because
- * staff may reopen the reader.
+ * Maps each retryable outcome to the delay before the scan is relayed again. `reader_ended` (the reader is no
+ * longer valid) is retryable because staff may make the reader valid again.
  */
 const retrySeconds = { reader_ended: 600, unconfirmed: 20 } as Readonly<Record<string, number>>;
 
 const getDueRange = (reader: StoredReader) =>
   IDBKeyRange.bound([reader.campaign.slug, 0], [reader.campaign.slug, serverNow(reader)]);
 
-/** Returns the keys of the signed scans that are due for relaying: all of them, and those made on this phone. */
+/**
+ * Returns the database keys of the scans that are due to be relayed. `own` lists only those made on this
+ * phone.
+ */
 async function listDue(db: ActorsDb, reader: StoredReader) {
   const own = (await db.get('meta', `identity-${reader.uuid}`)) as { phone?: string } | undefined;
   const due = await db.getAllKeysFromIndex('peerScans', 'due', getDueRange(reader));
@@ -26,7 +29,7 @@ export async function hasScansToRelay(db: ActorsDb, reader: StoredReader): Promi
   return all.length > own.length;
 }
 
-/** Removes this phone's own scans from the relay queue if the outbox has already delivered them. */
+/** Removes this phone's own scans from the relay queue if a normal sync has already sent them to the API. */
 export async function settleOwnScans(db: ActorsDb, reader: StoredReader): Promise<void> {
   const { own } = await listDue(db, reader);
   if (own.length === 0) return;
@@ -40,10 +43,10 @@ export async function settleOwnScans(db: ActorsDb, reader: StoredReader): Promis
 }
 
 /**
- * Uploads the scans that were shared between phones but are missing from the API's log, oldest first. Returns
- * whether any were uploaded. The next sync retries failures.
- * This phone's own scans are included to keep the order. Otherwise, an exit at one door could reach the API before
- * the matching entry at another.
+ * Uploads the scans that phones have exchanged but that the API lacks, oldest first. Returns whether any were
+ * uploaded.
+ * This phone's own scans are included, so that an exit at one door cannot reach the API before the matching
+ * entry at another door.
  */
 export async function relayScans(db: ActorsDb, reader: StoredReader): Promise<boolean> {
   let hasSent = false;
@@ -64,8 +67,8 @@ export async function relayScans(db: ActorsDb, reader: StoredReader): Promise<bo
       const wait = retrySeconds[outcome];
       const due = wait === undefined ? undefined : serverNow(reader) + wait;
       await tx.objectStore('peerScans').put({ ...row, due });
-      // If the API gave no outcome or the reader has ended, stop counting the scan and stop holding back later
-      // scans for it. Other scans are updated when they arrive through the API's log.
+      // If the API did not record the scan, remove it from the local occupancy count, and let later scans of
+      // the same certificate stop waiting for it. A recorded scan gets the same update from the next sync.
       const record =
         outcome === '' || outcome === 'reader_ended' ? await tx.objectStore('pointage').get(row.event) : null;
       if (record?.peerChange !== undefined)

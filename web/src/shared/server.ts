@@ -44,7 +44,7 @@ export interface Counters {
   readonly gates: readonly { readonly gate: string; readonly entries: number; readonly exits: number }[];
 }
 
-/** The time of a reader's last contact with the API, in Unix seconds (API clock). */
+/** When a reader was last online. `contact` is in Unix seconds (API clock). */
 export interface ReaderContact {
   readonly reader: string;
   readonly name: string;
@@ -61,7 +61,10 @@ export interface CertificatePage {
 
 export interface SyncOptions {
   readonly limit: number;
-  /** Whether this device has more unsent scans. It stops the API from treating those older scans as late. */
+  /**
+   * Whether this device has more unsent scans. If so, the API expects older scans to follow and does not
+   * treat them as late.
+   */
   readonly more: boolean;
   /** The number of unsent scans that are not in this request. It is shown to staff. */
   readonly unsent?: number;
@@ -142,7 +145,7 @@ export async function postSync(
       type,
       related,
       reason: reason || undefined,
-      // Flag scans whose result was shown to the operator without a decision from the API.
+      // Tell the API if the operator was shown a result before the API had decided the scan.
       offline: answer === 'local' || answer === 'unconfirmed' || undefined,
     }),
   );
@@ -275,8 +278,8 @@ function parseConfiguration(body: unknown, deviceNow: number): StoredReader | nu
 }
 
 /**
- * Returns a scan's outcome. To support older pages, the API encodes the `direction` outcome as `absent` with the
- * reason `direction`, which this function reverses.
+ * Returns the outcome of a scan from the API's JSON. For compatibility with older pages, the API sends the
+ * outcome `direction` as `{ outcome: 'absent', reason: 'direction' }`.
  */
 const getRawOutcome = ({ outcome, reason }: Json): unknown => (reason === 'direction' ? reason : outcome);
 

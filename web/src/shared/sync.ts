@@ -29,7 +29,9 @@ export type SyncResult =
 
 const batchSize = 500;
 const maxRounds = 400;
-/** Smaller timestamp differences are treated as measurement error from a slow network and are not corrected. */
+/**
+ * A scan's timestamp is corrected only if it is off by more than this. A smaller error may be network delay.
+ */
 const offsetErrorSeconds = 15;
 const baseDelayMs = 2_000;
 const maxDelayMs = 120_000;
@@ -50,7 +52,9 @@ export async function syncReader(db: ActorsDb, reader: StoredReader): Promise<Sy
   );
 }
 
-/** Does the work of `syncReader` without its Web Lock. Use it only if no other tab or worker shares the database. */
+/**
+ * Syncs like `syncReader`, but without taking the Web Lock. Use it only if no other tab shares the database.
+ */
 export async function exchangeAll(db: ActorsDb, reader: StoredReader): Promise<SyncResult> {
   const retimed = await correctTimestamps(db, reader.uuid);
   if (retimed.kind === 'offline' || retimed.kind === 'unknown') return retimed;
@@ -122,7 +126,10 @@ async function correctTimestamps(db: ActorsDb, reader: string): Promise<Reply<un
   return reply;
 }
 
-/** Returns the batch without the undo and resolve events that refer to an unsent scan outside the batch. */
+/**
+ * Filters a batch of events. An undo or resolve event is dropped if the scan that it refers to is neither
+ * sent nor in this batch.
+ */
 async function withTargets(db: ActorsDb, batch: readonly TallyRecord[]): Promise<TallyRecord[]> {
   const sent = new Set(batch.map(({ event_uuid }) => event_uuid));
   const kept: TallyRecord[] = [];
@@ -135,9 +142,10 @@ async function withTargets(db: ActorsDb, batch: readonly TallyRecord[]): Promise
 }
 
 /**
- * Finds out why the API rejected a sync request with at most one scan, by repeating it without the scan. If that
- * succeeds, marks the scan as rejected. If it is rejected too, resets the cursor. Returns whether it changed
- * either.
+ * Handles a sync request that the API rejected as invalid, by repeating the request without its one scan. If
+ * the repeat succeeds, the scan was at fault and is marked as rejected. If the repeat is rejected too, or
+ * there was no scan, the cursor is reset.
+ * @returns Whether something was changed, so that the sync is worth retrying.
  */
 async function diagnoseRejection(
   db: ActorsDb,
@@ -156,7 +164,9 @@ async function diagnoseRejection(
   return true;
 }
 
-/** Sends one scan ahead of the outbox, because the operator is waiting for the result. */
+/**
+ * Sends one scan immediately, before any older unsent scans, because the operator is waiting for the result.
+ */
 export async function syncOne(
   db: ActorsDb,
   reader: StoredReader,

@@ -12,7 +12,7 @@ const prefix = 'actors-shell-';
 const cacheName = prefix + __PRECACHE__.version;
 
 self.addEventListener('install', (event) => {
-  // Where static routing is supported, let API requests bypass the service worker.
+  // Let API requests bypass the service worker, in browsers that support `addRoutes`.
   void (event as RoutedInstallEvent).addRoutes?.({
     condition: { or: [{ urlPattern: '/pointage/*' }, { urlPattern: '/qrcode/*/read-metadata/*' }] },
     source: 'network',
@@ -50,7 +50,10 @@ self.addEventListener('sync', ((event: SyncEvent) => {
 
 listenToPushes();
 
-/** Precaches all files atomically. `no-cache` keeps stale files in the HTTP cache out of this version. */
+/**
+ * Downloads all of the app's files into this version's cache. `no-cache` prevents the browser's HTTP cache
+ * from supplying a file from an older version.
+ */
 async function precache(): Promise<void> {
   const cache = await caches.open(cacheName);
   await cache.addAll(__PRECACHE__.urls.map((url) => new Request(url, { cache: 'no-cache' })));

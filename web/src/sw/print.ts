@@ -5,7 +5,7 @@ declare const self: ServiceWorkerGlobalScope;
 
 // The print page's service worker. It only receives shared files and precaches nothing.
 self.addEventListener('install', (event) => {
-  // Where static routing is supported, let GET requests bypass the service worker.
+  // Let GET requests bypass the service worker, in browsers that support `addRoutes`.
   void (event as RoutedInstallEvent).addRoutes?.({ condition: { requestMethod: 'GET' }, source: 'network' });
   event.waitUntil(self.skipWaiting());
 });

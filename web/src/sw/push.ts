@@ -51,8 +51,9 @@ async function onPush(text: string): Promise<void> {
 }
 
 /**
- * Handles a `remove` push by closing the notification. Only Chromium allows a push to display nothing, so other
- * browsers show a placeholder. The API sends them a `remove` push only if it misjudges the browser type.
+ * Closes a notification in response to a `remove` push message. Browsers other than Chromium require every
+ * push to display something, so they show "Notification read". This is rare, because the API sends `remove`
+ * only to browsers that it takes for Chromium.
  */
 async function remove(id: string): Promise<void> {
   await closeNotifications(self.registration, id);
@@ -109,7 +110,10 @@ async function onSubscriptionChange(event: PushSubscriptionChangeEvent): Promise
   await retryIfUnsent(reportSubscription(subscription.toJSON()));
 }
 
-/** Schedules a Background Sync if `report` resolves to false. The next push or page load also retries the outbox. */
+/**
+ * Waits for a request to the API, and schedules a Background Sync to retry it if it was not delivered
+ * (false).
+ */
 async function retryIfUnsent(report: Promise<boolean>): Promise<void> {
   if (await report) return;
   try {

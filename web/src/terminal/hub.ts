@@ -3,7 +3,7 @@ import type { PrintOptions } from '../printing/pages';
 import { request, pause } from '../ui/ask';
 
 export interface JobFile {
-  /** The stored name used to download the file. */
+  /** The name under which the API stores the file. It is part of the download URL. */
   readonly filename: string;
   /** The display name. */
   readonly name: string;

@@ -38,8 +38,8 @@ function storedIdentity(): Identity | null {
 }
 
 /**
- * Parses `#token=…&simulate&duplex&name=…`. Omitted settings keep their previous values. `&duplex` and
- * `&duplex=yes` enable a flag, and `&duplex=no` disables it.
+ * Reads the terminal's token and settings from a URL fragment: `#token=…&name=…&simulate&duplex`. A setting
+ * that is omitted keeps its previous value. To turn a flag off, use `=no`, as in `&duplex=no`.
  */
 export function parseIdentity(hash: string, before: Identity | null): Identity | null {
   const parameters = new URLSearchParams(hash.replace(/^#/, ''));

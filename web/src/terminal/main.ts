@@ -100,7 +100,8 @@ function serve({ token, simulate, duplex }: Identity, configuration: PrintConfig
       restart: async () => {
         await hub.whenReported();
         location.reload();
-        // Block the queue until the reload. The API redelivers waiting jobs to the new page.
+        // Never resolve, so that no other job starts before the page reloads. The API sends the waiting jobs
+        // again.
         await new Promise(() => {});
       },
     },

@@ -3,7 +3,10 @@ import { button, byId, create, setText } from '../ui/dom';
 import type { TerminalTexts, TextKey } from './texts';
 
 const idleResetMs = 30_000;
-/** Matches any letter or digit, not only those in PIN_SYMBOLS, because a PIN may predate a change to that setting. */
+/**
+ * Matches any letter or digit. It is not limited to the PIN_SYMBOLS setting, because a PIN may have been
+ * issued before that setting was changed.
+ */
 const symbol = /^[a-z0-9]$/i;
 const allSymbols = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ';
 
@@ -111,7 +114,9 @@ export class PinView {
     this.showMessage('accepted');
   }
 
-  /** Clears the "accepted" message. Leaves other messages, which may concern the next user's PIN. */
+  /**
+   * Clears the status message if it says "accepted". Any other message may be for the next user, so it stays.
+   */
   clearAccepted(): void {
     if (this.message === 'accepted') this.showMessage(null);
   }

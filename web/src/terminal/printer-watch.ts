@@ -11,9 +11,9 @@ declare global {
 }
 
 /**
- * Maps CUPS alerts that users can fix to stop reasons. The patterns mostly ignore the severity suffix, because
- * printers use `-report` for fatal conditions too. `media-empty-report` is not matched, because another tray may
- * still have paper.
+ * Maps CUPS printer alerts to the reason shown to the user. Most patterns accept any severity suffix, because
+ * some printers send even a fatal alert as a mere `-report`. The exception is `media-empty-report`, which can
+ * mean that only one of several trays is empty.
  */
 const reasons: readonly (readonly [RegExp, string])[] = [
   [/^(offline|paused|shutdown|timed-out)/, 'offline'],
@@ -29,7 +29,10 @@ export function parseStopReason(alerts: string): string | null {
   return reasons.find(([pattern]) => serious.some((alert) => pattern.test(alert)))?.[1] ?? null;
 }
 
-/** A job counts as rejected if it has not appeared in CUPS after this many updates that show an empty queue. */
+/**
+ * If a job has not appeared in CUPS after this many status updates with an empty queue, it counts as
+ * rejected.
+ */
 const idleUpdatesUntilRejected = 8;
 const launcherTimeoutMs = 30_000;
 /** How long a newly loaded page waits for the first status update from the launcher script. */
@@ -57,7 +60,8 @@ export class PrinterWatch {
   update(alerts: string, waiting: number, newest: number): void {
     this.newest = newest;
     this.updateDeadline = performance.now() + launcherTimeoutMs;
-    // CUPS refreshes alerts only while printing, so those of an idle printer are stale.
+    // Ignore the alerts of an idle printer. They may be out of date, because CUPS refreshes them only while
+    // printing.
     const reason = waiting > 0 ? parseStopReason(alerts) : null;
     if (reason !== this.reason) {
       this.reason = reason;
@@ -71,7 +75,8 @@ export class PrinterWatch {
    * @param before The newest job number before printing, or null if it was unknown.
    */
   async finished(before: number | null): Promise<void> {
-    // Wait for two updates that show an empty queue, because the first may predate the job.
+    // Wait for two status updates with an empty queue, because the first may be from before the job was
+    // submitted. Also wait until CUPS reports a new job number.
     for (let idleUpdates = 0; idleUpdates < 2 || (before !== null && this.newest === before);) {
       const waiting = await this.nextUpdate();
       if (waiting === null) return;

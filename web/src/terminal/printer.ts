@@ -44,8 +44,8 @@ export function toBatches<T>(all: readonly T[], size: number): readonly (readonl
 }
 
 /**
- * Returns the page number to print on each side, with null for a blank side. On a duplex printer, one-sided sheets
- * get a blank back. Otherwise, the next page would be printed there.
+ * Lists the page to print on each side of the sheets, with null for a blank side. On a printer that always
+ * prints both sides, a one-sided sheet gets a blank back, so that the next page starts on a new sheet.
  */
 export function toSides(sheets: readonly Sheet[], isDuplex: boolean): readonly (number | null)[] {
   const sides = sheets.flatMap(({ front, back }) => (isDuplex || back !== null ? [front, back] : [front]));

@@ -50,7 +50,7 @@ export interface QueueHandlers {
 
 type Item = KioskJob | KioskCommand;
 
-/** Runs jobs and commands sequentially and at most once. An acknowledged item is never restarted. */
+/** Runs print jobs and commands one at a time. Each runs at most once, even if the API sends it again. */
 export class JobQueue {
   private waiting: readonly Item[] = [];
   private current: string | null = null;
@@ -62,7 +62,7 @@ export class JobQueue {
     private readonly printed: PrintedJobs,
   ) {}
 
-  /** Drops the waiting items. The API redelivers them after a reconnection. */
+  /** Drops the waiting jobs and commands. The API sends them again when the terminal reconnects. */
   clear(): void {
     this.waiting = [];
   }
@@ -90,7 +90,8 @@ export class JobQueue {
       try {
         if ((await this.handlers.acknowledge(item.id)) && !this.printed.has(item.id)) await this.take(item);
       } catch (error) {
-        // The connection was lost. Unacknowledged items are redelivered after reconnecting.
+        // The connection was lost. After reconnecting, the API resends every job or command that was not
+        // acknowledged.
         console.warn(error);
       }
     }

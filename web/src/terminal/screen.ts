@@ -3,7 +3,9 @@ import { qrPicture } from '../ui/qr-picture';
 import type { KioskJob, QrToken, Report } from './hub';
 import type { TerminalTexts } from './texts';
 
-/** How long a QR token stays on the screen after it expires. The API would reject it after that. */
+/**
+ * How long a QR token stays on the screen past its expiry time. The API still accepts it during this period.
+ */
 const graceMs = 3_000;
 const maxLifetimeMs = 600_000;
 const resultDisplayMs = 15_000;
@@ -15,7 +17,7 @@ export class QrView {
   private timer = 0;
   private animation: Animation | null = null;
 
-  /** Creates the view. `length` is the number of trailing characters of the QR token shown for typing by hand. */
+  /** @param length How many of the QR token's last characters to display as the code that users can type. */
   constructor(private readonly length: number) {}
 
   show({ qrToken, expires }: QrToken): void {

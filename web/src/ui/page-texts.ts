@@ -3,7 +3,7 @@ import { byId, create } from './dom';
 
 type Values = Readonly<Record<string, string | number>>;
 
-/** The base of a plural key: `files` for `files.one` and `files.other`. */
+/** The key of a text with plural forms, without the suffix: `files` for `files.one` and `files.other`. */
 export type PluralKey<Key extends string> = Key extends `${infer Plural}.other` ? Plural : never;
 
 type Dictionaries<Lang extends string, Key extends string> = Readonly<
@@ -36,8 +36,9 @@ export class Texts<Key extends string, Lang extends string = Language> {
   }
 
   /**
-   * The locale for dates and times: the page's language plus the visitor's region. English defaults to `en-GB`.
-   * `en-US` is used only if it is the browser's first preference, because many browsers list it as a fallback.
+   * The locale for dates and times: the page's language plus the visitor's region, such as `fr-CA`. For
+   * English, the default is `en-GB`. Many browsers list `en-US` as a fallback, so it counts only if it is
+   * listed first.
    */
   get locale(): string {
     const own = (globalThis.navigator?.languages ?? []).filter(
@@ -57,7 +58,7 @@ export class Texts<Key extends string, Lang extends string = Language> {
     return key in this.words[this.language];
   }
 
-  /** Returns the plural form for a number, which also fills the {count} placeholder. */
+  /** Returns the singular or plural text that fits `count`, with `count` in place of `{count}`. */
   plural(key: PluralKey<Key>, count: number): string {
     const form = `${key}.${new Intl.PluralRules(this.language).select(count)}`;
     return this.text(this.has(form) ? form : (`${key}.other` as Key), { count: this.number(count) });
@@ -102,7 +103,8 @@ interface TextSource {
 }
 
 /**
- * Translates elements by attribute: `data-text` sets the content, and `data-label` sets aria-label and title.
+ * Translates the elements under `root`. An element's `data-text` attribute holds the text key for its
+ * content, and `data-label` holds the key for its tooltip and `aria-label`.
  */
 export function translate(texts: TextSource, root: ParentNode): void {
   for (const element of root.querySelectorAll<HTMLElement>('[data-text]')) {

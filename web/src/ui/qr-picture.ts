@@ -1,7 +1,7 @@
 import { create as encode } from 'qrcode';
 
 const namespace = 'http://www.w3.org/2000/svg';
-/** The width of the quiet zone around the code, in modules. */
+/** The width of the blank margin around a QR code, in modules (the code's small squares). */
 const quietZone = 4;
 
 export function qrPicture(text: string): SVGElement {
@@ -18,7 +18,7 @@ export function qrPicture(text: string): SVGElement {
   return svg;
 }
 
-/** Builds an SVG path with one rectangle for each run of dark modules in a row. */
+/** Builds the SVG path of a QR code. Adjacent dark squares in a row are drawn as one rectangle. */
 export function modulePath(size: number, isDark: (row: number, column: number) => boolean): string {
   let path = '';
   for (let row = 0; row < size; row++) {

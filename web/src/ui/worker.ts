@@ -27,8 +27,8 @@ export async function registerWorker(
   const watch = (worker: ServiceWorker | null): void =>
     worker?.addEventListener('statechange', () => {
       if (worker.state === 'installed' && isControlled) offer(worker);
-      // Retry a failed first installation, which one failed download can cause. Browsers would otherwise wait for
-      // the next visit.
+      // The first installation failed, perhaps because of one failed download. Retry it, because the browser
+      // would not do so until the next visit.
       if (worker.state === 'redundant' && !isControlled) reinstall();
     });
   const register = () => container.register('/sw.js', { scope: '/', updateViaCache: 'none' });
@@ -44,7 +44,8 @@ export async function registerWorker(
   };
   container.addEventListener('controllerchange', () => {
     if (isAgreed) reload();
-    // The update was applied in another tab. Do not reload this one, which may be scanning.
+    // Another tab applied the update. Offer a reload instead of forcing one, because this tab may be
+    // scanning.
     else if (isControlled) handlers.onUpdate(reload);
     else handlers.onOfflineReady();
     isControlled = true;
@@ -52,13 +53,12 @@ export async function registerWorker(
   const registration = await register();
   if (registration.waiting && isControlled) offer(registration.waiting);
   follow(registration);
-  // The check fails while offline, and is retried at the next interval.
+  // Check for an update every hour. Ignore failures, which are normal while offline.
   self.setInterval(() => void current.update().catch(() => {}), updateCheckMs);
 }
 
 /**
- * Registers a Background Sync, so that the outbox is sent when the network returns, even if the page is
- * closed.
+ * Asks the browser to upload the unsent scans when the network returns, even if the page is closed by then.
  */
 export async function requestBackgroundSync(): Promise<void> {
   try {

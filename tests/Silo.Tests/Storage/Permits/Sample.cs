@@ -117,6 +117,8 @@ internal static class Sample
             [new DossierField("Métier", "Boulanger")]
         );
 
-    /// <summary>Serializes a record for comparison, because records compare their lists by reference.</summary>
+    /// <summary>
+    /// Serializes a record to JSON so that tests can compare it by value. Record equality compares lists by reference.
+    /// </summary>
     public static string ToJson<T>(T value) => JsonSerializer.Serialize(value);
 }

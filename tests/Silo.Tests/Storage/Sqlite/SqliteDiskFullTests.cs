@@ -2,7 +2,9 @@ using Actors.Silo.Tests.Tallying;
 
 namespace Actors.Silo.Tests.Storage.Sqlite;
 
-/// <summary>Simulates a full disk with SQLite's page limit, which fails in the same way.</summary>
+/// <summary>
+/// Tests behavior on a full disk. The test limits the size of the SQLite database, which causes the same error.
+/// </summary>
 public sealed class SqliteDiskFullTests : IDisposable
 {
     private const int MaxPages = 120;
