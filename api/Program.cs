@@ -54,11 +54,11 @@ if (builder.AddSettings() is { Count: > 0 } problems)
 builder.AddLogs(arguments.Command == Commands.Demo ? LogLevel.Warning : LogLevel.Information);
 builder.AddKestrel();
 builder.AddApiTelemetry();
-builder.AddGrains(arguments.StartsServer());
+builder.AddOrleansSiloOrClient(arguments.StartsServer());
 builder.Services.AddHttpPipeline();
 builder.Services.AddHealth();
 builder.Services.AddProblems();
-builder.Services.AddTokens();
+builder.Services.AddAuthenticationAndScopes();
 builder.Services.AddAudit();
 builder.Services.AddOperationsServices();
 builder.Services.AddAttemptLimits();
@@ -82,7 +82,7 @@ return await CommandRunner.RunAsync(arguments, builder, app =>
     app.UseSecurityHeaders();
     app.UseProblems();
     app.UseDotSegmentRejection();
-    app.UseStrictTransport();
+    app.UseHstsUnlessLocalAuthority();
     app.UseResponseCompression();
     app.UsePages();
     app.UseDocsPage();
@@ -91,7 +91,7 @@ return await CommandRunner.RunAsync(arguments, builder, app =>
     app.UseRouting();
     app.UseConfiguredCors();
     app.UsePrintingCors();
-    app.UseMeetingsOrigins();
+    app.UseMeetingsCors();
     app.UsePermitCheckCors();
     app.UseBodyBudget();
     app.UseBodyTimeouts();
@@ -101,11 +101,11 @@ return await CommandRunner.RunAsync(arguments, builder, app =>
     app.UseEncodingValidation();
 
     app.MapPage("/", "index.html");
-    app.MapTrust();
+    app.MapTrustEndpoints();
     app.MapHealth();
     app.MapOperationsEndpoints();
-    app.MapTokens();
-    app.MapAudit();
+    app.MapTokenEndpoints();
+    app.MapAuditEndpoints();
     app.MapDashboard();
     app.MapStaffConsole();
     app.MapTallyingEndpoints();

@@ -38,7 +38,7 @@ Scenario[] scenarios =
     new(
         "answer-on-screen",
         "from the first camera frame with a code to the result on screen (argument: online or offline; default: both)",
-        AnswerOnScreen.RunAsync
+        ScanResultLatency.RunAsync
     ),
     new(
         "phones",

@@ -8,7 +8,7 @@ internal sealed class AttemptCounterGrain(TimeProvider time) : Grain, IAttemptCo
     private const int Capacity = 10_000;
     private readonly AttemptTable _failedAttempts = new(time, Capacity);
 
-    public Task<AttemptTally> CountAsync(string caller) => Task.FromResult(_failedAttempts.Count(caller));
+    public Task<AttemptTally> CountAsync(string caller) => Task.FromResult(_failedAttempts.GetCount(caller));
 
     public Task AddAsync(string caller)
     {

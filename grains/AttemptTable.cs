@@ -10,10 +10,10 @@ public sealed class AttemptTable(TimeProvider time, int capacity)
 
     private readonly Dictionary<string, Entry> _entries = new(StringComparer.Ordinal);
 
-    public AttemptTally Count(string caller)
+    public AttemptTally GetCount(string caller)
     {
         var (window, elapsed) = GetCurrentWindow();
-        return _entries.GetValueOrDefault(caller).At(window, elapsed);
+        return _entries.GetValueOrDefault(caller).GetCountAt(window, elapsed);
     }
 
     /// <summary>Records a failed attempt.</summary>
@@ -28,7 +28,7 @@ public sealed class AttemptTable(TimeProvider time, int capacity)
             Evict(window);
         }
 
-        var count = _entries.GetValueOrDefault(caller).At(window, elapsed);
+        var count = _entries.GetValueOrDefault(caller).GetCountAt(window, elapsed);
         _entries[caller] = new Entry(window, count.Before, count.Now + 1, isPinned);
     }
 
@@ -55,7 +55,7 @@ public sealed class AttemptTable(TimeProvider time, int capacity)
     [StructLayout(LayoutKind.Auto)]
     private readonly record struct Entry(long Window, int Before, int Now, bool IsPinned)
     {
-        public AttemptTally At(long window, double elapsed) =>
+        public AttemptTally GetCountAt(long window, double elapsed) =>
             (window - Window) switch
             {
                 0 => new AttemptTally(Before, Now, elapsed),

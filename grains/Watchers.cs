@@ -16,7 +16,7 @@ internal sealed class Watchers(TimeProvider time, ILogger logger)
     /// <summary>A random id that lets subscribers detect that the grain was reactivated.</summary>
     public Guid ActivationId { get; } = Guid.NewGuid();
 
-    public bool Any
+    public bool HasObservers
     {
         get
         {

@@ -5,13 +5,13 @@ namespace Actors.Api.Auth;
 /// <summary>Registers token authentication and scope-based authorization.</summary>
 internal static class AuthExtensions
 {
-    public static void AddTokens(this IServiceCollection services)
+    public static void AddAuthenticationAndScopes(this IServiceCollection services)
     {
         services.AddSingleton<MachineKey>();
         services.AddSingleton<TokenService>();
         services.AddSingleton<AdminToken>();
         services.AddSingleton<SessionService>();
-        services.AddSingleton<FreshLogin>();
+        services.AddSingleton<FreshLoginVerifier>();
         services.AddSingleton<ProviderLogout>();
         services.AddSingleton<TokenUses>();
         services.AddHostedService(provider => provider.GetRequiredService<TokenUses>());

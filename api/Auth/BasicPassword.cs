@@ -26,7 +26,7 @@ internal sealed record BasicPassword
             );
     }
 
-    public static string? Read(string header)
+    public static string? ReadPassword(string header)
     {
         if (!header.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase))
         {

@@ -5,14 +5,14 @@ namespace Actors.Api.Auth;
 
 /// <summary>The identity behind a request: an API token or a user who is signed in to the console.</summary>
 /// <param name="Address">The client's IP address, or empty.</param>
-/// <param name="Via">The HTTP method and path for the audit log, with secret keys masked, or empty.</param>
+/// <param name="MethodAndPath">The HTTP method and path for the audit log, with secret keys masked, or empty.</param>
 /// <param name="BaseUrl">The base URL of the API as this caller reaches it, without a trailing slash.</param>
 internal sealed record Caller(
     string Id,
     string Name,
     ImmutableArray<string> Scopes,
     string Address = "",
-    string Via = "",
+    string MethodAndPath = "",
     string BaseUrl = ""
 )
 {
@@ -31,7 +31,7 @@ internal sealed record Caller(
     /// Returns a copy that keeps the request path out of the audit log. Use it if the path contains a user id, which
     /// may be personal data.
     /// </summary>
-    public Caller WithoutPath() => this with { Via = IsConsole ? "" : Route };
+    public Caller WithoutPath() => this with { MethodAndPath = IsConsole ? "" : Route };
 
     public ClaimsPrincipal ToPrincipal(string scheme) =>
         new(
@@ -61,7 +61,7 @@ internal sealed record Caller(
         this with
         {
             Address = http.Connection.RemoteIpAddress?.ToString() ?? "",
-            Via = $"{http.Request.Method} {Masking.MaskSecrets(http.Request.Path.Value ?? "")}",
+            MethodAndPath = $"{http.Request.Method} {Masking.MaskSecrets(http.Request.Path.Value ?? "")}",
             Route = GetRoute(http),
             BaseUrl = http.RequestServices.GetRequiredService<PublicAddress>().GetBaseUrl(http.Request),
         };

@@ -14,5 +14,5 @@ internal sealed class MachineKey
 
     public Caller Caller { get; } = new("machine", "this machine", [Scopes.Admin]);
 
-    public bool IsKey(ImmutableArray<byte> hash) => TokenSecret.Equal(hash, _hash);
+    public bool MatchesHash(ImmutableArray<byte> hash) => TokenSecret.HashesEqual(hash, _hash);
 }

@@ -50,7 +50,7 @@ internal sealed partial class OpenConnections(
             var checkOthers = Parallel.ForEachAsync(
                 others,
                 new ParallelOptions { MaxDegreeOfParallelism = MaxConcurrentChecks, CancellationToken = stoppingToken },
-                (credential, _) => new ValueTask(TryCheckAsync(() => CheckAsync(credential)))
+                (credential, _) => new ValueTask(TryCheckAsync(() => CheckCredentialAsync(credential)))
             );
             checks.Add(checkOthers);
             await Task.WhenAll(checks);
@@ -85,11 +85,11 @@ internal sealed partial class OpenConnections(
         CloseConnections(ids.Except(valid).Select(id => new SessionCredential(id)));
     }
 
-    private async Task CheckAsync(Credential credential)
+    private async Task CheckCredentialAsync(Credential credential)
     {
         var isValid = credential switch
         {
-            ReaderCredential { Reader: var reader } => ReaderRules.GetOpenStatus(
+            ReaderCredential { Reader: var reader } => ReaderRules.GetValidityStatus(
                 await grains.GetReaderGrain(reader).GetAsync(),
                 time.GetUtcNow()
             ) is ReaderStatus.Usable,

@@ -118,7 +118,7 @@ internal static class ChaosCommand
     private static async Task<int> RunAsync(ParseResult parsed, IReadOnlyList<Uri> servers, string token)
     {
         var campaign = $"chaos-{TimeProvider.System.GetUtcNow():yyyyMMdd-HHmmss}";
-        var venue = await Venue.OpenAsync(
+        var venue = await TestCampaign.CreateAsync(
             servers[0],
             token,
             campaign,
@@ -146,7 +146,7 @@ internal static class ChaosCommand
         var violations = history.Check(await venue.ReadLogAsync(servers, CancellationToken.None));
         var failedStrictCheck = parsed.GetValue(s_strict) && history.Failures.Count > 0;
         var passed = problem is null && violations.IsEmpty && !failedStrictCheck;
-        Console.WriteLine($"\n{history.Report(violations, gaps.Max())}\n{(passed ? "PASSED" : "FAILED")}");
+        Console.WriteLine($"\n{history.FormatReport(violations, gaps.Max())}\n{(passed ? "PASSED" : "FAILED")}");
         return passed ? Exit.Done : Exit.Failed;
     }
 
@@ -180,7 +180,7 @@ internal static class ChaosCommand
                 var started = TimeProvider.System.GetTimestamp();
                 var requestsBefore = load.History.Requests;
                 var failuresBefore = load.History.Failures.Count;
-                var exitCode = await ExecuteAsync(fault, stop.Token);
+                var exitCode = await RunShellCommandAsync(fault, stop.Token);
                 if (exitCode != 0)
                 {
                     return $"The fault '{fault}' ended with code {exitCode}.";
@@ -207,7 +207,7 @@ internal static class ChaosCommand
     /// <summary>
     /// Runs a shell command and returns its exit code. Its output goes to stderr, to keep it out of the report.
     /// </summary>
-    private static async Task<int> ExecuteAsync(string command, CancellationToken cancellationToken)
+    private static async Task<int> RunShellCommandAsync(string command, CancellationToken cancellationToken)
     {
         using var shell = Process.Start("/bin/sh", ["-c", $"exec >&2\n{command}"]);
         try

@@ -5,7 +5,7 @@ namespace Actors.Api.Chaos;
 /// <summary>Tracks the longest time that any client went without a successful response.</summary>
 internal sealed class GapTracker
 {
-    private readonly ConcurrentDictionary<object, DateTimeOffset> _served = new();
+    private readonly ConcurrentDictionary<object, DateTimeOffset> _lastSuccessByClient = new();
     private readonly Lock _lock = new();
     private Gap _longest = Gap.None;
 
@@ -13,22 +13,22 @@ internal sealed class GapTracker
     public void RecordSuccess(object client)
     {
         var now = TimeProvider.System.GetUtcNow();
-        if (_served.TryGetValue(client, out var before))
+        if (_lastSuccessByClient.TryGetValue(client, out var before))
         {
             UpdateLongest(new Gap(client, before, now));
         }
 
-        _served[client] = now;
+        _lastSuccessByClient[client] = now;
     }
 
     /// <summary>Returns whether every client has had a successful response after the given time.</summary>
-    public bool AllServedSince(DateTimeOffset time) => _served.Values.All(served => served > time);
+    public bool AllServedSince(DateTimeOffset time) => _lastSuccessByClient.Values.All(served => served > time);
 
     /// <summary>Returns the longest gap since the previous call. A gap that has not ended yet counts too.</summary>
     public Gap TakeLongest()
     {
         var now = TimeProvider.System.GetUtcNow();
-        foreach (var (client, before) in _served)
+        foreach (var (client, before) in _lastSuccessByClient)
         {
             UpdateLongest(new Gap(client, before, now));
         }

@@ -19,13 +19,13 @@ internal static class HistoryChecker
         var stored = log.ToLookup(scan => scan.Event);
         return
         [
-            .. FindDoubleFirsts(
+            .. FindDoubleAdmissions(
                 "the responses",
                 responses
                     .Where(response => response.IsOnline)
                     .Select(response => (response.Certificate, response.Event, response.Outcome))
             ),
-            .. FindDoubleFirsts("the log", log.Select(scan => (scan.Certificate, scan.Event, scan.Outcome))),
+            .. FindDoubleAdmissions("the log", log.Select(scan => (scan.Certificate, scan.Event, scan.Outcome))),
             .. stored
                 .Where(rows => rows.Count() > 1)
                 .Select(rows => new Violation(
@@ -38,7 +38,7 @@ internal static class HistoryChecker
         ];
     }
 
-    private static IEnumerable<Violation> FindDoubleFirsts(
+    private static IEnumerable<Violation> FindDoubleAdmissions(
         string source,
         IEnumerable<(Guid Certificate, Guid Event, string Outcome)> scans
     ) =>

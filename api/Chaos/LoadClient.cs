@@ -21,11 +21,11 @@ internal sealed class LoadClient(IReadOnlyList<Uri> servers, int first, ScanHist
         Timeout = s_timeout,
         DefaultRequestHeaders = { Authorization = token is null ? null : new("Bearer", token) },
     };
-    private int _server = first;
-    private (string Reason, ViolationKind? Violation) _failure;
+    private int _serverIndex = first;
+    private (string Reason, ViolationKind? Violation) _lastFailure;
 
     /// <summary>The API process that currently receives the requests.</summary>
-    public Uri Server => servers[_server % servers.Count];
+    public Uri Server => servers[_serverIndex % servers.Count];
 
     /// <summary>Sends a request and returns the JSON response. On failure, returns null after a short delay.</summary>
     public async Task<JsonElement?> TrySendAsync(
@@ -62,26 +62,26 @@ internal sealed class LoadClient(IReadOnlyList<Uri> servers, int first, ScanHist
             var status = (int)response.StatusCode;
             if (isOutage)
             {
-                _failure = ($"{requestLine}: {status}", null);
+                _lastFailure = ($"{requestLine}: {status}", null);
             }
             else
             {
                 var excerpt = text[..Math.Min(text.Length, MaxExcerptLength)].ReplaceLineEndings(" ");
-                _failure = ($"{requestLine}: {status} {excerpt}", ViolationKind.BadResponse);
+                _lastFailure = ($"{requestLine}: {status} {excerpt}", ViolationKind.BadResponse);
             }
         }
         catch (HttpRequestException exception)
         {
-            _failure = ($"{requestLine}: {exception.GetBaseException().Message}", null);
-            _server++;
+            _lastFailure = ($"{requestLine}: {exception.GetBaseException().Message}", null);
+            _serverIndex++;
         }
         catch (TaskCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            _failure = ($"{requestLine}: no response within {s_timeout.TotalSeconds} s", ViolationKind.NoResponse);
-            _server++;
+            _lastFailure = ($"{requestLine}: no response within {s_timeout.TotalSeconds} s", ViolationKind.NoResponse);
+            _serverIndex++;
         }
 
-        await RecordFailureAsync(_failure.Reason, _failure.Violation, cancellationToken);
+        await RecordFailureAsync(_lastFailure.Reason, _lastFailure.Violation, cancellationToken);
         return null;
     }
 
@@ -101,9 +101,9 @@ internal sealed class LoadClient(IReadOnlyList<Uri> servers, int first, ScanHist
                 return response;
             }
 
-            if (_failure.Violation is not null || attempt == MaxAttempts)
+            if (_lastFailure.Violation is not null || attempt == MaxAttempts)
             {
-                throw new IOException(_failure.Reason);
+                throw new IOException(_lastFailure.Reason);
             }
         }
     }

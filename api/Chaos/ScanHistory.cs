@@ -65,7 +65,7 @@ internal sealed class ScanHistory
         ];
 
     /// <summary>Formats the totals and the first few violations and failures.</summary>
-    public string Report(ImmutableArray<Violation> violations, TimeSpan longestGap)
+    public string FormatReport(ImmutableArray<Violation> violations, TimeSpan longestGap)
     {
         const int Shown = 10;
         var totals = $"""

@@ -7,22 +7,22 @@ internal sealed class ScanLoad : IAsyncDisposable
 
     private readonly CancellationTokenSource _stop = new();
     private readonly CancellationTokenSource _abort = new();
-    private readonly ScanDoor[] _doors;
+    private readonly SimulatedReader[] _readers;
     private readonly Task _running;
 
-    private ScanLoad(Venue venue, IReadOnlyList<Uri> servers, ScanHistory history)
+    private ScanLoad(TestCampaign venue, IReadOnlyList<Uri> servers, ScanHistory history)
     {
         History = history;
-        _doors =
+        _readers =
         [
             .. venue.Readers.Select(
-                (reader, i) => new ScanDoor(venue, reader, new LoadClient(servers, i, history), history)
+                (reader, i) => new SimulatedReader(venue, reader, new LoadClient(servers, i, history), history)
             ),
         ];
         _running = Task.WhenAll(
-            _doors
+            _readers
                 .Select(door => Task.Run(() => door.ScanAsync(_stop.Token, _abort.Token)))
-                .Append(Task.Run(() => venue.SupplyAsync(servers, history, _stop.Token, _abort.Token)))
+                .Append(Task.Run(() => venue.ReplenishCertificatesAsync(servers, history, _stop.Token, _abort.Token)))
         );
     }
 
@@ -30,7 +30,7 @@ internal sealed class ScanLoad : IAsyncDisposable
     public ScanHistory History { get; }
 
     /// <summary>Starts scanning with every reader of the test campaign.</summary>
-    public static ScanLoad Start(Venue venue, IReadOnlyList<Uri> servers, ScanHistory history) =>
+    public static ScanLoad Start(TestCampaign venue, IReadOnlyList<Uri> servers, ScanHistory history) =>
         new(venue, servers, history);
 
     /// <summary>Waits until each reader has had <paramref name="scans"/> more scans acknowledged.</summary>
@@ -39,11 +39,11 @@ internal sealed class ScanLoad : IAsyncDisposable
     /// <param name="server">If set, waits only for the readers that currently use this API process.</param>
     public async Task WaitForAcknowledgementsAsync(int scans, CancellationToken cancellationToken, Uri? server = null)
     {
-        var goals = _doors
+        var goals = _readers
             .Where(door => server is null || door.Client.Server == server)
-            .Select(door => (Door: door, Goal: door.Acknowledged + scans))
+            .Select(door => (Door: door, Goal: door.AcknowledgedCount + scans))
             .ToList();
-        while (goals.Exists(goal => goal.Door.Acknowledged < goal.Goal))
+        while (goals.Exists(goal => goal.Door.AcknowledgedCount < goal.Goal))
         {
             await Task.WhenAny(_running, Task.Delay(s_pollInterval, TimeProvider.System, cancellationToken));
             cancellationToken.ThrowIfCancellationRequested();
@@ -75,7 +75,7 @@ internal sealed class ScanLoad : IAsyncDisposable
             // Expected: requests in flight were cancelled above.
         }
 
-        Array.ForEach(_doors, door => door.Client.Dispose());
+        Array.ForEach(_readers, door => door.Client.Dispose());
         _stop.Dispose();
         _abort.Dispose();
     }

@@ -7,7 +7,7 @@ namespace Actors.Api.Cli;
 /// <summary>The commands <c>api backup FILE</c> and <c>api restore FILE</c>, on the configured database.</summary>
 internal static class BackupCommands
 {
-    private const string Pipe = "-";
+    private const string StandardStreamArgument = "-";
 
     private static readonly Argument<string> s_file = new("file")
     {
@@ -94,7 +94,7 @@ internal static class BackupCommands
 
         var counts = $"{contents.Rows:N0} rows and {contents.Uploads:N0} uploads";
         var summary = $"{counts} as of {contents.MadeAt:yyyy-MM-dd HH:mm:ss} UTC";
-        var output = isBackup && file == Pipe ? Console.Error : Console.Out;
+        var output = isBackup && file == StandardStreamArgument ? Console.Error : Console.Out;
         await output.WriteLineAsync(FormatResult(summary, isBackup, isEncrypted: passphrase is not null));
 
         if (contents.MissingUploads > 0)
@@ -123,7 +123,7 @@ internal static class BackupCommands
         // signal kills the process, because a pipe can block indefinitely.
         void Stop(PosixSignalContext signal)
         {
-            signal.Cancel = !stop.IsCancellationRequested && file != Pipe;
+            signal.Cancel = !stop.IsCancellationRequested && file != StandardStreamArgument;
             stop.Cancel();
         }
     }
@@ -148,7 +148,7 @@ internal static class BackupCommands
     /// <summary>Returns an error message, or null if the file argument is valid.</summary>
     private static string? ValidateFile(string file, bool isBackup)
     {
-        if (file == Pipe)
+        if (file == StandardStreamArgument)
         {
             var isRedirected = isBackup ? Console.IsOutputRedirected : Console.IsInputRedirected;
             return isRedirected
@@ -186,7 +186,7 @@ internal static class BackupCommands
         CancellationToken cancellationToken
     )
     {
-        await using var input = file == Pipe ? Console.OpenStandardInput() : File.OpenRead(file);
+        await using var input = file == StandardStreamArgument ? Console.OpenStandardInput() : File.OpenRead(file);
         return await backups.RestoreAsync(input, replace, cancellationToken);
     }
 
@@ -197,7 +197,7 @@ internal static class BackupCommands
         CancellationToken cancellationToken
     )
     {
-        if (file == Pipe)
+        if (file == StandardStreamArgument)
         {
             // Do not use Console.OpenStandardOutput(), because that stream ignores a broken pipe.
             await using var pipe = new FileStream(
@@ -211,7 +211,7 @@ internal static class BackupCommands
         try
         {
             BackupContents contents;
-            await using (var output = OwnerFile.Open(tempPath, FileShare.None))
+            await using (var output = OwnerOnlyFile.Open(tempPath, FileShare.None))
             {
                 contents = await backups.WriteAsync(output, cancellationToken);
             }

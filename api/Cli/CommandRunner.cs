@@ -59,7 +59,7 @@ internal static class CommandRunner
         }
         catch (Exception exception) when (exception is not HostAbortedException)
         {
-            return Exit.With(Exit.Failed, Explain(exception));
+            return Exit.With(Exit.Failed, DescribeFailure(exception));
         }
     }
 
@@ -67,7 +67,7 @@ internal static class CommandRunner
     {
         try
         {
-            OwnerFile.CreateFolder(data.FullPath);
+            OwnerOnlyFile.CreateFolder(data.FullPath);
             File.Create(
                     Path.Combine(data.FullPath, $".probe-{Environment.ProcessId}"),
                     bufferSize: 1,
@@ -116,7 +116,7 @@ internal static class CommandRunner
         }
     }
 
-    private static string Explain(Exception exception)
+    private static string DescribeFailure(Exception exception)
     {
         var text = exception.Message.ReplaceLineEndings(" ").Trim();
         for (var cause = exception; cause is not null; cause = cause.InnerException)

@@ -19,9 +19,9 @@ internal sealed class RunningServer(DataOptions data, MachineKey key)
         if (addresses.Count > 0)
         {
             _written = true;
-            OwnerFile.Write(
+            OwnerOnlyFile.Write(
                 GetFilePath(data),
-                JsonSerializer.SerializeToUtf8Bytes(new Content(addresses, publicUrl, key.Secret))
+                JsonSerializer.SerializeToUtf8Bytes(new ServerFile(addresses, publicUrl, key.Secret))
             );
         }
     }
@@ -47,7 +47,7 @@ internal sealed class RunningServer(DataOptions data, MachineKey key)
         }
 
         var json = await File.ReadAllBytesAsync(GetFilePath(data), cancellationToken);
-        var content = JsonSerializer.Deserialize<Content>(json);
+        var content = JsonSerializer.Deserialize<ServerFile>(json);
         if (content is null)
         {
             return null;
@@ -113,5 +113,5 @@ internal sealed class RunningServer(DataOptions data, MachineKey key)
 
     private static string GetFilePath(DataOptions data) => Path.Combine(data.FullPath, FileName);
 
-    private sealed record Content(IReadOnlyList<string> Addresses, string PublicUrl, string Key);
+    private sealed record ServerFile(IReadOnlyList<string> Addresses, string PublicUrl, string Key);
 }

@@ -28,7 +28,7 @@ internal static class ToolCommands
         {
             if (!TryReadExpiry(parsed.GetValue(Commands.Expires), app.Services, out var expiresAt))
             {
-                return Exit.With(Exit.Refused, $"--expires must be a time in the future. {TimeConverter.Hint}");
+                return Exit.With(Exit.Refused, $"--expires must be a time in the future. {TimeConverter.FormatHint}");
             }
 
             var origin = new TokenOrigin($"{Environment.UserName} on the command line", expiresAt);

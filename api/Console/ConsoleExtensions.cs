@@ -31,7 +31,7 @@ internal static class ConsoleExtensions
         services.AddDataProtection().SetApplicationName("actors").SetDefaultKeyLifetime(TimeSpan.FromDays(36_500));
         services
             .AddOptions<KeyManagementOptions>()
-            .Configure<SettingStore>((keys, store) => keys.XmlRepository = new SharedKey(store));
+            .Configure<SettingStore>((keys, store) => keys.XmlRepository = new DatabaseKeyRepository(store));
 
         // Suppress the warning that the data protection key is stored unencrypted. Encrypting it would gain little,
         // because the same database holds other unencrypted keys.
@@ -67,7 +67,7 @@ internal static class ConsoleExtensions
     /// Shares one data protection key between all API processes, so that a page and its WebSocket can be served by
     /// different processes. If several processes create a key, the first one stored is kept.
     /// </summary>
-    private sealed class SharedKey(SettingStore store) : IXmlRepository
+    private sealed class DatabaseKeyRepository(SettingStore store) : IXmlRepository
     {
         private const string Name = "data-protection-key";
 

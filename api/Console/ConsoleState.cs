@@ -54,11 +54,11 @@ internal sealed partial class ConsoleState(
         {
             Address = _user.FindFirstValue(SessionService.AddressClaim) ?? "",
             BaseUrl = _user.FindFirstValue(SessionService.BaseUrlClaim) ?? "",
-            Via = Masking.MaskSecrets(Path),
+            MethodAndPath = Masking.MaskSecrets(Path),
             IsConsole = true,
         };
 
-    public List<LiveComponent> Live { get; } = [];
+    public List<LiveComponent> LiveComponents { get; } = [];
 
     /// <summary>The number of open dialogs. Polling pauses while a dialog is open.</summary>
     public int OpenDialogs { get; set; }
@@ -115,24 +115,24 @@ internal sealed partial class ConsoleState(
     /// </summary>
     public string? GetFallbackLanguage(string? russian) => Language == "ru" && russian is null ? "en" : null;
 
-    public void Notify(string? text, bool isProblem = false)
+    public void ShowNotice(string? text, bool isProblem = false)
     {
         Notice = text is null ? null : (text, isProblem);
         Changed?.Invoke();
     }
 
     /// <summary>Refreshes the page after a successful action, then shows the success message, if any.</summary>
-    public async Task SucceedAsync(string? notice)
+    public async Task ReportSuccessAsync(string? notice)
     {
         await RefreshAsync();
         if (notice is not null)
         {
-            Notify(notice);
+            ShowNotice(notice);
         }
     }
 
     /// <summary>Reloads all live components of the page.</summary>
-    public Task RefreshAsync() => Task.WhenAll(Live.ToList().Select(component => component.RefreshAsync()));
+    public Task RefreshAsync() => Task.WhenAll(LiveComponents.ToList().Select(component => component.RefreshAsync()));
 
     /// <summary>
     /// Refreshes the page every two seconds. If refreshes are slow or many consoles are open, the interval grows to at
@@ -195,7 +195,7 @@ internal sealed partial class ConsoleState(
         catch (Exception exception)
         {
             var reference = TokenSecret.CreateId();
-            LogFailure(exception, Caller.Via, reference);
+            LogFailure(exception, Caller.MethodAndPath, reference);
             return L(
                 $"Something went wrong. If it happens again, give your administrator the reference {reference}.",
                 $"Une erreur est survenue. Si elle se répète, donnez la référence {reference} à votre administrateur.",

@@ -13,7 +13,7 @@ public abstract class LiveComponent : ConsoleComponent
 
     public override void Dispose()
     {
-        State.Live.Remove(this);
+        State.LiveComponents.Remove(this);
         SetLoadProblem(problem: null);
         base.Dispose();
         GC.SuppressFinalize(this);
@@ -24,7 +24,7 @@ public abstract class LiveComponent : ConsoleComponent
 
     protected sealed override Task OnInitializedAsync()
     {
-        State.Live.Add(this);
+        State.LiveComponents.Add(this);
         return RefreshAsync();
     }
 

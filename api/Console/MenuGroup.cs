@@ -134,7 +134,7 @@ internal sealed record MenuGroup(string English, string French, MenuEntry[] Entr
         ),
     ];
 
-    public static IEnumerable<MenuGroup> For(Caller caller) =>
+    public static IEnumerable<MenuGroup> GetVisibleGroups(Caller caller) =>
         s_all
             .Select(group =>
                 group with

@@ -8,12 +8,12 @@ namespace Actors.Api.Demo;
 internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
 {
     /// <summary>The name of the simulated BigBlueButton server. It is also the slug in meeting URLs.</summary>
-    public const string Server = "demo";
+    public const string ServerName = "demo";
 
-    public const string Path = "/demo/bbb/api/join";
+    public const string JoinPath = "/demo/bbb/api/join";
 
     private const int MaxRooms = 50;
-    private const int MaxPeople = 50;
+    private const int MaxParticipantsPerRoom = 50;
 
     // Like a real BigBlueButton server, remove a conference after five minutes if it was never joined, or one minute
     // after the last participant leaves.
@@ -37,7 +37,7 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
         CancellationToken cancellationToken
     )
     {
-        if (server != Server)
+        if (server != ServerName)
         {
             return real.CreateAsync(server, parameters, cancellationToken);
         }
@@ -95,7 +95,7 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
 
     public Task<ImmutableArray<BbbMeeting>> GetMeetingsAsync(string server, CancellationToken cancellationToken)
     {
-        if (server != Server)
+        if (server != ServerName)
         {
             return real.GetMeetingsAsync(server, cancellationToken);
         }
@@ -127,7 +127,7 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
 
     public Task EndAsync(string server, string meeting, string moderatorPassword, CancellationToken cancellationToken)
     {
-        if (server != Server)
+        if (server != ServerName)
         {
             return real.EndAsync(server, meeting, moderatorPassword, cancellationToken);
         }
@@ -141,25 +141,25 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
     /// <summary>Returns a join URL. For the simulated server it is relative, so it works on any host name.</summary>
     public Uri GetJoinUrl(string server, ImmutableArray<MeetingParameter> parameters)
     {
-        if (server != Server)
+        if (server != ServerName)
         {
             return real.GetJoinUrl(server, parameters);
         }
 
         var query = BbbQuery.Encode(parameters);
-        return new Uri($"{Path}?{query}&checksum={Checksum(query)}", UriKind.Relative);
+        return new Uri($"{JoinPath}?{query}&checksum={ComputeChecksum(query)}", UriKind.Relative);
     }
 
     /// <summary>
     /// Returns whether the query string of a join URL has a valid checksum. Pass the query exactly as it was received.
     /// </summary>
-    public bool IsSigned(string query)
+    public bool HasValidChecksum(string query)
     {
         const string name = "&checksum=";
         var at = query.LastIndexOf(name, StringComparison.Ordinal);
         return at > 0
             && CryptographicOperations.FixedTimeEquals(
-                Encoding.UTF8.GetBytes(Checksum(query[..at])),
+                Encoding.UTF8.GetBytes(ComputeChecksum(query[..at])),
                 Encoding.UTF8.GetBytes(query[(at + name.Length)..])
             );
     }
@@ -173,7 +173,7 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
             if (
                 !_rooms.TryGetValue(id, out var room)
                 || room.CreateTime != createTime
-                || room.People.Count >= MaxPeople
+                || room.People.Count >= MaxParticipantsPerRoom
             )
             {
                 return null;
@@ -200,7 +200,7 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
                 return null;
             }
 
-            var self = room.People[person] with { Seen = time.GetUtcNow() };
+            var self = room.People[person] with { LastPolledAt = time.GetUtcNow() };
             room.People[person] = self;
             return (
                 room.Name,
@@ -236,7 +236,8 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
         }
     }
 
-    private string Checksum(string query) => BbbQuery.ComputeChecksum(BbbAlgorithm.Sha256, "join", query, _secret);
+    private string ComputeChecksum(string query) =>
+        BbbQuery.ComputeChecksum(BbbAlgorithm.Sha256, "join", query, _secret);
 
     private DemoRoom? FindRoom(string person) => _rooms.Values.FirstOrDefault(room => room.People.ContainsKey(person));
 
@@ -246,7 +247,9 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
         foreach (var room in _rooms.Values.ToList())
         {
             foreach (
-                var (person, _) in room.People.Where(person => now - person.Value.Seen > s_participantTimeout).ToList()
+                var (person, _) in room
+                    .People.Where(person => now - person.Value.LastPolledAt > s_participantTimeout)
+                    .ToList()
             )
             {
                 room.People.Remove(person);
@@ -281,4 +284,4 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
 }
 
 /// <summary>A participant in a simulated conference.</summary>
-internal sealed record DemoPerson(string Name, bool IsModerator, DateTimeOffset Seen);
+internal sealed record DemoPerson(string Name, bool IsModerator, DateTimeOffset LastPolledAt);

@@ -34,7 +34,7 @@ internal static class DemoCommand
         var codes = new List<string>();
         foreach (var (certificate, uuid) in certificates.Zip(links.Certificates))
         {
-            codes.Add(await SaveAsync(server, certificate, uuid));
+            codes.Add(await SaveCertificateAsync(server, certificate, uuid));
         }
 
         foreach (var (name, reader) in s_readers.Zip(links.Readers))
@@ -54,11 +54,11 @@ internal static class DemoCommand
         var notifications = await DemoContents.SeedNotificationsAsync(server, url, data, links);
         var permits = await DemoContents.SeedPermitsAsync(server, url, now);
         Console.WriteLine();
-        Print(
+        PrintLinks(
             "The demo campaign is ready. Open each reader on a phone or in a browser tab:",
             [.. s_readers.Zip(links.Readers, (name, reader) => ($"{url}/qrcode/{Campaign}/open-reader/{reader}", name))]
         );
-        Print(
+        PrintLinks(
             "Certificates to scan with a reader:",
             [
                 .. certificates.Zip(codes, (certificate, code) =>
@@ -66,29 +66,29 @@ internal static class DemoCommand
                 ),
             ]
         );
-        Print(
+        PrintLinks(
             "A simulated print terminal, and the page to print from:",
             [
                 ($"{url}/terminal#token={links.Terminal}&simulate", ""),
-                ($"{url}/print", $"({DemoContents.Surname}, {DemoContents.Number})"),
+                ($"{url}/print", $"({DemoContents.Surname}, {DemoContents.UnionNumber})"),
             ]
         );
-        Print(
+        PrintLinks(
             "A meeting on a simulated BigBlueButton server:",
             meeting,
             "The demo meeting was skipped: real BigBlueButton servers are configured, or Bbb:Demo is false."
         );
-        Print(
+        PrintLinks(
             "Notifications for a portal user:",
             notifications,
             "The demo device was skipped: this API process is part of a cluster, or Push:Demo is false."
         );
-        Print("Work permits:", permits);
-        Print("The staff console:", [($"{url}/console", "(sign in with the admin token)")]);
+        PrintLinks("Work permits:", permits);
+        PrintLinks("The staff console:", [($"{url}/console", "(sign in with the admin token)")]);
     }
 
     /// <summary>Saves a certificate and returns the path of its QR code.</summary>
-    private static async Task<string> SaveAsync(DemoApiClient server, DemoCertificate certificate, Guid uuid)
+    private static async Task<string> SaveCertificateAsync(DemoApiClient server, DemoCertificate certificate, Guid uuid)
     {
         var body = new
         {
@@ -115,7 +115,7 @@ internal static class DemoCommand
         return new Uri((string)view!["qrcodeUrl"]!).PathAndQuery;
     }
 
-    private static void Print(string title, IReadOnlyList<(string Url, string Text)>? links, string otherwise = "")
+    private static void PrintLinks(string title, IReadOnlyList<(string Url, string Text)>? links, string otherwise = "")
     {
         Console.WriteLine(links is null ? otherwise : title);
         foreach (var (link, text) in links ?? [])

@@ -7,12 +7,12 @@ namespace Actors.Api.Demo;
 internal static class DemoContents
 {
     public const string Surname = "Lovelace";
-    public const string Number = "1815";
+    public const string UnionNumber = "1815";
 
     private const string User = "demo";
-    private const string Person = "Marie Dupont";
-    private const int Procedure = 100;
-    private const int ValidPermit = 900_001;
+    private const string MeetingParticipantName = "Marie Dupont";
+    private const int PermitProcedureId = 100;
+    private const int ValidPermitNumber = 900_001;
     private const string BirthDate = "1990-12-10";
     private static readonly string[] s_instructors = ["agent@direccte.gouv.fr"];
 
@@ -29,7 +29,7 @@ internal static class DemoContents
                 new
                 {
                     username = Surname,
-                    union_number = Number,
+                    union_number = UnionNumber,
                     student_number = (string?)null,
                 },
             },
@@ -81,7 +81,7 @@ internal static class DemoContents
         };
         var created = await server.SendAsync(
             HttpMethod.Post,
-            $"/bbb/{DemoBbb.Server}/meeting/",
+            $"/bbb/{DemoBbb.ServerName}/meeting/",
             body,
             expectedError: HttpStatusCode.NotFound
         );
@@ -94,13 +94,13 @@ internal static class DemoContents
         var link = await server.SendAsync(
             HttpMethod.Post,
             GetPath(meeting["url"]!) + "links/",
-            new { id = "marie", name = Person }
+            new { id = "marie", name = MeetingParticipantName }
         );
         return
         [
             ($"{url}/meeting/{meeting["guid"]}", "the waiting room"),
             (url + GetPath(meeting["join_agent_url"]!), "the agent's link"),
-            (url + GetPath(link!["data"]!["url"]!), $"the personal link of {Person}"),
+            (url + GetPath(link!["data"]!["url"]!), $"the personal link of {MeetingParticipantName}"),
         ];
 
         // Use only the path, because this command may reach the API at an address other than its public URL.
@@ -178,7 +178,7 @@ internal static class DemoContents
         var month = new DateTimeOffset(today.Year, today.Month, 1, 12, 0, 0, TimeSpan.Zero).AddDays(-10);
         string[] dossiers =
         [
-            CreateDossierJson(ValidPermit, "closed", now.AddDays(-1), today.AddDays(-1), today.AddMonths(6)),
+            CreateDossierJson(ValidPermitNumber, "closed", now.AddDays(-1), today.AddDays(-1), today.AddMonths(6)),
             CreateDossierJson(900_002, "closed", now.AddDays(-1), today),
             CreateDossierJson(900_003, "received", now.AddDays(-10)),
             CreateDossierJson(900_004, "refused", now.AddDays(-5), message: now.AddDays(-1)),
@@ -193,7 +193,7 @@ internal static class DemoContents
         return
         [
             (
-                string.Create(CultureInfo.InvariantCulture, $"{url}/permit#{ValidPermit}/{BirthDate}"),
+                string.Create(CultureInfo.InvariantCulture, $"{url}/permit#{ValidPermitNumber}/{BirthDate}"),
                 "the public check of a valid permit"
             ),
             ($"{url}/console/permits", "alerts, reports and schedules (sign in with the admin token)"),
@@ -213,11 +213,11 @@ internal static class DemoContents
         return JsonSerializer.Serialize(
             new
             {
-                ds_key = $"{Procedure}-{number}",
+                ds_key = $"{PermitProcedureId}-{number}",
                 metadata = new
                 {
                     state,
-                    procedure_id = Procedure,
+                    procedure_id = PermitProcedureId,
                     group = new
                     {
                         id = "75",
@@ -237,16 +237,16 @@ internal static class DemoContents
                     etablissement = new { siret = "12345678900011" },
                     champs = new[]
                     {
-                        Field("Prénom", "Ada"),
-                        Field("Nom", "Lovelace"),
-                        Field("Date de naissance", BirthDate),
-                        Field("Nationalité", "Britannique"),
-                        Field("Emploi occupé", "Mathématicienne"),
+                        CreateDossierField("Prénom", "Ada"),
+                        CreateDossierField("Nom", "Lovelace"),
+                        CreateDossierField("Date de naissance", BirthDate),
+                        CreateDossierField("Nationalité", "Britannique"),
+                        CreateDossierField("Emploi occupé", "Mathématicienne"),
                     },
                     champs_private = new[]
                     {
-                        Field("Date de début APT", starts?.ToString("O")),
-                        Field("Date de fin APT", ends?.ToString("O")),
+                        CreateDossierField("Date de début APT", starts?.ToString("O")),
+                        CreateDossierField("Date de fin APT", ends?.ToString("O")),
                     },
                     commentaires = message is { } at
                         ? new[]
@@ -264,5 +264,6 @@ internal static class DemoContents
         );
     }
 
-    private static object Field(string label, string? value) => new { value, type_de_champ = new { libelle = label } };
+    private static object CreateDossierField(string label, string? value) =>
+        new { value, type_de_champ = new { libelle = label } };
 }

@@ -10,7 +10,7 @@ internal sealed class DemoDevices(TimeProvider time)
     public const string Prefix = "/demo/device/";
 
     private const int MaxDevices = 20;
-    private const int MaxShown = 30;
+    private const int MaxNotificationsPerDevice = 30;
 
     private readonly ConcurrentDictionary<string, List<DemoNotice>> _devices = new(StringComparer.Ordinal);
 
@@ -42,11 +42,11 @@ internal sealed class DemoDevices(TimeProvider time)
                 );
             }
 
-            shown.RemoveRange(0, Math.Max(0, shown.Count - MaxShown));
+            shown.RemoveRange(0, Math.Max(0, shown.Count - MaxNotificationsPerDevice));
         }
     }
 
-    public IResult Show(HttpContext http, string id)
+    public IResult RenderDevicePage(HttpContext http, string id)
     {
         var isFrench = SmallPage.IsFrench(http);
         var openLabel = isFrench ? "Ouvrir" : "Open";

@@ -9,11 +9,11 @@ namespace Actors.Api.Demo;
 internal static class DemoExtensions
 {
     /// <summary>Adds the demo services.</summary>
-    /// <param name="serves">True if this process serves HTTP, false if it only runs a CLI command.</param>
-    public static void AddDemo(this IServiceCollection services, bool serves)
+    /// <param name="servesHttp">True if this process serves HTTP, false if it only runs a CLI command.</param>
+    public static void AddDemo(this IServiceCollection services, bool servesHttp)
     {
         services.AddSingleton<DemoSwitch>();
-        if (!serves || services.Find<ConnectionStringsOptions>().Actors is not null)
+        if (!servesHttp || services.Find<ConnectionStringsOptions>().Actors is not null)
         {
             return;
         }
@@ -24,7 +24,7 @@ internal static class DemoExtensions
             // The simulated BigBlueButton server needs no URL, because calls to it never leave this process.
             meetings.Servers = new Dictionary<string, BbbServerOptions>(StringComparer.Ordinal)
             {
-                [DemoBbb.Server] = new(),
+                [DemoBbb.ServerName] = new(),
             };
             services.AddSingleton<BbbClient>();
             services.AddSingleton<DemoBbb>();
@@ -48,13 +48,13 @@ internal static class DemoExtensions
         var demo = app.Services.GetRequiredService<DemoSwitch>();
         string[] conferences = app.Services.GetService<DemoBbb>() is null
             ? []
-            : ["/demo/bbb", "/bbb/" + DemoBbb.Server];
+            : ["/demo/bbb", "/bbb/" + DemoBbb.ServerName];
         app.Use(
             (http, next) =>
             {
                 var isDisabled = IsUnder(http, DemoDevices.Prefix.TrimEnd('/'))
-                    ? !demo.HasDevices
-                    : Array.Exists(conferences, path => IsUnder(http, path)) && !demo.HasConferences;
+                    ? !demo.SimulatesDevices
+                    : Array.Exists(conferences, path => IsUnder(http, path)) && !demo.SimulatesConferences;
                 return isDisabled ? http.WriteProblemAsync(Problem.NotFound) : next(http);
             }
         );
@@ -72,7 +72,7 @@ internal static class DemoExtensions
 
         if (app.Services.GetService<DemoDevices>() is { } devices)
         {
-            app.MapGet(DemoDevices.Prefix + "{id}", (HttpContext http, string id) => devices.Show(http, id))
+            app.MapGet(DemoDevices.Prefix + "{id}", (HttpContext http, string id) => devices.RenderDevicePage(http, id))
                 .ExcludeFromDescription();
         }
     }

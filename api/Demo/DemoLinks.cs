@@ -15,7 +15,7 @@ internal sealed record DemoLinks(
 
     public static DemoLinks LoadOrCreate(DataOptions data, int readers, int certificates)
     {
-        if (Exist(data))
+        if (AreSaved(data))
         {
             var saved = JsonSerializer.Deserialize<DemoLinks>(File.ReadAllBytes(Path.Combine(data.FullPath, FileName)));
             if (saved is not null && saved.Readers.Count == readers && saved.Certificates.Count == certificates)
@@ -30,11 +30,11 @@ internal sealed record DemoLinks(
     }
 
     /// <summary>Returns whether the demo command has been run on this data directory.</summary>
-    public static bool Exist(DataOptions data) => File.Exists(Path.Combine(data.FullPath, FileName));
+    public static bool AreSaved(DataOptions data) => File.Exists(Path.Combine(data.FullPath, FileName));
 
     /// <summary>Saves the links to a file that only the current OS user can read.</summary>
     public void Save(DataOptions data) =>
-        OwnerFile.Write(Path.Combine(data.FullPath, FileName), JsonSerializer.SerializeToUtf8Bytes(this));
+        OwnerOnlyFile.Write(Path.Combine(data.FullPath, FileName), JsonSerializer.SerializeToUtf8Bytes(this));
 
     private static Guid[] CreateGuids(int count) => [.. Enumerable.Range(0, count).Select(_ => Guid.NewGuid())];
 }

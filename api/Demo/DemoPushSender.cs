@@ -8,7 +8,7 @@ internal sealed class DemoPushSender(PushSender sender, DemoDevices devices, Dem
 
     public Task<PushResponse> SendAsync(PushMessage message, CancellationToken cancellationToken)
     {
-        if (message.Endpoint.Host != Host || !demo.HasDevices)
+        if (message.Endpoint.Host != Host || !demo.SimulatesDevices)
         {
             return sender.SendAsync(message, cancellationToken);
         }

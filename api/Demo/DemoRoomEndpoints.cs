@@ -7,12 +7,12 @@ namespace Actors.Api.Demo;
 internal static class DemoRoomEndpoints
 {
     private const string Prefix = "/demo/bbb/room/";
-    private const string Meeting = "meeting";
+    private const string MeetingQueryParameter = "meeting";
     private const int MaxPersonIdLength = 64;
 
     public static void MapDemoRooms(this IEndpointRouteBuilder app)
     {
-        app.MapGet(DemoBbb.Path, Join).ExcludeFromDescription();
+        app.MapGet(DemoBbb.JoinPath, Join).ExcludeFromDescription();
         app.MapGet(Prefix + "{person}", ShowRoom).ExcludeFromDescription();
         app.MapPost(Prefix + "{person}/leave", Leave).ExcludeFromDescription();
         app.MapPost(Prefix + "{person}/end", EndAsync).ExcludeFromDescription();
@@ -21,26 +21,28 @@ internal static class DemoRoomEndpoints
     private static IResult Join(HttpContext http, DemoBbb bbb)
     {
         var query = http.Request.Query;
-        if (!bbb.IsSigned(http.Request.QueryString.Value?.TrimStart('?') ?? ""))
+        if (!bbb.HasValidChecksum(http.Request.QueryString.Value?.TrimStart('?') ?? ""))
         {
-            return ShowLeftPage(http);
+            return ShowNotInRoomPage(http);
         }
 
         var meetingId = query["meetingID"].ToString();
         var isModerator = query["role"] == "MODERATOR";
         var person = bbb.Join(meetingId, query["createTime"].ToString(), query["fullName"].ToString(), isModerator);
-        return person is null ? ShowLeftPage(http) : Results.Redirect($"{Prefix}{person}{GetMeetingQuery(meetingId)}");
+        return person is null
+            ? ShowNotInRoomPage(http)
+            : Results.Redirect($"{Prefix}{person}{GetMeetingQuery(meetingId)}");
     }
 
     private static IResult ShowRoom(HttpContext http, DemoBbb bbb, string person)
     {
         if (person.Length > MaxPersonIdLength || bbb.Poll(person) is not { } view)
         {
-            return ShowLeftPage(http);
+            return ShowNotInRoomPage(http);
         }
 
         var isFrench = SmallPage.IsFrench(http);
-        var back = GetMeetingQuery(http.Request.Query[Meeting].ToString());
+        var back = GetMeetingQuery(http.Request.Query[MeetingQueryParameter].ToString());
         var people = new StringBuilder();
         var userRole = isFrench ? "usager" : "user";
         foreach (var other in view.People)
@@ -76,7 +78,7 @@ internal static class DemoRoomEndpoints
     private static IResult Leave(HttpContext http, DemoBbb bbb, string person)
     {
         bbb.Leave(person);
-        return ShowLeftPage(http);
+        return ShowNotInRoomPage(http);
     }
 
     /// <summary>Ends the conference and notifies the meeting grain, as BigBlueButton's end callback would.</summary>
@@ -91,15 +93,15 @@ internal static class DemoRoomEndpoints
             await grains.GetMeetingGrain(meeting).HandleEndedCallbackAsync(token);
         }
 
-        return ShowLeftPage(http);
+        return ShowNotInRoomPage(http);
     }
 
-    private static IResult ShowLeftPage(HttpContext http)
+    private static IResult ShowNotInRoomPage(HttpContext http)
     {
         var isFrench = SmallPage.IsFrench(http);
         var backLabel = isFrench ? "Revenir à la page du rendez-vous" : "Back to the meeting's page";
         var hint = isFrench ? "Pour y revenir, ouvrez de nouveau votre lien." : "To come back, open your link again.";
-        var lobby = MeetingEndpoints.ParseGuid(http.Request.Query[Meeting].ToString()) is { } meeting
+        var lobby = MeetingEndpoints.ParseGuid(http.Request.Query[MeetingQueryParameter].ToString()) is { } meeting
             ? $"<p><a href=\"/meeting/{meeting:D}\">{backLabel}</a></p>"
             : "";
         return SmallPage.Create(
@@ -114,5 +116,5 @@ internal static class DemoRoomEndpoints
     /// to the meeting after the conference has ended.
     /// </summary>
     private static string GetMeetingQuery(string meeting) =>
-        MeetingEndpoints.ParseGuid(meeting) is { } guid ? $"?{Meeting}={guid:D}" : "";
+        MeetingEndpoints.ParseGuid(meeting) is { } guid ? $"?{MeetingQueryParameter}={guid:D}" : "";
 }

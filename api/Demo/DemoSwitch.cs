@@ -8,15 +8,15 @@ internal sealed class DemoSwitch(DataOptions data, MeetingOptions meetings, Push
 {
     private bool _demoHasRun;
 
-    public bool HasConferences => meetings.Demo ?? DemoHasRun();
+    public bool SimulatesConferences => meetings.Demo ?? DemoHasRun();
 
-    public bool HasDevices => notifications.Demo ?? DemoHasRun();
+    public bool SimulatesDevices => notifications.Demo ?? DemoHasRun();
 
     private bool DemoHasRun()
     {
         if (!_demoHasRun)
         {
-            _demoHasRun = DemoLinks.Exist(data);
+            _demoHasRun = DemoLinks.AreSaved(data);
         }
 
         return _demoHasRun;

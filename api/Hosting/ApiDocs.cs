@@ -24,10 +24,10 @@ internal static class ApiDocs
                     document.Components ??= new OpenApiComponents();
                     var schemes = document.Components.SecuritySchemes ??=
                         new Dictionary<string, IOpenApiSecurityScheme>();
-                    schemes[TokenAuthenticationHandler.SchemeName] = Bearer(
+                    schemes[TokenAuthenticationHandler.SchemeName] = CreateBearerScheme(
                         "An API token, created with POST /api/tokens or the command 'token create'."
                     );
-                    schemes[UserScheme] = Bearer(
+                    schemes[UserScheme] = CreateBearerScheme(
                         "A token for one user, created with POST /api/users/{id}/tokens, or a device token of the user."
                     );
                     ErrorResponses.AddSchemas(document);
@@ -66,7 +66,11 @@ internal static class ApiDocs
                     {
                         if (example.Body is { } body)
                         {
-                            operation.RequestBody = new OpenApiRequestBody { Required = true, Content = Json(body) };
+                            operation.RequestBody = new OpenApiRequestBody
+                            {
+                                Required = true,
+                                Content = CreateJsonContent(body),
+                            };
                         }
 
                         if (example.Response is { } response)
@@ -75,7 +79,7 @@ internal static class ApiDocs
                             operation.Responses["200"] = new OpenApiResponse
                             {
                                 Description = "OK",
-                                Content = Json(response),
+                                Content = CreateJsonContent(response),
                             };
                         }
                     }
@@ -108,7 +112,7 @@ internal static class ApiDocs
     public static TBuilder WithExample<TBuilder>(this TBuilder builder, string? body = null, string? response = null)
         where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new ContractExample(body, response));
 
-    private static OpenApiSecurityScheme Bearer(string description) =>
+    private static OpenApiSecurityScheme CreateBearerScheme(string description) =>
         new()
         {
             Type = SecuritySchemeType.Http,
@@ -116,7 +120,7 @@ internal static class ApiDocs
             Description = description,
         };
 
-    private static Dictionary<string, OpenApiMediaType> Json(string example) =>
+    private static Dictionary<string, OpenApiMediaType> CreateJsonContent(string example) =>
         new()
         {
             ["application/json"] = new()

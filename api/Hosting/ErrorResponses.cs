@@ -42,10 +42,10 @@ internal static class ErrorResponses
             responses.TryAdd(status, new OpenApiResponse());
         }
 
-        var (type, schema) = metadata.OfType<IErrorShape>().LastOrDefault() switch
+        var (type, schema) = metadata.OfType<IErrorFormat>().LastOrDefault() switch
         {
             null => ("application/problem+json", ProblemSchema),
-            StatusBody => ("application/json", StatusSchema),
+            LegacyErrorShape => ("application/json", StatusSchema),
             _ => ("application/json", EnvelopeSchema),
         };
         foreach (var (status, response) in responses)

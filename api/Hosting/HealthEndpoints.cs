@@ -37,7 +37,7 @@ internal static class HealthEndpoints
                 {
                     var report = await checks.CheckHealthAsync(cancellationToken);
                     ReadinessResult[] results = [GetResult(report, StorageCheck), GetResult(report, GrainsCheck)];
-                    var printable = await converter.DescribeAsync();
+                    var printable = await converter.GetPrintableFormatsAsync();
                     if (report.Status is HealthStatus.Healthy)
                     {
                         return Results.Ok(new Readiness("ready", results, printable));

@@ -84,7 +84,7 @@ internal static partial class HttpPipeline
             var time = provider.GetRequiredService<TimeProvider>();
             return new LocalCertificate(
                 LocalAuthority.FromDataFolder(data, time),
-                () => MachineNames.Current(https, publicOptions),
+                () => MachineNames.Discover(https, publicOptions),
                 time
             );
         });
@@ -134,7 +134,7 @@ internal static partial class HttpPipeline
     /// Enables HSTS, unless the certificate comes from the local CA. The instructions for installing that CA are served
     /// over plain HTTP, which HSTS would block.
     /// </summary>
-    public static void UseStrictTransport(this WebApplication app)
+    public static void UseHstsUnlessLocalAuthority(this WebApplication app)
     {
         if (!app.Services.GetRequiredService<HttpsOptions>().Enabled)
         {

@@ -3,12 +3,12 @@ namespace Actors.Api.Hosting;
 /// <summary>Sets the Content Security Policy and the other security headers of responses.</summary>
 internal static class SecurityHeaders
 {
-    private const string OwnStyles = "style-src 'self'";
+    private const string StyleDirective = "style-src 'self'";
 
     // The QR decoder needs 'wasm-unsafe-eval'. The blob: source is for its worker and for images that pages generate.
     private const string Policy =
         "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; "
-        + OwnStyles
+        + StyleDirective
         + "; img-src 'self' blob: data:; media-src 'self' blob:; "
         + "connect-src 'self'; worker-src 'self' blob:; manifest-src 'self'; font-src 'self'; object-src 'none'; "
         + "base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
@@ -25,10 +25,10 @@ internal static class SecurityHeaders
     }
 
     /// <summary>Returns a Content Security Policy that also allows the given inline style sheet.</summary>
-    public static string WithStyle(string sheet)
+    public static string GetPolicyWithInlineStyle(string sheet)
     {
         var hash = Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(sheet)));
-        return Policy.Replace(OwnStyles, $"{OwnStyles} 'sha256-{hash}'", StringComparison.Ordinal);
+        return Policy.Replace(StyleDirective, $"{StyleDirective} 'sha256-{hash}'", StringComparison.Ordinal);
     }
 
     public static void UseSecurityHeaders(this IApplicationBuilder app) =>

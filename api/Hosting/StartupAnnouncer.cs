@@ -119,7 +119,8 @@ internal sealed class StartupAnnouncer(
 
     private string GetReachableHost()
     {
-        var host = MachineNames.Current(https, publicOptions).Reachable.FirstOrDefault()?.ToString() ?? "localhost";
+        var host = MachineNames.Discover(https, publicOptions).ReachableAddresses.FirstOrDefault()?.ToString()
+            ?? "localhost";
         return host.Contains(':', StringComparison.Ordinal) ? $"[{host}]" : host;
     }
 }

@@ -96,8 +96,8 @@ internal sealed class LocalAuthority(string folder, TimeProvider time)
         request.CertificateExtensions.Add(NameConstraints.Create(names));
         var now = time.GetUtcNow();
         var authority = request.CreateSelfSigned(now - s_clockSkew, now + s_authorityLifetime);
-        OwnerFile.Write(KeyPath, key.ExportPkcs8PrivateKeyPem());
-        OwnerFile.Write(CertificatePath, authority.ExportCertificatePem());
+        OwnerOnlyFile.Write(KeyPath, key.ExportPkcs8PrivateKeyPem());
+        OwnerOnlyFile.Write(CertificatePath, authority.ExportCertificatePem());
         return authority;
     }
 }

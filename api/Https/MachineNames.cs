@@ -7,7 +7,7 @@ namespace Actors.Api.Https;
 /// <summary>The DNS names and IP addresses under which other devices can reach this machine.</summary>
 internal sealed record MachineNames(IReadOnlyList<string> Dns, IReadOnlyList<IPAddress> Addresses)
 {
-    public static MachineNames Current(HttpsOptions options, PublicOptions publicOptions)
+    public static MachineNames Discover(HttpsOptions options, PublicOptions publicOptions)
     {
         var host = System.Net.Dns.GetHostName().ToLowerInvariant();
         var configured = options.Names.Concat(publicOptions.Url is { } url ? [url.Host] : []).ToArray();
@@ -29,7 +29,7 @@ internal sealed record MachineNames(IReadOnlyList<string> Dns, IReadOnlyList<IPA
             ],
             [
                 .. new[] { IPAddress.Loopback, IPAddress.IPv6Loopback }
-                    .Concat(InterfaceAddresses())
+                    .Concat(GetInterfaceAddresses())
                     .Concat(addresses)
                     .Distinct(),
             ]
@@ -37,10 +37,10 @@ internal sealed record MachineNames(IReadOnlyList<string> Dns, IReadOnlyList<IPA
     }
 
     /// <summary>Addresses that a phone on the same network could open, IPv4 first.</summary>
-    public IEnumerable<IPAddress> Reachable =>
+    public IEnumerable<IPAddress> ReachableAddresses =>
         Addresses.Where(address => !IPAddress.IsLoopback(address)).OrderBy(address => address.AddressFamily);
 
-    private static IEnumerable<IPAddress> InterfaceAddresses() =>
+    private static IEnumerable<IPAddress> GetInterfaceAddresses() =>
         NetworkInterface
             .GetAllNetworkInterfaces()
             .Where(adapter => adapter.OperationalStatus is OperationalStatus.Up or OperationalStatus.Unknown)

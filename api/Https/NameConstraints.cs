@@ -44,11 +44,16 @@ internal static class NameConstraints
                 }
             }
 
-            foreach (var network in s_privateNetworks.Concat(names.Addresses.Where(IsPublic).Select(Single)))
+            foreach (
+                var network in s_privateNetworks.Concat(names.Addresses.Where(IsPublic).Select(ToSingleAddressNetwork))
+            )
             {
                 using (writer.PushSequence())
                 {
-                    writer.WriteOctetString([.. network.BaseAddress.GetAddressBytes(), .. Mask(network)], s_ipAddress);
+                    writer.WriteOctetString(
+                        [.. network.BaseAddress.GetAddressBytes(), .. GetSubnetMask(network)],
+                        s_ipAddress
+                    );
                 }
             }
         }
@@ -97,10 +102,10 @@ internal static class NameConstraints
 
     private static bool IsPublic(IPAddress address) => !s_privateNetworks.Any(network => network.Contains(address));
 
-    private static IPNetwork Single(IPAddress address) =>
+    private static IPNetwork ToSingleAddressNetwork(IPAddress address) =>
         new(address, address.AddressFamily is AddressFamily.InterNetwork ? 32 : 128);
 
-    private static IEnumerable<byte> Mask(IPNetwork network) =>
+    private static IEnumerable<byte> GetSubnetMask(IPNetwork network) =>
         Enumerable
             .Range(1, network.BaseAddress.GetAddressBytes().Length)
             .Select(octet => (byte)(0xFF << Math.Clamp((8 * octet) - network.PrefixLength, 0, 8)));

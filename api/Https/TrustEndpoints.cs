@@ -3,7 +3,7 @@ namespace Actors.Api.Https;
 /// <summary>Serves the local CA certificate and its installation instructions. Requires <c>--https</c>.</summary>
 internal static class TrustEndpoints
 {
-    public static void MapTrust(this WebApplication app)
+    public static void MapTrustEndpoints(this WebApplication app)
     {
         if (!app.Services.GetRequiredService<HttpsOptions>().Enabled)
         {
@@ -17,14 +17,14 @@ internal static class TrustEndpoints
             })
             .ExcludeFromDescription();
         app.MapGet("/ca", (HttpContext http, LocalCertificate certificate) =>
-                Page(http, certificate.AuthorityFingerprint)
+                CreatePage(http, certificate.AuthorityFingerprint)
             )
             .ExcludeFromDescription();
     }
 
-    private static IResult Page(HttpContext http, string fingerprint) =>
+    private static IResult CreatePage(HttpContext http, string fingerprint) =>
         SmallPage.IsFrench(http)
-            ? Page(
+            ? CreatePage(
                 http,
                 "Faire confiance à ce serveur",
                 "Le navigateur n'ouvre la caméra que sur un site de confiance. Une seule fois, sur ce téléphone :",
@@ -38,7 +38,7 @@ internal static class TrustEndpoints
                 fingerprint,
                 "Ce certificat ne vaut que pour cette machine et pour les réseaux privés. Retirez-le quand vous n'en avez plus besoin."
             )
-            : Page(
+            : CreatePage(
                 http,
                 "Trust this server",
                 "A browser opens the camera on trusted sites only. Once, on this phone:",
@@ -53,7 +53,7 @@ internal static class TrustEndpoints
                 "This certificate is good for this machine and for private networks only. Remove it when you need it no more."
             );
 
-    private static IResult Page(
+    private static IResult CreatePage(
         HttpContext http,
         string title,
         string introduction,

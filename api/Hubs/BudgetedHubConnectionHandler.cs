@@ -44,7 +44,7 @@ internal sealed class BudgetedHubConnectionHandler<THub>(
         private ReadResult _last;
 
         public override async ValueTask<ReadResult> ReadAsync(CancellationToken cancellationToken = default) =>
-            Charge(await input.ReadAsync(cancellationToken));
+            ChargeToBudget(await input.ReadAsync(cancellationToken));
 
         public override bool TryRead(out ReadResult result)
         {
@@ -53,7 +53,7 @@ internal sealed class BudgetedHubConnectionHandler<THub>(
                 return false;
             }
 
-            result = Charge(result);
+            result = ChargeToBudget(result);
             return true;
         }
 
@@ -61,7 +61,7 @@ internal sealed class BudgetedHubConnectionHandler<THub>(
 
         public override void AdvanceTo(SequencePosition consumed, SequencePosition examined)
         {
-            lease.Hold(_last.Buffer.Slice(consumed).Length);
+            lease.SetHeldBytes(_last.Buffer.Slice(consumed).Length);
             input.AdvanceTo(consumed, examined);
         }
 
@@ -69,11 +69,11 @@ internal sealed class BudgetedHubConnectionHandler<THub>(
 
         public override void Complete(Exception? exception = null) => input.Complete(exception);
 
-        private ReadResult Charge(ReadResult result)
+        private ReadResult ChargeToBudget(ReadResult result)
         {
             try
             {
-                lease.Hold(result.Buffer.Length);
+                lease.SetHeldBytes(result.Buffer.Length);
             }
             catch (ProblemException exception)
             {

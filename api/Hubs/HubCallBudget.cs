@@ -22,7 +22,7 @@ internal sealed class HubCallBudget(BodyBudget budget) : IHubFilter
             .HubMethodArguments.OfType<JsonElement>()
             .Sum(argument => JsonMarshal.GetRawUtf8Value(argument).Length);
         using var lease = new BodyLease(budget, invocationContext.Context.GetHttpContext()!);
-        lease.Hold(ParsedBytesPerByte * bytes);
+        lease.SetHeldBytes(ParsedBytesPerByte * bytes);
         return await next(invocationContext);
     }
 }

@@ -23,7 +23,7 @@ internal static class HubExtensions
         {
             // Set SignalR's limit higher than needed, so that ErrorCodeHubProtocol rejects an oversized message first
             // and can report an error code.
-            hubs.MaximumReceiveMessageSize = CodedHubProtocol.MaxMessageBytes * 2;
+            hubs.MaximumReceiveMessageSize = ErrorCodeHubProtocol.MaxMessageBytes * 2;
             hubs.MaximumParallelInvocationsPerClient = 4;
             hubs.AddFilter<HubExceptionFilter>();
             hubs.AddFilter<HubCredentialFilter>();
@@ -31,7 +31,7 @@ internal static class HubExtensions
         });
         services.AddSingleton(typeof(HubConnectionHandler<>), typeof(BudgetedHubConnectionHandler<>));
         services.AddSingleton(typeof(HubLifetimeManager<>), typeof(ConnectionExposingLifetimeManager<>));
-        services.Replace(ServiceDescriptor.Singleton<IHubProtocol, CodedHubProtocol>());
+        services.Replace(ServiceDescriptor.Singleton<IHubProtocol, ErrorCodeHubProtocol>());
     }
 
     /// <summary>
@@ -48,7 +48,7 @@ internal static class HubExtensions
 
             // Keep this buffer small. A long-polling client can fill it before its first poll, and those bytes do not
             // count against the BodyBudget.
-            options.ApplicationMaxBufferSize = BodyBudget.FreeBytes;
+            options.ApplicationMaxBufferSize = BodyBudget.MaxUncountedBytes;
         });
         hub.Add(endpoint =>
         {

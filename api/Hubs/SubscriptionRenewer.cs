@@ -26,7 +26,7 @@ internal sealed class SubscriptionRenewer(SiloLossMonitor losses, TimeProvider t
         var triggers = Channel.CreateBounded<bool>(
             new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
         );
-        losses.OnChanged(() => triggers.Writer.TryWrite(true));
+        losses.OnSilosChanged(() => triggers.Writer.TryWrite(true));
         await using var timer = time.CreateTimer(
             _ => triggers.Writer.TryWrite(true),
             state: null,

@@ -9,7 +9,7 @@ namespace Actors.Api.Importing;
 /// <summary>The HTTP endpoints that import CSV and XLSX exports from ticket shops and spreadsheets.</summary>
 internal static class ImportEndpoints
 {
-    private const int MaxRefused = 1_000;
+    private const int MaxReportedRows = 1_000;
 
     public static void MapPeopleImport(this IEndpointRouteBuilder app) =>
         app.MapPost("/api/campaigns/{slug}/import", ImportPeopleAsync)
@@ -73,7 +73,7 @@ internal static class ImportEndpoints
     {
         ProblemException.ThrowIfInvalid(query);
         var content = await RequestBodies.ReadAsync(http, ImportFile.MaxBytes, body => body.ToArray());
-        var table = ImportTable.Recognize(
+        var table = ImportTable.FromBestSheet(
             await ImportFile.ReadAsync(content, RequestBodies.GetCharset(http), http.RequestAborted),
             fields,
             query.Sheet,
@@ -82,9 +82,9 @@ internal static class ImportEndpoints
         return table with
         {
             Columns = table.Columns.SetItems(Split(query.Columns).Select(ParseMapping)),
-            Keep = [.. Split(query.Keep).Select(ParseColumn)],
+            MetadataColumns = [.. Split(query.Keep).Select(ParseColumn)],
             Dates = Enum.TryParse<DateOrder>(query.Dates, ignoreCase: true, out var order) ? order : DateOrder.Unknown,
-            Revoke = query.Revoke is true,
+            RevokeCancelled = query.Revoke is true,
         };
 
         static string[] Split(string? list) => list?.Split(',', StringSplitOptions.RemoveEmptyEntries) ?? [];
@@ -123,7 +123,7 @@ internal static class ImportEndpoints
     {
         if (query.Format == "xlsx")
         {
-            var file = await result.WriteRefusedAsync(isFrench: false, http.RequestAborted);
+            var file = await result.ExportRejectedRowsAsync(isFrench: false, http.RequestAborted);
             return Results.File(file, Workbook.ContentType, "refused.xlsx");
         }
 
@@ -133,11 +133,11 @@ internal static class ImportEndpoints
             .OrderBy(column => column.Value)
             .ToDictionary(column => column.Key.Name, column => column.Value);
         var refused = result
-            .Refused.Take(MaxRefused)
+            .Refused.Take(MaxReportedRows)
             .Select(row => new RefusedLine(row.Source.Line, row.Problem!.Code, row.Problem.English))
             .ToList();
         var warnings = result
-            .Warnings.Take(MaxRefused)
+            .Warnings.Take(MaxReportedRows)
             .Select(row => new RefusedLine(row.Source.Line, row.Warning!.Code, row.Warning.English))
             .ToList();
         return Results.Ok(

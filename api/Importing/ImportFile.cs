@@ -22,16 +22,16 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
     private const int DelimiterSampleLength = 64 << 10;
 
     /// <summary>The highest row number allowed. A sheet with a value further down is rejected.</summary>
-    private const int MaxLines = 2 * MaxRows;
+    private const int MaxRowNumber = 2 * MaxRows;
 
     /// <summary>The maximum number of cells to read in a workbook, including empty cells.</summary>
-    private const int MaxPositions = 5 * MaxCells;
+    private const int MaxVisitedCells = 5 * MaxCells;
 
     /// <summary>
-    /// This many formatted columns in a row count as one cell towards <see cref="MaxPositions"/>. ExcelDataReader
+    /// This many formatted columns in a row count as one cell towards <see cref="MaxVisitedCells"/>. ExcelDataReader
     /// spends a little time on each of them in every row, even if they are empty.
     /// </summary>
-    private const int FormattedColumnsPerPosition = 64;
+    private const int FormattedColumnsPerVisitedCell = 64;
 
     public static readonly Problem TooLarge = new(
         "too_large",
@@ -65,8 +65,8 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(2);
 
     private static readonly SemaphoreSlim s_concurrencyLimit = new(2);
-    private long _positions;
-    private (int Lines, long Cells, long Characters) _read;
+    private long _visitedCells;
+    private (int Lines, long Cells, long Characters) _totals;
 
     // ExcelDataReader needs the Windows-1252 encoding, which .NET does not register by default.
     static ImportFile() => Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
@@ -106,13 +106,13 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
     private List<Sheet> Read(byte[] content, Charset charset)
     {
         var hasZipSignature = content is [0x50, 0x4B, 3, 4, ..];
-        return hasZipSignature ? ReadWorkbook(content) : [ReadText(content, charset)];
+        return hasZipSignature ? ReadWorkbook(content) : [ReadCsv(content, charset)];
     }
 
     private List<Sheet> ReadWorkbook(byte[] content)
     {
         using var file = new CancellableStream(content, cancellationToken);
-        var scan = WorkbookScan.Run(file);
+        var scan = WorkbookInspector.Inspect(file);
         using var book = ExcelReaderFactory.CreateOpenXmlReader(file);
         var sheets = new List<Sheet>();
         var index = 0;
@@ -133,22 +133,22 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
     {
         var lastRow = extent.LastRow;
         var lastColumn = Math.Min(book.FieldCount, extent.LastColumn);
-        _positions += lastRow * (lastColumn + (book.FieldCount / FormattedColumnsPerPosition));
-        if (lastRow > MaxLines || lastColumn > MaxColumns || _positions > MaxPositions)
+        _visitedCells += lastRow * (lastColumn + (book.FieldCount / FormattedColumnsPerVisitedCell));
+        if (lastRow > MaxRowNumber || lastColumn > MaxColumns || _visitedCells > MaxVisitedCells)
         {
-            throw SheetTooLarge(book.Name, lastRow, ImportTable.GetColumnName(lastColumn));
+            throw CreateSheetTooLargeException(book.Name, lastRow, ImportTable.GetColumnName(lastColumn));
         }
 
         var rows = new List<SheetRow>();
         for (var line = 1; line <= lastRow && book.Read(); line++)
         {
-            Add(rows, line, Enumerable.Range(0, lastColumn).Select(column => GetCellText(book, column)));
+            AddRow(rows, line, Enumerable.Range(0, lastColumn).Select(column => GetCellText(book, column)));
         }
 
         return new(book.Name, rows);
     }
 
-    private static ProblemException SheetTooLarge(string sheet, long row, string column)
+    private static ProblemException CreateSheetTooLargeException(string sheet, long row, string column)
     {
         var name = ColumnText.Truncate(sheet);
         var english =
@@ -179,9 +179,9 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
             var other => $"{other}",
         };
 
-    private Sheet ReadText(byte[] content, Charset charset)
+    private Sheet ReadCsv(byte[] content, Charset charset)
     {
-        var isKnown = charset.TryRead(new(content), out var utf8);
+        var isKnown = charset.TryConvertBody(new(content), out var utf8);
         var isBinary = utf8.Span.Contains((byte)0) || utf8.Span.StartsWith("%PDF"u8);
         if (!isKnown || isBinary)
         {
@@ -192,7 +192,9 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
 
         // Choose the delimiter that occurs in the most lines. CsvHelper's own detection needs the delimiter in every
         // line, so it fails on files with title rows.
-        var sample = Quoted().Replace(text[..Math.Min(text.Length, DelimiterSampleLength)], "").Split('\r', '\n');
+        var sample = QuotedTextRegex()
+            .Replace(text[..Math.Min(text.Length, DelimiterSampleLength)], "")
+            .Split('\r', '\n');
         var delimiter = "\t;,".MaxBy(character =>
             sample.Count(line => line.Contains(character, StringComparison.Ordinal))
         );
@@ -217,13 +219,13 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
             while (csv.Read())
             {
                 limited.EndRecord();
-                Add(rows, csv.Row, csv.Record!.Select(CsvFormulas.Unescape));
+                AddRow(rows, csv.Row, csv.Record!.Select(CsvFormulas.Unescape));
             }
         }
         catch (RecordTooLongException) when (csv.RawRow > csv.Row)
         {
             // A row that is too long and spans several lines is probably caused by an unclosed quotation mark.
-            throw UnclosedQuote(csv.Row);
+            throw CreateUnclosedQuoteException(csv.Row);
         }
 
         return new("CSV", rows);
@@ -237,59 +239,59 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
     {
         if (bad.Field.AsSpan().ContainsAny('\r', '\n'))
         {
-            throw UnclosedQuote(bad.Context.Parser!.Row);
+            throw CreateUnclosedQuoteException(bad.Context.Parser!.Row);
         }
     }
 
-    private static ProblemException UnclosedQuote(int line) =>
+    private static ProblemException CreateUnclosedQuoteException(int line) =>
         new(s_unreadable, $"A quotation mark in line {line} is not closed. Remove it and choose the file again.")
         {
             French =
                 $"Un guillemet de la ligne {line} n’est pas refermé. Retirez-le, puis choisissez de nouveau le fichier.",
         };
 
-    private void Add(List<SheetRow> rows, int line, IEnumerable<string> cells)
+    private void AddRow(List<SheetRow> rows, int line, IEnumerable<string> cells)
     {
         cancellationToken.ThrowIfCancellationRequested();
-        ImmutableArray<string> texts = [.. cells.Select(Clean)];
+        ImmutableArray<string> texts = [.. cells.Select(NormalizeCellText)];
         if (texts.Any(text => text.Length > 0))
         {
             rows.Add(new(line, texts));
-            _read.Cells += texts.Length;
+            _totals.Cells += texts.Length;
         }
 
         // Empty rows count towards this limit. It is high because a formatted sheet can have a million of them.
-        _read.Lines++;
+        _totals.Lines++;
         CheckSize(
-            _read.Lines <= 2 * Workbook.MaxRows
-                && _read.Cells <= MaxCells
+            _totals.Lines <= 2 * Workbook.MaxRows
+                && _totals.Cells <= MaxCells
                 && texts.Length <= MaxColumns
                 && rows.Count <= MaxRows + ImportTable.MaxHeaderLine
         );
     }
 
-    private string Clean(string cell)
+    private string NormalizeCellText(string cell)
     {
-        _read.Characters += cell.Length;
-        CheckSize(cell.Length <= MaxCellLength && _read.Characters <= MaxCharacters);
-        return cell.Length == 0 ? cell : Blanks().Replace(cell, " ").Trim();
+        _totals.Characters += cell.Length;
+        CheckSize(cell.Length <= MaxCellLength && _totals.Characters <= MaxCharacters);
+        return cell.Length == 0 ? cell : WhiteSpaceRegex().Replace(cell, " ").Trim();
     }
 
     /// <summary>Throws <see cref="TooLarge"/> unless the condition holds.</summary>
     /// <exception cref="ProblemException">A limit is exceeded.</exception>
-    public static void CheckSize(bool isWithin)
+    public static void CheckSize(bool isWithinLimit)
     {
-        if (!isWithin)
+        if (!isWithinLimit)
         {
             throw new ProblemException(TooLarge);
         }
     }
 
     [GeneratedRegex("\"[^\"]*\"", RegexOptions.NonBacktracking)]
-    private static partial Regex Quoted();
+    private static partial Regex QuotedTextRegex();
 
     [GeneratedRegex(@"[\s\p{Cc}\u200B\uFEFF]+", RegexOptions.NonBacktracking)]
-    private static partial Regex Blanks();
+    private static partial Regex WhiteSpaceRegex();
 
     /// <summary>
     /// A stream whose reads throw once the import is cancelled. This is the only way to interrupt ExcelDataReader,

@@ -17,7 +17,7 @@ public sealed record ImportResult(ImportTable Table, IReadOnlyList<ImportRow> Ro
     /// Writes the rejected rows and their errors to an XLSX file that the user can correct and import again. Unlike
     /// CSV, XLSX keeps leading zeros and does not turn text into formulas.
     /// </summary>
-    internal async Task<Stream> WriteRefusedAsync(bool isFrench, CancellationToken cancellationToken)
+    internal async Task<Stream> ExportRejectedRowsAsync(bool isFrench, CancellationToken cancellationToken)
     {
         var file = new MemoryStream();
         await Workbook.WriteAsync(

@@ -13,9 +13,9 @@ public sealed record ImportRow(
     /// <summary>A warning for a row that is imported but should be reviewed, or null.</summary>
     public ImportProblem? Warning { get; init; }
 
-    internal static string Join(params string?[] values) =>
+    internal static string JoinDetails(params string?[] values) =>
         string.Join(" · ", values.Where(value => !string.IsNullOrEmpty(value)));
 
-    internal ImportRow Refuse(ImportProblem? problem) =>
+    internal ImportRow RejectIfProblem(ImportProblem? problem) =>
         problem is null ? this : this with { Outcome = ImportOutcome.Refused, Problem = problem };
 }

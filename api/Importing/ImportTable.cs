@@ -18,29 +18,29 @@ public sealed partial record ImportTable(
     /// <summary>
     /// The numbers of the extra columns to store as metadata. Each column's header becomes the metadata key.
     /// </summary>
-    public ImmutableSortedSet<int> Keep { get; init; } = [];
+    public ImmutableSortedSet<int> MetadataColumns { get; init; } = [];
 
     public DateOrder Dates { get; init; }
 
     /// <summary>Whether to revoke the certificates of tickets that the file marks as cancelled.</summary>
-    public bool Revoke { get; init; }
+    public bool RevokeCancelled { get; init; }
 
     /// <summary>
     /// A date from the file that ends with the year, such as 03/04/2026, or null if there is none. To read such dates,
     /// <see cref="Dates"/> must say whether the day or the month comes first.
     /// </summary>
-    internal string? SampleDate =>
+    internal string? AmbiguousDateExample =>
         Columns
             .Where(column => column.Key.IsDate && column.Value > 0)
             .SelectMany(column => Rows.Select(row => row[column.Value]))
-            .FirstOrDefault(text => YearLast().IsMatch(text));
+            .FirstOrDefault(text => YearLastDateRegex().IsMatch(text));
 
     /// <summary>
     /// Creates a table from one sheet of a file. By default, it chooses the sheet and header row that contain the most
     /// known column names.
     /// </summary>
     /// <exception cref="ProblemException">The sheet does not exist, or the header row is out of range.</exception>
-    internal static ImportTable Recognize(
+    internal static ImportTable FromBestSheet(
         Sheet[] sheets,
         IReadOnlyList<ImportField> fields,
         string? sheet = null,
@@ -80,7 +80,7 @@ public sealed partial record ImportTable(
             );
         }
 
-        if (numbers.Any(field => ScientificNotation().IsMatch(GetCell(row, field))))
+        if (numbers.Any(field => ScientificNotationRegex().IsMatch(GetCell(row, field))))
         {
             return new(
                 "number_rounded",
@@ -99,7 +99,7 @@ public sealed partial record ImportTable(
     /// <param name="isEnd">Whether a date without a time means the end of that day.</param>
     internal bool TryReadTime(string text, TimeZoneInfo zone, bool isEnd, out DateTimeOffset? time)
     {
-        if (Dates is not DateOrder.Unknown && YearLast().Match(text) is { Success: true, Groups: var parts })
+        if (Dates is not DateOrder.Unknown && YearLastDateRegex().Match(text) is { Success: true, Groups: var parts })
         {
             var (month, day) =
                 Dates is DateOrder.DayFirst ? (parts["second"], parts["first"]) : (parts["first"], parts["second"]);
@@ -141,7 +141,7 @@ public sealed partial record ImportTable(
             headerLine,
             [.. names.Select((name, index) => name.Length > 0 ? ColumnText.Truncate(name) : GetColumnName(index + 1))],
             rows,
-            Match(filled, fields)
+            MapFieldsToColumns(filled, fields)
         );
     }
 
@@ -153,7 +153,7 @@ public sealed partial record ImportTable(
     private static int FindHeader(Sheet sheet, IReadOnlyList<ImportField> fields) =>
         sheet
             .Rows.TakeWhile(row => row.Line <= MaxHeaderLine)
-            .Select(row => (Row: row, Known: Match(row.Cells, fields).Values.Count(column => column > 0)))
+            .Select(row => (Row: row, Known: MapFieldsToColumns(row.Cells, fields).Values.Count(column => column > 0)))
             .OrderByDescending(candidate => (candidate.Known, candidate.Row.Cells.Count(cell => cell.Length > 0)))
             .Select(candidate =>
                 candidate.Known == 0
@@ -165,7 +165,7 @@ public sealed partial record ImportTable(
             )
             .FirstOrDefault();
 
-    private static ImmutableDictionary<ImportField, int> Match(
+    private static ImmutableDictionary<ImportField, int> MapFieldsToColumns(
         IEnumerable<string> names,
         IReadOnlyList<ImportField> fields
     )
@@ -188,35 +188,35 @@ public sealed partial record ImportTable(
     /// </summary>
     private static string NormalizeHeader(string name)
     {
-        var withNumberWord = NumberSigns().Replace(ColumnText.Truncate(name), " no ");
-        var withoutArticles = Articles().Replace(withNumberWord, "");
-        return MailWords().Replace(NameKey.From(withoutArticles), "EMAIL");
+        var withNumberWord = NumberSynonymsRegex().Replace(ColumnText.Truncate(name), " no ");
+        var withoutArticles = FrenchArticlesRegex().Replace(withNumberWord, "");
+        return EmailSynonymsRegex().Replace(NameKey.From(withoutArticles), "EMAIL");
     }
 
     [GeneratedRegex(
         "(ADRESSE)?(E?MAIL|COURRIEL|ELECTRONIQUE)(ADDRESS)?",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture
     )]
-    private static partial Regex MailWords();
+    private static partial Regex EmailSynonymsRegex();
 
     [GeneratedRegex(
         @"#|\bn[°º]|\b(number|num[ée]ro)\b",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase
     )]
-    private static partial Regex NumberSigns();
+    private static partial Regex NumberSynonymsRegex();
 
     [GeneratedRegex(
         @"\b(de|du|la|d|l)\b",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase
     )]
-    private static partial Regex Articles();
+    private static partial Regex FrenchArticlesRegex();
 
     [GeneratedRegex(
         @"^(?<first>\d\d?)[-/.](?<second>\d\d?)[-/.](?<year>\d{4}|\d\d)(,? (à )?(?<time>.+))?$",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture
     )]
-    private static partial Regex YearLast();
+    private static partial Regex YearLastDateRegex();
 
     [GeneratedRegex(@"^\d[.,]?\d*E\+\d+$", RegexOptions.NonBacktracking)]
-    private static partial Regex ScientificNotation();
+    private static partial Regex ScientificNotationRegex();
 }

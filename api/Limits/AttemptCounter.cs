@@ -7,41 +7,50 @@ namespace Actors.Api.Limits;
 /// <param name="cluster">The grain factory, or null in single-node mode.</param>
 internal sealed class AttemptCounter(TimeProvider time, IGrainFactory? cluster = null)
 {
-    private const int MaxGuessers = 100_000;
+    private const int MaxRequesters = 100_000;
     private static readonly TimeSpan s_grainTimeout = TimeSpan.FromSeconds(2);
 
     private readonly Lock _lock = new();
-    private readonly AttemptTable _local = new(time, MaxGuessers);
+    private readonly AttemptTable _local = new(time, MaxRequesters);
 
     /// <summary>Returns the higher of the local and the cluster-wide count.</summary>
-    /// <param name="guesser">The requester's key, or null for the total of all requesters.</param>
-    public async ValueTask<AttemptTally> CountAsync(string kind, string? guesser, CancellationToken cancellationToken)
+    /// <param name="requesterKey">The requester's key, or null for the total of all requesters.</param>
+    public async ValueTask<AttemptTally> GetCountAsync(
+        string kind,
+        string? requesterKey,
+        CancellationToken cancellationToken
+    )
     {
         AttemptTally local;
         lock (_lock)
         {
-            local = _local.Count($"{kind} {guesser}");
+            local = _local.GetCount($"{kind} {requesterKey}");
         }
 
-        var shared = await TryCallAsync(kind, guesser, grain => grain.CountAsync(guesser ?? ""), cancellationToken);
+        var shared = await TryCallAsync(
+            kind,
+            requesterKey,
+            grain => grain.CountAsync(requesterKey ?? ""),
+            cancellationToken
+        );
         return shared?.Value >= local.Value ? shared : local;
     }
 
     /// <summary>Adds a failed attempt to the local and the cluster-wide count.</summary>
-    /// <param name="guesser">The requester's key, or null for the total of all requesters.</param>
-    public async ValueTask AddAsync(string kind, string? guesser, CancellationToken cancellationToken)
+    /// <param name="requesterKey">The requester's key, or null for the total of all requesters.</param>
+    public async ValueTask AddAsync(string kind, string? requesterKey, CancellationToken cancellationToken)
     {
         lock (_lock)
         {
-            _local.Add($"{kind} {guesser}", isPinned: guesser is null);
+            _local.Add($"{kind} {requesterKey}", isPinned: requesterKey is null);
         }
 
         await TryCallAsync(
             kind,
-            guesser,
+            requesterKey,
             async grain =>
             {
-                await grain.AddAsync(guesser ?? "");
+                await grain.AddAsync(requesterKey ?? "");
                 return true;
             },
             cancellationToken
@@ -50,7 +59,7 @@ internal sealed class AttemptCounter(TimeProvider time, IGrainFactory? cluster =
 
     private async ValueTask<T?> TryCallAsync<T>(
         string kind,
-        string? guesser,
+        string? requesterKey,
         Func<IAttemptCounterGrain, Task<T>> call,
         CancellationToken cancellationToken
     )
@@ -62,7 +71,7 @@ internal sealed class AttemptCounter(TimeProvider time, IGrainFactory? cluster =
 
         try
         {
-            var grain = cluster.GetAttemptCounterGrain(kind, guesser);
+            var grain = cluster.GetAttemptCounterGrain(kind, requesterKey);
             return await call(grain).WaitAsync(s_grainTimeout, time, cancellationToken);
         }
         catch (Exception exception) when (Outages.IsOutage(exception))

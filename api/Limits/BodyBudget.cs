@@ -10,7 +10,7 @@ internal sealed class BodyBudget(LimitsOptions limits) : SharedBudget(4 * GetSha
     /// The size up to which a body does not count against the budget. Small requests such as scans are therefore served
     /// even when the budget is exhausted. The value equals the limit for request headers.
     /// </summary>
-    public const int FreeBytes = 16 << 10;
+    public const int MaxUncountedBytes = 16 << 10;
 
     /// <summary>
     /// The lower bound for how many bytes one caller may use. It is enough for a dossier, which is the largest body

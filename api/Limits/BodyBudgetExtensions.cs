@@ -10,14 +10,15 @@ internal static class BodyBudgetExtensions
     public static void UseBodyBudget(this IApplicationBuilder app)
     {
         var budget = app.ApplicationServices.GetRequiredService<BodyBudget>();
-        app.Use((http, next) => MayExceedFreeBytes(http) ? InvokeWithLeaseAsync(http, next, budget) : next(http));
+        app.Use((http, next) => MayNeedLease(http) ? InvokeWithLeaseAsync(http, next, budget) : next(http));
     }
 
-    /// <inheritdoc cref="BodyLease.Hold"/>
-    public static void HoldBodyBytes(this HttpContext http, long bytes) => http.Features.Get<BodyLease>()?.Hold(bytes);
+    /// <inheritdoc cref="BodyLease.SetHeldBytes"/>
+    public static void HoldBodyBytes(this HttpContext http, long bytes) =>
+        http.Features.Get<BodyLease>()?.SetHeldBytes(bytes);
 
-    private static bool MayExceedFreeBytes(HttpContext http) =>
-        http.Request.ContentLength is null or > BodyBudget.FreeBytes && BodyTimeouts.HasBody(http);
+    private static bool MayNeedLease(HttpContext http) =>
+        http.Request.ContentLength is null or > BodyBudget.MaxUncountedBytes && BodyTimeouts.HasBody(http);
 
     private static async Task InvokeWithLeaseAsync(HttpContext http, RequestDelegate next, BodyBudget budget)
     {

@@ -21,9 +21,9 @@ internal sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposab
     /// <exception cref="ProblemException">
     /// 503 if the budget is exhausted, or 413 if an anonymous caller sends a large body.
     /// </exception>
-    public void Hold(long bytes)
+    public void SetHeldBytes(long bytes)
     {
-        var charged = bytes > BodyBudget.FreeBytes ? bytes : 0;
+        var charged = bytes > BodyBudget.MaxUncountedBytes ? bytes : 0;
         if (charged == _held)
         {
             return;
@@ -46,7 +46,7 @@ internal sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposab
         _held = charged;
     }
 
-    public void Dispose() => Hold(0);
+    public void Dispose() => SetHeldBytes(0);
 
     /// <summary>
     /// Returns the key that identifies the caller in the body budget, based on its reader or its token. All anonymous

@@ -86,7 +86,7 @@ internal sealed class GuessLimiter(
         var targetKind = kind.Name + "-about";
         if (target is not null)
         {
-            var targetFailures = await counter.CountAsync(targetKind, target, cancellationToken);
+            var targetFailures = await counter.GetCountAsync(targetKind, target, cancellationToken);
             var excessFailures = targetFailures.Value - FailuresBeforeDelay;
             if (excessFailures > 0)
             {
@@ -131,7 +131,7 @@ internal sealed class GuessLimiter(
             return null;
         }
 
-        var count = await counter.CountAsync(kind.Name, requester.Key, cancellationToken);
+        var count = await counter.GetCountAsync(kind.Name, requester.Key, cancellationToken);
         return count.Value >= requester.Limit ? GetRetryAfter(count, requester.Limit) : null;
     }
 

@@ -15,7 +15,7 @@ internal static class RequestBodies
     public const int MaxEntityBytes = 256 << 10;
 
     /// <summary>The error message for a body whose connection or HTTP/2 stream was reset by the client.</summary>
-    public const string BrokenMessage = "The connection broke before the request body was complete.";
+    public const string ConnectionResetMessage = "The connection broke before the request body was complete.";
 
     /// <summary>
     /// The options for reading snake_case JSON. They reject duplicate properties and accept the names declared with
@@ -63,11 +63,11 @@ internal static class RequestBodies
         ReadResult result;
         try
         {
-            result = await FillAsync(http, reader, maxBytes);
+            result = await BufferBodyAsync(http, reader, maxBytes);
         }
         catch (IOException exception) when (exception is not BadHttpRequestException)
         {
-            throw new BadHttpRequestException(BrokenMessage, exception);
+            throw new BadHttpRequestException(ConnectionResetMessage, exception);
         }
 
         try
@@ -110,7 +110,7 @@ internal static class RequestBodies
             try
             {
                 var reader = new Utf8JsonReader(body);
-                var value = JsonSerializer.Deserialize<T>(ref reader, SnakeCaseOptions.WithTimeZone(http.Zone()))
+                var value = JsonSerializer.Deserialize<T>(ref reader, SnakeCaseOptions.WithTimeZone(http.GetTimeZone()))
                     ?? throw new ProblemException(Problem.Invalid, "The body must be a JSON object.");
                 if (reader.Read())
                 {
@@ -151,12 +151,12 @@ internal static class RequestBodies
             : errors[0].ErrorMessage;
     }
 
-    private static async ValueTask<ReadResult> FillAsync(HttpContext http, PipeReader reader, int maxBytes)
+    private static async ValueTask<ReadResult> BufferBodyAsync(HttpContext http, PipeReader reader, int maxBytes)
     {
         // Fast path: most bodies arrive with the headers, so they need no await and no timer.
         if (reader.TryRead(out var result))
         {
-            Charge(http, reader, result);
+            ChargeToBudget(http, reader, result);
             if (ShouldStopReading(result, maxBytes))
             {
                 return result;
@@ -179,7 +179,7 @@ internal static class RequestBodies
         while (true)
         {
             result = await reader.ReadAsync();
-            Charge(http, reader, result);
+            ChargeToBudget(http, reader, result);
             if (ShouldStopReading(result, maxBytes))
             {
                 return result;
@@ -193,7 +193,7 @@ internal static class RequestBodies
     /// Counts the body against the <see cref="BodyBudget"/>. If the budget is exceeded, discards the buffered bytes and
     /// throws.
     /// </summary>
-    private static void Charge(HttpContext http, PipeReader reader, ReadResult result)
+    private static void ChargeToBudget(HttpContext http, PipeReader reader, ReadResult result)
     {
         try
         {

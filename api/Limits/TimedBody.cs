@@ -34,7 +34,7 @@ internal sealed class TimedBody(PipeReader reader, HttpContext http, bool isBuff
         }
         catch (IOException exception) when (exception is not BadHttpRequestException)
         {
-            throw new BadHttpRequestException(RequestBodies.BrokenMessage, exception);
+            throw new BadHttpRequestException(RequestBodies.ConnectionResetMessage, exception);
         }
 
         if (result.IsCanceled && deadline.IsCancellationRequested)

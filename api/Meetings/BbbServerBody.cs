@@ -15,7 +15,7 @@ public sealed record BbbServerBody(
     [property: StringLength(500)] string? Url = null,
     [property:
         StringLength(200, MinimumLength = 1),
-        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
+        RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)
     ]
         string? Secret = null,
     [property: StringLength(50)] string? Pool = null,

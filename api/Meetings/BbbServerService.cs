@@ -22,19 +22,19 @@ internal sealed class BbbServerService(
         "This name is taken or reserved. Choose another.",
         "Ce nom est pris ou réservé. Choisissez-en un autre."
     );
-    private static readonly Problem s_fromSettings = new(
+    private static readonly Problem s_definedInSettings = new(
         "from_settings",
         409,
         "This server comes from the settings. Change it there.",
         "Ce serveur vient des réglages. Modifiez-le à cet endroit."
     );
-    private static readonly Problem s_tooMany = new(
+    private static readonly Problem s_tooManyServers = new(
         "too_many_servers",
         409,
         "No more servers can be added. Remove one first.",
         "Impossible d’ajouter d’autres serveurs. Retirez-en un d’abord."
     );
-    private static readonly Problem s_inUse = new(
+    private static readonly Problem s_serverInUse = new(
         "server_in_use",
         409,
         "Conferences are running on this server. Drain it, and remove it when they have ended.",
@@ -52,7 +52,7 @@ internal sealed class BbbServerService(
         var known = await servers.ReadAsync(cancellationToken);
         var listed = await Task.WhenAll(
             known
-                .All.Where(server => server.Value.Url is not null || demo.HasConferences)
+                .All.Where(server => server.Value.Url is not null || demo.SimulatesConferences)
                 .Select(async server => new ListedServer(
                     server.Key,
                     server.Value.Url?.GetComponents(
@@ -72,12 +72,12 @@ internal sealed class BbbServerService(
     }
 
     public Task AddAsync(Caller caller, string name, BbbServerBody body, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.Admin, Describe(name, body), async () =>
+        audit.DoAsync(caller, Scopes.Admin, FormatAuditText(name, body), async () =>
         {
-            var server = Apply(body, new AddedBbbServer(name, Pool: null, new()));
+            var server = ValidateAndMerge(body, new AddedBbbServer(name, Pool: null, new()));
             if ((await store.ListAsync(cancellationToken)).Count(other => other.Name != name) >= MaxAddedServers)
             {
-                throw new ProblemException(s_tooMany);
+                throw new ProblemException(s_tooManyServers);
             }
 
             var isReserved = settings.GetServerNames(name).Count > 0;
@@ -90,9 +90,9 @@ internal sealed class BbbServerService(
         });
 
     public Task ChangeAsync(Caller caller, string name, BbbServerBody body, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.Admin, Describe(name, body), async () =>
+        audit.DoAsync(caller, Scopes.Admin, FormatAuditText(name, body), async () =>
         {
-            var server = Apply(body, await FindAddedAsync(name, cancellationToken));
+            var server = ValidateAndMerge(body, await FindAddedAsync(name, cancellationToken));
             if (!await store.UpdateAsync(server, cancellationToken))
             {
                 throw new ProblemException(Problem.NotFound);
@@ -107,9 +107,9 @@ internal sealed class BbbServerService(
             var server = await FindAddedAsync(name, cancellationToken);
             var grain = grains.GetBbbServerGrain(server.Name);
             var status = await grain.ProbeAsync();
-            if (status.Answers && !(await grain.GetRunningAsync()).IsEmpty)
+            if (status.Answers && !(await grain.GetRunningConferencesAsync()).IsEmpty)
             {
-                throw new ProblemException(s_inUse);
+                throw new ProblemException(s_serverInUse);
             }
 
             return await store.RemoveAsync(name, cancellationToken);
@@ -139,17 +139,17 @@ internal sealed class BbbServerService(
             return result;
         });
 
-    private static string Describe(string name, BbbServerBody body) =>
+    private static string FormatAuditText(string name, BbbServerBody body) =>
         $"{name} {body.Address?.Authority}".TrimEnd()
         + (body.Weight is null ? "" : $", weight {body.Weight}")
         + (body.Secret is null ? "" : ", secret set");
 
     private async Task<AddedBbbServer> FindAddedAsync(string name, CancellationToken cancellationToken) =>
         (await servers.ReadAsync(cancellationToken)).Added.GetValueOrDefault(name)
-        ?? throw new ProblemException(settings.Servers.ContainsKey(name) ? s_fromSettings : Problem.NotFound);
+        ?? throw new ProblemException(settings.Servers.ContainsKey(name) ? s_definedInSettings : Problem.NotFound);
 
     /// <summary>Validates a request body and merges it into a server's current values.</summary>
-    private AddedBbbServer Apply(BbbServerBody body, AddedBbbServer server)
+    private AddedBbbServer ValidateAndMerge(BbbServerBody body, AddedBbbServer server)
     {
         ProblemException.ThrowIfInvalid(body);
         var pool = body.Pool is "" ? null : body.Pool ?? server.Pool;

@@ -6,7 +6,7 @@ namespace Actors.Api.Meetings;
 /// The response format of the <c>/bbb</c> endpoints (protocols/meetings.md): <c>{"err":0,"data":…}</c> on success, and
 /// <c>{"err":1,"err_class":…,"err_desc":…,"data":null}</c> on failure.
 /// </summary>
-internal sealed class Envelope : IErrorShape
+internal sealed class Envelope : IErrorFormat
 {
     public static IResult Success(object? data) => SnakeJson.ToResult(new { Err = 0, Data = data });
 

@@ -89,7 +89,7 @@ internal static class JoinEndpoints
         string? visitor = null;
         return HandleJoinAsync(http, grains, guid, key, isConfirmed, meeting =>
         {
-            visitor ??= Visitor.GetHash(http);
+            visitor ??= VisitorCookie.GetHash(http);
             return meeting.JoinByLinkAsync(new JoinByLink(key, visitor, isConfirmed));
         });
     }
@@ -108,7 +108,7 @@ internal static class JoinEndpoints
     )
     {
         http.Response.Headers.Vary = "Accept, Accept-Language";
-        var page = MeetingPage.For(http);
+        var page = MeetingPage.CreateIfHtmlAccepted(http);
         var result = new LinkJoinOutcome(new(MeetingStatus.Unknown), Link: null);
         try
         {
@@ -124,36 +124,39 @@ internal static class JoinEndpoints
         }
         catch (Exception exception) when (page is not null && Outages.IsOutage(exception))
         {
-            return page.Unavailable();
+            return page.RenderUnavailable();
         }
 
         var outcome = result.Outcome;
         switch (outcome.Status)
         {
             case MeetingStatus.Done:
-                return isConfirmed && page is not null ? page.Forward(outcome.Url!) : Results.Redirect(outcome.Url!);
+                return isConfirmed && page is not null
+                    ? page.RenderForwarding(outcome.Url!)
+                    : Results.Redirect(outcome.Url!);
             case MeetingStatus.NeedsConfirmation:
-                return page?.Confirm(result.Link!.Content.Name) ?? MeetingProblems.NeedsConfirmation.ToResult();
+                return page?.RenderConfirmation(result.Link!.Content.Name)
+                    ?? MeetingProblems.NeedsConfirmation.ToResult();
             case MeetingStatus.Used:
-                return page?.Used() ?? MeetingProblems.Used.ToResult();
+                return page?.RenderLinkUsed() ?? MeetingProblems.LinkAlreadyUsed.ToResult();
             case MeetingStatus.Revoked:
-                return page?.Revoked() ?? MeetingProblems.Revoked.ToResult();
+                return page?.RenderLinkRevoked() ?? MeetingProblems.LinkRevoked.ToResult();
             case MeetingStatus.Unavailable:
-                return page?.Unavailable() ?? MeetingProblems.Unavailable.ToResult(outcome.Problem?.Message);
+                return page?.RenderUnavailable() ?? MeetingProblems.BbbUnavailable.ToResult(outcome.Problem?.Message);
             case MeetingStatus.TooEarly when page is not null && result.Link is not null:
                 // Send the visitor to the lobby page, which shows the join button when the meeting opens. The link's
                 // key goes in the URL fragment, so that it stays out of access logs.
                 return Results.Redirect($"/meeting/{guid}#link={key}");
             case MeetingStatus.TooEarly:
-                return page?.TooEarly(outcome.At!.Value)
+                return page?.RenderTooEarly(outcome.At!.Value)
                     ?? MeetingProblems.TooEarly.ToResult($"The meeting opens at {Times.Format(outcome.At)}.");
             case MeetingStatus.TooLate:
-                return page?.TooLate()
+                return page?.RenderTooLate()
                     ?? MeetingProblems.TooLate.ToResult($"The meeting closed at {Times.Format(outcome.At)}.");
             case MeetingStatus.Refused:
-                return page?.Refused() ?? MeetingProblems.From(outcome.Problem!).ToResult();
+                return page?.RenderRefused() ?? MeetingProblems.From(outcome.Problem!).ToResult();
             case MeetingStatus.NoServer:
-                return page?.Refused() ?? MeetingProblems.UnknownServer.ToResult();
+                return page?.RenderRefused() ?? MeetingProblems.UnknownServer.ToResult();
             default:
                 // Keys are too long to guess, but failed attempts are rate limited anyway.
                 if (await http.CountFailedAttemptAsync(GuessKind.Meetings) is { } wait)
@@ -161,7 +164,7 @@ internal static class JoinEndpoints
                     return http.TooManyAttempts(wait);
                 }
 
-                return page?.Unknown() ?? MeetingProblems.UnknownMeeting.ToResult();
+                return page?.RenderUnknownLink() ?? MeetingProblems.UnknownMeeting.ToResult();
         }
     }
 

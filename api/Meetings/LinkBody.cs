@@ -20,21 +20,21 @@ internal sealed record LinkBody(
         JsonConverter(typeof(TrimmedConverter)),
         Required,
         StringLength(250),
-        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
+        RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)
     ]
         string Id,
     [property:
         JsonConverter(typeof(TrimmedConverter)),
         Required,
         StringLength(250),
-        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
+        RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)
     ]
         string Name,
     [property: JsonConverter(typeof(TrimmedConverter)), StringLength(250)] string? Email = null,
     [property:
         JsonConverter(typeof(TrimmedConverter)),
         StringLength(128),
-        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
+        RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)
     ]
         string? User = null,
     [property: AllowedValues(null, "user", "agent")] string? Role = null,

@@ -57,7 +57,7 @@ internal static class LinkEndpoints
     private static async Task<IResult> ListAsync(Caller caller, MeetingService meetings, string slug, string guid)
     {
         var (meeting, links) = await meetings.ListLinksAsync(caller, slug, guid);
-        return Envelope.Success(links.Select(link => Describe(link, meeting, caller.BaseUrl)));
+        return Envelope.Success(links.Select(link => ToResponseBody(link, meeting, caller.BaseUrl)));
     }
 
     private static async Task<IResult> RevokeAsync(
@@ -77,9 +77,9 @@ internal static class LinkEndpoints
     ) => ToResult(await meetings.InviteAsync(caller, slug, guid, id), caller);
 
     private static IResult ToResult((MeetingInfo Meeting, LinkInfo Link) result, Caller caller) =>
-        Envelope.Success(Describe(result.Link, result.Meeting, caller.BaseUrl));
+        Envelope.Success(ToResponseBody(result.Link, result.Meeting, caller.BaseUrl));
 
-    private static object Describe(LinkInfo link, MeetingInfo meeting, string address) =>
+    private static object ToResponseBody(LinkInfo link, MeetingInfo meeting, string address) =>
         new
         {
             link.Content.Id,

@@ -41,7 +41,7 @@ public sealed record LobbyBody(
     /// <summary>
     /// If the meeting has no opening time, the join button appears this long before the planned start.
     /// </summary>
-    private static readonly TimeSpan s_defaultEarlyEntry = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan s_defaultOpeningLeadTime = TimeSpan.FromMinutes(10);
 
     /// <summary>Creates the lobby data for one visitor.</summary>
     /// <param name="address">The public base URL of Actors, without a trailing slash.</param>
@@ -99,7 +99,7 @@ public sealed record LobbyBody(
             return meeting.NotBefore > linkOpens ? meeting.NotBefore : linkOpens;
         }
 
-        return meeting.NotBefore ?? start - s_defaultEarlyEntry;
+        return meeting.NotBefore ?? start - s_defaultOpeningLeadTime;
     }
 
     /// <summary>

@@ -53,7 +53,13 @@ internal static class LobbyEndpoints
         if (http.Request.Headers[LinkHeader].ToString() is not { Length: > 0 } key)
         {
             return Results.Ok(
-                LobbyBody.Create(meeting, presence, address.GetBaseUrl(http.Request), time.GetUtcNow(), http.Zone())
+                LobbyBody.Create(
+                    meeting,
+                    presence,
+                    address.GetBaseUrl(http.Request),
+                    time.GetUtcNow(),
+                    http.GetTimeZone()
+                )
             );
         }
 
@@ -75,7 +81,14 @@ internal static class LobbyEndpoints
         }
 
         return Results.Ok(
-            LobbyBody.Create(meeting, presence, address.GetBaseUrl(http.Request), time.GetUtcNow(), http.Zone(), link)
+            LobbyBody.Create(
+                meeting,
+                presence,
+                address.GetBaseUrl(http.Request),
+                time.GetUtcNow(),
+                http.GetTimeZone(),
+                link
+            )
         );
     }
 }

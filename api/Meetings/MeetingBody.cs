@@ -10,7 +10,7 @@ namespace Actors.Api.Meetings;
 internal sealed record MeetingBody(
     [property: Display(Name = "name"), Required(ErrorMessage = "{0} is missing.")]
     [property: StringLength(MeetingBody.MaxTextLength, MinimumLength = 1, ErrorMessage = MeetingBody.LengthMessage)]
-    [property: RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)]
+    [property: RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)]
         string? Name = null,
     JsonElement IdempotentId = default,
     Dictionary<string, JsonElement>? CreateParameters = null,
@@ -20,13 +20,13 @@ internal sealed record MeetingBody(
         Display(Name = "user_full_name"),
         StringLength(MeetingBody.MaxTextLength, ErrorMessage = MeetingBody.LengthMessage)
     ]
-    [property: RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)]
+    [property: RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)]
         string? UserFullName = null,
     [property:
         Display(Name = "agent_full_name"),
         StringLength(MeetingBody.MaxTextLength, ErrorMessage = MeetingBody.LengthMessage)
     ]
-    [property: RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)]
+    [property: RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)]
         string? AgentFullName = null,
     JsonObject? Metadata = null,
     [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? NotBefore = null,
@@ -47,7 +47,7 @@ internal sealed record MeetingBody(
     private const int MaxQueryLength = 7_000;
 
     /// <summary>The BigBlueButton parameters that Actors sets itself. A caller's values are ignored.</summary>
-    private static readonly ImmutableHashSet<string> s_reserved = ImmutableHashSet.Create(
+    private static readonly ImmutableHashSet<string> s_reservedParameters = ImmutableHashSet.Create(
         StringComparer.OrdinalIgnoreCase,
         "meetingID",
         "name",
@@ -128,13 +128,13 @@ internal sealed record MeetingBody(
         var nested = new JsonObject();
         foreach (var (name, value) in body)
         {
-            Put(nested, name.Split('/'), value);
+            SetAtPath(nested, name.Split('/'), value);
         }
 
         return nested;
     }
 
-    private static void Put(JsonObject target, ReadOnlySpan<string> path, JsonNode? value)
+    private static void SetAtPath(JsonObject target, ReadOnlySpan<string> path, JsonNode? value)
     {
         var name = path[0];
         var child = target[name] as JsonObject;
@@ -146,13 +146,13 @@ internal sealed record MeetingBody(
                 target[name] = child;
             }
 
-            Put(child, path[1..], value);
+            SetAtPath(child, path[1..], value);
         }
         else if (child is not null && value is JsonObject properties)
         {
             foreach (var (propertyName, propertyValue) in properties)
             {
-                Put(child, [propertyName], propertyValue);
+                SetAtPath(child, [propertyName], propertyValue);
             }
         }
         else
@@ -164,13 +164,13 @@ internal sealed record MeetingBody(
     private static ImmutableArray<MeetingParameter> ToParameters(Dictionary<string, JsonElement>? members) =>
         [
             .. (members ?? [])
-                .Where(IsForwarded)
+                .Where(ShouldSendToBbb)
                 .Select(static member => new MeetingParameter(member.Key, ToText(member.Value) ?? ""))
                 .OrderBy(static parameter => parameter.Name, StringComparer.Ordinal),
         ];
 
-    private static bool IsForwarded(KeyValuePair<string, JsonElement> member) =>
-        !s_reserved.Contains(member.Key) && member.Value.ValueKind is not JsonValueKind.Null;
+    private static bool ShouldSendToBbb(KeyValuePair<string, JsonElement> member) =>
+        !s_reservedParameters.Contains(member.Key) && member.Value.ValueKind is not JsonValueKind.Null;
 
     private static IEnumerable<string> ValidateParameters(string name, Dictionary<string, JsonElement> members)
     {
@@ -191,7 +191,7 @@ internal sealed record MeetingBody(
             ];
         }
 
-        return members.Where(IsForwarded).Select(member => ValidateParameter(name, member)).OfType<string>();
+        return members.Where(ShouldSendToBbb).Select(member => ValidateParameter(name, member)).OfType<string>();
     }
 
     private static string? ValidateParameter(string name, KeyValuePair<string, JsonElement> member)
@@ -224,7 +224,8 @@ internal sealed record MeetingBody(
             _ => null,
         };
 
-    private static string ToText(JsonObject? metadata) => Sort(metadata)?.ToJsonString(SnakeJson.Options) ?? "{}";
+    private static string ToText(JsonObject? metadata) =>
+        SortProperties(metadata)?.ToJsonString(SnakeJson.Options) ?? "{}";
 
     /// <summary>Treats a blank form field as missing.</summary>
     private static string? NullIfBlank(string? text) => string.IsNullOrWhiteSpace(text) ? null : text;
@@ -233,15 +234,15 @@ internal sealed record MeetingBody(
     /// Sorts JSON properties recursively, so that a repeated request matches the original even if its properties are in
     /// a different order.
     /// </summary>
-    private static JsonNode? Sort(JsonNode? node) =>
+    private static JsonNode? SortProperties(JsonNode? node) =>
         node switch
         {
             JsonObject members => new JsonObject(
                 members
                     .OrderBy(member => member.Key, StringComparer.Ordinal)
-                    .Select(member => KeyValuePair.Create(member.Key, Sort(member.Value)))
+                    .Select(member => KeyValuePair.Create(member.Key, SortProperties(member.Value)))
             ),
-            JsonArray items => new JsonArray([.. items.Select(Sort)]),
+            JsonArray items => new JsonArray([.. items.Select(SortProperties)]),
             _ => node?.DeepClone(),
         };
 }

@@ -70,7 +70,7 @@ internal static class MeetingEndpoints
                     throw new ProblemException(MeetingProblems.Invalid, "The body must be a JSON object.");
                 }
 
-                return MeetingBody.Read(slug, root, http.Zone());
+                return MeetingBody.Read(slug, root, http.GetTimeZone());
             }
             catch (Exception exception)
                 when (exception is JsonException or InvalidOperationException or ArgumentException)

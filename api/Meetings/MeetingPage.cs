@@ -21,15 +21,15 @@ internal sealed class MeetingPage
     }
 
     /// <summary>Returns a renderer if the request accepts HTML, otherwise null.</summary>
-    public static MeetingPage? For(HttpContext http) =>
+    public static MeetingPage? CreateIfHtmlAccepted(HttpContext http) =>
         http.Request.GetTypedHeaders().Accept.Any(type => type.MediaType == "text/html" && type.Quality is not 0)
             ? new MeetingPage(http)
             : null;
 
-    public IResult Unavailable()
+    public IResult RenderUnavailable()
     {
         _http.Response.Headers.RetryAfter = RetrySeconds.ToString(CultureInfo.InvariantCulture);
-        return Write(
+        return CreateLocalizedPage(
             (
                 "La visioconférence ne répond pas pour le moment",
                 "Laissez cette page ouverte : elle réessaie toute seule, dans quelques secondes."
@@ -43,10 +43,10 @@ internal sealed class MeetingPage
         );
     }
 
-    public IResult TooEarly(DateTimeOffset opens)
+    public IResult RenderTooEarly(DateTimeOffset opens)
     {
-        var time = InvitationTexts.For(_isFrench ? "fr" : "en", _http.Zone()).FormatTime(opens);
-        return Write(
+        var time = InvitationTexts.ForLocale(_isFrench ? "fr" : "en", _http.GetTimeZone()).FormatTime(opens);
+        return CreateLocalizedPage(
             (
                 "Le rendez-vous n'a pas encore commencé",
                 $"Il ouvre le {time}. Laissez cette page ouverte : elle vous y conduira."
@@ -57,22 +57,22 @@ internal sealed class MeetingPage
         );
     }
 
-    public IResult TooLate() =>
-        Write(
+    public IResult RenderTooLate() =>
+        CreateLocalizedPage(
             ("Le rendez-vous est terminé", "Demandez un nouveau lien à la personne qui vous l'a envoyé."),
             ("The meeting is over", "Ask whoever sent you the link for a new one."),
             StatusCodes.Status403Forbidden
         );
 
-    public IResult Unknown() =>
-        Write(
+    public IResult RenderUnknownLink() =>
+        CreateLocalizedPage(
             ("Ce lien ne mène à aucun rendez-vous", "Vérifiez qu'il est complet, ou demandez-en un nouveau."),
             ("This link leads to no meeting", "Check that it is complete, or ask for a new one."),
             StatusCodes.Status404NotFound
         );
 
-    public IResult Refused() =>
-        Write(
+    public IResult RenderRefused() =>
+        CreateLocalizedPage(
             (
                 "La visioconférence n'a pas pu être ouverte",
                 "Le serveur de visioconférence a refusé. Prévenez la personne qui vous a envoyé le lien."
@@ -85,10 +85,10 @@ internal sealed class MeetingPage
     /// Renders the confirmation form for a single-use link. Email security scanners open links but do not submit forms,
     /// so they cannot use up the link.
     /// </summary>
-    public IResult Confirm(string name)
+    public IResult RenderConfirmation(string name)
     {
         var label = WebUtility.HtmlEncode((_isFrench ? "Entrer en tant que " : "Enter as ") + name);
-        return Write(
+        return CreateLocalizedPage(
             ("Votre lien personnel", "Il ne sert qu'une fois. Quand vous êtes prêt(e), entrez."),
             ("Your personal link", "It works once. Enter when you are ready."),
             extraHtml: $"<form method=\"post\"><button>{label}</button></form>"
@@ -100,19 +100,19 @@ internal sealed class MeetingPage
     /// confirmation form. An HTTP redirect cannot be used there, because the Content-Security-Policy
     /// (<c>form-action</c>) blocks a form from redirecting to another origin.
     /// </summary>
-    public IResult Forward(string url)
+    public IResult RenderForwarding(string url)
     {
         _http.Response.Headers["Refresh"] = "0;url=" + url;
         var label = _isFrench ? "Entrer" : "Enter";
-        return Write(
+        return CreateLocalizedPage(
             ("Un instant…", "Vous êtes conduit(e) dans la salle."),
             ("One moment…", "You are being led into the room."),
             extraHtml: $"<p><a class=\"go\" href=\"{WebUtility.HtmlEncode(url)}\">{label}</a></p>"
         );
     }
 
-    public IResult Used() =>
-        Write(
+    public IResult RenderLinkUsed() =>
+        CreateLocalizedPage(
             (
                 "Ce lien a déjà servi",
                 "Il ne menait qu'une seule personne, une seule fois. Si vous avez été déconnecté(e), "
@@ -126,14 +126,14 @@ internal sealed class MeetingPage
             StatusCodes.Status410Gone
         );
 
-    public IResult Revoked() =>
-        Write(
+    public IResult RenderLinkRevoked() =>
+        CreateLocalizedPage(
             ("Ce lien n'est plus valable", "Il a été retiré. Demandez à la personne qui vous l'a envoyé."),
             ("This link is no longer valid", "It was withdrawn. Ask whoever sent it to you."),
             StatusCodes.Status410Gone
         );
 
-    private IResult Write(
+    private IResult CreateLocalizedPage(
         (string Title, string Text) french,
         (string Title, string Text) english,
         int status = 200,

@@ -13,13 +13,13 @@ internal static class MeetingProblems
         "No BigBlueButton server or pool with this name is configured."
     );
     public static readonly Problem UnknownMeeting = new("unknown_meeting", 404, "There is no such meeting.");
-    public static readonly Problem NotUnique = new(
+    public static readonly Problem IdempotentIdInUse = new(
         "id_not_unique",
         200,
         "This idempotent_id belongs to a meeting with different content. Meetings cannot be updated, so use a new id."
     );
     public static readonly Problem UnknownLink = new("unknown_link", 404, "The meeting has no such link.");
-    public static readonly Problem LinkNotUnique = new(
+    public static readonly Problem LinkIdInUse = new(
         "id_not_unique",
         200,
         "This id belongs to a link with different content. Revoke that link first, or use a new id."
@@ -30,7 +30,7 @@ internal static class MeetingProblems
         "The meeting has as many personal links as it may (Bbb:MaxLinks): revoke some.",
         "La réunion a atteint son maximum de liens personnels (Bbb:MaxLinks) : révoquez-en."
     );
-    public static readonly Problem NoEmail = new(
+    public static readonly Problem LinkHasNoEmail = new(
         "no_email",
         200,
         "The link has no email address. Create a new link that has one."
@@ -40,15 +40,15 @@ internal static class MeetingProblems
         409,
         "This is a single-use link. Send a POST request to the same URL to use it."
     );
-    public static readonly Problem Used = new(
+    public static readonly Problem LinkAlreadyUsed = new(
         "used",
         410,
         "This single-use link has already been used. Ask for a new one."
     );
-    public static readonly Problem Revoked = new("revoked", 410, "This link has been revoked. Ask for a new one.");
+    public static readonly Problem LinkRevoked = new("revoked", 410, "This link has been revoked. Ask for a new one.");
     public static readonly Problem TooEarly = new("too_early", 403, "The meeting is not open yet.");
     public static readonly Problem TooLate = new("too_late", 403, "The meeting is closed.");
-    public static readonly Problem Unavailable = new(
+    public static readonly Problem BbbUnavailable = new(
         "unavailable",
         503,
         "The BigBlueButton server does not answer; send the same request again.",
@@ -62,7 +62,7 @@ internal static class MeetingProblems
         "La réunion est close, mais son serveur ne répond pas : "
             + "s’il reste des participants, terminez la conférence plus tard."
     );
-    public static readonly Problem Closed = new(
+    public static readonly Problem MeetingClosed = new(
         "closed",
         200,
         "The meeting is closed: make a new one.",

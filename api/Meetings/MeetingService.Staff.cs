@@ -19,7 +19,9 @@ internal sealed partial class MeetingService
         await audit.AddAccessAsync(caller);
         var zone = organisation.Zone;
         var names = (await servers.ReadAsync(cancellationToken)).All.Keys;
-        var conferences = await Task.WhenAll(names.Select(name => grains.GetBbbServerGrain(name).GetRunningAsync()));
+        var conferences = await Task.WhenAll(
+            names.Select(name => grains.GetBbbServerGrain(name).GetRunningConferencesAsync())
+        );
         var participants = conferences
             .SelectMany(server => server)
             .DistinctBy(conference => conference.Meeting)
@@ -82,7 +84,7 @@ internal sealed partial class MeetingService
             {
                 MeetingStatus.Done => true,
                 MeetingStatus.Unavailable => throw new ProblemException(
-                    close ? MeetingProblems.ClosedButNotEnded : MeetingProblems.Unavailable
+                    close ? MeetingProblems.ClosedButNotEnded : MeetingProblems.BbbUnavailable
                 ),
                 _ => throw new ProblemException(MeetingProblems.UnknownMeeting),
             };

@@ -29,10 +29,10 @@ internal sealed partial class MeetingService(
             return outcome.Status switch
             {
                 MeetingStatus.Done => outcome.Meeting!,
-                MeetingStatus.NotUnique => throw new ProblemException(MeetingProblems.NotUnique),
+                MeetingStatus.NotUnique => throw new ProblemException(MeetingProblems.IdempotentIdInUse),
                 MeetingStatus.Refused => throw new ProblemException(MeetingProblems.From(outcome.Problem!)),
                 MeetingStatus.NoServer => throw new ProblemException(MeetingProblems.UnknownServer),
-                _ => throw new ProblemException(MeetingProblems.Unavailable, outcome.Problem?.Message),
+                _ => throw new ProblemException(MeetingProblems.BbbUnavailable, outcome.Problem?.Message),
             };
         });
 
@@ -115,10 +115,10 @@ internal sealed partial class MeetingService(
                 return outcome.Status switch
                 {
                     LinkStatus.Done => (meeting, outcome.Link!),
-                    LinkStatus.NotUnique => throw new ProblemException(MeetingProblems.LinkNotUnique),
-                    LinkStatus.Closed => throw new ProblemException(MeetingProblems.Closed),
+                    LinkStatus.NotUnique => throw new ProblemException(MeetingProblems.LinkIdInUse),
+                    LinkStatus.Closed => throw new ProblemException(MeetingProblems.MeetingClosed),
                     LinkStatus.Full => throw new ProblemException(MeetingProblems.TooManyLinks),
-                    LinkStatus.NotInvitable => throw new ProblemException(MeetingProblems.NoEmail),
+                    LinkStatus.NotInvitable => throw new ProblemException(MeetingProblems.LinkHasNoEmail),
                     LinkStatus.UnknownLink => throw new ProblemException(MeetingProblems.UnknownLink),
                     _ => throw new ProblemException(MeetingProblems.UnknownMeeting),
                 };

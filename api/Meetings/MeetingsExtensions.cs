@@ -10,13 +10,13 @@ internal static class MeetingsExtensions
             .AddConferences()
             .AddSingleton<MeetingService>()
             .AddSingleton<BbbServerService>()
-            .AddSingleton(new ErrorShapePath(Prefix, new Envelope()));
+            .AddSingleton(new ErrorFormatPath(Prefix, new Envelope()));
 
     /// <summary>
     /// Allows any website to call the <c>is-running</c> endpoint (CORS). That endpoint needs no credentials besides the
     /// meeting's GUID.
     /// </summary>
-    public static void UseMeetingsOrigins(this WebApplication app) =>
+    public static void UseMeetingsCors(this WebApplication app) =>
         app.UseWhen(
             static context =>
                 context.Request.Path.StartsWithSegments(Prefix, StringComparison.OrdinalIgnoreCase)

@@ -25,7 +25,7 @@ internal sealed class MeetingsHub(
         await groups.SubscribeAsync(
             Context.Features.GetRequiredFeature<HubConnectionContext>(),
             meeting,
-            new LobbyPushes(meeting, time, organisation.Zone)
+            new LobbyPushWriter(meeting, time, organisation.Zone)
         );
     }
 

@@ -6,23 +6,23 @@ namespace Actors.Api.Notifications;
 /// <summary>Validates the message, notification, user and group ids that callers supply.</summary>
 internal static class Ids
 {
-    private static readonly SearchValues<char> s_characters = SearchValues.Create(
+    private static readonly SearchValues<char> s_messageIdCharacters = SearchValues.Create(
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
     );
 
-    public static bool IsMessage(ReadOnlySpan<char> id) =>
-        id.Length is > 0 and <= 64 && !id.ContainsAnyExcept(s_characters);
+    public static bool IsValidMessageId(ReadOnlySpan<char> id) =>
+        id.Length is > 0 and <= 64 && !id.ContainsAnyExcept(s_messageIdCharacters);
 
     /// <summary>
     /// Returns whether the text is a valid notification ID: <c>{message ID}</c> or <c>{message ID}.{16-character
     /// hash}</c>.
     /// </summary>
-    public static bool IsNotification(string id)
+    public static bool IsValidNotificationId(string id)
     {
         var end = id.IndexOf('.', StringComparison.Ordinal);
         return end < 0
-            ? IsMessage(id)
-            : IsMessage(id.AsSpan(0, end)) && id.Length - end - 1 == 16 && IsMessage(id.AsSpan(end + 1));
+            ? IsValidMessageId(id)
+            : IsValidMessageId(id.AsSpan(0, end)) && id.Length - end - 1 == 16 && IsValidMessageId(id.AsSpan(end + 1));
     }
 
     /// <summary>Returns the user or group id in the route, or null if it is invalid.</summary>
@@ -42,13 +42,13 @@ internal static class Ids
             id = Uri.UnescapeDataString(rawSegments[segmentIndex]);
         }
 
-        return IsUser(id) ? id : null;
+        return IsValidUserOrGroupId(id) ? id : null;
     }
 
     /// <summary>Returns the id if it is a valid user or group id.</summary>
     /// <exception cref="ProblemException">The id is invalid.</exception>
     public static string EnsureValid(string? id) =>
-        IsUser(id)
+        IsValidUserOrGroupId(id)
             ? id!
             : throw new ProblemException(Problem.Invalid, "An id has 1 to 128 characters in one line.")
             {
@@ -56,5 +56,5 @@ internal static class Ids
             };
 
     /// <summary>Returns whether the text is a valid user or group id.</summary>
-    public static bool IsUser(string? id) => id is { Length: > 0 and <= 128 } && !id.Any(char.IsControl);
+    public static bool IsValidUserOrGroupId(string? id) => id is { Length: > 0 and <= 128 } && !id.Any(char.IsControl);
 }

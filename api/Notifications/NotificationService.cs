@@ -36,7 +36,7 @@ internal sealed class NotificationService(
 
         await audit.AddAccessAsync(caller.WithoutPath());
         var origin = await apiTokens.GetOriginAsync(caller, cancellationToken);
-        var expires = origin.Limit(time.GetUtcNow() + options.Value.UserTokenLifetime);
+        var expires = origin.LimitExpiry(time.GetUtcNow() + options.Value.UserTokenLifetime);
         return new UserTokenBody(await tokens.CreateUserTokenAsync(user, expires, cancellationToken), expires);
     }
 
@@ -62,7 +62,7 @@ internal sealed class NotificationService(
                 var status = await grains.GetMessageGrain(id).SendAsync(command);
                 if (status is SendStatus.NotUnique)
                 {
-                    throw new ProblemException(PushProblems.NotUnique);
+                    throw new ProblemException(PushProblems.MessageIdInUse);
                 }
 
                 return id;
@@ -76,7 +76,7 @@ internal sealed class NotificationService(
     public async Task<(MessageInfo Message, ImmutableArray<DeliveryInfo> Deliveries)> GetAsync(Caller caller, string id)
     {
         caller.EnsureScope(Scopes.PushSend);
-        if (!Ids.IsNotification(id))
+        if (!Ids.IsValidNotificationId(id))
         {
             throw new ProblemException(PushProblems.NotificationUnknown);
         }

@@ -15,10 +15,10 @@ internal static class NotificationsExtensions
     {
         var routes = app.MapGroup("").WithTags("Notifications");
         routes.MapDevices();
-        routes.MapLists();
+        routes.MapNotificationList();
         routes.MapPortal();
         routes.MapGroups();
-        routes.MapServices();
+        routes.MapPushServices();
         routes.MapPushHistory();
         app.MapPage("/notifications", "notifications.html");
         // The hub rejects device tokens, because devices receive their notifications through Web Push.

@@ -9,7 +9,7 @@ internal static class PushProblems
         401,
         "The user token has expired. Request a new one from the portal."
     );
-    public static readonly Problem DeviceTokenOnly = new(
+    public static readonly Problem DeviceTokenNotAllowed = new(
         "device_token_only",
         403,
         "A device token cannot be used for this request. Use a user token."
@@ -26,15 +26,15 @@ internal static class PushProblems
         409,
         "This endpoint is registered to another user with a different auth secret."
     );
-    public static readonly Problem NotUnique = new("not_unique", 409, "This id belongs to another notification.");
-    public static readonly Problem TooOften = new("too_often", 429, "At most five tests per minute are allowed.");
+    public static readonly Problem MessageIdInUse = new("not_unique", 409, "This id belongs to another notification.");
+    public static readonly Problem TooManyTests = new("too_often", 429, "At most five tests per minute are allowed.");
 
     public static IResult ToResult(NotificationStatus status, Problem unknown) =>
         status switch
         {
             NotificationStatus.Done => Results.NoContent(),
             NotificationStatus.Off => DeviceOff.ToResult(),
-            NotificationStatus.TooOften => TooOften.ToResult(),
+            NotificationStatus.TooOften => TooManyTests.ToResult(),
             _ => unknown.ToResult(),
         };
 }

@@ -73,7 +73,7 @@ internal static class UserAccess
             return PushProblems.UserTokenExpired.ToResult("The device was removed.");
         }
 
-        return required.OrDevice ? null : PushProblems.DeviceTokenOnly.ToResult();
+        return required.OrDevice ? null : PushProblems.DeviceTokenNotAllowed.ToResult();
     }
 
     private static string? GetToken(HttpRequest request)

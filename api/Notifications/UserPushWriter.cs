@@ -3,20 +3,20 @@ namespace Actors.Api.Notifications;
 /// <summary>Converts the updates that a user grain publishes to SignalR messages.</summary>
 internal sealed class UserPushWriter : IPushWriter
 {
-    private static readonly SerializedHubMessage s_missed = HubRecords.Call("Missed", true);
+    private static readonly SerializedHubMessage s_missed = HubMessages.CreateInvocation("Missed", true);
 
-    public SerializedHubMessage? Missed => s_missed;
+    public SerializedHubMessage? ReloadMessage => s_missed;
 
     public ValueTask<SerializedHubMessage?> WriteAsync(Push push) =>
         ValueTask.FromResult(
             push switch
             {
-                NotificationPush { Notification: var notification } => HubRecords.Call(
+                NotificationPush { Notification: var notification } => HubMessages.CreateInvocation(
                     "Notification",
                     NotificationBody.Create(notification)
                 ),
-                UnreadPush { Count: var count } => HubRecords.Call("Unread", count),
-                RemovedPush { Notification: var notification } => HubRecords.Call("Removed", notification),
+                UnreadPush { Count: var count } => HubMessages.CreateInvocation("Unread", count),
+                RemovedPush { Notification: var notification } => HubMessages.CreateInvocation("Removed", notification),
                 _ => null,
             }
         );

@@ -66,7 +66,7 @@ internal sealed class SettingsService(
     public Task<Finding[]> TestPushAsync(Caller caller, PushTest test) =>
         audit.DoAsync(caller, Scopes.Admin, ColumnText.Truncate(test.User ?? ""), async () =>
         {
-            if (!Ids.IsUser(test.User))
+            if (!Ids.IsValidUserOrGroupId(test.User))
             {
                 throw new ProblemException(Problem.Invalid, "Give a user’s id of 1 to 128 characters.")
                 {

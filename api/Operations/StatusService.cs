@@ -30,13 +30,17 @@ internal sealed partial class StatusService(
     /// <summary>Returns the status without an authorization check, for use within this process.</summary>
     public async Task<StatusReport> ReadStatusAsync(CancellationToken cancellationToken)
     {
-        var ping = TryAsync(_ => PingAsync(), fallback: false, cancellationToken);
-        var write = TryAsync<string?>(
+        var ping = QueryOrFallbackAsync(_ => PingAsync(), fallback: false, cancellationToken);
+        var write = QueryOrFallbackAsync<string?>(
             database.FindProblemAsync,
             $"no response within {s_timeout.TotalSeconds} s",
             cancellationToken
         );
-        var stored = TryAsync<StoredStatus?>(async token => await ReadAsync(token), fallback: null, cancellationToken);
+        var stored = QueryOrFallbackAsync<StoredStatus?>(
+            async token => await ReadStoredStatusAsync(token),
+            fallback: null,
+            cancellationToken
+        );
         return new StatusReport(
             time.GetUtcNow(),
             await ReadProcessesAsync(cancellationToken),
@@ -57,9 +61,9 @@ internal sealed partial class StatusService(
 
     private async Task<IReadOnlyList<ProcessInfo>> ReadProcessesAsync(CancellationToken cancellationToken)
     {
-        var all = await TryAsync(processes.ListAsync, [], cancellationToken);
+        var all = await QueryOrFallbackAsync(processes.ListAsync, [], cancellationToken);
         var others = all.Where(process => process.Name != ProcessInfo.CurrentName);
-        return [heartbeat.Describe(), .. others.OrderBy(process => process.Role).ThenBy(process => process.Name)];
+        return [heartbeat.GetProcessInfo(), .. others.OrderBy(process => process.Role).ThenBy(process => process.Name)];
     }
 
     public Task<BackupInfo> RecordBackupAsync(Caller caller, CancellationToken cancellationToken) =>
@@ -74,10 +78,10 @@ internal sealed partial class StatusService(
         return true;
     }
 
-    private async Task<StoredStatus> ReadAsync(CancellationToken cancellationToken)
+    private async Task<StoredStatus> ReadStoredStatusAsync(CancellationToken cancellationToken)
     {
         var failed = new List<string>();
-        foreach (var schedule in PermitJobs.All)
+        foreach (var schedule in PermitJobs.AllJobNames)
         {
             // Read two runs, because the newest may still be in progress.
             var latestRuns = await runs.ListAsync(schedule, 2, cancellationToken);
@@ -102,7 +106,7 @@ internal sealed partial class StatusService(
     }
 
     /// <summary>Runs a query with a timeout, and returns a fallback value if it fails or times out.</summary>
-    private async Task<T> TryAsync<T>(
+    private async Task<T> QueryOrFallbackAsync<T>(
         Func<CancellationToken, Task<T>> query,
         T fallback,
         CancellationToken cancellationToken

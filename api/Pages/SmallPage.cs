@@ -22,7 +22,7 @@ internal static class SmallPage
     /// The check looks for XHTML in the Accept header, which only browsers list. Looking for HTML would not work,
     /// because Java's HTTP client lists it by default.
     /// </remarks>
-    public static bool IsNavigation(HttpContext http)
+    public static bool IsBrowserNavigation(HttpContext http)
     {
         if (!HttpMethods.IsGet(http.Request.Method))
         {
@@ -76,7 +76,7 @@ internal static class SmallPage
         int status = StatusCodes.Status200OK
     )
     {
-        http.Response.Headers.ContentSecurityPolicy = SecurityHeaders.WithStyle(Style);
+        http.Response.Headers.ContentSecurityPolicy = SecurityHeaders.GetPolicyWithInlineStyle(Style);
         var refresh = refreshSeconds is null
             ? ""
             : string.Create(

@@ -6,7 +6,7 @@ namespace Actors.Api.Pages;
 /// <summary>Serves the static files that are built from web/.</summary>
 internal static partial class StaticPages
 {
-    private const string Binary = "application/octet-stream";
+    private const string BinaryContentType = "application/octet-stream";
 
     /// <summary>The web root. It is next to the executable, regardless of the working directory.</summary>
     public static string Root => Path.Combine(AppContext.BaseDirectory, "wwwroot");
@@ -18,8 +18,8 @@ internal static partial class StaticPages
             Mappings =
             {
                 [".webmanifest"] = "application/manifest+json",
-                [".bcmap"] = Binary,
-                [".pfb"] = Binary,
+                [".bcmap"] = BinaryContentType,
+                [".pfb"] = BinaryContentType,
             },
         };
         app.UseStaticFiles(

@@ -35,7 +35,7 @@ internal sealed record AlertBody(
         new(
             alert.Key,
             (int)alert.Code,
-            AlertTexts.French(alert.Code),
+            AlertTexts.GetFrenchDescription(alert.Code),
             alert.Group,
             DossierLinks.GetUrl(alert.Key),
             alert.State,

@@ -71,7 +71,7 @@ internal static class AlertEndpoints
     {
         if (
             text?.Split('.') is not [var time, var code, var key]
-            || !DossierReader.IsKey(key)
+            || !DossierReader.IsValidKey(key)
             || !int.TryParse(code, out var number)
         )
         {

@@ -7,7 +7,7 @@ namespace Actors.Api.Permits;
 internal static class CheckEndpoint
 {
     public const string Path = "/api/v1/apt_validity_check";
-    private const int MinDigits = 6;
+    private const int MinDossierNumberDigits = 6;
 
     public static void MapCheck(this IEndpointRouteBuilder app) =>
         app.MapGet(Path + "/{ds_id}/{date}", CheckAsync)
@@ -31,7 +31,7 @@ internal static class CheckEndpoint
     )
     {
         if (
-            ds_id.Length < MinDigits
+            ds_id.Length < MinDossierNumberDigits
             || !long.TryParse(ds_id, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             || !DateOnly.TryParseExact(
                 date,
@@ -69,7 +69,7 @@ internal static class CheckEndpoint
         var now = time.GetUtcNow();
         var isValid = guess.Value?.IsValidOn(calendar.GetDate(now)) == true;
         await permits.AddLookupAsync(new PermitLookup(now, number, isValid, client.Key), http.RequestAborted);
-        instruments.Checks.Count(isValid ? "Valid" : "Invalid");
+        instruments.Checks.Increment(isValid ? "Valid" : "Invalid");
         return Results.Ok(isValid ? PermitCheckResponse.From(guess.Value!) : PermitCheckResponse.Invalid);
     }
 }

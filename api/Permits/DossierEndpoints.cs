@@ -124,7 +124,7 @@ internal static class DossierEndpoints
         {
             try
             {
-                if (!RequestBodies.GetCharset(http).TryRead(body, out var utf8))
+                if (!RequestBodies.GetCharset(http).TryConvertBody(body, out var utf8))
                 {
                     throw new ProblemException(Problem.Malformed, Charset.UnreadableMessage);
                 }
@@ -151,7 +151,7 @@ internal static class DossierEndpoints
         var status = await permits.SaveDossierAsync(caller, dossier, isBulk: false);
         if (status is SaveDossierStatus.Outdated)
         {
-            throw new ProblemException(PermitProblems.Outdated);
+            throw new ProblemException(PermitProblems.DossierOutdated);
         }
 
         return new SavedDossierBody(status is SaveDossierStatus.Saved, dossier.Faults);

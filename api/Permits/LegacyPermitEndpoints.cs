@@ -21,7 +21,7 @@ internal static class LegacyPermitEndpoints
             .Produces(StatusCodes.Status200OK, contentType: Workbook.ContentType);
         legacy
             .MapPost("alerts/sync-all", (Caller caller, PermitService permits) =>
-                LaunchAsync(caller, permits, PermitJobs.Alerts, "[Alerts] Global synchronisation launched")
+                StartJobAsync(caller, permits, PermitJobs.EvaluateAlertsJob, "[Alerts] Global synchronisation launched")
             )
             .RequireScope(Scopes.PermitsAdmin)
             .WithName("syncAlerts")
@@ -38,7 +38,12 @@ internal static class LegacyPermitEndpoints
             .Produces<MessageBody>();
         legacy
             .MapPost("monthly-reports/sync-all", (Caller caller, PermitService permits) =>
-                LaunchAsync(caller, permits, PermitJobs.AllReports, "[Monthly Reports] Global synchronisation launched")
+                StartJobAsync(
+                    caller,
+                    permits,
+                    PermitJobs.RecomputeReportsJob,
+                    "[Monthly Reports] Global synchronisation launched"
+                )
             )
             .RequireScope(Scopes.PermitsAdmin)
             .WithName("syncReports")
@@ -64,7 +69,7 @@ internal static class LegacyPermitEndpoints
         );
     }
 
-    private static async Task<MessageBody> LaunchAsync(
+    private static async Task<MessageBody> StartJobAsync(
         Caller caller,
         PermitService permits,
         string schedule,

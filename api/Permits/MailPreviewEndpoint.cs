@@ -7,16 +7,18 @@ internal static class MailPreviewEndpoint
 {
     // A custom template can contain any HTML. This Content-Security-Policy allows styles and images, but sandboxes the
     // page so that it cannot run scripts with the viewer's session.
-    private const string Policy =
+    private const string ContentSecurityPolicy =
         "default-src 'none'; style-src 'unsafe-inline'; img-src https: data:; frame-ancestors 'none'; sandbox";
 
-    private static string Names => string.Join(", ", MailTemplates.Kinds.Select(kind => kind.Name));
+    private static string TemplateNames => string.Join(", ", MailTemplates.Kinds.Select(kind => kind.Name));
 
     public static void MapMailPreview(this IEndpointRouteBuilder app) =>
         app.MapGet("/api/mails/{template}/preview", Preview)
             .RequireScope(Scopes.PermitsRead)
             .WithName("previewMail")
-            .WithSummary($"Renders a mail template with example data, as html (default) or text. Templates: {Names}.")
+            .WithSummary(
+                $"Renders a mail template with example data, as html (default) or text. Templates: {TemplateNames}."
+            )
             .Produces<string>(StatusCodes.Status200OK, MediaTypeNames.Text.Html, MediaTypeNames.Text.Plain)
             .ProducesValidationProblem()
             .ProducesProblem(StatusCodes.Status404NotFound);
@@ -32,11 +34,11 @@ internal static class MailPreviewEndpoint
 
         if (MailTemplates.Find(template) is not { } kind)
         {
-            return Problem.NotFound.ToResult($"There is no mail template '{template}'. Use one of: {Names}.");
+            return Problem.NotFound.ToResult($"There is no mail template '{template}'. Use one of: {TemplateNames}.");
         }
 
-        var mail = templates.Render(kind.Name, kind.Example());
-        http.Response.Headers.ContentSecurityPolicy = Policy;
+        var mail = templates.Render(kind.Name, kind.CreateExampleValues());
+        http.Response.Headers.ContentSecurityPolicy = ContentSecurityPolicy;
         return format == "html"
             ? Results.Text(mail.Html, MediaTypeNames.Text.Html, Encoding.UTF8)
             : Results.Text($"Subject: {mail.Subject}\n\n{mail.Text}", MediaTypeNames.Text.Plain, Encoding.UTF8);

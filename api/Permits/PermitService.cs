@@ -102,7 +102,7 @@ internal sealed class PermitService(
             {
                 IssueStatus.UnknownDossier => throw new ProblemException(PermitProblems.DossierUnknown),
                 IssueStatus.UnknownCampaign => throw new ProblemException(PermitProblems.CampaignUnknown),
-                IssueStatus.NotValid => throw new ProblemException(PermitProblems.NotValid),
+                IssueStatus.NotValid => throw new ProblemException(PermitProblems.NoValidPermit),
                 _ => (outcome.Certificate!.Id, await links.CreateAsync(caller, campaign, outcome.Certificate.Id)),
             };
         });
@@ -153,7 +153,7 @@ internal sealed class PermitService(
 
     /// <summary>Updates the handled flag, the comment or the snooze time of an alert.</summary>
     public Task<PermitAlert> ChangeAlertAsync(Caller caller, string key, int code, ChangeAlertBody body) =>
-        audit.DoAsync(caller, Scopes.PermitsWrite, $"{key}/{code}{Describe(body)}", async () =>
+        audit.DoAsync(caller, Scopes.PermitsWrite, $"{key}/{code}{FormatAuditText(body)}", async () =>
         {
             if (
                 body.Comment is { } comment
@@ -170,7 +170,7 @@ internal sealed class PermitService(
             }
 
             var change = new ChangeAlert((AlertCode)code, caller.Name, body.Handled, body.Comment, body.SnoozedUntil);
-            if (!DossierReader.IsKey(key) || !Enum.IsDefined(change.Code))
+            if (!DossierReader.IsValidKey(key) || !Enum.IsDefined(change.Code))
             {
                 throw new ProblemException(PermitProblems.AlertUnknown);
             }
@@ -187,7 +187,7 @@ internal sealed class PermitService(
             await foreach (var page in alerts.ReadPagesAsync(new AlertFilter(), cancellationToken))
             {
                 string[] keys = [.. page.Select(alert => alert.Key).Distinct()];
-                await FanOut.CountAsync(
+                await FanOut.RunAndCountAsync(
                     keys,
                     options.Value.FanOut,
                     key => grains.GetDossierGrain(key).DeleteAlertsAsync(),
@@ -273,7 +273,7 @@ internal sealed class PermitService(
     {
         caller.EnsureScope(Scopes.PermitsRead);
         return await Task.WhenAll(
-            PermitJobs.All.Select(async name =>
+            PermitJobs.AllJobNames.Select(async name =>
             {
                 var info = await grains.GetScheduleGrain(name).GetAsync();
                 return new ScheduleBody(
@@ -291,11 +291,11 @@ internal sealed class PermitService(
     /// <summary>Starts a scheduled job now, unless it is already running, and returns the id of the run.</summary>
     public Task<Guid> RunScheduleAsync(Caller caller, string name) =>
         audit.DoAsync(caller, Scopes.PermitsAdmin, name, () =>
-            PermitJobs.All.Contains(name)
+            PermitJobs.AllJobNames.Contains(name)
                 ? grains.GetScheduleGrain(name).RunAsync()
                 : throw new ProblemException(
                     PermitProblems.ScheduleUnknown,
-                    $"Use one of: {string.Join(", ", PermitJobs.All)}."
+                    $"Use one of: {string.Join(", ", PermitJobs.AllJobNames)}."
                 )
         );
 
@@ -309,7 +309,7 @@ internal sealed class PermitService(
     }
 
     /// <summary>Describes an alert change for the audit log, without the text of the comment.</summary>
-    private string Describe(ChangeAlertBody body)
+    private string FormatAuditText(ChangeAlertBody body)
     {
         var handled = body.Handled switch
         {
@@ -328,7 +328,7 @@ internal sealed class PermitService(
     }
 
     private IDossierGrain GetGrainOrThrow(string key) =>
-        DossierReader.IsKey(key)
+        DossierReader.IsValidKey(key)
             ? grains.GetDossierGrain(key)
             : throw new ProblemException(PermitProblems.DossierUnknown);
 }

@@ -5,11 +5,11 @@ internal static class JobEndpoints
 {
     public static void MapJobs(this IEndpointRouteBuilder api)
     {
-        api.MapGet("/configuration", ConfigurationAsync)
+        api.MapGet("/configuration", GetConfigurationAsync)
             .WithName("printConfiguration")
             .WithSummary("Returns the route prefix, limits and supported formats of the print service.")
             .Produces<PrintConfiguration>();
-        api.MapPost("/claims", (NewTerminalClaim body, HttpContext http, TerminalCodes codes) =>
+        api.MapPost("/claims", (NewTerminalClaim body, HttpContext http, TerminalQrCodes codes) =>
                 codes.ClaimAsync(http, body.QrToken)
             )
             .WithName("claimTerminal")
@@ -50,9 +50,9 @@ internal static class JobEndpoints
             .ProducesProblem(StatusCodes.Status409Conflict);
     }
 
-    private static async Task<IResult> ConfigurationAsync(
+    private static async Task<IResult> GetConfigurationAsync(
         HttpRequest request,
-        TerminalCodes codes,
+        TerminalQrCodes codes,
         DocumentConverter converter,
         IOptions<PrintingOptions> options
     )
@@ -68,7 +68,7 @@ internal static class JobEndpoints
                 print.PinSymbols,
                 codes.GetPrefix(request),
                 print.QrTokenLength,
-                (await converter.DescribeAsync()).Formats
+                (await converter.GetPrintableFormatsAsync()).Formats
             )
         );
     }
@@ -126,7 +126,7 @@ internal static class JobEndpoints
         return await grains.GetTerminalGrain(job.Terminal).CancelAsync(job.Job) switch
         {
             CancelStatus.Cancelled => Results.NoContent(),
-            CancelStatus.Taken => PrintProblems.JobTaken.ToResult(),
+            CancelStatus.Taken => PrintProblems.JobAlreadyReceived.ToResult(),
             _ => PrintProblems.NoJob.ToResult(),
         };
     }

@@ -9,7 +9,7 @@ namespace Actors.Api.Printing;
 internal static class PrintBodies
 {
     /// <summary>The validation message for a missing property.</summary>
-    public const string Missing = "Field required";
+    public const string MissingFieldMessage = "Field required";
 
     /// <summary>The name of the problem details extension that holds the validation errors.</summary>
     public const string ErrorsExtension = "faults";
@@ -33,7 +33,7 @@ internal static class PrintBodies
         {
             try
             {
-                if (!RequestBodies.GetCharset(http).TryRead(body, out var utf8))
+                if (!RequestBodies.GetCharset(http).TryConvertBody(body, out var utf8))
                 {
                     throw CreateValidationException(
                         new PrintValidationError(["body"], Charset.UnreadableMessage, "json_invalid")
@@ -56,7 +56,7 @@ internal static class PrintBodies
                         results.Select(static result => new PrintValidationError(
                             ["body", .. result.MemberNames.Select(JsonNamingPolicy.SnakeCaseLower.ConvertName)],
                             result.ErrorMessage!,
-                            result.ErrorMessage == Missing ? "missing" : "value_error"
+                            result.ErrorMessage == MissingFieldMessage ? "missing" : "value_error"
                         ))
                     );
                 }

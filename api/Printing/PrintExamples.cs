@@ -11,10 +11,10 @@ internal static class PrintExamples
         + """{"pages":"2-4,6","copies":1,"two_sided":false}}""";
     public const string FileResponse = """{"pin":"KF72M4","options":{"pages":"2-4,6","copies":1,"two_sided":false}}""";
     public const string Options = """{"options":{"copies":2}}""";
-    public const string Found =
+    public const string GetFileResponse =
         """{"filename":"2026-11-02-ZMNF5V.pdf","options":{"pages":"","copies":1,"two_sided":false}}""";
-    public const string Print = """{"qr_token":"AB23CD","files":["KF72M4"]}""";
-    public const string Terminal = """{"terminal_token":"act_…"}""";
-    public const string Me = """{"id":"D3DEfna3FIW6","name":"Hall"}""";
-    public const string Done = """{"status":"ok"}""";
+    public const string PrintRequest = """{"qr_token":"AB23CD","files":["KF72M4"]}""";
+    public const string TerminalCommandRequest = """{"terminal_token":"act_…"}""";
+    public const string MeResponse = """{"id":"D3DEfna3FIW6","name":"Hall"}""";
+    public const string OkResponse = """{"status":"ok"}""";
 }

@@ -9,9 +9,9 @@ namespace Actors.Api.Printing;
 internal static class PrintProblems
 {
     /// <summary>The problem details key under which an error can carry its own Russian message.</summary>
-    private const string Russian = "ru";
+    private const string RussianMessageKey = "ru";
 
-    private static readonly Dictionary<string, string> s_russian = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string> s_russianMessagesByCode = new(StringComparer.Ordinal)
     {
         [Problem.Malformed.Code] = "Запрос не удалось прочитать",
         [Problem.Unauthenticated.Code] = "Нужен действительный токен",
@@ -43,7 +43,7 @@ internal static class PrintProblems
         "User is not found in trade union list",
         "Отсутствует членство в профсоюзе"
     );
-    public static readonly Problem NoPinFree = Create(
+    public static readonly Problem NoPinAvailable = Create(
         "pin_none_free",
         500,
         "Can not generate PIN. Too many users?",
@@ -56,7 +56,7 @@ internal static class PrintProblems
         "Too many wrong PINs were entered across all users. Add the owner's surname to the PIN, or try again later.",
         "Слишком много неверных ПИН-кодов: укажите также фамилию владельца или попробуйте позже"
     );
-    public static readonly Problem NothingReceived = Create(
+    public static readonly Problem NoFileReceived = Create(
         "file_missing",
         400,
         "No file was recieved",
@@ -147,13 +147,13 @@ internal static class PrintProblems
         "Invalid format",
         "Количество запрошенных страниц превышает их количество в файле"
     );
-    public static readonly Problem BadName = Create(
+    public static readonly Problem InvalidFileName = Create(
         "file_name",
         422,
         "Unprocessable file instance",
         "Необрабатываемый экземпляр файла"
     );
-    public static readonly Problem FilesUnknown = Create("files_unknown", 404, "File not found", "Файл не найден");
+    public static readonly Problem FilesNotFound = Create("files_unknown", 404, "File not found", "Файл не найден");
     public static readonly Problem UnknownQr = Create(
         "qr_unknown",
         400,
@@ -185,7 +185,7 @@ internal static class PrintProblems
         "You have too many stored files. Delete some, or wait until the oldest expire.",
         "У вас здесь уже слишком много файлов: удалите ненужные или подождите, пока старые будут удалены"
     );
-    public static readonly Problem JobTaken = Create(
+    public static readonly Problem JobAlreadyReceived = Create(
         "job_taken",
         409,
         "The terminal has already received this job",
@@ -198,7 +198,7 @@ internal static class PrintProblems
         "Этот файл сейчас не печатается",
         "Ce fichier n’est pas en cours d’impression."
     );
-    public static readonly Problem TokenUsed = Create(
+    public static readonly Problem TerminalAlreadyConnected = Create(
         "token_used",
         409,
         "This terminal is already connected",
@@ -228,7 +228,7 @@ internal static class PrintProblems
     /// </summary>
     public static string GetRussianMessage(ProblemDetails problem)
     {
-        if (problem.Extensions.TryGetValue(Russian, out var extension) && extension is string message)
+        if (problem.Extensions.TryGetValue(RussianMessageKey, out var extension) && extension is string message)
         {
             return message;
         }
@@ -236,7 +236,7 @@ internal static class PrintProblems
         if (
             problem.Extensions.TryGetValue("code", out var value)
             && value is string code
-            && s_russian.TryGetValue(code, out var defaultMessage)
+            && s_russianMessagesByCode.TryGetValue(code, out var defaultMessage)
         )
         {
             return defaultMessage;
@@ -249,19 +249,19 @@ internal static class PrintProblems
     public static IResult ToResult(this Problem problem, string english, string russian)
     {
         var details = problem.ToDetails(english);
-        details.Extensions[Russian] = russian;
+        details.Extensions[RussianMessageKey] = russian;
         return Results.Problem(details);
     }
 
-    public static PrintResult PinUnknown(string pin) =>
+    public static PrintResult CreateUnknownPinResult(string pin) =>
         new(UnknownPin, pin.Length == 0 ? null : $"Pin {pin} not found");
 
-    public static PrintResult FilesMissing(int count) => new(FilesUnknown, $"{count} file(s) not found");
+    public static PrintResult CreateFilesNotFoundResult(int count) => new(FilesNotFound, $"{count} file(s) not found");
 
     public static PrintResult Create(PrintFileStatus status, string pin, PrintingOptions options) =>
         status switch
         {
-            PrintFileStatus.Unknown => PinUnknown(pin),
+            PrintFileStatus.Unknown => CreateUnknownPinResult(pin),
             PrintFileStatus.AlreadyUploaded => new(AlreadyUploaded),
             PrintFileStatus.NoSuchPage => new(NoSuchPage),
             PrintFileStatus.TooManySheets => new(
@@ -296,7 +296,7 @@ internal static class PrintProblems
 
     private static Problem Create(string code, int status, string english, string russian, string? french = null)
     {
-        s_russian[code] = russian;
+        s_russianMessagesByCode[code] = russian;
         return new Problem(code, status, english, french);
     }
 }

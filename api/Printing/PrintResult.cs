@@ -5,10 +5,10 @@ internal sealed record PrintResult(
     Problem? Problem,
     string? English = null,
     string? Russian = null,
-    PrintedJob? Job = null
+    QueuedJob? Job = null
 )
 {
-    public bool IsFailedAttempt => Problem == PrintProblems.FilesUnknown;
+    public bool IsWrongPin => Problem == PrintProblems.FilesNotFound;
 
     public IResult ToResult() => Russian is null ? Problem!.ToResult(English) : Problem!.ToResult(English!, Russian);
 }

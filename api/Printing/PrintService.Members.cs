@@ -142,7 +142,7 @@ internal sealed partial class PrintService
         {
             var month = months[owner.Id];
             var limit = month.GetLimit(options.Value);
-            var held = limit is null ? 0 : await grains.GetPrintQuotaGrain(owner.Id).GetHeldAsync();
+            var held = limit is null ? 0 : await grains.GetPrintQuotaGrain(owner.Id).GetReservedSheetsAsync();
             return new MemberQuota(
                 owner.Id,
                 owner.Surname,

@@ -19,7 +19,7 @@ internal sealed partial class PrintService
             about: "",
             async () =>
             {
-                CheckName(name);
+                ValidateTerminalName(name);
                 var origin = await tokens.GetOriginAsync(caller, cancellationToken);
                 return await tokens.CreateAsync(name, [Scopes.PrintQrTaskGet], origin, cancellationToken);
             },
@@ -30,12 +30,12 @@ internal sealed partial class PrintService
     public Task<string> ConfirmPairingAsync(Caller caller, string code, string name) =>
         audit.DoAsync(caller, Scopes.PrintTerminalService, name, async () =>
         {
-            CheckName(name);
+            ValidateTerminalName(name);
             code = string.Concat(code.Where(char.IsAsciiLetterOrDigit)).ToUpperInvariant();
             var origin = await tokens.GetOriginAsync(caller, CancellationToken.None);
             var createdBy = $"{origin.CreatedBy}, kiosk pairing";
             if (
-                !PairingEndpoints.IsCode(code)
+                !PairingEndpoints.IsWellFormedCode(code)
                 || !await grains.GetPairingGrain(code).ConfirmByAsync(name, createdBy, origin.NotAfter)
             )
             {
@@ -85,7 +85,7 @@ internal sealed partial class PrintService
     ) => audit.DoAsync(caller, Scopes.PrintTerminalService, $"{terminal} job {job}", async () =>
         {
             await GetTerminalTokenAsync(terminal, cancellationToken);
-            return await grains.GetTerminalGrain(terminal).AbandonAsync(job)
+            return await grains.GetTerminalGrain(terminal).ForceCancelAsync(job)
                 ? true
                 : throw new ProblemException(PrintProblems.NoJob);
         });
@@ -116,8 +116,8 @@ internal sealed partial class PrintService
         CancellationToken cancellationToken
     ) => audit.DoAsync(caller, Scopes.PrintTerminalService, $"{terminal} {ColumnText.Truncate(name)}", async () =>
         {
-            CheckName(name);
-            await CheckMayChangeAsync(caller, terminal, cancellationToken);
+            ValidateTerminalName(name);
+            await EnsureCanChangeTerminalAsync(caller, terminal, cancellationToken);
             return await tokens.RenameAsync(terminal, name, cancellationToken);
         });
 
@@ -129,7 +129,7 @@ internal sealed partial class PrintService
             $"{terminal} {await names.FindAsync(terminal, cancellationToken)}",
             async () =>
             {
-                await CheckMayChangeAsync(caller, terminal, cancellationToken);
+                await EnsureCanChangeTerminalAsync(caller, terminal, cancellationToken);
                 await grains.GetTerminalGrain(terminal).RemoveAsync();
                 return await tokens.RevokeAsync(terminal, CancellationToken.None);
             }
@@ -226,7 +226,7 @@ internal sealed partial class PrintService
     /// Throws unless the caller may rename or remove the terminal. Only an admin may do so if the terminal's API token
     /// also has other scopes.
     /// </summary>
-    private async Task CheckMayChangeAsync(Caller caller, string terminal, CancellationToken cancellationToken)
+    private async Task EnsureCanChangeTerminalAsync(Caller caller, string terminal, CancellationToken cancellationToken)
     {
         var token = await GetTerminalTokenAsync(terminal, cancellationToken);
         if (token.Scopes.Length > 1 && !caller.HasScope(Scopes.Admin))
@@ -242,7 +242,7 @@ internal sealed partial class PrintService
         }
     }
 
-    private static void CheckName(string name)
+    private static void ValidateTerminalName(string name)
     {
         if (!TokenService.IsValidName(name))
         {

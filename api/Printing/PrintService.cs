@@ -6,7 +6,7 @@ internal sealed partial class PrintService(
     TokenService tokens,
     TerminalNames names,
     MemberDirectory members,
-    PrintFacts facts,
+    PrintLog facts,
     AuditTrail audit,
     TimeProvider time,
     QuotaStore quotas,
@@ -42,7 +42,7 @@ internal sealed partial class PrintService(
         var missing = files.Count(file => file is null || !MatchesSurname(file, surname));
         if (missing > 0)
         {
-            return PrintProblems.FilesMissing(missing);
+            return PrintProblems.CreateFilesNotFoundResult(missing);
         }
 
         if (files.Any(file => !file!.IsUploaded))
@@ -77,7 +77,7 @@ internal sealed partial class PrintService(
 
         if (status is QueueStatus.Queued)
         {
-            return new(Problem: null, Job: new PrintedJob(command.Id, queued.Length, queued.Sum(file => file.Sheets)));
+            return new(Problem: null, Job: new QueuedJob(command.Id, queued.Length, queued.Sum(file => file.Sheets)));
         }
 
         return new(status is QueueStatus.UnknownToken ? PrintProblems.UnknownQr : PrintProblems.TerminalFull);

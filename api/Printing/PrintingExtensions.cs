@@ -10,7 +10,7 @@ internal static class PrintingExtensions
     {
         foreach (var path in (string[])[services.Find<PrintingOptions>().Prefix, "/qr", "/admin", "/auth"])
         {
-            services.AddSingleton(new ErrorShapePath(path, StatusBody.Shape));
+            services.AddSingleton(new ErrorFormatPath(path, LegacyErrorShape.Shape));
         }
 
         services.AddSingleton<PdfCheckerPool>();
@@ -19,7 +19,7 @@ internal static class PrintingExtensions
         services.AddSingleton<MemberImport>();
         services.AddSingleton<RecentPins>();
         services.AddSingleton<TerminalNames>();
-        services.AddSingleton<TerminalCodes>();
+        services.AddSingleton<TerminalQrCodes>();
         services.AddSingleton<PrintService>();
         services.AddSingleton<HelpDeskService>();
         services.AddSingleton<UploadQuota>();
@@ -62,15 +62,15 @@ internal static class PrintingExtensions
 
     public static void MapPrintingEndpoints(this WebApplication app)
     {
-        var print = app.MapPrinting(GetPrefix(app)).WithMetadata(StatusBody.Shape);
+        var print = app.MapPrinting(GetPrefix(app)).WithMetadata(LegacyErrorShape.Shape);
         print.MapMembers();
         print.MapFiles();
-        print.MapQr();
-        print.MapAdmin();
+        print.MapPrintByQrToken();
+        print.MapLegacyTerminalCommands();
         // Legacy clients also call these routes without the /print prefix.
-        var unprefixed = app.MapPrinting("").WithMetadata(StatusBody.Shape).ExcludeFromDescription();
-        unprefixed.MapQr();
-        unprefixed.MapAdmin();
+        var unprefixed = app.MapPrinting("").WithMetadata(LegacyErrorShape.Shape).ExcludeFromDescription();
+        unprefixed.MapPrintByQrToken();
+        unprefixed.MapLegacyTerminalCommands();
         // The routes under /api/print are not part of the legacy API.
         var api = app.MapPrinting("/api/print");
         api.MapMemberImport();
@@ -82,7 +82,7 @@ internal static class PrintingExtensions
         api.MapHelpDesk();
         api.MapPrintStatistics();
         app.MapIpp();
-        app.MapMe();
+        app.MapAuthMe();
         app.MapPrintPages();
         app.MapLimitedHub<TerminalsHub>("/hubs/terminals").RequireScope(Scopes.PrintQrTaskGet);
     }
@@ -97,14 +97,14 @@ internal static class PrintingExtensions
     /// Maps /auth/me, which legacy terminals call at startup. Those terminals accept only a JSON object whose values
     /// are all strings.
     /// </summary>
-    private static void MapMe(this IEndpointRouteBuilder app) =>
+    private static void MapAuthMe(this IEndpointRouteBuilder app) =>
         app.MapGet("/auth/me", (HttpContext http) =>
                 SnakeJson.ToResult(new { Id = Caller.GetId(http.User), http.User.Identity?.Name })
             )
             .RequireAuthorization(new AuthorizationPolicyBuilder().RequireAuthenticatedUser().Build())
-            .WithMetadata(StatusBody.Shape)
+            .WithMetadata(LegacyErrorShape.Shape)
             .WithTags("Printing")
-            .WithExample(response: PrintExamples.Me)
+            .WithExample(response: PrintExamples.MeResponse)
             .WithName("me")
             .WithSummary("Returns the id and name of the caller's API token.");
 

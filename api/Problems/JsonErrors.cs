@@ -26,7 +26,7 @@ internal static partial class JsonErrors
             return null;
         }
 
-        var hint = exception.Message == TimeConverter.Hint ? $" {TimeConverter.Hint}" : "";
+        var hint = exception.Message == TimeConverter.FormatHint ? $" {TimeConverter.FormatHint}" : "";
         return $"The body is invalid at {path}.{hint}";
     }
 

@@ -3,8 +3,8 @@ namespace Actors.Api.Problems;
 /// <summary>Patterns and error messages for <see cref="RegularExpressionAttribute"/> on request bodies.</summary>
 internal static class Patterns
 {
-    public const string Line = @"\P{Cc}*";
-    public const string Lines = @"[\P{Cc}\n\r\t]*";
+    public const string SingleLine = @"\P{Cc}*";
+    public const string Multiline = @"[\P{Cc}\n\r\t]*";
     public const string LineMessage = "{0} must not contain control characters.";
     public const string Id = "[A-Za-z0-9_-]*";
     public const string IdMessage = "{0} may contain only A-Z, a-z, 0-9, - and _.";

@@ -64,14 +64,14 @@ internal sealed record Problem(string Code, int Status, string Title, string? Fr
     ];
 
     /// <summary>Creates the response body. <see cref="ProblemWriter"/> adds the trace id.</summary>
-    public ProblemDetails ToDetails(string? detail = null) => Fill(new ProblemDetails { Detail = detail });
+    public ProblemDetails ToDetails(string? detail = null) => ApplyTo(new ProblemDetails { Detail = detail });
 
     public IResult ToResult(string? detail = null) => Results.Problem(ToDetails(detail));
 
     public IResult ToResult(IDictionary<string, string[]> errors) =>
-        Results.Problem(Fill(new HttpValidationProblemDetails(errors)));
+        Results.Problem(ApplyTo(new HttpValidationProblemDetails(errors)));
 
-    public T Fill<T>(T details)
+    public T ApplyTo<T>(T details)
         where T : ProblemDetails
     {
         details.Status = Status;

@@ -12,7 +12,7 @@ internal static class ProblemServices
     {
         services.AddSingleton<IProblemDetailsWriter, ProblemWriter>();
         services.AddProblemDetails();
-        services.AddExceptionHandler<OutageLog>();
+        services.AddExceptionHandler<OutageLoggingHandler>();
         services.AddValidation();
 
         // Throw on binding errors, so that the response can report which part of the body is invalid.

@@ -13,7 +13,7 @@ namespace Actors.Api.Problems;
 /// <remarks>It replaces ASP.NET Core's writer, which leaves the body empty for <c>Accept: text/html</c>.</remarks>
 internal sealed class ProblemWriter(
     IOptions<Microsoft.AspNetCore.Http.Json.JsonOptions> json,
-    IEnumerable<ErrorShapePath> shapes
+    IEnumerable<ErrorFormatPath> shapes
 ) : IProblemDetailsWriter
 {
     public bool CanWrite(ProblemDetailsContext context) => true;
@@ -22,13 +22,13 @@ internal sealed class ProblemWriter(
     {
         var http = context.HttpContext;
         var problem = context.ProblemDetails;
-        Complete(http, problem);
+        FillInDetails(http, problem);
         if (HttpMethods.IsHead(http.Request.Method))
         {
             return;
         }
 
-        if (SmallPage.IsNavigation(http))
+        if (SmallPage.IsBrowserNavigation(http))
         {
             await SmallPage
                 .CreateError(http, http.Response.StatusCode, problem.Detail ?? problem.Title ?? "")
@@ -36,7 +36,7 @@ internal sealed class ProblemWriter(
             return;
         }
 
-        if (FindErrorShape(http) is { } shape)
+        if (FindErrorFormat(http) is { } shape)
         {
             await shape.WriteAsync(http, problem);
             return;
@@ -51,11 +51,11 @@ internal sealed class ProblemWriter(
         );
     }
 
-    private IErrorShape? FindErrorShape(HttpContext http)
+    private IErrorFormat? FindErrorFormat(HttpContext http)
     {
         // The exception handler middleware clears the endpoint before it calls the writer.
         var endpoint = http.GetEndpoint() ?? http.Features.Get<IExceptionHandlerFeature>()?.Endpoint;
-        return endpoint?.Metadata.GetMetadata<IErrorShape>()
+        return endpoint?.Metadata.GetMetadata<IErrorFormat>()
             ?? shapes
                 .FirstOrDefault(shape =>
                     http.Request.Path.StartsWithSegments(shape.Path, StringComparison.OrdinalIgnoreCase)
@@ -63,7 +63,7 @@ internal sealed class ProblemWriter(
                 ?.Shape;
     }
 
-    private static void Complete(HttpContext http, ProblemDetails problem)
+    private static void FillInDetails(HttpContext http, ProblemDetails problem)
     {
         var status = problem.Status ?? http.Response.StatusCode;
         if (problem is HttpValidationProblemDetails { Errors.Count: > 0 } validation)
@@ -79,7 +79,7 @@ internal sealed class ProblemWriter(
         var exception = handlerFeature?.Error;
         if (exception is ProblemException rejection)
         {
-            rejection.Problem.Fill(problem).Detail = rejection.Detail;
+            rejection.Problem.ApplyTo(problem).Detail = rejection.Detail;
             foreach (var (name, value) in rejection.Members)
             {
                 problem.Extensions[name] = value;
@@ -88,7 +88,7 @@ internal sealed class ProblemWriter(
 
         if (exception is ListQueryException query)
         {
-            Problem.Invalid.Fill(problem).Detail = query.Message;
+            Problem.Invalid.ApplyTo(problem).Detail = query.Message;
         }
 
         var jsonError = (exception as BadHttpRequestException)?.InnerException as JsonException;
@@ -98,7 +98,7 @@ internal sealed class ProblemWriter(
                 handlerFeature?.Endpoint?.Metadata.GetMetadata<ReportBindingErrorsAsInvalid>() is not null;
             var isInvalid = problem is HttpValidationProblemDetails || (jsonError is not null && reportsInvalid);
             var problemType = isInvalid ? Problem.Invalid : Problem.FromStatus(status);
-            problemType.Fill(problem);
+            problemType.ApplyTo(problem);
         }
 
         // For a JSON error, report only where it occurred. The JSON path comes from the caller's own input, so it

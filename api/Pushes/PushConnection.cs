@@ -4,7 +4,7 @@ namespace Actors.Api.Pushes;
 
 /// <summary>
 /// A bounded queue of outgoing messages for one web page's hub connection. If the page reads too slowly, messages are
-/// dropped and the page is told to reload its data (see <see cref="IPushWriter.Missed"/>).
+/// dropped and the page is told to reload its data (see <see cref="IPushWriter.ReloadMessage"/>).
 /// </summary>
 internal sealed class PushConnection(
     string id,
@@ -22,27 +22,27 @@ internal sealed class PushConnection(
         }
     );
 
-    private int _isBehind;
+    private int _hasDroppedMessages;
 
     public string Id => id;
 
     /// <summary>Queues a message without blocking.</summary>
-    public void Notify(SerializedHubMessage message)
+    public void Enqueue(SerializedHubMessage message)
     {
         if (!_waiting.Writer.TryWrite(message))
         {
-            Interlocked.Exchange(ref _isBehind, 1);
+            Interlocked.Exchange(ref _hasDroppedMessages, 1);
         }
     }
 
     public void Close() => _waiting.Writer.TryComplete();
 
-    public async Task PumpAsync(CancellationToken cancellationToken)
+    public async Task SendQueuedMessagesAsync(CancellationToken cancellationToken)
     {
         await foreach (var message in _waiting.Reader.ReadAllAsync(cancellationToken))
         {
             await send(message, cancellationToken);
-            if (_waiting.Reader.Count == 0 && Interlocked.Exchange(ref _isBehind, 0) == 1)
+            if (_waiting.Reader.Count == 0 && Interlocked.Exchange(ref _hasDroppedMessages, 0) == 1)
             {
                 await send(missed!, cancellationToken);
             }

@@ -9,22 +9,22 @@ internal sealed class PushGroup(IWatchedGrain grain, IPushWriter writer) : IPush
 
     public ConcurrentDictionary<string, PushConnection> Pages { get; } = new(StringComparer.Ordinal);
 
-    public IPushObserver? Reference { get; set; }
+    public IPushObserver? ObserverReference { get; set; }
 
-    public Guid Activation { get; private set; }
+    public Guid ActivationId { get; private set; }
 
     /// <summary>
     /// Records the grain's activation id. A new id means that the grain was reactivated and updates may have been lost,
     /// so the pages are sent a message to reload.
     /// </summary>
-    public void SetActivation(Guid activation)
+    public void SetActivationId(Guid activation)
     {
-        if (Activation != Guid.Empty && Activation != activation)
+        if (ActivationId != Guid.Empty && ActivationId != activation)
         {
-            Notify(writer.Missed);
+            Notify(writer.ReloadMessage);
         }
 
-        Activation = activation;
+        ActivationId = activation;
     }
 
     public Task OnPushAsync(Push push)
@@ -42,7 +42,7 @@ internal sealed class PushGroup(IWatchedGrain grain, IPushWriter writer) : IPush
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            Notify(writer.Missed);
+            Notify(writer.ReloadMessage);
         }
     }
 
@@ -52,7 +52,7 @@ internal sealed class PushGroup(IWatchedGrain grain, IPushWriter writer) : IPush
         {
             foreach (var page in Pages.Values)
             {
-                page.Notify(message);
+                page.Enqueue(message);
             }
         }
     }

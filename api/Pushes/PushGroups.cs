@@ -19,7 +19,7 @@ internal sealed partial class PushGroups(IGrainFactory grains, SubscriptionRenew
     /// </summary>
     public async Task SubscribeAsync(HubConnectionContext page, IWatchedGrain grain, IPushWriter writer)
     {
-        var connection = new PushConnection(page.ConnectionId, page.WriteAsync, writer.Missed);
+        var connection = new PushConnection(page.ConnectionId, page.WriteAsync, writer.ReloadMessage);
         PushGroup group;
         lock (_lock)
         {
@@ -27,7 +27,7 @@ internal sealed partial class PushGroups(IGrainFactory grains, SubscriptionRenew
             {
                 group = new PushGroup(grain, writer);
                 _groups[grain.GetGrainId()] = group;
-                group.Reference = grains.CreateObjectReference<IPushObserver>(group);
+                group.ObserverReference = grains.CreateObjectReference<IPushObserver>(group);
             }
 
             group.Pages[connection.Id] = connection;
@@ -60,7 +60,7 @@ internal sealed partial class PushGroups(IGrainFactory grains, SubscriptionRenew
 
         try
         {
-            await group.Grain.UnwatchAsync(group.Reference!);
+            await group.Grain.UnwatchAsync(group.ObserverReference!);
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
@@ -68,11 +68,11 @@ internal sealed partial class PushGroups(IGrainFactory grains, SubscriptionRenew
             LogSubscriptionFailed(exception, group.Grain.GetGrainId().Type);
         }
 
-        grains.DeleteObjectReference<IPushObserver>(group.Reference!);
+        grains.DeleteObjectReference<IPushObserver>(group.ObserverReference!);
     }
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        renewals.RunAsync(GetGroups, group => RenewAsync(group, group.Activation), stoppingToken);
+        renewals.RunAsync(GetGroups, group => RenewAsync(group, group.ActivationId), stoppingToken);
 
     private PushGroup[] GetGroups()
     {
@@ -86,7 +86,7 @@ internal sealed partial class PushGroups(IGrainFactory grains, SubscriptionRenew
     {
         try
         {
-            group.SetActivation(await group.Grain.WatchAsync(group.Reference!, knownActivation));
+            group.SetActivationId(await group.Grain.WatchAsync(group.ObserverReference!, knownActivation));
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
@@ -99,7 +99,7 @@ internal sealed partial class PushGroups(IGrainFactory grains, SubscriptionRenew
     {
         try
         {
-            await page.PumpAsync(cancellationToken);
+            await page.SendQueuedMessagesAsync(cancellationToken);
         }
         catch (OperationCanceledException)
         {

@@ -41,7 +41,7 @@ internal static class KnownSettings
             );
 
     /// <summary>Returns the organisation's time zone.</summary>
-    public static TimeZoneInfo Zone(this HttpContext http) =>
+    public static TimeZoneInfo GetTimeZone(this HttpContext http) =>
         http.RequestServices.GetRequiredService<PublicOptions>().Zone;
 
     /// <summary>Binds and validates all settings. Call it before registering other services.</summary>

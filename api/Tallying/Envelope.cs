@@ -8,7 +8,7 @@ namespace Actors.Api.Tallying;
 /// Passerelle integration platform: <c>{"err":0,"data":…}</c> on success and
 /// <c>{"err":1,"err_class","err_desc","data":null}</c> on failure.
 /// </summary>
-internal sealed class Envelope : IErrorShape
+internal sealed class Envelope : IErrorFormat
 {
     public static readonly Envelope Shape = new();
 
@@ -31,7 +31,7 @@ internal sealed class Envelope : IErrorShape
     /// <param name="data">The value of the <c>data</c> property.</param>
     /// <param name="options">The serialiser options. The default uses camel case.</param>
     public static IResult Success(object data, JsonSerializerOptions? options = null) =>
-        Plain(new { Err = 0, Data = data }, options);
+        UnwrappedJson(new { Err = 0, Data = data }, options);
 
     /// <summary>
     /// Creates a success response. The callback writes the properties of <c>data</c> directly, which is faster than the
@@ -49,7 +49,7 @@ internal sealed class Envelope : IErrorShape
         });
 
     /// <summary>Creates a JSON response without the envelope.</summary>
-    public static IResult Plain(
+    public static IResult UnwrappedJson(
         object value,
         JsonSerializerOptions? options = null,
         string contentType = MediaTypeNames.Application.Json

@@ -25,13 +25,13 @@ internal static class Examples
         "y":"…"}],"now":1795350020.5}
         """;
 
-    public const string Changes = """
+    public const string CertificateChangesResponse = """
         {"err":0,"data":{"cursor":"n1","more":false,"certificates":[{
         "certificate":"1b4e28ba-2fa1-4d2e-883f-b9a761bde3fb","revoked":false,"version":1795350000,"validityStart":null,
         "validityEnd":null}]}}
         """;
 
-    public const string Found = """
+    public const string ShortCodeLookupResponse = """
         {"err":0,"data":{"certificate":"1b4e28ba-2fa1-4d2e-883f-b9a761bde3fb","data":{"name":"Ada"},
         "validityStart":null,"validityEnd":null,"revoked":false,"version":1795350000}}
         """;
@@ -41,7 +41,7 @@ internal static class Examples
         "contact":1795350000.125}]}}
         """;
 
-    public const string PeerReport = """
+    public const string PeerRegistrationRequest = """
         {"key":"MFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAEYP7UuiVanTHJYet0xjVtaMBJuJI7Yfps5mliLmDyn7Z5A/4QCLi8maQa6elWKLxk8vGyDC1+n1F3o8KU1EYimQ==",
         "calls":[{"phone":"7c9e6679-7425-80de-944b-e07fc1f90ae7","code":"AL1:…"}]}
         """;
@@ -53,9 +53,11 @@ internal static class Examples
         "code":"AL1:…","answers":"AL1:…"}]}}
         """;
 
-    public const string Relay = """{"passes":[{"text":"…","signature":"…"}],"scans":[{"text":"…","signature":"…"}]}""";
+    public const string RelayRequest =
+        """{"passes":[{"text":"…","signature":"…"}],"scans":[{"text":"…","signature":"…"}]}""";
 
-    public const string Relayed = """{"err":0,"data":{"outcomes":{"11111111-1111-4111-8111-111111111111":"first"}}}""";
+    public const string RelayResponse =
+        """{"err":0,"data":{"outcomes":{"11111111-1111-4111-8111-111111111111":"first"}}}""";
 
     public const string Metadata = """{"err":0,"data":{"seat":"A2"}}""";
 

@@ -5,10 +5,10 @@ namespace Actors.Api.Tallying;
 /// <summary>A buffer and JSON writer for one response, pooled per thread.</summary>
 internal sealed class JsonBuffer : IDisposable
 {
-    private const int MaxKeptBytes = 64 << 10;
+    private const int MaxPooledBytes = 64 << 10;
 
     [ThreadStatic]
-    private static JsonBuffer? s_free;
+    private static JsonBuffer? s_cachedInstance;
 
     private readonly ArrayBufferWriter<byte> _bytes = new(1 << 10);
 
@@ -25,15 +25,15 @@ internal sealed class JsonBuffer : IDisposable
 
     public static JsonBuffer Rent()
     {
-        var free = s_free;
-        s_free = null;
+        var free = s_cachedInstance;
+        s_cachedInstance = null;
         return free ?? new JsonBuffer();
     }
 
     /// <summary>Returns the buffer to the pool. Large buffers are discarded to free their memory.</summary>
     public void Dispose()
     {
-        if (_bytes.Capacity > MaxKeptBytes)
+        if (_bytes.Capacity > MaxPooledBytes)
         {
             Json.Dispose();
             return;
@@ -41,6 +41,6 @@ internal sealed class JsonBuffer : IDisposable
 
         _bytes.ResetWrittenCount();
         Json.Reset();
-        s_free = this;
+        s_cachedInstance = this;
     }
 }

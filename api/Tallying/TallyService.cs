@@ -12,7 +12,7 @@ internal sealed class TallyService(
     /// <summary>
     /// The cursor that reads the scan log from its beginning. It is 1 because 0 means "only the last 24 hours".
     /// </summary>
-    private const long FromTheBeginning = 1;
+    private const long LogStartCursor = 1;
 
     public async Task<ListPage<CampaignLine>> ListCampaignsAsync(
         Caller caller,
@@ -99,7 +99,7 @@ internal sealed class TallyService(
     public async Task<EventPage> ReadEventsAsync(Caller caller, string slug, long after, int limit)
     {
         caller.EnsureScope(Scopes.TallyRead);
-        var page = await GetCampaignGrain(slug).ReadEventsAsync(Math.Max(FromTheBeginning, after), limit)
+        var page = await GetCampaignGrain(slug).ReadEventsAsync(Math.Max(LogStartCursor, after), limit)
             ?? throw new ProblemException(TallyProblems.CampaignUnknown);
         await audit.AddAccessAsync(caller, slug);
         return page;
@@ -286,14 +286,15 @@ internal sealed class TallyService(
             return null;
         }
 
-        if (names.Length > SaveCampaign.MaxNames || !Array.TrueForAll(names, IsValid))
+        if (names.Length > SaveCampaign.MaxGatesOrMetadataKeys || !Array.TrueForAll(names, IsValid))
         {
             throw new ProblemException(
                 Problem.Invalid,
-                $"Give at most {SaveCampaign.MaxNames} {english}, each of 1 to 100 characters in one line."
+                $"Give at most {SaveCampaign.MaxGatesOrMetadataKeys} {english}, each of 1 to 100 characters in one line."
             )
             {
-                French = $"Indiquez au plus {SaveCampaign.MaxNames} {french}, de 1 à 100 caractères sur une ligne.",
+                French =
+                    $"Indiquez au plus {SaveCampaign.MaxGatesOrMetadataKeys} {french}, de 1 à 100 caractères sur une ligne.",
             };
         }
 

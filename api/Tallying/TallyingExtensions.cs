@@ -8,14 +8,14 @@ internal static class TallyingExtensions
 {
     public static void AddTallyingServices(this IServiceCollection services)
     {
-        services.AddSingleton(new ErrorShapePath("/pointage", Envelope.Shape));
-        services.AddSingleton(new ErrorShapePath("/qrcode", Envelope.Shape));
+        services.AddSingleton(new ErrorFormatPath("/pointage", Envelope.Shape));
+        services.AddSingleton(new ErrorFormatPath("/qrcode", Envelope.Shape));
         services.TryAddSingleton<CertificateSecrets>();
         services.AddSingleton<CertificateLinks>();
         services.AddSingleton<BulkLimiter>();
         services.AddSingleton<PeopleImport>();
         services.AddSingleton<CodeService>();
-        if (services.Find<MailOptions>().Sends)
+        if (services.Find<MailOptions>().IsSendingEnabled)
         {
             services.AddHostedService<CodeMailer>();
         }
@@ -38,7 +38,7 @@ internal static class TallyingExtensions
         app.MapCampaigns();
         app.MapAttendance();
         app.MapStatistics();
-        app.MapBatch();
+        app.MapCertificateBatch();
         ReadersHub.Map(app);
     }
 }

@@ -38,7 +38,7 @@ internal sealed class WebhookService(
         $"Il y a déjà {WebhookStore.MaxHooks} webhooks. Supprimez-en un d’abord."
     );
 
-    private static readonly Problem s_addressRefused = new(
+    private static readonly Problem s_urlNotAllowed = new(
         "address_refused",
         400,
         "Give a public https address, without a user name or a #. "
@@ -59,11 +59,14 @@ internal sealed class WebhookService(
             hook => $"{hook.Name} {hook.Url} {hook.Events}",
             ("name", hook => hook.Name)
         );
-        return new(await Task.WhenAll(page.Items.Select(hook => DescribeAsync(hook, cancellationToken))), page.Total);
+        return new(
+            await Task.WhenAll(page.Items.Select(hook => LoadWebhookInfoAsync(hook, cancellationToken))),
+            page.Total
+        );
     }
 
     public async Task<WebhookInfo> GetAsync(Caller caller, string id, CancellationToken cancellationToken) =>
-        await DescribeAsync(await FindAsync(caller, id, cancellationToken), cancellationToken);
+        await LoadWebhookInfoAsync(await FindAsync(caller, id, cancellationToken), cancellationToken);
 
     public async Task<ListPage<WebhookDelivery>> ListDeliveriesAsync(
         Caller caller,
@@ -186,7 +189,7 @@ internal sealed class WebhookService(
         ChangeAsync(
             caller,
             id,
-            hook => queue.SetWaitingAsync(hook.Id, eventId, isWaiting: true, cancellationToken),
+            hook => queue.RequeueOrSkipAsync(hook.Id, eventId, isWaiting: true, cancellationToken),
             cancellationToken,
             eventId
         );
@@ -195,7 +198,7 @@ internal sealed class WebhookService(
         ChangeAsync(
             caller,
             id,
-            hook => queue.SetWaitingAsync(hook.Id, eventId, isWaiting: false, cancellationToken),
+            hook => queue.RequeueOrSkipAsync(hook.Id, eventId, isWaiting: false, cancellationToken),
             cancellationToken,
             eventId
         );
@@ -235,9 +238,9 @@ internal sealed class WebhookService(
             };
         }
 
-        if (!options.Allows(body.Url))
+        if (!options.IsUrlAllowed(body.Url))
         {
-            throw new ProblemException(s_addressRefused);
+            throw new ProblemException(s_urlNotAllowed);
         }
 
         return hook with
@@ -284,7 +287,7 @@ internal sealed class WebhookService(
         return await hooks.FindAsync(id, cancellationToken) ?? throw new ProblemException(s_unknown);
     }
 
-    private async Task<WebhookInfo> DescribeAsync(Webhook hook, CancellationToken cancellationToken) =>
+    private async Task<WebhookInfo> LoadWebhookInfoAsync(Webhook hook, CancellationToken cancellationToken) =>
         new(
             hook.Id,
             hook.Name,

@@ -6,9 +6,9 @@ namespace Actors.Bench.Auth;
 /// </summary>
 internal static class Revocation
 {
-    private const int Pages = 1_000;
-    private const int Revocations = 100;
-    private static readonly TimeSpan s_idle = TimeSpan.FromSeconds(15);
+    private const int PageCount = 1_000;
+    private const int RevocationCount = 100;
+    private static readonly TimeSpan s_idleDuration = TimeSpan.FromSeconds(15);
 
     public static async Task RunAsync()
     {
@@ -19,10 +19,10 @@ internal static class Revocation
         Console.WriteLine($"baseline, no page connected: {await MeasureIdleCpuAsync(door):0.0} % of a processor");
 
         var readers = new List<(Guid Id, HubClient Page)>();
-        for (var i = 0; i < Pages; i++)
+        for (var i = 0; i < PageCount; i++)
         {
             var reader = Guid.NewGuid();
-            await SaveAsync(staff, reader, end: null);
+            await SaveReaderAsync(staff, reader, end: null);
             readers.Add(
                 (
                     reader,
@@ -35,24 +35,24 @@ internal static class Revocation
         }
 
         Console.WriteLine(
-            $"{Pages:N0} readers' pages connected: {await MeasureIdleCpuAsync(door):0.0} % of a processor"
+            $"{PageCount:N0} readers' pages connected: {await MeasureIdleCpuAsync(door):0.0} % of a processor"
         );
         var calls = new Samples();
         var ends = new Samples();
-        foreach (var (reader, page) in readers.Take(Revocations))
+        foreach (var (reader, page) in readers.Take(RevocationCount))
         {
             var begun = Stopwatch.GetTimestamp();
-            await SaveAsync(staff, reader, end: "2020-01-01T00:00:00Z");
-            calls.Add(begun);
+            await SaveReaderAsync(staff, reader, end: "2020-01-01T00:00:00Z");
+            calls.AddElapsedSince(begun);
             await WaitForDisconnectAsync(page);
-            ends.Add(begun);
+            ends.AddElapsedSince(begun);
         }
 
         Console.WriteLine($"baseline, the revoking request alone: {calls}");
         Console.WriteLine($"expired readers, time to disconnect: {ends}, longest {ends.Percentile(1):0} ms");
 
         ends.Clear();
-        for (var i = 0; i < Revocations; i++)
+        for (var i = 0; i < RevocationCount; i++)
         {
             using var made = await staff.PostAsJsonAsync("/api/print/terminals", new { name = "Hall" });
             var terminal = await made.Content.ReadFromJsonAsync<JsonElement>();
@@ -66,7 +66,7 @@ internal static class Revocation
                 await staff.DeleteAsync(new Uri($"/api/tokens/{terminal.GetProperty("id")}", UriKind.Relative))
             ).EnsureSuccessStatusCode();
             await WaitForDisconnectAsync(kiosk);
-            ends.Add(begun);
+            ends.AddElapsedSince(begun);
         }
 
         Console.WriteLine($"terminals whose token was revoked: {ends}, longest {ends.Percentile(1):0} ms");
@@ -80,11 +80,11 @@ internal static class Revocation
     {
         await Task.Delay(TimeSpan.FromSeconds(2), TimeProvider.System);
         var before = ProcessUsage.Read(process.Id);
-        await Task.Delay(s_idle, TimeProvider.System);
-        return 100 * (ProcessUsage.Read(process.Id).Since(before).Processor / s_idle);
+        await Task.Delay(s_idleDuration, TimeProvider.System);
+        return 100 * (ProcessUsage.Read(process.Id).Since(before).Processor / s_idleDuration);
     }
 
-    private static async Task SaveAsync(HttpClient staff, Guid reader, string? end) =>
+    private static async Task SaveReaderAsync(HttpClient staff, Guid reader, string? end) =>
         (
             await staff.PostAsJsonAsync(
                 $"/qrcode/bench/save-reader/{reader}",

@@ -10,7 +10,7 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
     private const int Apis = 2;
     private const int Readers = 12;
     private const int DefaultKills = 30;
-    private const int ScansBetween = 5;
+    private const int ScansBetweenFaults = 5;
     private const string Campaign = "chaos";
 
     /// <param name="arguments">
@@ -22,7 +22,7 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
         var seed = GetIntOption(arguments, "--seed") ?? Random.Shared.Next();
         Console.WriteLine($"{kills} rounds of faults, --seed {seed}");
         await using var cluster = await ProcessCluster.StartAsync(Silos, Apis, CancellationToken.None);
-        var venue = await Venue.OpenAsync(
+        var venue = await TestCampaign.CreateAsync(
             cluster.Apis[0].Process.BaseAddress,
             ApiProcess.AdminToken,
             Campaign,
@@ -45,14 +45,17 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
         }
 
         var violations = load.History.Check(
-            await StoredLog.ReadAsync(cluster.Database, Campaign, CancellationToken.None)
+            await StoredLog.ReadAsync(cluster.DatabaseConnectionString, Campaign, CancellationToken.None)
         );
         Console.WriteLine(
             $"in {TimeProvider.System.GetElapsedTime(started).TotalSeconds:N0} s: "
                 + $"{string.Join(", ", chaos.FaultCounts.Select(fault => $"{fault.Value} {fault.Key}"))}"
         );
         Console.WriteLine(
-            load.History.Report(violations, chaos.Waits.Values.SelectMany(times => times).Max(wait => wait.Client))
+            load.History.FormatReport(
+                violations,
+                chaos.Waits.Values.SelectMany(times => times).Max(wait => wait.Client)
+            )
         );
         Console.WriteLine(
             "longest wait per fault         count      clients: median, longest        page pushes: median, longest"
@@ -92,16 +95,16 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
 
     private async Task RunAsync(int kills)
     {
-        await load.WaitForAcknowledgementsAsync(ScansBetween, CancellationToken.None);
+        await load.WaitForAcknowledgementsAsync(ScansBetweenFaults, CancellationToken.None);
         for (var round = 0; round < kills; round++)
         {
             // Each round kills a silo, sometimes while a second silo has another fault. After recovery, the round may
             // inject one more fault.
-            var kill = faults.Kill();
+            var kill = faults.CreateSiloKill();
             if (faults.ShouldOverlap)
             {
                 await InjectAndRecoverAsync("concurrent faults", () =>
-                    Task.WhenAll(InjectAsync(kill), InjectAsync(faults.OnAnotherSilo()))
+                    Task.WhenAll(InjectAsync(kill), InjectAsync(faults.CreateFaultOnAnotherSilo()))
                 );
             }
             else
@@ -109,7 +112,7 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
                 await InjectAndRecoverAsync(kill.Name, () => InjectAsync(kill));
             }
 
-            if (faults.NextOrNone() is { } other)
+            if (faults.PickRandomFaultOrNone() is { } other)
             {
                 await InjectAndRecoverAsync(other.Name, () => InjectAsync(other));
             }
@@ -122,7 +125,7 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
         pages.Gaps.TakeLongest();
         await inject();
         await cluster.UntilHealthyAsync(CancellationToken.None);
-        await load.WaitForAcknowledgementsAsync(ScansBetween, CancellationToken.None);
+        await load.WaitForAcknowledgementsAsync(ScansBetweenFaults, CancellationToken.None);
         await pages.WaitForPushesAsync();
         if (!Waits.TryGetValue(name, out var waits))
         {

@@ -11,19 +11,19 @@ internal sealed record ChaosFault(string Name, string Target, Func<Task> RunAsyn
 /// <summary>Chooses the next fault at random.</summary>
 internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
 {
-    private static readonly TimeSpan s_shortest = TimeSpan.FromMilliseconds(300);
-    private static readonly TimeSpan s_longest = TimeSpan.FromSeconds(8);
+    private static readonly TimeSpan s_minFaultDuration = TimeSpan.FromMilliseconds(300);
+    private static readonly TimeSpan s_maxFaultDuration = TimeSpan.FromSeconds(8);
     private static readonly string[] s_databaseStopModes = ["fast", "immediate"];
 
-    private ClusterSilo _killed = cluster.Silos[0];
+    private ClusterSilo _lastKilledSilo = cluster.Silos[0];
 
     /// <summary>Randomly decides whether a second fault occurs while a silo is down.</summary>
     public bool ShouldOverlap => random.Next(3) == 0;
 
     /// <summary>Returns a fault that kills a silo (kill -9) and restarts it.</summary>
-    public ChaosFault Kill()
+    public ChaosFault CreateSiloKill()
     {
-        var silo = _killed = cluster.Silos[random.Next(cluster.Silos.Length)];
+        var silo = _lastKilledSilo = cluster.Silos[random.Next(cluster.Silos.Length)];
         return new ChaosFault("silos killed", silo.Name, async () =>
         {
             await silo.Process.KillAsync();
@@ -32,53 +32,53 @@ internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
     }
 
     /// <summary>Returns a fault for a silo other than the one that was killed last.</summary>
-    public ChaosFault OnAnotherSilo()
+    public ChaosFault CreateFaultOnAnotherSilo()
     {
-        var others = cluster.Silos.Remove(_killed);
+        var others = cluster.Silos.Remove(_lastKilledSilo);
         return CreateSiloFault(others[random.Next(others.Length)]);
     }
 
     /// <summary>
     /// Picks a random fault for the database, an API process or a silo. Sometimes returns null, meaning no fault.
     /// </summary>
-    public ChaosFault? NextOrNone() =>
+    public ChaosFault? PickRandomFaultOrNone() =>
         random.Next(8) switch
         {
-            0 => DatabaseRestart(),
-            1 => ApiKill(),
+            0 => CreateDatabaseRestart(),
+            1 => CreateApiKill(),
             2 or 3 or 4 => CreateSiloFault(cluster.Silos[random.Next(cluster.Silos.Length)]),
             _ => null,
         };
 
     private ChaosFault CreateSiloFault(ClusterSilo silo)
     {
-        var time = s_shortest + ((s_longest - s_shortest) * random.NextDouble());
+        var time = s_minFaultDuration + ((s_maxFaultDuration - s_minFaultDuration) * random.NextDouble());
         var target = $"{silo.Name}, {time.TotalSeconds:N1} s";
         return random.Next(4) switch
         {
             0 or 1 => new ChaosFault("silos frozen", target, () =>
-                ForAsync(time, () => silo.Process.FreezeAsync(), () => silo.Process.ThawAsync())
+                InjectTemporarilyAsync(time, () => silo.Process.FreezeAsync(), () => silo.Process.ThawAsync())
             ),
             2 => new ChaosFault("silos cut off from the others", target, () =>
-                ForAsync(time, () => CutAsync(silo), HealAsync)
+                InjectTemporarilyAsync(time, () => PartitionSiloAsync(silo), HealAsync)
             ),
-            _ => new ChaosFault("silos cut off from the database", target, () => ForAsync(
+            _ => new ChaosFault("silos cut off from the database", target, () => InjectTemporarilyAsync(
                     time,
                     () =>
                     {
-                        silo.Database.Cut();
+                        silo.DatabaseRelay.Cut();
                         return Task.CompletedTask;
                     },
                     () =>
                     {
-                        silo.Database.Heal();
+                        silo.DatabaseRelay.Heal();
                         return Task.CompletedTask;
                     }
                 )),
         };
     }
 
-    private ChaosFault ApiKill()
+    private ChaosFault CreateApiKill()
     {
         var api = cluster.Apis[random.Next(cluster.Apis.Length)];
         return new ChaosFault("API processes killed", api.Process.BaseAddress.Authority, async () =>
@@ -88,23 +88,23 @@ internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
         });
     }
 
-    private ChaosFault DatabaseRestart()
+    private ChaosFault CreateDatabaseRestart()
     {
         var mode = s_databaseStopModes[random.Next(s_databaseStopModes.Length)];
-        var time = s_longest * random.NextDouble();
+        var time = s_maxFaultDuration * random.NextDouble();
         return new ChaosFault("database restarts", $"{mode}, {time.TotalSeconds:N1} s", () =>
-            ForAsync(time, () => cluster.Server.StopAsync(mode), cluster.Server.StartAgainAsync)
+            InjectTemporarilyAsync(time, () => cluster.Server.StopAsync(mode), cluster.Server.StartAgainAsync)
         );
     }
 
-    private static async Task ForAsync(TimeSpan time, Func<Task> begin, Func<Task> end)
+    private static async Task InjectTemporarilyAsync(TimeSpan time, Func<Task> begin, Func<Task> end)
     {
         await begin();
         await Task.Delay(time, TimeProvider.System);
         await end();
     }
 
-    private Task CutAsync(ClusterSilo silo)
+    private Task PartitionSiloAsync(ClusterSilo silo)
     {
         cluster.Partition(silo);
         return Task.CompletedTask;

@@ -14,14 +14,14 @@ internal sealed class ChaosPages : IAsyncDisposable
     private readonly CancellationTokenSource _stop = new();
     private readonly Task _running;
 
-    private ChaosPages(Venue venue, IReadOnlyList<ApiProcess> apis) =>
+    private ChaosPages(TestCampaign venue, IReadOnlyList<ApiProcess> apis) =>
         _running = Task.WhenAll(venue.Readers.Select((reader, i) => Task.Run(() => ListenAsync(apis, reader, i))));
 
     /// <summary>Tracks how long each page goes without receiving a push.</summary>
     public GapTracker Gaps { get; } = new();
 
     /// <summary>Opens one page per reader, distributed round-robin over the API processes.</summary>
-    public static ChaosPages Open(Venue venue, IReadOnlyList<ApiProcess> apis) => new(venue, apis);
+    public static ChaosPages Open(TestCampaign venue, IReadOnlyList<ApiProcess> apis) => new(venue, apis);
 
     /// <summary>Waits until every page has received a new push.</summary>
     public async Task WaitForPushesAsync()

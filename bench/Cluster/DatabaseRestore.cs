@@ -6,7 +6,7 @@ namespace Actors.Bench.Cluster;
 /// </summary>
 internal static class DatabaseRestore
 {
-    private const string Problem = "The database was replaced while this process was running";
+    private const string ExpectedErrorMessage = "The database was replaced while this process was running";
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(3);
 
     public static async Task<string> RunAsync()
@@ -17,18 +17,30 @@ internal static class DatabaseRestore
         await cluster.Server.BackUpAsync();
         await cluster.Server.StartAgainAsync();
         await cluster.UntilHealthyAsync(deadline.Token);
-        await Venue.OpenAsync(cluster.Apis[0].Process.BaseAddress, ApiProcess.AdminToken, "lost", 1, deadline.Token);
+        await TestCampaign.CreateAsync(
+            cluster.Apis[0].Process.BaseAddress,
+            ApiProcess.AdminToken,
+            "lost",
+            1,
+            deadline.Token
+        );
         var silo = cluster.Silos[0].Process;
 
         await cluster.Server.StopAsync();
         await cluster.Server.RestoreAsync();
         await cluster.Server.StartAgainAsync();
 
-        await silo.WaitForOutputAsync(Problem).WaitAsync(deadline.Token);
+        await silo.WaitForOutputAsync(ExpectedErrorMessage).WaitAsync(deadline.Token);
         await cluster.Apis[0].Process.KillAsync();
         await cluster.Apis[0].StartAsync(deadline.Token);
         await cluster.UntilHealthyAsync(deadline.Token);
-        await Venue.OpenAsync(cluster.Apis[0].Process.BaseAddress, ApiProcess.AdminToken, "kept", 1, deadline.Token);
+        await TestCampaign.CreateAsync(
+            cluster.Apis[0].Process.BaseAddress,
+            ApiProcess.AdminToken,
+            "kept",
+            1,
+            deadline.Token
+        );
         return "The silo stopped itself, and a new one serves the restored database.";
     }
 }

@@ -13,17 +13,25 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
     private static readonly TimeSpan s_databaseOutage = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_longerThanAnEviction = TimeSpan.FromSeconds(6);
 
-    private static readonly (string Name, Func<Task<string>> RunAsync)[] s_all =
+    private static readonly (string Name, Func<Task<string>> RunAsync)[] s_scenarios =
     [
-        UnderLoad("silo-frozen", faults => faults.FreezeSiloAsync()),
-        UnderLoad("silo-partitioned", faults => faults.PartitionSiloAsync(fromApisToo: false)),
-        UnderLoad("silo-isolated", faults => faults.PartitionSiloAsync(fromApisToo: true)),
-        UnderLoad("silo-loses-database", faults => faults.CutSiloFromDatabaseAsync()),
-        UnderLoad("silo-killed-one-leaves", faults => faults.KillOneSiloAndStopAnotherAsync()),
-        UnderLoad("database-outage", faults => faults.StopDatabaseAsync()),
-        UnderLoad("api-refused-by-silos", faults => faults.CutApiFromSilosAsync((gateway, api) => gateway.Refuse(api))),
-        UnderLoad("api-cut-from-silos", faults => faults.CutApiFromSilosAsync((gateway, api) => gateway.Cut(api))),
-        UnderLoad("rolling-restart", faults => faults.RestartSilosInTurnAsync(), allowsFailedRequests: false),
+        CreateScenarioUnderLoad("silo-frozen", faults => faults.FreezeSiloAsync()),
+        CreateScenarioUnderLoad("silo-partitioned", faults => faults.PartitionSiloAsync(fromApisToo: false)),
+        CreateScenarioUnderLoad("silo-isolated", faults => faults.PartitionSiloAsync(fromApisToo: true)),
+        CreateScenarioUnderLoad("silo-loses-database", faults => faults.CutSiloFromDatabaseAsync()),
+        CreateScenarioUnderLoad("silo-killed-one-leaves", faults => faults.KillOneSiloAndStopAnotherAsync()),
+        CreateScenarioUnderLoad("database-outage", faults => faults.StopDatabaseAsync()),
+        CreateScenarioUnderLoad("api-refused-by-silos", faults =>
+            faults.CutApiFromSilosAsync((gateway, api) => gateway.Refuse(api))
+        ),
+        CreateScenarioUnderLoad("api-cut-from-silos", faults =>
+            faults.CutApiFromSilosAsync((gateway, api) => gateway.Cut(api))
+        ),
+        CreateScenarioUnderLoad(
+            "rolling-restart",
+            faults => faults.RestartSilosInTurnAsync(),
+            allowsFailedRequests: false
+        ),
         ("database-restored", DatabaseRestore.RunAsync),
         ("simultaneous-start", SimultaneousStart.RunAsync),
     ];
@@ -33,7 +41,7 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
     /// <param name="names">The names of the scenarios to run. If empty, all scenarios run.</param>
     public static async Task RunAsync(string[] names)
     {
-        var known = s_all.Select(fault => fault.Name).ToList();
+        var known = s_scenarios.Select(fault => fault.Name).ToList();
         if (names.Except(known, StringComparer.Ordinal).FirstOrDefault() is { } unknown)
         {
             await Console.Error.WriteLineAsync(
@@ -44,7 +52,9 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
         }
 
         foreach (
-            var fault in s_all.Where(fault => names.Length == 0 || names.Contains(fault.Name, StringComparer.Ordinal))
+            var fault in s_scenarios.Where(fault =>
+                names.Length == 0 || names.Contains(fault.Name, StringComparer.Ordinal)
+            )
         )
         {
             Console.WriteLine($"\n{fault.Name}");
@@ -62,7 +72,7 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
         }
     }
 
-    private static (string Name, Func<Task<string>> RunAsync) UnderLoad(
+    private static (string Name, Func<Task<string>> RunAsync) CreateScenarioUnderLoad(
         string name,
         Func<Faults, Task> inject,
         bool allowsFailedRequests = true
@@ -89,7 +99,7 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
     {
         await Silo.Process.FreezeAsync();
         await cluster.UntilEvictedAsync(Silo, run.Cancel);
-        await run.WaitUntilServedAsync();
+        await run.WaitForAcknowledgedScansAsync();
         await Silo.Process.ThawAsync();
     }
 
@@ -101,11 +111,11 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
         cluster.Partition(Silo);
         if (fromApisToo)
         {
-            Silo.Gateway.Cut([.. cluster.Apis.Select(api => api.Process.Id)]);
+            Silo.GatewayRelay.Cut([.. cluster.Apis.Select(api => api.Process.Id)]);
         }
 
         await cluster.UntilEvictedAsync(Silo, run.Cancel);
-        await run.WaitUntilServedAsync();
+        await run.WaitForAcknowledgedScansAsync();
         cluster.HealNetwork();
     }
 
@@ -115,19 +125,19 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
     private async Task CutSiloFromDatabaseAsync()
     {
         var process = Silo.Process;
-        Silo.Database.Cut();
+        Silo.DatabaseRelay.Cut();
         await process.WaitForExitAsync(run.Cancel);
-        await run.WaitUntilServedAsync();
-        Silo.Database.Heal();
+        await run.WaitForAcknowledgedScansAsync();
+        Silo.DatabaseRelay.Heal();
     }
 
     /// <summary>Kills one silo and shuts down another. The remaining silo must serve all readers.</summary>
     private async Task KillOneSiloAndStopAnotherAsync()
     {
         await cluster.Silos[0].Process.KillAsync();
-        await run.WaitUntilServedAsync();
-        await cluster.Silos[1].Process.LeaveAsync();
-        await run.WaitUntilServedAsync();
+        await run.WaitForAcknowledgedScansAsync();
+        await cluster.Silos[1].Process.StopGracefullyAsync();
+        await run.WaitForAcknowledgedScansAsync();
         await Task.WhenAll(cluster.Silos.Take(2).Select(silo => silo.StartAsync(run.Cancel)));
     }
 
@@ -141,7 +151,7 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
         await Task.Delay(s_databaseOutage, TimeProvider.System, run.Cancel);
         await cluster.Server.StartAgainAsync();
         await cluster.UntilHealthyAsync(run.Cancel);
-        await run.WaitUntilServedAsync();
+        await run.WaitForAcknowledgedScansAsync();
         var after = await ReadGenerationsAsync();
         Check.That(before.SequenceEqual(after));
     }
@@ -156,7 +166,7 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
         var isolated = cluster.Apis[1].Process;
         foreach (var silo in cluster.Silos)
         {
-            cut(silo.Gateway, isolated.Id);
+            cut(silo.GatewayRelay, isolated.Id);
         }
 
         var outage = Task.Delay(s_longerThanAnEviction, TimeProvider.System, run.Cancel);
@@ -165,7 +175,7 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
         Check.That(response.StatusCode is HttpStatusCode.ServiceUnavailable);
         Check.That(response.Headers.RetryAfter is not null);
         await outage;
-        await run.WaitUntilServedAsync(cluster.Apis[0].Process);
+        await run.WaitForAcknowledgedScansAsync(cluster.Apis[0].Process);
         var after = await ReadGenerationsAsync();
         Check.That(before.SequenceEqual(after));
         cluster.HealNetwork();
@@ -175,9 +185,9 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
     {
         foreach (var silo in cluster.Silos)
         {
-            await silo.Process.LeaveAsync();
+            await silo.Process.StopGracefullyAsync();
             await silo.StartAsync(run.Cancel);
-            await run.WaitUntilServedAsync();
+            await run.WaitForAcknowledgedScansAsync();
         }
     }
 

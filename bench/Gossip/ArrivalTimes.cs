@@ -11,18 +11,18 @@ internal sealed class ArrivalTimes(int scans, int pages)
     private int _arrivals;
 
     /// <summary>The number of deliveries still expected. Every scan must arrive on every page.</summary>
-    public int Missing => scans * pages - _arrivals;
+    public int MissingArrivals => scans * pages - _arrivals;
 
     /// <summary>Scans acknowledged per second.</summary>
-    public double PerSecond =>
+    public double ScansPerSecond =>
         _acknowledged.Count(time => time > 0)
         / Stopwatch
             .GetElapsedTime(_acknowledged.Where(time => time > 0).DefaultIfEmpty(_started).Min(), _acknowledged.Max())
             .TotalSeconds;
 
-    public void Acknowledge(int scan, long now) => _acknowledged[scan] = now;
+    public void RecordAcknowledgement(int scan, long now) => _acknowledged[scan] = now;
 
-    public void Arrive(int scan, int page, long now)
+    public void RecordArrival(int scan, int page, long now)
     {
         if (Interlocked.CompareExchange(ref _arrived[scan * pages + page], now, 0) == 0)
         {
@@ -35,7 +35,7 @@ internal sealed class ArrivalTimes(int scans, int pages)
     {
         if (uuid.StartsWith(run.Prefix, StringComparison.Ordinal))
         {
-            Arrive(
+            RecordArrival(
                 int.Parse(uuid.AsSpan(run.Prefix.Length), CultureInfo.InvariantCulture),
                 page,
                 Stopwatch.GetTimestamp()
@@ -44,10 +44,10 @@ internal sealed class ArrivalTimes(int scans, int pages)
     }
 
     /// <summary>Waits until every scan has arrived on every page, or the timeout elapses.</summary>
-    public async Task SettleAsync(TimeSpan timeout)
+    public async Task WaitForArrivalsAsync(TimeSpan timeout)
     {
         var started = Stopwatch.GetTimestamp();
-        while (Missing > 0 && Stopwatch.GetElapsedTime(started) < timeout)
+        while (MissingArrivals > 0 && Stopwatch.GetElapsedTime(started) < timeout)
         {
             await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System);
         }
@@ -57,7 +57,7 @@ internal sealed class ArrivalTimes(int scans, int pages)
     /// Formats the p50 and p99 of three latencies: until a scan is acknowledged, until it arrives on one other page,
     /// and until it has arrived on all pages.
     /// </summary>
-    public string Describe(ScanRun run)
+    public string FormatLatencies(ScanRun run)
     {
         var (acknowledgements, given, all) = (new List<double>(), new List<double>(), new List<double>());
         for (var scan = 0; scan < scans; scan++)
@@ -67,12 +67,12 @@ internal sealed class ArrivalTimes(int scans, int pages)
                 continue;
             }
 
-            acknowledgements.Add(run.Since(scan, _acknowledged[scan]));
+            acknowledgements.Add(run.GetMillisecondsSinceScheduled(scan, _acknowledged[scan]));
             var arrivals = _arrived.AsSpan(scan * pages, pages);
             var other = arrivals[(scan + pages / 2) % pages];
             if (other > 0)
             {
-                given.Add(Since(scan, other));
+                given.Add(GetMillisecondsSinceAcknowledgement(scan, other));
             }
 
             if (!arrivals.Contains(0))
@@ -83,7 +83,7 @@ internal sealed class ArrivalTimes(int scans, int pages)
                     last = Math.Max(last, arrival);
                 }
 
-                all.Add(Since(scan, last));
+                all.Add(GetMillisecondsSinceAcknowledgement(scan, last));
             }
         }
 
@@ -100,6 +100,6 @@ internal sealed class ArrivalTimes(int scans, int pages)
         );
     }
 
-    private double Since(int scan, long arrival) =>
+    private double GetMillisecondsSinceAcknowledgement(int scan, long arrival) =>
         Math.Max(0, Stopwatch.GetElapsedTime(_acknowledged[scan], arrival).TotalMilliseconds);
 }

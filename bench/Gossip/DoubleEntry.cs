@@ -13,7 +13,7 @@ internal static class DoubleEntry
     public static async Task RunAsync()
     {
         await using var api = await ApiProcess.StartAsync(CancellationToken.None);
-        using var door = await Door.OpenAsync(api, "bench", CancellationToken.None);
+        using var door = await CampaignClient.OpenAsync(api, "bench", CancellationToken.None);
         await using var north = await DoorPage.OpenAsync(
             api,
             await door.AddReaderAsync("North", CancellationToken.None)
@@ -34,9 +34,9 @@ internal static class DoubleEntry
             }
 
             await pages[0].GoOnlineAsync();
-            await pages[0].UntilSentAsync();
+            await pages[0].WaitUntilScansAreSentAsync();
             var back = await pages[1].GoOnlineAsync();
-            var shown = await Task.WhenAll(pages.Select(page => page.UntilShownAsync(round)));
+            var shown = await Task.WhenAll(pages.Select(page => page.WaitForDoubleEntriesAsync(round)));
             onFirst.Add(shown[0] - back);
             onSecond.Add(shown[1] - back);
             onBoth.Add(shown.Max() - back);
@@ -49,13 +49,13 @@ internal static class DoubleEntry
         Console.WriteLine();
         Console.WriteLine("| | p50 | p99 | longest |");
         Console.WriteLine("|---|---:|---:|---:|");
-        Describe("shown on the page that reconnected first", onFirst);
-        Describe("shown on the page that reconnected second", onSecond);
-        Describe("shown on both", onBoth);
+        PrintLatencies("shown on the page that reconnected first", onFirst);
+        PrintLatencies("shown on the page that reconnected second", onSecond);
+        PrintLatencies("shown on both", onBoth);
         await DoubleEntryPolls.RunAsync(api);
     }
 
-    internal static void Describe(string what, IReadOnlyCollection<double> times)
+    internal static void PrintLatencies(string what, IReadOnlyCollection<double> times)
     {
         var samples = Samples.From(times);
         Console.WriteLine(
@@ -120,14 +120,14 @@ internal static class DoubleEntry
             await phone.Page.Locator("#answer-dismiss").ClickAsync();
         }
 
-        public Task UntilSentAsync() =>
+        public Task WaitUntilScansAreSentAsync() =>
             phone.Page.Locator("#pending", new() { HasText = "Tout est envoyé" }).WaitForAsync();
 
         /// <summary>
         /// Waits until the page shows at least <paramref name="count"/> double entries. Returns the time at which it
         /// did, in Unix milliseconds.
         /// </summary>
-        public Task<double> UntilShownAsync(int count) =>
+        public Task<double> WaitForDoubleEntriesAsync(int count) =>
             phone.Page.EvaluateAsync<double>(
                 """
                 count => new Promise(resolve => {

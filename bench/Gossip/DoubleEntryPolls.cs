@@ -8,8 +8,8 @@ namespace Actors.Bench.Gossip;
 /// </summary>
 internal static class DoubleEntryPolls
 {
-    private const int Pairs = 60;
-    private static readonly TimeSpan s_period = TimeSpan.FromSeconds(10);
+    private const int ReaderPairCount = 60;
+    private static readonly TimeSpan s_pollPeriod = TimeSpan.FromSeconds(10);
 
     public static async Task RunAsync(ApiProcess api)
     {
@@ -17,14 +17,14 @@ internal static class DoubleEntryPolls
         (
             await client.PutAsJsonAsync($"/api/campaigns/{DoorFixture.Campaign}", new { name = "Bench" })
         ).EnsureSuccessStatusCode();
-        var certificates = Enumerable.Range(0, Pairs).Select(_ => Guid.NewGuid()).ToArray();
+        var certificates = Enumerable.Range(0, ReaderPairCount).Select(_ => Guid.NewGuid()).ToArray();
         using var saved = await client.PostAsJsonAsync(
             $"/api/campaigns/{DoorFixture.Campaign}/certificates",
             certificates.Select(uuid => new { uuid, data = new { name = "Ada" } })
         );
         saved.EnsureSuccessStatusCode();
-        DoubleEntry.Describe(
-            $"every reader polls every 10 s: known to both, {Pairs} pairs",
+        DoubleEntry.PrintLatencies(
+            $"every reader polls every 10 s: known to both, {ReaderPairCount} pairs",
             await Task.WhenAll(certificates.Select(certificate => MeasureAsync(client, certificate)))
         );
     }
@@ -45,13 +45,20 @@ internal static class DoubleEntryPolls
         // Start timing at the moment when both readers come back online. Each then polls on its own schedule.
         var back = TimeProvider.System.GetTimestamp();
         var since = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds() - 1;
-        await Task.WhenAll(readers.Select(reader => PollUntilKnownAsync(client, reader, certificate, since)));
+        await Task.WhenAll(
+            readers.Select(reader => PollUntilOtherReadersScanArrivesAsync(client, reader, certificate, since))
+        );
         return TimeProvider.System.GetElapsedTime(back).TotalMilliseconds;
     }
 
-    private static async Task PollUntilKnownAsync(HttpClient client, Guid reader, Guid certificate, long cursor)
+    private static async Task PollUntilOtherReadersScanArrivesAsync(
+        HttpClient client,
+        Guid reader,
+        Guid certificate,
+        long cursor
+    )
     {
-        await Task.Delay(s_period * Random.Shared.NextDouble(), TimeProvider.System);
+        await Task.Delay(s_pollPeriod * Random.Shared.NextDouble(), TimeProvider.System);
         object[] events =
         [
             new
@@ -62,7 +69,7 @@ internal static class DoubleEntryPolls
             },
         ];
         object since = cursor;
-        using var timer = new PeriodicTimer(s_period);
+        using var timer = new PeriodicTimer(s_pollPeriod);
         do
         {
             using var response = await client.PostAsJsonAsync($"/pointage/?uuid={reader}", new { events, since });

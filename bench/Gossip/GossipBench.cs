@@ -66,7 +66,7 @@ internal static class GossipBench
         }
 
         Console.WriteLine();
-        await PollAsync(client, api.BaseAddress, silos, readers, 100, 25, () =>
+        await MeasurePollingAsync(client, api.BaseAddress, silos, readers, 100, 25, () =>
             certificates[Interlocked.Increment(ref next) % certificates.Length]
         );
         foreach (var silo in silos)
@@ -117,27 +117,27 @@ internal static class GossipBench
                         api.BaseAddress,
                         reader,
                         run,
-                        (scan, now) => times.Acknowledge(scan, now),
-                        (scan, now) => times.Arrive(scan, i, now)
+                        (scan, now) => times.RecordAcknowledgement(scan, now),
+                        (scan, now) => times.RecordArrival(scan, i, now)
                     )
             )
         );
         await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System);
-        var before = Processor(silos);
+        var before = GetSiloCpuTime(silos);
         var (apiBefore, clientBefore) = (ProcessUsage.Read(api.Id).Processor, Environment.CpuUsage.TotalTime);
         var started = Stopwatch.GetTimestamp();
         await run.SendAsync(number => pages[number % pages.Length].ScanAsync(number, certificate()));
-        await times.SettleAsync(s_arrivalTimeout);
+        await times.WaitForArrivalsAsync(s_arrivalTimeout);
         var elapsed = Stopwatch.GetElapsedTime(started);
         var (used, apiUsed, clientUsed) = (
-            (Processor(silos) - before) / elapsed,
+            (GetSiloCpuTime(silos) - before) / elapsed,
             (ProcessUsage.Read(api.Id).Processor - apiBefore) / elapsed,
             (Environment.CpuUsage.TotalTime - clientBefore) / elapsed
         );
         Console.WriteLine(
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"| {load.PerSecond} | {times.PerSecond:0} | {times.Describe(run)} | {times.Missing} | "
+                $"| {load.PerSecond} | {times.ScansPerSecond:0} | {times.FormatLatencies(run)} | {times.MissingArrivals} | "
                     + $"{used:0.00} | {apiUsed:0.00} | {clientUsed:0.00} |"
             )
         );
@@ -148,7 +148,7 @@ internal static class GossipBench
     }
 
     /// <summary>Measures the legacy protocol: every 10 s, each reader requests all events since its cursor.</summary>
-    private static async Task PollAsync(
+    private static async Task MeasurePollingAsync(
         HttpClient client,
         Uri server,
         List<SiloProcess> silos,
@@ -164,23 +164,25 @@ internal static class GossipBench
             readers
                 .Take(20)
                 .Select(reader =>
-                    ScanPage.ConnectAsync(server, reader, run, (scan, now) => times.Acknowledge(scan, now))
+                    ScanPage.ConnectAsync(server, reader, run, (scan, now) => times.RecordAcknowledgement(scan, now))
                 )
         );
         using var stop = new CancellationTokenSource();
-        var before = Processor(silos);
+        var before = GetSiloCpuTime(silos);
         var started = Stopwatch.GetTimestamp();
-        var polling = Task.WhenAll(readers.Select((reader, i) => PollAsync(client, reader, i, run, times, stop.Token)));
+        var polling = Task.WhenAll(
+            readers.Select((reader, i) => MeasurePollingAsync(client, reader, i, run, times, stop.Token))
+        );
         await run.SendAsync(number => scanners[number % scanners.Length].ScanAsync(number, certificate()));
-        await times.SettleAsync(s_arrivalTimeout);
+        await times.WaitForArrivalsAsync(s_arrivalTimeout);
         await stop.CancelAsync();
         var bytes = (await polling).Sum();
-        var used = (Processor(silos) - before) / Stopwatch.GetElapsedTime(started);
+        var used = (GetSiloCpuTime(silos) - before) / Stopwatch.GetElapsedTime(started);
         Console.WriteLine(
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"| {perSecond}, every reader polls every 10 s | {times.PerSecond:0} | {times.Describe(run)} | "
-                    + $"{times.Missing} | {used:0.00} | | |"
+                $"| {perSecond}, every reader polls every 10 s | {times.ScansPerSecond:0} | {times.FormatLatencies(run)} | "
+                    + $"{times.MissingArrivals} | {used:0.00} | | |"
             )
         );
         Console.WriteLine(
@@ -195,7 +197,7 @@ internal static class GossipBench
         }
     }
 
-    private static async Task<long> PollAsync(
+    private static async Task<long> MeasurePollingAsync(
         HttpClient client,
         string reader,
         int index,
@@ -245,6 +247,6 @@ internal static class GossipBench
         return bytes;
     }
 
-    private static TimeSpan Processor(List<SiloProcess> silos) =>
+    private static TimeSpan GetSiloCpuTime(List<SiloProcess> silos) =>
         silos.Aggregate(TimeSpan.Zero, (sum, silo) => sum + ProcessUsage.Read(silo.Id).Processor);
 }

@@ -8,10 +8,10 @@ namespace Actors.Bench.Gossip;
 /// </summary>
 internal static class GossipWire
 {
-    private const int Idle = 1_000;
-    private const int Scanning = 200;
-    private static readonly TimeSpan s_settling = TimeSpan.FromSeconds(25);
-    private static readonly TimeSpan s_resting = TimeSpan.FromSeconds(30);
+    private const int IdleReaders = 1_000;
+    private const int ScanningReaders = 200;
+    private static readonly TimeSpan s_settleTime = TimeSpan.FromSeconds(25);
+    private static readonly TimeSpan s_idleDuration = TimeSpan.FromSeconds(30);
     private static readonly (int PerSecond, int Seconds)[] s_loads = [(50, 8), (50, 10), (200, 10)];
 
     public static async Task RunAsync()
@@ -22,13 +22,13 @@ internal static class GossipWire
         Console.WriteLine("| | silos, processor s/min | API process | bytes/s between the silos |");
         Console.WriteLine("|---|---:|---:|---:|");
         await MeasureIdleAsync(cluster, "no readers");
-        var (readers, certificates) = await GossipBench.PrepareAsync(client, Idle);
+        var (readers, certificates) = await GossipBench.PrepareAsync(client, IdleReaders);
         var nothing = new ScanRun(1, 1);
         var pages = await Task.WhenAll(
             readers.Select(reader => ScanPage.ConnectAsync(api.BaseAddress, reader, nothing))
         );
-        await Task.Delay(s_settling, TimeProvider.System);
-        var (_, atRest) = await MeasureIdleAsync(cluster, $"{Idle:N0} connected pages, no scans");
+        await Task.Delay(s_settleTime, TimeProvider.System);
+        var (_, atRest) = await MeasureIdleAsync(cluster, $"{IdleReaders:N0} connected pages, no scans");
         foreach (var page in pages)
         {
             await page.DisposeAsync();
@@ -43,7 +43,7 @@ internal static class GossipWire
         var next = 0;
         foreach (var load in s_loads)
         {
-            await LoadAsync(cluster, readers[..Scanning], load, atRest, () =>
+            await MeasureLoadAsync(cluster, readers[..ScanningReaders], load, atRest, () =>
                 certificates[next++ % certificates.Length]
             );
         }
@@ -58,7 +58,7 @@ internal static class GossipWire
         var server = GetApiCpuTime(cluster);
         var bytes = GetBytesBetweenSilos(cluster);
         var started = Stopwatch.GetTimestamp();
-        await Task.Delay(s_resting, TimeProvider.System);
+        await Task.Delay(s_idleDuration, TimeProvider.System);
         var minutes = Stopwatch.GetElapsedTime(started).TotalMinutes;
         var perMinute = (GetSiloCpuTime(cluster) - silos).TotalSeconds / minutes;
         var perSecond = (GetBytesBetweenSilos(cluster) - bytes) / minutes / 60;
@@ -72,7 +72,7 @@ internal static class GossipWire
         return (perMinute, perSecond);
     }
 
-    private static async Task LoadAsync(
+    private static async Task MeasureLoadAsync(
         ProcessCluster cluster,
         string[] readers,
         (int PerSecond, int Seconds) load,
@@ -89,15 +89,15 @@ internal static class GossipWire
                         cluster.Apis[0].Process.BaseAddress,
                         reader,
                         run,
-                        (scan, now) => times.Acknowledge(scan, now),
-                        (scan, now) => times.Arrive(scan, i, now)
+                        (scan, now) => times.RecordAcknowledgement(scan, now),
+                        (scan, now) => times.RecordArrival(scan, i, now)
                     )
             )
         );
         await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System);
         var (bytes, started) = (GetBytesBetweenSilos(cluster), Stopwatch.GetTimestamp());
         await run.SendAsync(number => pages[number % pages.Length].ScanAsync(number, certificate()));
-        await times.SettleAsync(TimeSpan.FromSeconds(20));
+        await times.WaitForArrivalsAsync(TimeSpan.FromSeconds(20));
         var perEvent =
             (GetBytesBetweenSilos(cluster) - bytes - atRest * Stopwatch.GetElapsedTime(started).TotalSeconds)
             / run.Count;
@@ -105,7 +105,7 @@ internal static class GossipWire
             string.Create(
                 CultureInfo.InvariantCulture,
                 $"| {load.PerSecond} | {perEvent:0} | {perEvent / readers.Length:0.0} | "
-                    + $"{(double)pages.Sum(page => page.Bytes) / run.Count / pages.Length:0} |"
+                    + $"{(double)pages.Sum(page => page.BytesReceived) / run.Count / pages.Length:0} |"
             )
         );
         foreach (var page in pages)
@@ -120,7 +120,9 @@ internal static class GossipWire
     /// </summary>
     private static long GetBytesBetweenSilos(ProcessCluster cluster) =>
         cluster.Silos.Sum(silo =>
-            cluster.Silos.Where(other => other != silo).Sum(other => silo.Network.GetBytesForwarded(other.Process.Id))
+            cluster
+                .Silos.Where(other => other != silo)
+                .Sum(other => silo.SiloPortRelay.GetBytesForwarded(other.Process.Id))
         );
 
     private static TimeSpan GetSiloCpuTime(ProcessCluster cluster) =>

@@ -34,15 +34,19 @@ internal static class MeetingCalls
             links.Add((new Uri((string)meeting["is_running_url"]!).AbsolutePath, (string)meeting["join_user_url"]!));
         }
 
-        await JoinsAsync(bbb, links, creates);
-        await RunningAsync(bbb, server, links);
+        await MeasureJoinsAsync(bbb, links, creates);
+        await MeasureIsRunningAsync(bbb, server, links);
     }
 
-    private static async Task RunningAsync(BbbDouble bbb, ApiProcess server, List<(string Running, string Join)> links)
+    private static async Task MeasureIsRunningAsync(
+        BbbDouble bbb,
+        ApiProcess server,
+        List<(string Running, string Join)> links
+    )
     {
         Console.WriteLine(
             $"is-running, {Meetings} meetings, {GetRate.Callers} connections, medians of {GetRate.Rounds} "
-                + $"rounds of {GetRate.Window.TotalSeconds:0} s"
+                + $"rounds of {GetRate.RoundDuration.TotalSeconds:0} s"
         );
         var health = GetRate.BuildRequest(server.BaseAddress, "/healthz");
         var asked = links.Select(link => GetRate.BuildRequest(server.BaseAddress, link.Running)).ToList();
@@ -56,13 +60,15 @@ internal static class MeetingCalls
             .ToList();
         // Give every meeting grain time to activate and to poll BigBlueButton once.
         await Task.Delay(TimeSpan.FromSeconds(4), TimeProvider.System);
-        GetRate.Print("baseline: GET /healthz", server.BaseAddress, _ => health);
-        GetRate.Print("baseline: calling the double directly", bbb.Address, number => direct[number % Meetings]);
+        GetRate.MeasureAndPrint("baseline: GET /healthz", server.BaseAddress, _ => health);
+        GetRate.MeasureAndPrint("baseline: calling the double directly", bbb.Address, number =>
+            direct[number % Meetings]
+        );
         var before = bbb.GetCallCount("getMeetings");
-        GetRate.Print("is-running", server.BaseAddress, number => asked[number % Meetings]);
+        GetRate.MeasureAndPrint("is-running", server.BaseAddress, number => asked[number % Meetings]);
         var calls = bbb.GetCallCount("getMeetings") - before;
         Console.WriteLine(
-            $"  calls to BigBlueButton meanwhile: {calls} in {GetRate.Rounds * GetRate.Window.TotalSeconds:0} "
+            $"  calls to BigBlueButton meanwhile: {calls} in {GetRate.Rounds * GetRate.RoundDuration.TotalSeconds:0} "
                 + $"s, all of them getMeetings ({bbb.GetCallCount("isMeetingRunning")} isMeetingRunning calls, from the "
                 + "baseline)"
         );
@@ -71,7 +77,7 @@ internal static class MeetingCalls
     /// <summary>
     /// Compares the latency of calling the fake BigBlueButton server directly and through the API, with one caller.
     /// </summary>
-    private static async Task JoinsAsync(
+    private static async Task MeasureJoinsAsync(
         BbbDouble bbb,
         List<(string Running, string Join)> links,
         List<TimeSpan> creates

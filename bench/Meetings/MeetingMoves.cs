@@ -8,7 +8,7 @@ namespace Actors.Bench.Meetings;
 /// </summary>
 internal static class MeetingMoves
 {
-    private const int Deaths = 10;
+    private const int KillCount = 10;
     private static readonly TimeSpan s_retryDelay = TimeSpan.FromMilliseconds(100);
 
     public static async Task RunAsync()
@@ -27,7 +27,7 @@ internal static class MeetingMoves
         using var visitor = new HttpClient { Timeout = TimeSpan.FromSeconds(15) };
         visitor.DefaultRequestHeaders.Add("Accept", "text/html");
         var times = new List<double>();
-        for (var death = 0; death < Deaths; death++)
+        for (var death = 0; death < KillCount; death++)
         {
             using var made = await admin.PostAsJsonAsync(
                 new Uri("/bbb/pool/meeting/", UriKind.Relative),
@@ -38,11 +38,11 @@ internal static class MeetingMoves
                 (string)meeting["guid"]!,
                 new[] { (string)meeting["join_agent_url"]!, (string)meeting["join_user_url"]! }
             );
-            await Task.WhenAll(links.Select(link => EnterAsync(visitor, link)));
+            await Task.WhenAll(links.Select(link => RetryJoinAsync(visitor, link)));
             var (dying, living) = one.Conferences.ContainsKey(guid) ? (one, other) : (other, one);
             await dying.KillAsync();
             var began = TimeProvider.System.GetTimestamp();
-            await Task.WhenAll(links.Select(link => EnterAsync(visitor, link)));
+            await Task.WhenAll(links.Select(link => RetryJoinAsync(visitor, link)));
             times.Add(TimeProvider.System.GetElapsedTime(began).TotalSeconds);
             if (living.Conferences[guid].People.Count != links.Length)
             {
@@ -53,13 +53,13 @@ internal static class MeetingMoves
         }
 
         Console.WriteLine(
-            $"BigBlueButton failover, until both participants have rejoined with their existing links, {Deaths} times: "
-                + $"median {times.Order().ElementAt(Deaths / 2):0.0} s, longest {times.Max():0.0} s"
+            $"BigBlueButton failover, until both participants have rejoined with their existing links, {KillCount} times: "
+                + $"median {times.Order().ElementAt(KillCount / 2):0.0} s, longest {times.Max():0.0} s"
         );
     }
 
     /// <summary>Opens a join link repeatedly, until the response is the conference page.</summary>
-    private static async Task EnterAsync(HttpClient visitor, string link)
+    private static async Task RetryJoinAsync(HttpClient visitor, string link)
     {
         while (true)
         {

@@ -17,7 +17,7 @@ internal static class PushCrypto
     private const int Rounds = 5;
     private const string Origin = "https://push.example.org";
     private const string Subject = "mailto:bench@example.org";
-    private static readonly TimeSpan s_window = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_roundDuration = TimeSpan.FromSeconds(2);
     private static readonly string s_text = new('x', 200);
 
     public static async Task RunAsync()
@@ -57,18 +57,22 @@ internal static class PushCrypto
         // The first round is a warm-up.
         for (var round = 0; round <= Rounds; round++)
         {
-            webPushRates.Add(await peer.MeasureAsync(s_window));
+            webPushRates.Add(await peer.MeasureAsync(s_roundDuration));
             signed.Add(await MeasureAsync(() => SendAsync(authentication)));
             cachedTokenRates.Add(await MeasureAsync(() => SendAsync(cached)));
         }
 
         Console.WriteLine(
             $"messages of {s_text.Length} bytes a second on one thread, medians of {Rounds} rounds of "
-                + $"{s_window.TotalSeconds:0} s"
+                + $"{s_roundDuration.TotalSeconds:0} s"
         );
-        var baseline = Print("baseline: web-push generateRequestDetails (signs each)", webPushRates, baseline: null);
-        Print("encrypted, with a token signed for each", signed, baseline);
-        Print("encrypted, with a cached token per push service", cachedTokenRates, baseline);
+        var baseline = PrintRate(
+            "baseline: web-push generateRequestDetails (signs each)",
+            webPushRates,
+            baseline: null
+        );
+        PrintRate("encrypted, with a token signed for each", signed, baseline);
+        PrintRate("encrypted, with a cached token per push service", cachedTokenRates, baseline);
 
         async ValueTask SendAsync(VapidAuthentication by) =>
             await client.RequestPushMessageDeliveryAsync(
@@ -84,7 +88,7 @@ internal static class PushCrypto
     {
         var began = Stopwatch.GetTimestamp();
         var count = 0;
-        while (Stopwatch.GetElapsedTime(began) < s_window)
+        while (Stopwatch.GetElapsedTime(began) < s_roundDuration)
         {
             await send();
             count++;
@@ -93,7 +97,7 @@ internal static class PushCrypto
         return count / Stopwatch.GetElapsedTime(began).TotalSeconds;
     }
 
-    private static double Print(string what, List<double> rates, double? baseline)
+    private static double PrintRate(string what, List<double> rates, double? baseline)
     {
         var sorted = rates.Skip(1).Order().ToList();
         var median = sorted[sorted.Count / 2];

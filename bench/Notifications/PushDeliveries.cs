@@ -12,10 +12,10 @@ internal static class PushDeliveries
 {
     private const int Users = 100_000;
     private const int AcceptanceRounds = 5;
-    private const int BareRequests = 30_000;
-    private const int BareCallers = 256;
-    private const int BareBytes = 512;
-    private static readonly TimeSpan s_down = TimeSpan.FromMinutes(1);
+    private const int BaselineRequests = 30_000;
+    private const int BaselineCallers = 256;
+    private const int BaselineBytes = 512;
+    private static readonly TimeSpan s_outageDuration = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_deliveryTimeout = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(5);
     private static readonly TimeSpan s_singleSendInterval = TimeSpan.FromSeconds(1);
@@ -33,17 +33,22 @@ internal static class PushDeliveries
         await audience.SubscribeAsync(users);
         Console.WriteLine(
             $"{users} users subscribed a browser each in {Stopwatch.GetElapsedTime(began).TotalSeconds:0} s; "
-                + $"the API process uses {Megabytes(server)} MB"
+                + $"the API process uses {GetResidentMegabytes(server)} MB"
         );
         if (arguments.Contains("kill", StringComparer.Ordinal))
         {
-            await KillAsync(server, sink, audience, [.. Enumerable.Range(0, users).Select(PushAudience.GetUserId)]);
+            await MeasureKillAsync(
+                server,
+                sink,
+                audience,
+                [.. Enumerable.Range(0, users).Select(PushAudience.GetUserId)]
+            );
             return;
         }
 
         Console.WriteLine(
-            $"baseline: {BareRequests} requests of {BareBytes} bytes by a bare client, "
-                + $"{await BareAsync(sink):0} a second"
+            $"baseline: {BaselineRequests} requests of {BaselineBytes} bytes by a bare client, "
+                + $"{await MeasureBaselineAsync(sink):0} a second"
         );
 
         var everybody = Enumerable.Range(0, users).Select(PushAudience.GetUserId).ToList();
@@ -53,14 +58,14 @@ internal static class PushDeliveries
                 + $"the median of {AcceptanceRounds}, {accepted.Percentile(1):0} at most"
         );
 
-        await DeliverAsync("all at once", server, sink, audience, everybody, down: null);
-        await DeliverAsync(
-            $"after {s_down.TotalSeconds:0} s without the push service",
+        await MeasureDeliveryAsync("all at once", server, sink, audience, everybody, down: null);
+        await MeasureDeliveryAsync(
+            $"after {s_outageDuration.TotalSeconds:0} s without the push service",
             server,
             sink,
             audience,
             everybody,
-            s_down
+            s_outageDuration
         );
     }
 
@@ -68,9 +73,14 @@ internal static class PushDeliveries
     /// Kills the API process (kill -9) after a tenth of the deliveries, restarts it, and counts lost and duplicate
     /// messages.
     /// </summary>
-    private static async Task KillAsync(ApiProcess server, PushSink sink, PushAudience audience, List<string> users)
+    private static async Task MeasureKillAsync(
+        ApiProcess server,
+        PushSink sink,
+        PushAudience audience,
+        List<string> users
+    )
     {
-        sink.Expect(users.Count);
+        sink.ResetCounters(users.Count);
         await audience.SendAsync(
             new
             {
@@ -82,19 +92,19 @@ internal static class PushDeliveries
         using var deadline = new CancellationTokenSource(s_deliveryTimeout);
         await UntilAsync(users.Count / 10);
         await server.KillAsync();
-        var before = sink.Count;
+        var before = sink.ReachedDeviceCount;
         var began = Stopwatch.GetTimestamp();
         await server.RestartAsync(deadline.Token, s_settings);
         await UntilAsync(users.Count);
         Console.WriteLine(
-            $"killed after {before} deliveries: {sink.Count} of {users.Count} delivered "
-                + $"{Stopwatch.GetElapsedTime(began, sink.LastAt).TotalSeconds:0.0} s later, {sink.Duplicates} of them "
+            $"killed after {before} deliveries: {sink.ReachedDeviceCount} of {users.Count} delivered "
+                + $"{Stopwatch.GetElapsedTime(began, sink.LastArrivalAt).TotalSeconds:0.0} s later, {sink.Duplicates} of them "
                 + "twice"
         );
 
         async Task UntilAsync(int count)
         {
-            while (sink.Count < count && !deadline.IsCancellationRequested)
+            while (sink.ReachedDeviceCount < count && !deadline.IsCancellationRequested)
             {
                 await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System);
             }
@@ -127,7 +137,7 @@ internal static class PushDeliveries
         return [.. times.Skip(1)];
     }
 
-    private static async Task DeliverAsync(
+    private static async Task MeasureDeliveryAsync(
         string what,
         ApiProcess server,
         PushSink sink,
@@ -137,7 +147,7 @@ internal static class PushDeliveries
     )
     {
         var before = ProcessUsage.Read(server.Id);
-        sink.Expect(users.Count);
+        sink.ResetCounters(users.Count);
         if (down is not null)
         {
             await sink.StopAsync();
@@ -164,19 +174,19 @@ internal static class PushDeliveries
         using var deadline = new CancellationTokenSource(s_deliveryTimeout);
         var singles = MeasureSingleSendsAsync(what, sink, audience, users.Count, deadline.Token);
         var peakBytes = 0L;
-        while (sink.Count < users.Count && !deadline.IsCancellationRequested)
+        while (sink.ReachedDeviceCount < users.Count && !deadline.IsCancellationRequested)
         {
             peakBytes = Math.Max(peakBytes, server.ResidentBytes);
             await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System);
         }
 
-        var took = Stopwatch.GetElapsedTime(began, sink.LastAt);
+        var took = Stopwatch.GetElapsedTime(began, sink.LastArrivalAt);
         var used = ProcessUsage.Read(server.Id).Since(before);
         var single = Samples.From(await singles);
         Console.WriteLine(what);
         Console.WriteLine(
-            $"  202 after {accepted.TotalMilliseconds:0} ms; {sink.Count} of {users.Count} delivered in "
-                + $"{took.TotalSeconds:0.0} s, {sink.Count / took.TotalSeconds:0} a second, {sink.Duplicates} of them "
+            $"  202 after {accepted.TotalMilliseconds:0} ms; {sink.ReachedDeviceCount} of {users.Count} delivered in "
+                + $"{took.TotalSeconds:0.0} s, {sink.ReachedDeviceCount / took.TotalSeconds:0} a second, {sink.Duplicates} of them "
                 + "twice"
         );
         Console.WriteLine(
@@ -198,7 +208,7 @@ internal static class PushDeliveries
     )
     {
         var times = new List<double>();
-        for (var i = 0; sink.Count < others && !deadline.IsCancellationRequested; i++)
+        for (var i = 0; sink.ReachedDeviceCount < others && !deadline.IsCancellationRequested; i++)
         {
             var user = string.Create(CultureInfo.InvariantCulture, $"single-{what.Length}-{i}");
             await audience.SubscribeAsync(user, sink.GetEndpoint(user));
@@ -211,13 +221,13 @@ internal static class PushDeliveries
                     summary = "Your permit is ready",
                 }
             );
-            while (sink.ArrivedAt(user) is null && !deadline.IsCancellationRequested)
+            while (sink.GetArrivalTime(user) is null && !deadline.IsCancellationRequested)
             {
                 await Task.Delay(s_pause, TimeProvider.System, deadline);
             }
 
             times.Add(
-                Stopwatch.GetElapsedTime(began, sink.ArrivedAt(user) ?? Stopwatch.GetTimestamp()).TotalMilliseconds
+                Stopwatch.GetElapsedTime(began, sink.GetArrivalTime(user) ?? Stopwatch.GetTimestamp()).TotalMilliseconds
             );
             await Task.Delay(s_singleSendInterval, TimeProvider.System, CancellationToken.None);
         }
@@ -228,15 +238,15 @@ internal static class PushDeliveries
     /// <summary>
     /// Measures the baseline: HTTP/2 requests per second to the push service, without encryption, signing or storage.
     /// </summary>
-    private static async Task<double> BareAsync(PushSink sink)
+    private static async Task<double> MeasureBaselineAsync(PushSink sink)
     {
         using var http = new HttpClient(new SocketsHttpHandler { EnableMultipleHttp2Connections = true });
-        var body = new byte[BareBytes];
+        var body = new byte[BaselineBytes];
         var began = Stopwatch.GetTimestamp();
         await Parallel.ForAsync(
             0,
-            BareRequests,
-            new ParallelOptions { MaxDegreeOfParallelism = BareCallers },
+            BaselineRequests,
+            new ParallelOptions { MaxDegreeOfParallelism = BaselineCallers },
             async (_, cancellationToken) =>
             {
                 using var request = new HttpRequestMessage(HttpMethod.Post, sink.GetEndpoint("bare"))
@@ -249,8 +259,8 @@ internal static class PushDeliveries
                 response.EnsureSuccessStatusCode();
             }
         );
-        return BareRequests / Stopwatch.GetElapsedTime(began).TotalSeconds;
+        return BaselineRequests / Stopwatch.GetElapsedTime(began).TotalSeconds;
     }
 
-    private static long Megabytes(ApiProcess server) => server.ResidentBytes >> 20;
+    private static long GetResidentMegabytes(ApiProcess server) => server.ResidentBytes >> 20;
 }

@@ -14,21 +14,21 @@ internal sealed class PushSink : IAsyncDisposable
 {
     private const string Prefix = "/push/";
     private readonly int _port = LoopbackPorts.Next();
-    private readonly ConcurrentDictionary<string, long> _awaited = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, long> _arrivalTimes = new(StringComparer.Ordinal);
     private WebApplication? _app;
     private int[] _deliveries = [];
     private int _count;
 
     /// <summary>The number of devices that have received a message since the counters were last reset.</summary>
-    public int Count => _count;
+    public int ReachedDeviceCount => _count;
 
-    /// <summary>The timestamp at which <see cref="Count"/> last increased.</summary>
-    public long LastAt { get; private set; }
+    /// <summary>The timestamp at which <see cref="ReachedDeviceCount"/> last increased.</summary>
+    public long LastArrivalAt { get; private set; }
 
     /// <summary>The number of duplicate deliveries.</summary>
     public int Duplicates => _deliveries.Sum(times => Math.Max(0, times - 1));
 
-    /// <summary>Returns the push URL of a numbered device. Its messages are included in <see cref="Count"/>.</summary>
+    /// <summary>Returns the push URL of a numbered device. Its messages are included in <see cref="ReachedDeviceCount"/>.</summary>
     public Uri GetEndpoint(int device) =>
         new(string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{_port}{Prefix}{device}"));
 
@@ -36,14 +36,14 @@ internal sealed class PushSink : IAsyncDisposable
     public Uri GetEndpoint(string device) => new($"http://127.0.0.1:{_port}{Prefix}{device}");
 
     /// <summary>Resets the counters, and allocates one for each of <paramref name="devices"/> devices.</summary>
-    public void Expect(int devices)
+    public void ResetCounters(int devices)
     {
         _deliveries = new int[devices];
         _count = 0;
     }
 
     /// <summary>Returns the timestamp of a named device's first message, or null if none has arrived.</summary>
-    public long? ArrivedAt(string device) => _awaited.TryGetValue(device, out var at) ? at : null;
+    public long? GetArrivalTime(string device) => _arrivalTimes.TryGetValue(device, out var at) ? at : null;
 
     /// <summary>Starts or restarts the service, always on the same port.</summary>
     public async Task StartAsync()
@@ -79,12 +79,12 @@ internal sealed class PushSink : IAsyncDisposable
         var device = http.Request.Path.Value![Prefix.Length..];
         if (!int.TryParse(device, NumberStyles.None, CultureInfo.InvariantCulture, out var number))
         {
-            _awaited.TryAdd(device, Stopwatch.GetTimestamp());
+            _arrivalTimes.TryAdd(device, Stopwatch.GetTimestamp());
         }
         else if (number < _deliveries.Length && Interlocked.Increment(ref _deliveries[number]) == 1)
         {
             Interlocked.Increment(ref _count);
-            LastAt = Stopwatch.GetTimestamp();
+            LastArrivalAt = Stopwatch.GetTimestamp();
         }
 
         http.Response.StatusCode = StatusCodes.Status201Created;

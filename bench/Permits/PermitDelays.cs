@@ -9,11 +9,11 @@ namespace Actors.Bench.Permits;
 /// </summary>
 internal static class PermitDelays
 {
-    private const int Watched = 20;
-    private const int FirstWatched = 9_000_000;
-    private static readonly TimeSpan s_allowed = TimeSpan.FromDays(7);
-    private static readonly TimeSpan s_untilTheFirst = TimeSpan.FromSeconds(45);
-    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(200);
+    private const int MeasuredDossiers = 20;
+    private const int FirstMeasuredNumber = 9_000_000;
+    private static readonly TimeSpan s_reviewTimeLimit = TimeSpan.FromDays(7);
+    private static readonly TimeSpan s_timeUntilFirstAlert = TimeSpan.FromSeconds(45);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(200);
 
     public static async Task RunAsync(string[] arguments)
     {
@@ -31,31 +31,31 @@ internal static class PermitDelays
                     new SampleDossier().WithNumber(1_000_000 + i).WithState("received", now.AddMinutes(-i % 7_200))
                 )
         );
-        var limit = TimeProvider.System.GetUtcNow() + s_untilTheFirst;
+        var limit = TimeProvider.System.GetUtcNow() + s_timeUntilFirstAlert;
         var limits = Enumerable
-            .Range(0, Watched)
-            .ToDictionary(i => new SampleDossier().WithNumber(FirstWatched + i).Key, i => limit.AddSeconds(i));
+            .Range(0, MeasuredDossiers)
+            .ToDictionary(i => new SampleDossier().WithNumber(FirstMeasuredNumber + i).Key, i => limit.AddSeconds(i));
         await ImportAsync(
             staff,
             Enumerable
-                .Range(0, Watched)
+                .Range(0, MeasuredDossiers)
                 .Select(i =>
                     new SampleDossier()
-                        .WithNumber(FirstWatched + i)
-                        .WithState("received", limit.AddSeconds(i) - s_allowed)
+                        .WithNumber(FirstMeasuredNumber + i)
+                        .WithState("received", limit.AddSeconds(i) - s_reviewTimeLimit)
                 )
         );
         Console.WriteLine(
-            $"{count:N0} open dossiers; {Watched} more fall due a second apart, starting in "
-                + $"{s_untilTheFirst.TotalSeconds:0} s; kill -9 and restart"
+            $"{count:N0} open dossiers; {MeasuredDossiers} more fall due a second apart, starting in "
+                + $"{s_timeUntilFirstAlert.TotalSeconds:0} s; kill -9 and restart"
         );
         await server.KillAsync();
         await server.RestartAsync(CancellationToken.None);
         using var again = server.CreateClient();
         var late = new Dictionary<string, TimeSpan>(StringComparer.Ordinal);
-        while (late.Count < Watched)
+        while (late.Count < MeasuredDossiers)
         {
-            await Task.Delay(s_pause, TimeProvider.System);
+            await Task.Delay(s_pollInterval, TimeProvider.System);
             var alerts = JsonNode.Parse(
                 await again.GetStringAsync(new Uri("/api/alerts?open=true", UriKind.Relative))
             )!;
@@ -73,7 +73,7 @@ internal static class PermitDelays
         var sorted = late.Values.Order().ToList();
         Console.WriteLine(
             $"alert delay after the deadline: minimum {sorted[0].TotalSeconds:0.0} s, median "
-                + $"{sorted[Watched / 2].TotalSeconds:0.0} s, maximum {sorted[^1].TotalSeconds:0.0} s (target: 60)"
+                + $"{sorted[MeasuredDossiers / 2].TotalSeconds:0.0} s, maximum {sorted[^1].TotalSeconds:0.0} s (target: 60)"
         );
     }
 

@@ -8,8 +8,8 @@ namespace Actors.Bench.Permits;
 /// </summary>
 internal static class PermitOffice
 {
-    private const int First = 1_000_000;
-    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(50);
+    private const int FirstDossierNumber = 1_000_000;
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(50);
 
     public static async Task RunAsync(string[] arguments)
     {
@@ -20,7 +20,7 @@ internal static class PermitOffice
         var file = Path.GetTempFileName();
         try
         {
-            var month = Write(file, count);
+            var month = WriteImportFile(file, count);
             await MeasureAsync($"import of {count:N0} dossiers, {new FileInfo(file).Length >> 20} MB", count, () =>
                 ImportAsync(staff, file)
             );
@@ -48,11 +48,11 @@ internal static class PermitOffice
         }
 
         var health = GetRate.BuildRequest(server.BaseAddress, "/healthz");
-        GetRate.Print("baseline: GET /healthz", server.BaseAddress, _ => health);
-        GetRate.Print("permit checks, each recorded", server.BaseAddress, number =>
+        GetRate.MeasureAndPrint("baseline: GET /healthz", server.BaseAddress, _ => health);
+        GetRate.MeasureAndPrint("permit checks, each recorded", server.BaseAddress, number =>
             GetRate.BuildRequest(
                 server.BaseAddress,
-                $"/api/v1/apt_validity_check/{First + (number % (count / 2) * 2)}/1990-12-10"
+                $"/api/v1/apt_validity_check/{FirstDossierNumber + (number % (count / 2) * 2)}/1990-12-10"
             )
         );
     }
@@ -61,7 +61,7 @@ internal static class PermitOffice
     /// Writes an import file in which half of the dossiers were decided last month and the others are under review.
     /// </summary>
     /// <returns>The date one month ago.</returns>
-    private static DateOnly Write(string path, int count)
+    private static DateOnly WriteImportFile(string path, int count)
     {
         var now = TimeProvider.System.GetUtcNow();
         var today = DateOnly.FromDateTime(now.UtcDateTime);
@@ -70,7 +70,7 @@ internal static class PermitOffice
         using var lines = new StreamWriter(path);
         for (var i = 0; i < count; i++)
         {
-            var dossier = new SampleDossier().WithNumber(First + i);
+            var dossier = new SampleDossier().WithNumber(FirstDossierNumber + i);
             lines.WriteLine(
                 i % 2 == 0
                     ? dossier
@@ -113,7 +113,7 @@ internal static class PermitOffice
                 return;
             }
 
-            await Task.Delay(s_pause, TimeProvider.System);
+            await Task.Delay(s_pollInterval, TimeProvider.System);
         }
     }
 

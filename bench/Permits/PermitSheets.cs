@@ -8,7 +8,7 @@ namespace Actors.Bench.Permits;
 /// </summary>
 internal static class PermitSheets
 {
-    private const string Write = "write";
+    private const string WriteArgument = "write";
     private const int Rounds = 3;
     private const int Dossiers = 100_000;
     private static readonly DossierGroup s_group = new("75", "75 - Paris");
@@ -16,7 +16,7 @@ internal static class PermitSheets
 
     public static async Task RunAsync(string[] arguments)
     {
-        if (arguments is [Write, var kind, var target])
+        if (arguments is [WriteArgument, var kind, var target])
         {
             await WriteTwiceAsync(kind, target);
             return;
@@ -35,7 +35,7 @@ internal static class PermitSheets
                 await MeasureAsync("exceljs, its streaming writer", file, whole, () =>
                     exceljs.Start("write.mjs", what, "streaming", $"{Dossiers}", file)
                 );
-                await MeasureAsync("this project", file, whole, () => StartSelf(what, file));
+                await MeasureAsync("this project", file, whole, () => StartWriterProcess(what, file));
             }
         }
         finally
@@ -58,22 +58,22 @@ internal static class PermitSheets
         }
 
         var median = new Cost(
-            Median(costs, cost => cost.First),
-            Median(costs, cost => cost.Second),
-            Median(costs, cost => cost.Peak),
-            Median(costs, cost => cost.Grown)
+            Median(costs, cost => cost.FirstWriteMs),
+            Median(costs, cost => cost.SecondWriteMs),
+            Median(costs, cost => cost.PeakWorkingSetMb),
+            Median(costs, cost => cost.WorkingSetGrowthMb)
         );
         Console.WriteLine(
-            $"{name, -32} {median.First, 6} ms, the second {median.Second, 6} ms; {median.Peak, 4} MB at most, "
-                + $"{median.Grown, 4} more than before; {new FileInfo(file).Length / 1024.0 / 1024:0.0} MB file"
+            $"{name, -32} {median.FirstWriteMs, 6} ms, the second {median.SecondWriteMs, 6} ms; {median.PeakWorkingSetMb, 4} MB at most, "
+                + $"{median.WorkingSetGrowthMb, 4} more than before; {new FileInfo(file).Length / 1024.0 / 1024:0.0} MB file"
         );
         if (baseline is not null)
         {
             Console.WriteLine(
-                $"{"", -32} {(double)baseline.First / median.First:0.0} times as fast, the second "
-                    + $"{(double)baseline.Second / median.Second:0.0}; "
-                    + $"{(double)median.Peak / baseline.Peak:0.00} of the memory, "
-                    + $"{(double)median.Grown / baseline.Grown:0.00} of its growth"
+                $"{"", -32} {(double)baseline.FirstWriteMs / median.FirstWriteMs:0.0} times as fast, the second "
+                    + $"{(double)baseline.SecondWriteMs / median.SecondWriteMs:0.0}; "
+                    + $"{(double)median.PeakWorkingSetMb / baseline.PeakWorkingSetMb:0.00} of the memory, "
+                    + $"{(double)median.WorkingSetGrowthMb / baseline.WorkingSetGrowthMb:0.00} of its growth"
             );
         }
 
@@ -83,13 +83,13 @@ internal static class PermitSheets
     private static int Median(List<Cost> costs, Func<Cost, int> part) =>
         costs.Select(part).Order().ElementAt(Rounds / 2);
 
-    private static Process StartSelf(string what, string file)
+    private static Process StartWriterProcess(string what, string file)
     {
         string[] program = Path.GetFileNameWithoutExtension(Environment.ProcessPath) is "dotnet"
             ? [typeof(PermitSheets).Assembly.Location]
             : [];
         return Process.Start(
-            new ProcessStartInfo(Environment.ProcessPath!, [.. program, "permit-sheets", Write, what, file])
+            new ProcessStartInfo(Environment.ProcessPath!, [.. program, "permit-sheets", WriteArgument, what, file])
             {
                 UseShellExecute = false,
                 RedirectStandardOutput = true,
@@ -99,9 +99,9 @@ internal static class PermitSheets
 
     private static async Task WriteTwiceAsync(string what, string file)
     {
-        var before = PeakMegabytes();
+        var before = GetPeakMegabytes();
         var first = await WriteAsync(what, file);
-        var peak = PeakMegabytes();
+        var peak = GetPeakMegabytes();
         Console.WriteLine($"{first} {await WriteAsync(what, file)} {peak} {peak - before}");
     }
 
@@ -111,25 +111,25 @@ internal static class PermitSheets
         if (what != "report")
         {
             await using var output = File.Create(file);
-            await AlertSheet.WriteAsync(Alerts(), output, CancellationToken.None);
+            await AlertSheet.WriteAsync(CreateAlertsAsync(), output, CancellationToken.None);
         }
 
         if (what != "alerts")
         {
             await using var output = File.Create(file);
-            await ReportSheet.WriteAsync(Report(), output, CancellationToken.None);
+            await ReportSheet.WriteAsync(CreateReport(), output, CancellationToken.None);
         }
 
         return (int)Stopwatch.GetElapsedTime(began).TotalMilliseconds;
     }
 
-    private static int PeakMegabytes()
+    private static int GetPeakMegabytes()
     {
         using var self = Process.GetCurrentProcess();
         return (int)(self.PeakWorkingSet64 >> 20);
     }
 
-    private static async IAsyncEnumerable<PermitAlert> Alerts()
+    private static async IAsyncEnumerable<PermitAlert> CreateAlertsAsync()
     {
         await Task.CompletedTask;
         for (var number = 1_000_000; number < 1_000_000 + Dossiers; number++)
@@ -145,7 +145,7 @@ internal static class PermitSheets
         }
     }
 
-    private static StoredReport Report()
+    private static StoredReport CreateReport()
     {
         var quarter = new ReportCount(
             [.. Enumerable.Range(1_000_000, Dossiers / 4).Select(number => $"1234-{number}")],
@@ -162,7 +162,7 @@ internal static class PermitSheets
     /// <summary>
     /// The measurements of one process, which writes the workbook twice. The memory figures cover only the first write.
     /// </summary>
-    private sealed record Cost(int First, int Second, int Peak, int Grown)
+    private sealed record Cost(int FirstWriteMs, int SecondWriteMs, int PeakWorkingSetMb, int WorkingSetGrowthMb)
     {
         public static Cost Parse(string line)
         {

@@ -13,8 +13,8 @@ internal sealed class BenchTerminal(Uri server, string token) : IAsyncDisposable
     private readonly byte[] _buffer = new byte[4 << 10];
     private readonly CancellationTokenSource _stop = new();
     private ClientWebSocket _socket = new();
-    private TaskCompletionSource<string> _token = NewToken();
-    private TaskCompletionSource<long> _job = NewJob();
+    private TaskCompletionSource<string> _token = NewTokenSignal();
+    private TaskCompletionSource<long> _job = NewJobSignal();
     private Task _reading = Task.CompletedTask;
 
     /// <summary>The QR token that the terminal currently displays.</summary>
@@ -44,7 +44,7 @@ internal sealed class BenchTerminal(Uri server, string token) : IAsyncDisposable
         {
             _socket.Dispose();
             _socket = new ClientWebSocket();
-            _token = NewToken();
+            _token = NewTokenSignal();
             try
             {
                 await ConnectAsync().WaitAsync(TimeSpan.FromSeconds(10));
@@ -61,7 +61,7 @@ internal sealed class BenchTerminal(Uri server, string token) : IAsyncDisposable
     /// <summary>Waits for the next job and returns the timestamp of its arrival.</summary>
     public Task<long> WaitForJobAsync()
     {
-        _job = NewJob();
+        _job = NewJobSignal();
         return _job.Task;
     }
 
@@ -74,9 +74,10 @@ internal sealed class BenchTerminal(Uri server, string token) : IAsyncDisposable
         _stop.Dispose();
     }
 
-    private static TaskCompletionSource<string> NewToken() => new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private static TaskCompletionSource<string> NewTokenSignal() =>
+        new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    private static TaskCompletionSource<long> NewJob() => new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private static TaskCompletionSource<long> NewJobSignal() => new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>Downloads the files of a job, which acknowledges the job.</summary>
     private async Task DownloadAsync(JsonElement files)

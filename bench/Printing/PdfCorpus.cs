@@ -6,11 +6,11 @@ namespace Actors.Bench.Printing;
 /// </summary>
 internal sealed class PdfCorpus : IDisposable
 {
-    private const int CutFilesPerKind = 40;
+    private const int TruncatedFilesPerKind = 40;
 
     /// <summary>The time limit for checking one file. A file that makes a checker hang counts as rejected.</summary>
     private static readonly TimeSpan s_checkTimeout = TimeSpan.FromSeconds(10);
-    private static readonly int[] s_cutPercents = [25, 50, 75, 90];
+    private static readonly int[] s_truncationPercents = [25, 50, 75, 90];
 
     private Process _checker = StartChecker();
 
@@ -25,7 +25,10 @@ internal sealed class PdfCorpus : IDisposable
             var path in Directory.GetFiles(folder, "*.pdf", SearchOption.AllDirectories).Order(StringComparer.Ordinal)
         )
         {
-            var (here, poppler) = (await corpus.CheckAsync(path), await PdfInfoAsync(path));
+            var (here, poppler) = (
+                await corpus.CountPagesWithCheckerAsync(path),
+                await CountPagesWithPdfInfoAsync(path)
+            );
             var outcome = (here, poppler) switch
             {
                 (0, 0) => "rejected by both",
@@ -54,8 +57,8 @@ internal sealed class PdfCorpus : IDisposable
             .Select(file => file.Path);
         foreach (var kind in good.GroupBy(GetKind, StringComparer.Ordinal))
         {
-            var spread = kind.Chunk(Math.Max(1, kind.Count() / CutFilesPerKind)).Select(chunk => chunk[0]);
-            await corpus.CutAsync(kind.Key, spread.Take(CutFilesPerKind));
+            var spread = kind.Chunk(Math.Max(1, kind.Count() / TruncatedFilesPerKind)).Select(chunk => chunk[0]);
+            await corpus.CheckTruncatedCopiesAsync(kind.Key, spread.Take(TruncatedFilesPerKind));
         }
     }
 
@@ -98,7 +101,7 @@ internal sealed class PdfCorpus : IDisposable
     private static int ParsePageCount(string? text) =>
         int.TryParse(text, CultureInfo.InvariantCulture, out var pages) ? pages : 0;
 
-    private static async Task<int> PdfInfoAsync(string path)
+    private static async Task<int> CountPagesWithPdfInfoAsync(string path)
     {
         const string Label = "Pages:";
         using var process = Start("pdfinfo", path);
@@ -110,7 +113,7 @@ internal sealed class PdfCorpus : IDisposable
         );
     }
 
-    private async Task<int> CheckAsync(string path)
+    private async Task<int> CountPagesWithCheckerAsync(string path)
     {
         using var limit = new CancellationTokenSource(s_checkTimeout);
         await using var kill = limit.Token.Register(_checker.Kill);
@@ -125,19 +128,19 @@ internal sealed class PdfCorpus : IDisposable
         return ParsePageCount(response);
     }
 
-    private async Task CutAsync(string kind, IEnumerable<string> paths)
+    private async Task CheckTruncatedCopiesAsync(string kind, IEnumerable<string> paths)
     {
         var copy = Path.GetTempFileName();
         var (copies, here, poppler) = (0, 0, 0);
         foreach (var path in paths)
         {
             var content = await File.ReadAllBytesAsync(path);
-            foreach (var percent in s_cutPercents)
+            foreach (var percent in s_truncationPercents)
             {
                 await File.WriteAllBytesAsync(copy, content[..(int)(content.LongLength * percent / 100)]);
                 copies++;
-                poppler += Math.Sign(await PdfInfoAsync(copy));
-                if (await CheckAsync(copy) > 0)
+                poppler += Math.Sign(await CountPagesWithPdfInfoAsync(copy));
+                if (await CountPagesWithCheckerAsync(copy) > 0)
                 {
                     here++;
                     Console.WriteLine($"  truncated copy accepted: {percent} % of {path}");

@@ -6,16 +6,16 @@ namespace Actors.Bench.Printing;
 /// </summary>
 internal static class PrintCluster
 {
-    private const int Deaths = 5;
-    private const int StormTerminals = 500;
+    private const int KillCount = 5;
+    private const int ReconnectingTerminals = 500;
     private static readonly TimeSpan s_retryDelay = TimeSpan.FromMilliseconds(100);
 
     public static async Task RunAsync()
     {
         await using var database = await PostgresServer.StartAsync();
         var connection = await database.CreateDatabaseAsync();
-        await using var first = await SiloAsync(connection);
-        await using var second = await SiloAsync(connection);
+        await using var first = await StartSiloAsync(connection);
+        await using var second = await StartSiloAsync(connection);
         await using var left = await ApiProcess.StartAsync(
             CancellationToken.None,
             "--ConnectionStrings:Actors",
@@ -28,9 +28,9 @@ internal static class PrintCluster
         );
         ApiProcess[] servers = [left, right];
         using var shop = new PrintShop(left);
-        await shop.OpenAsync();
+        await shop.CreateMemberAsync();
         var terminals = new List<BenchTerminal>();
-        await JobsAsync(shop, servers, terminals);
+        await MeasureJobsAsync(shop, servers, terminals);
         await MeasureFailoverAsync(connection, servers, terminals);
         foreach (var terminal in terminals)
         {
@@ -38,7 +38,7 @@ internal static class PrintCluster
         }
     }
 
-    private static Task<SiloProcess> SiloAsync(string database) =>
+    private static Task<SiloProcess> StartSiloAsync(string database) =>
         SiloProcess.StartAsync(
             database,
             CancellationToken.None,
@@ -46,7 +46,7 @@ internal static class PrintCluster
             $"127.0.0.1:{LoopbackPorts.Next()}"
         );
 
-    private static async Task JobsAsync(PrintShop shop, ApiProcess[] servers, List<BenchTerminal> terminals)
+    private static async Task MeasureJobsAsync(PrintShop shop, ApiProcess[] servers, List<BenchTerminal> terminals)
     {
         using var left = servers[0].CreateClient(admin: false);
         using var right = servers[1].CreateClient(admin: false);
@@ -57,12 +57,12 @@ internal static class PrintCluster
         );
         foreach (var count in (int[])[1, 100, 1_000])
         {
-            var added = (await shop.NewTerminalsAsync(count - terminals.Count))
+            var added = (await shop.CreateTerminalsAsync(count - terminals.Count))
                 .Select((token, i) => new BenchTerminal(servers[i % 2].BaseAddress, token))
                 .ToList();
             await Parallel.ForEachAsync(
                 added,
-                new ParallelOptions { MaxDegreeOfParallelism = StormTerminals },
+                new ParallelOptions { MaxDegreeOfParallelism = ReconnectingTerminals },
                 async (terminal, _) => await terminal.ConnectAsync()
             );
             terminals.AddRange(added);
@@ -87,7 +87,10 @@ internal static class PrintCluster
     /// </summary>
     private static async Task MeasureFailoverAsync(string database, ApiProcess[] servers, List<BenchTerminal> terminals)
     {
-        var some = terminals.Where(terminal => terminal.Server == servers[0].BaseAddress).Take(StormTerminals).ToList();
+        var some = terminals
+            .Where(terminal => terminal.Server == servers[0].BaseAddress)
+            .Take(ReconnectingTerminals)
+            .ToList();
         foreach (var terminal in terminals.Except(some).ToList())
         {
             await terminal.DisposeAsync();
@@ -95,7 +98,7 @@ internal static class PrintCluster
         }
 
         var times = new List<double>();
-        for (var death = 0; death < Deaths; death++)
+        for (var death = 0; death < KillCount; death++)
         {
             var (dying, living) = (servers[death % 2], servers[(death + 1) % 2]);
             var start = Stopwatch.GetTimestamp();
@@ -108,8 +111,8 @@ internal static class PrintCluster
 
         Console.WriteLine(
             $"kill -9 of the API process with {some.Count} terminals, until all show a new code from the "
-                + $"other, {Deaths} times: "
-                + $"median {times.Order().ElementAt(Deaths / 2):0} ms, longest {times.Max():0} ms"
+                + $"other, {KillCount} times: "
+                + $"median {times.Order().ElementAt(KillCount / 2):0} ms, longest {times.Max():0} ms"
         );
     }
 }

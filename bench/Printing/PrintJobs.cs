@@ -27,7 +27,7 @@ internal static class PrintJobs
     {
         var samples = new List<double>();
         var baseline = new List<double>();
-        var pin = await shop.NewFileAsync();
+        var pin = await shop.UploadFileAsync();
         for (var i = 0; i < jobs; i++)
         {
             var terminal = terminals[i * 7 % terminals.Count];

@@ -6,12 +6,12 @@ namespace Actors.Bench.Printing;
 internal sealed class PrintShop(ApiProcess server) : IDisposable
 {
     public const string Surname = "ADA";
-    public const string Number = "1815";
+    public const string MemberNumber = "1815";
 
     private readonly HttpClient _admin = server.CreateClient();
 
     /// <summary>Creates the member who owns the files that the benchmarks print.</summary>
-    public async Task OpenAsync()
+    public async Task CreateMemberAsync()
     {
         var members = new
         {
@@ -20,22 +20,25 @@ internal sealed class PrintShop(ApiProcess server) : IDisposable
                 new
                 {
                     username = Surname,
-                    union_number = Number,
+                    union_number = MemberNumber,
                     student_number = (string?)null,
                 },
             },
         };
-        using var put = await _admin.PostAsJsonAsync(Path("/print/is_union_member"), members);
+        using var put = await _admin.PostAsJsonAsync(ToUri("/print/is_union_member"), members);
         put.EnsureSuccessStatusCode();
     }
 
     /// <summary>Creates terminals and returns their tokens.</summary>
-    public async Task<IReadOnlyList<string>> NewTerminalsAsync(int count)
+    public async Task<IReadOnlyList<string>> CreateTerminalsAsync(int count)
     {
         var tokens = new List<string>();
         for (var i = 0; i < count; i++)
         {
-            using var made = await _admin.PostAsJsonAsync(Path("/api/print/terminals"), new { name = $"terminal {i}" });
+            using var made = await _admin.PostAsJsonAsync(
+                ToUri("/api/print/terminals"),
+                new { name = $"terminal {i}" }
+            );
             made.EnsureSuccessStatusCode();
             tokens.Add((await made.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("token").GetString()!);
         }
@@ -44,14 +47,14 @@ internal sealed class PrintShop(ApiProcess server) : IDisposable
     }
 
     /// <summary>Uploads a file and returns its PIN.</summary>
-    public async Task<string> NewFileAsync()
+    public async Task<string> UploadFileAsync()
     {
         using var registered = await _admin.PostAsJsonAsync(
-            Path("/print/file"),
+            ToUri("/print/file"),
             new
             {
                 surname = Surname,
-                number = Number,
+                number = MemberNumber,
                 filename = "a.pdf",
             }
         );
@@ -62,12 +65,12 @@ internal sealed class PrintShop(ApiProcess server) : IDisposable
             Headers = { ContentType = MediaTypeHeaderValue.Parse("application/pdf") },
         };
         using var body = new MultipartFormDataContent { { part, "file", "a.pdf" } };
-        using var uploaded = await _admin.PostAsync(Path($"/print/file/{pin}"), body);
+        using var uploaded = await _admin.PostAsync(ToUri($"/print/file/{pin}"), body);
         uploaded.EnsureSuccessStatusCode();
         return pin;
     }
 
     public void Dispose() => _admin.Dispose();
 
-    private static Uri Path(string path) => new(path, UriKind.Relative);
+    private static Uri ToUri(string path) => new(path, UriKind.Relative);
 }

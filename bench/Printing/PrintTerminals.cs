@@ -6,23 +6,23 @@ namespace Actors.Bench.Printing;
 /// </summary>
 internal static class PrintTerminals
 {
-    private const int StormTerminals = 500;
+    private const int ReconnectingTerminals = 500;
     private const int IdleTerminals = 4_000;
-    private static readonly TimeSpan s_rest = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_settleTime = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_retryDelay = TimeSpan.FromMilliseconds(100);
 
     public static async Task RunAsync()
     {
         await using var server = await ApiProcess.StartAsync(CancellationToken.None, "--MAX_PAGE_COUNT", "50");
         using var shop = new PrintShop(server);
-        await shop.OpenAsync();
+        await shop.CreateMemberAsync();
         using var client = server.CreateClient(admin: false);
         var terminals = new List<BenchTerminal>();
         Console.WriteLine("from POST /qr to the job's frame at the terminal (print-api: p50 240 ms, p99 496 ms)");
         foreach (var count in (int[])[1, 100, 1_000])
         {
             var connecting = Stopwatch.GetTimestamp();
-            var added = await AddAsync(server, shop, terminals, count - terminals.Count);
+            var added = await AddTerminalsAsync(server, shop, terminals, count - terminals.Count);
             var connected = Stopwatch.GetElapsedTime(connecting);
             await PrintJobs.RunAsync(shop, terminals, _ => client, PrintJobs.WarmUpJobs);
             Console.WriteLine(
@@ -46,10 +46,10 @@ internal static class PrintTerminals
     /// </summary>
     private static async Task MeasureIdleMemoryAsync(ApiProcess server, PrintShop shop, List<BenchTerminal> terminals)
     {
-        await Task.Delay(s_rest, TimeProvider.System);
+        await Task.Delay(s_settleTime, TimeProvider.System);
         var before = server.ResidentBytes;
-        var added = await AddAsync(server, shop, terminals, IdleTerminals);
-        await Task.Delay(s_rest, TimeProvider.System);
+        var added = await AddTerminalsAsync(server, shop, terminals, IdleTerminals);
+        await Task.Delay(s_settleTime, TimeProvider.System);
         var after = server.ResidentBytes;
         Console.WriteLine(
             $"{added} more idle terminals: {(after - before) / added / 1000.0:0.0} KB each; the API process "
@@ -57,14 +57,19 @@ internal static class PrintTerminals
         );
     }
 
-    private static async Task<int> AddAsync(ApiProcess server, PrintShop shop, List<BenchTerminal> terminals, int count)
+    private static async Task<int> AddTerminalsAsync(
+        ApiProcess server,
+        PrintShop shop,
+        List<BenchTerminal> terminals,
+        int count
+    )
     {
-        var added = (await shop.NewTerminalsAsync(count))
+        var added = (await shop.CreateTerminalsAsync(count))
             .Select(token => new BenchTerminal(server.BaseAddress, token))
             .ToList();
         await Parallel.ForEachAsync(
             added,
-            new ParallelOptions { MaxDegreeOfParallelism = StormTerminals },
+            new ParallelOptions { MaxDegreeOfParallelism = ReconnectingTerminals },
             async (terminal, _) => await terminal.ConnectAsync()
         );
         terminals.AddRange(added);
@@ -73,13 +78,13 @@ internal static class PrintTerminals
 
     private static async Task MeasureReconnectAsync(ApiProcess server, List<BenchTerminal> terminals)
     {
-        var some = terminals.Take(StormTerminals).ToList();
-        foreach (var terminal in terminals.Skip(StormTerminals))
+        var some = terminals.Take(ReconnectingTerminals).ToList();
+        foreach (var terminal in terminals.Skip(ReconnectingTerminals))
         {
             await terminal.DisposeAsync();
         }
 
-        terminals.RemoveRange(StormTerminals, terminals.Count - StormTerminals);
+        terminals.RemoveRange(ReconnectingTerminals, terminals.Count - ReconnectingTerminals);
         await server.KillAsync();
         var coming = some.Select(terminal => terminal.ReconnectAsync(s_retryDelay)).ToList();
         var start = Stopwatch.GetTimestamp();

@@ -7,7 +7,7 @@ internal static class PrintUploads
 {
     private const int FileBytes = 189_000;
     private const int Rounds = 3;
-    private static readonly TimeSpan s_window = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_roundDuration = TimeSpan.FromSeconds(5);
 
     /// <summary>
     /// The Authorization header with the admin token. Uploads by a member would exceed the member's quota.
@@ -18,18 +18,18 @@ internal static class PrintUploads
     {
         await using var server = await ApiProcess.StartAsync(CancellationToken.None);
         using var shop = new PrintShop(server);
-        await shop.OpenAsync();
-        var health = Bytes(server.BaseAddress, "GET /healthz", "", [], "");
-        var register = Bytes(
+        await shop.CreateMemberAsync();
+        var health = BuildRequest(server.BaseAddress, "GET /healthz", "", [], "");
+        var register = BuildRequest(
             server.BaseAddress,
             "POST /print/file",
             "application/json",
             """{"filename":"a.pdf"}"""u8.ToArray(),
             s_authorizationHeader
         );
-        var upload = Multipart(PdfBuilder.OfLength(FileBytes));
+        var upload = BuildMultipartBody(PdfBuilder.OfLength(FileBytes));
         Console.WriteLine(
-            $"medians of {Rounds} rounds of {s_window.TotalSeconds:0} s; print-api registered 142 a second and "
+            $"medians of {Rounds} rounds of {s_roundDuration.TotalSeconds:0} s; print-api registered 142 a second and "
                 + "took 42 files of 189 KB a second"
         );
         foreach (var callers in (int[])[16, 64])
@@ -65,7 +65,7 @@ internal static class PrintUploads
                     .ToList();
                 var until =
                     TimeProvider.System.GetTimestamp()
-                    + (long)(s_window.TotalSeconds * TimeProvider.System.TimestampFrequency);
+                    + (long)(s_roundDuration.TotalSeconds * TimeProvider.System.TimestampFrequency);
                 var result = ClosedLoop.Run(connections, (number, connection) =>
                 {
                     exchange(number, connection);
@@ -82,14 +82,14 @@ internal static class PrintUploads
         }
     }
 
-    private static byte[] Bytes(Uri server, string line, string type, byte[] body, string headers)
+    private static byte[] BuildRequest(Uri server, string line, string type, byte[] body, string headers)
     {
         var contentHeaders = type.Length == 0 ? "" : $"Content-Type: {type}\r\nContent-Length: {body.Length}\r\n";
         var head = $"{line} HTTP/1.1\r\nHost: {server.Authority}\r\n{headers}{contentHeaders}\r\n";
         return [.. Encoding.ASCII.GetBytes(head), .. body];
     }
 
-    private static byte[] Multipart(byte[] content) =>
+    private static byte[] BuildMultipartBody(byte[] content) =>
         [
             .. "--cut\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.pdf\"\r\n"u8,
             .. "Content-Type: application/pdf\r\n\r\n"u8,

@@ -9,12 +9,12 @@ namespace Actors.Bench.Storage;
 /// </summary>
 internal static class LogAppends
 {
-    private static readonly TimeSpan s_round = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_roundDuration = TimeSpan.FromSeconds(5);
 
     public static async Task RunAsync()
     {
         var folder = Directory.CreateTempSubdirectory("actors-bench-");
-        DiskSync.Print(folder.FullName);
+        DiskSync.MeasureAndPrint(folder.FullName);
         await using (
             var embedded = new ServiceCollection()
                 .AddSqliteStorage(folder.FullName)
@@ -46,7 +46,7 @@ internal static class LogAppends
         {
             var used = Environment.CpuUsage.TotalTime;
             var started = Stopwatch.GetTimestamp();
-            var rate = await Load.RunAsync(callers, s_round, _ => log.AppendAsync(Next()));
+            var rate = await Load.RunAsync(callers, s_roundDuration, _ => log.AppendAsync(CreateRow()));
             var cores = (Environment.CpuUsage.TotalTime - used) / Stopwatch.GetElapsedTime(started);
             Console.WriteLine(
                 string.Create(
@@ -57,7 +57,7 @@ internal static class LogAppends
         }
     }
 
-    private static TallyRow Next()
+    private static TallyRow CreateRow()
     {
         var now = TimeProvider.System.GetUtcNow();
         var scan = new Scan(Guid.NewGuid(), Guid.NewGuid(), "Porte 1", "bench", now, ReaderTime: now, ReceivedAt: now);

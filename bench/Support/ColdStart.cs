@@ -26,11 +26,11 @@ internal static class ColdStart
                 await version.WaitForExitAsync();
             }
 
-            baseline.Add(begun);
+            baseline.AddElapsedSince(begun);
             await api.KillAsync();
             begun = Stopwatch.GetTimestamp();
             await api.RestartAsync(CancellationToken.None);
-            starts.Add(begun);
+            starts.AddElapsedSince(begun);
         }
 
         Console.WriteLine($"baseline, dotnet --version:    median {baseline.Percentile(0.5):0} ms");

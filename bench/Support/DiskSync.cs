@@ -4,13 +4,13 @@ namespace Actors.Bench.Support;
 internal static class DiskSync
 {
     private const int FileBytes = 32 << 20;
-    private static readonly int[] s_sizes = [4 << 10, 64 << 10, 256 << 10];
-    private static readonly TimeSpan s_window = TimeSpan.FromSeconds(1);
+    private static readonly int[] s_blockSizes = [4 << 10, 64 << 10, 256 << 10];
+    private static readonly TimeSpan s_measurementDuration = TimeSpan.FromSeconds(1);
 
     /// <summary>
     /// Prints how many blocks per second can be written and flushed to disk, using a file in the given folder.
     /// </summary>
-    public static void Print(string folder)
+    public static void MeasureAndPrint(string folder)
     {
         var path = Path.Combine(folder, "sync.tmp");
         using var file = new FileStream(
@@ -21,7 +21,7 @@ internal static class DiskSync
             bufferSize: 0,
             FileOptions.DeleteOnClose
         );
-        var bytes = new byte[s_sizes[^1]];
+        var bytes = new byte[s_blockSizes[^1]];
         Random.Shared.NextBytes(bytes);
         for (var at = 0; at < FileBytes; at += bytes.Length)
         {
@@ -29,11 +29,11 @@ internal static class DiskSync
         }
 
         file.Flush(flushToDisk: true);
-        foreach (var size in s_sizes)
+        foreach (var size in s_blockSizes)
         {
             var count = 0;
             var started = Stopwatch.GetTimestamp();
-            for (; Stopwatch.GetElapsedTime(started) < s_window; count++)
+            for (; Stopwatch.GetElapsedTime(started) < s_measurementDuration; count++)
             {
                 file.Position = (long)count * size % (FileBytes - size);
                 file.Write(bytes, 0, size);

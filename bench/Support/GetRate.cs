@@ -9,7 +9,7 @@ internal static class GetRate
     public const int Rounds = 3;
 
     /// <summary>The duration of one round.</summary>
-    public static readonly TimeSpan Window = TimeSpan.FromSeconds(5);
+    public static readonly TimeSpan RoundDuration = TimeSpan.FromSeconds(5);
 
     /// <summary>Builds the bytes of a GET request.</summary>
     public static byte[] BuildRequest(Uri server, string path) =>
@@ -19,7 +19,7 @@ internal static class GetRate
     /// <param name="label">The label to print.</param>
     /// <param name="server">The base address to connect to.</param>
     /// <param name="request">Returns the request for a sequence number, starting at 1.</param>
-    public static void Print(string label, Uri server, Func<int, byte[]> request)
+    public static void MeasureAndPrint(string label, Uri server, Func<int, byte[]> request)
     {
         var rates = new List<double>();
         Samples? latencies = null;
@@ -29,7 +29,7 @@ internal static class GetRate
             var connections = Enumerable.Range(0, Callers).Select(_ => new RawConnection(server)).ToList();
             var until =
                 TimeProvider.System.GetTimestamp()
-                + (long)(Window.TotalSeconds * TimeProvider.System.TimestampFrequency);
+                + (long)(RoundDuration.TotalSeconds * TimeProvider.System.TimestampFrequency);
             var result = ClosedLoop.Run(connections, (_, connection) =>
             {
                 connection.Exchange(request(Interlocked.Increment(ref number)));

@@ -9,7 +9,7 @@ namespace Actors.Bench.Support;
 internal static class ManagedHeap
 {
     /// <summary>Forces a full garbage collection in the process and returns the surviving bytes.</summary>
-    public static async Task<long> LiveBytesAsync(int process)
+    public static async Task<long> MeasureLiveBytesAsync(int process)
     {
         var provider = new EventPipeProvider(
             ProviderName,

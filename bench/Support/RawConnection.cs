@@ -36,7 +36,7 @@ internal sealed class RawConnection : IDisposable
             headers = _buffer.AsSpan(0, received).IndexOf("\r\n\r\n"u8);
         } while (headers < 0);
 
-        var length = ContentLength(_buffer.AsSpan(0, headers));
+        var length = ParseContentLength(_buffer.AsSpan(0, headers));
         var start = headers + 4;
         while (length is { } known ? received < start + known : !_buffer.AsSpan(0, received).EndsWith("0\r\n\r\n"u8))
         {
@@ -69,7 +69,7 @@ internal sealed class RawConnection : IDisposable
     }
 
     /// <summary>Returns the content length, or null for a chunked response, whose body is not decoded.</summary>
-    private static int? ContentLength(ReadOnlySpan<byte> headers)
+    private static int? ParseContentLength(ReadOnlySpan<byte> headers)
     {
         if (!headers.StartsWith("HTTP/1.1 200 "u8))
         {

@@ -25,7 +25,7 @@ internal sealed class Samples
         }
     }
 
-    public void Add(long startTimestamp)
+    public void AddElapsedSince(long startTimestamp)
     {
         var elapsed = Stopwatch.GetElapsedTime(startTimestamp).TotalMilliseconds;
         lock (_lock)

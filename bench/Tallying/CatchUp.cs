@@ -6,15 +6,15 @@ namespace Actors.Bench.Tallying;
 /// </summary>
 internal static class CatchUp
 {
-    private const int Batch = 1_000;
-    private const int Missed = 10_000;
+    private const int BatchSize = 1_000;
+    private const int MissedEvents = 10_000;
     private const int Rounds = 5;
-    private static readonly int[] s_sizes = [1_000, 10_000, 30_000, 100_000];
+    private static readonly int[] s_logSizes = [1_000, 10_000, 30_000, 100_000];
 
     public static async Task RunAsync()
     {
         await using var door = await DoorFixture.StartAsync(10);
-        await using var bare = await BareServer.StartAsync();
+        await using var bare = await StubServer.StartAsync();
         using var bareClient = new HttpClient { BaseAddress = bare.Address };
         var certificates = await door.CreateCertificatesAsync(1_000);
         var cursors = new List<string> { "" };
@@ -22,16 +22,21 @@ internal static class CatchUp
             $"{"events in the log", 18} {"sync of 1,000, ms", 20} {"last 10,000, ms", 16} {"requests", 9} "
                 + $"{"bytes", 11} {"bare, ms", 9} {"all, ms", 9} {"per 1,000", 10} {"database, bytes per event", 26}"
         );
-        foreach (var size in s_sizes)
+        foreach (var size in s_logSizes)
         {
             var appends = new Samples();
-            while ((cursors.Count - 1) * Batch < size)
+            while ((cursors.Count - 1) * BatchSize < size)
             {
                 var started = Stopwatch.GetTimestamp();
                 cursors.Add(
-                    await PostAsync(door, door.Readers[cursors.Count % door.Readers.Length], certificates, cursors[^1])
+                    await PostScansAsync(
+                        door,
+                        door.Readers[cursors.Count % door.Readers.Length],
+                        certificates,
+                        cursors[^1]
+                    )
                 );
-                appends.Add(started);
+                appends.AddElapsedSince(started);
             }
 
             var (last, all, bareResponses) = (new Samples(), new Samples(), new Samples());
@@ -39,8 +44,8 @@ internal static class CatchUp
             for (var round = 0; round < Rounds; round++)
             {
                 var started = Stopwatch.GetTimestamp();
-                fetched = await FetchAsync(door, cursors[Math.Max(0, cursors.Count - 1 - Missed / Batch)]);
-                last.Add(started);
+                fetched = await FetchAsync(door, cursors[Math.Max(0, cursors.Count - 1 - MissedEvents / BatchSize)]);
+                last.AddElapsedSince(started);
                 started = Stopwatch.GetTimestamp();
                 for (var request = 0; request < fetched.Requests; request++)
                 {
@@ -52,13 +57,13 @@ internal static class CatchUp
                     using var read = JsonDocument.Parse(await response.Content.ReadAsByteArrayAsync());
                 }
 
-                bareResponses.Add(started);
+                bareResponses.AddElapsedSince(started);
             }
 
             var begun = Stopwatch.GetTimestamp();
             var whole = await FetchAsync(door, "");
-            all.Add(begun);
-            if (whole.Events != size || fetched.Events != Math.Min(size, Missed))
+            all.AddElapsedSince(begun);
+            if (whole.Events != size || fetched.Events != Math.Min(size, MissedEvents))
             {
                 throw new InvalidOperationException(
                     $"Fetched {whole.Events} of {size} events in full, and {fetched.Events} in the catch-up."
@@ -69,20 +74,20 @@ internal static class CatchUp
             Console.WriteLine(
                 $"{size, 18:N0} {appends.Percentile(0.5), 20:0.0} {last.Percentile(0.5), 16:0} "
                     + $"{fetched.Requests, 9} {fetched.Bytes, 11:N0} {bareResponses.Percentile(0.5), 9:0} "
-                    + $"{all.Percentile(0.5), 9:0} {all.Percentile(0.5) * Batch / size, 10:0.0} "
+                    + $"{all.Percentile(0.5), 9:0} {all.Percentile(0.5) * BatchSize / size, 10:0.0} "
                     + $"{(double)database / size, 26:0}"
             );
         }
     }
 
     /// <summary>Posts a batch of scans and returns the sync cursor from the response.</summary>
-    private static async Task<string> PostAsync(DoorFixture door, string reader, Guid[] certificates, string since)
+    private static async Task<string> PostScansAsync(DoorFixture door, string reader, Guid[] certificates, string since)
     {
         var now = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0;
         var rows = string.Join(
             ',',
             Enumerable
-                .Range(0, Batch)
+                .Range(0, BatchSize)
                 .Select(i =>
                     string.Create(
                         CultureInfo.InvariantCulture,
@@ -93,11 +98,11 @@ internal static class CatchUp
         var (data, _) = await SyncAsync(
             door,
             reader,
-            $$"""{"limit":{{Batch}},"since":"{{since}}","events":[{{rows}}]}"""
+            $$"""{"limit":{{BatchSize}},"since":"{{since}}","events":[{{rows}}]}"""
         );
         using (data)
         {
-            return Data(data).GetProperty("timestamp").GetString()!;
+            return GetData(data).GetProperty("timestamp").GetString()!;
         }
     }
 
@@ -113,7 +118,7 @@ internal static class CatchUp
             );
             using (response)
             {
-                var data = Data(response);
+                var data = GetData(response);
                 events += data.GetProperty("events").GetArrayLength();
                 bytes += length;
                 more = data.GetProperty("more").GetBoolean();
@@ -137,7 +142,7 @@ internal static class CatchUp
         return (JsonDocument.Parse(bytes), bytes.Length);
     }
 
-    private static JsonElement Data(JsonDocument response) => response.RootElement.GetProperty("data");
+    private static JsonElement GetData(JsonDocument response) => response.RootElement.GetProperty("data");
 
     private sealed record Fetched(int Events, long Bytes, int Requests);
 }

@@ -36,17 +36,17 @@ internal sealed class DoorFixture(
     public static async Task<DoorFixture> StartAsync(int readerCount)
     {
         var api = await ApiProcess.StartAsync(CancellationToken.None);
-        return await OpenAsync(api, readerCount, [Campaign], api);
+        return await CreateWithCampaignsAndReadersAsync(api, readerCount, [Campaign], api);
     }
 
     /// <summary>Starts an API process and a silo on PostgreSQL.</summary>
-    public static async Task<DoorFixture> StartSharedAsync(int readerCount)
+    public static async Task<DoorFixture> StartOnPostgresAsync(int readerCount)
     {
         var postgres = await PostgresServer.StartAsync();
         var database = await postgres.CreateDatabaseAsync();
         var silo = await SiloProcess.StartAsync(database, CancellationToken.None);
         var api = await ApiProcess.StartAsync(CancellationToken.None, "--ConnectionStrings:Actors", database);
-        var door = await OpenAsync(api, readerCount, [Campaign]);
+        var door = await CreateWithCampaignsAndReadersAsync(api, readerCount, [Campaign]);
         return new(api, door.Client, [Campaign], door.Readers, api, new DeferredDisposable(() => silo), postgres)
         {
             RestartAsync = async () =>
@@ -62,10 +62,14 @@ internal sealed class DoorFixture(
     /// Creates a fixture on the same API process, with the same number of readers spread over <paramref name="count"/>
     /// new campaigns.
     /// </summary>
-    public Task<DoorFixture> SpreadAsync(int count) =>
-        OpenAsync(api, readers.Length, [.. Enumerable.Range(0, count).Select(i => $"{Campaign}-{i}")]);
+    public Task<DoorFixture> SpreadOverCampaignsAsync(int count) =>
+        CreateWithCampaignsAndReadersAsync(
+            api,
+            readers.Length,
+            [.. Enumerable.Range(0, count).Select(i => $"{Campaign}-{i}")]
+        );
 
-    private static async Task<DoorFixture> OpenAsync(
+    private static async Task<DoorFixture> CreateWithCampaignsAndReadersAsync(
         ApiProcess api,
         int readerCount,
         string[] campaigns,

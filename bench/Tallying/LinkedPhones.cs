@@ -7,13 +7,13 @@ namespace Actors.Bench.Tallying;
 internal static class LinkedPhones
 {
     private const int Rounds = 30;
-    private const int Missed = 10_000;
-    private static readonly TimeSpan s_rest = TimeSpan.FromMinutes(1);
+    private const int MissedScans = 10_000;
+    private static readonly TimeSpan s_idleDuration = TimeSpan.FromMinutes(1);
 
     public static async Task RunAsync()
     {
         await using var api = await ApiProcess.StartAsync(CancellationToken.None);
-        using var door = await Door.OpenAsync(api, "bench", CancellationToken.None);
+        using var door = await CampaignClient.OpenAsync(api, "bench", CancellationToken.None);
         await using var wifi = await Wifi.OpenAsync(api.BaseAddress);
         var guests = new Queue<(string Id, string QrText)>();
         while (guests.Count < 3 * Rounds)
@@ -50,12 +50,14 @@ internal static class LinkedPhones
         await a.Chromium!.CloseAsync();
         await b.Chromium!.CloseAsync();
         await api.RestartAsync(CancellationToken.None);
-        await c.TouchAsync("sync");
-        Console.WriteLine($"  C uploads them to the API and reads them back:  {await TimeAsync(c, "=== 0"):0.0} s");
+        await c.TapAsync("sync");
+        Console.WriteLine(
+            $"  C uploads them to the API and reads them back:  {await TimeUntilPeerScanCountAsync(c, "=== 0"):0.0} s"
+        );
 
         var began = Stopwatch.GetTimestamp();
         await using var late = await OpenAsync("D");
-        await late.UntilAsync($"await {Count("store.count()")} >= {Missed}");
+        await late.UntilAsync($"await {BuildCountScript("store.count()")} >= {MissedScans}");
         Console.WriteLine(
             "  baseline, a new phone opens and gets them from the API:  "
                 + $"{Stopwatch.GetElapsedTime(began).TotalSeconds:0.0} s"
@@ -73,8 +75,8 @@ internal static class LinkedPhones
     {
         await one.PairWithAsync(other);
         await Task.WhenAll(
-            one.ExpectAsync("doors", $"Connected with {otherName}"),
-            other.ExpectAsync("doors", $"Connected with {oneName}")
+            one.ExpectTextAsync("doors", $"Connected with {otherName}"),
+            other.ExpectTextAsync("doors", $"Connected with {oneName}")
         );
     }
 
@@ -88,13 +90,13 @@ internal static class LinkedPhones
         for (var round = 0; round < Rounds; round++)
         {
             var (id, code) = guests.Dequeue();
-            var scan = $"({Phone.TypeAsScanner})({JsonSerializer.Serialize(code)})";
-            await second.RunAsync(
+            var scan = $"({Phone.TypeAsScannerScript})({JsonSerializer.Serialize(code)})";
+            await second.EvaluateAsync(
                 $$"""
                 void (self.answered = new Promise((resolve, reject) => {
                   const changes = new BroadcastChannel('actors'), answer = document.getElementById('answer');
                   changes.onmessage = async () => {
-                    if (!await {{Count(
+                    if (!await {{BuildCountScript(
                     $"store.index('certificate_uuid').count('{id}')"
                 )}} || !changes.onmessage) return;
                     changes.onmessage = null;
@@ -108,12 +110,12 @@ internal static class LinkedPhones
                 }))
                 """
             );
-            var began = await first.RunAsync($"[Date.now(), {scan}][0]");
+            var began = await first.EvaluateAsync($"[Date.now(), {scan}][0]");
             times.Add(
-                double.Parse(await second.RunAsync("answered"), CultureInfo.InvariantCulture)
+                double.Parse(await second.EvaluateAsync("answered"), CultureInfo.InvariantCulture)
                     - double.Parse(began, CultureInfo.InvariantCulture)
             );
-            await first.TouchAsync("answer-dismiss");
+            await first.TapAsync("answer-dismiss");
             await Task.Delay(TimeSpan.FromMilliseconds(500), TimeProvider.System);
         }
 
@@ -123,8 +125,8 @@ internal static class LinkedPhones
 
     private static async Task<string> MeasureIdleAsync(DoorPhone phone)
     {
-        await Task.Delay(s_rest / 2, TimeProvider.System);
-        await phone.RunAsync(
+        await Task.Delay(s_idleDuration / 2, TimeProvider.System);
+        await phone.EvaluateAsync(
             """
             (self.realSend ??= RTCDataChannel.prototype.send), (self.messages = 0),
             (RTCDataChannel.prototype.send = function (text) { messages++; realSend.call(this, text); })
@@ -133,10 +135,10 @@ internal static class LinkedPhones
         var processes = (await phone.Host.ListProcessesAsync())
             .Where(id => File.ReadAllText($"/proc/{id}/comm").StartsWith("chrom", StringComparison.Ordinal))
             .ToList();
-        var (used, sent) = (Used(), await phone.Host.ReadSentAsync());
-        await Task.Delay(s_rest, TimeProvider.System);
-        var (packets, bytes) = await phone.Host.ReadSentAsync();
-        return $"{await phone.RunAsync("messages")} messages, {packets - sent.Packets} packets, "
+        var (used, sent) = (Used(), await phone.Host.ReadSentTrafficAsync());
+        await Task.Delay(s_idleDuration, TimeProvider.System);
+        var (packets, bytes) = await phone.Host.ReadSentTrafficAsync();
+        return $"{await phone.EvaluateAsync("messages")} messages, {packets - sent.Packets} packets, "
             + $"{(bytes - sent.Bytes) / 1000d:0.0} kB, {Used() - used:0} ms";
 
         double Used() => processes.Sum(id => ProcessUsage.Read(id).Processor.TotalMilliseconds);
@@ -149,23 +151,26 @@ internal static class LinkedPhones
     private static async Task MeasureCatchUpAsync(DoorPhone a, DoorPhone b, DoorPhone c)
     {
         await a.Host.SetOutOfReachAsync(isOut: true);
-        await b.ExpectAsync("doors", "A: out of reach");
-        await a.RunAsync(
+        await b.ExpectTextAsync("doors", "A: out of reach");
+        await a.EvaluateAsync(
             $$"""
             new Promise(resolve => indexedDB.open('actors').onsuccess = ({ target }) => {
               const tx = target.result.transaction('pointage', 'readwrite'), store = tx.objectStore('pointage');
               store.index('outbox').get([location.pathname.split('/').pop(), 0]).onsuccess = ({ target: { result: like } }) => {
-                for (let i = 0; i < {{Missed}}; i++) store.add({ ...like, event_uuid: crypto.randomUUID(), certificate_uuid: crypto.randomUUID(), unshared: like.reader });
+                for (let i = 0; i < {{MissedScans}}; i++) store.add({ ...like, event_uuid: crypto.randomUUID(), certificate_uuid: crypto.randomUUID(), unshared: like.reader });
               };
               tx.oncomplete = () => resolve(new BroadcastChannel('actors').postMessage('events'));
             })
             """
         );
-        await a.UntilAsync($"await {Count("store.index('unshared').count()")} === 0");
+        await a.UntilAsync($"await {BuildCountScript("store.index('unshared').count()")} === 0");
         await a.Host.SetOutOfReachAsync(isOut: false);
-        await b.ExpectAsync("doors", "Connected with A");
-        var seconds = await Task.WhenAll(TimeAsync(b, $">= {Missed}"), TimeAsync(c, $">= {Missed}"));
-        Console.WriteLine($"{Missed} scans from A caught up after a broken link, each one verified and stored.");
+        await b.ExpectTextAsync("doors", "Connected with A");
+        var seconds = await Task.WhenAll(
+            TimeUntilPeerScanCountAsync(b, $">= {MissedScans}"),
+            TimeUntilPeerScanCountAsync(c, $">= {MissedScans}")
+        );
+        Console.WriteLine($"{MissedScans} scans from A caught up after a broken link, each one verified and stored.");
         Console.WriteLine(
             $"  from the link's return until B has them: {seconds[0]:0.0} s; until C has them, too: {seconds[1]:0.0} s"
         );
@@ -175,10 +180,13 @@ internal static class LinkedPhones
     /// Counts the scans that the phone has received only from other phones, and waits until that count meets <paramref
     /// name="condition"/>, such as <c>&gt;= 10</c>. Returns the seconds waited.
     /// </summary>
-    private static async Task<double> TimeAsync(DoorPhone phone, string condition)
+    private static async Task<double> TimeUntilPeerScanCountAsync(DoorPhone phone, string condition)
     {
         var began = Stopwatch.GetTimestamp();
-        while (await phone.RunAsync($"await {Count("store.index('peerChange').count()")} {condition}") != "true")
+        while (
+            await phone.EvaluateAsync($"await {BuildCountScript("store.index('peerChange').count()")} {condition}")
+            != "true"
+        )
         {
             await Task.Delay(TimeSpan.FromMilliseconds(500), TimeProvider.System);
         }
@@ -186,7 +194,7 @@ internal static class LinkedPhones
         return Stopwatch.GetElapsedTime(began).TotalSeconds;
     }
 
-    private static string Count(string request) =>
+    private static string BuildCountScript(string request) =>
         $$"""
             new Promise(resolve => indexedDB.open('actors').onsuccess = ({ target: { result: db } }) => {
               const store = db.transaction('pointage').objectStore('pointage');

@@ -11,9 +11,9 @@ internal static class OpenConsoles
 {
     private const int ConsoleCount = 50;
     private const int PeopleCount = 100_000;
-    private const int PerSecond = 100;
-    private const int Seconds = 15;
-    private const string Live = $"/console/campaigns/{DoorFixture.Campaign}";
+    private const int ScansPerSecond = 100;
+    private const int RoundSeconds = 15;
+    private const string LivePagePath = $"/console/campaigns/{DoorFixture.Campaign}";
 
     public static async Task RunAsync(string[] arguments)
     {
@@ -24,23 +24,28 @@ internal static class OpenConsoles
         Console.WriteLine(
             $"{"", -14} {"reply, ms: p50", 15} {"p95", 7} {"p99", 7} {"API, cores", 14} {"heap, MB", 9} {"resident", 9}"
         );
-        await using (await Desk.OpenAsync(door.Api.BaseAddress, Live))
-        await using (await Desk.OpenAsync(door.Api.BaseAddress, $"{Live}/people"))
+        await using (await ConsoleBrowser.OpenAsync(door.Api.BaseAddress, LivePagePath))
+        await using (await ConsoleBrowser.OpenAsync(door.Api.BaseAddress, $"{LivePagePath}/people"))
         {
             await MeasureAsync("warm-up", door, waiting, rounds: 1, perSecond: 1_000);
         }
 
         var before = await MeasureAsync("no console", door, waiting, rounds: 3);
-        var desks = new List<Desk>();
+        var desks = new List<ConsoleBrowser>();
         while (desks.Count < ConsoleCount)
         {
-            desks.Add(await Desk.OpenAsync(door.Api.BaseAddress, desks.Count % 5 == 4 ? $"{Live}/people" : Live));
+            desks.Add(
+                await ConsoleBrowser.OpenAsync(
+                    door.Api.BaseAddress,
+                    desks.Count % 5 == 4 ? $"{LivePagePath}/people" : LivePagePath
+                )
+            );
             await desks[^1].Page.EvaluateAsync("document.body.hidden = true");
         }
 
-        var opened = await ManagedHeap.LiveBytesAsync(door.Api.Id);
+        var opened = await ManagedHeap.MeasureLiveBytesAsync(door.Api.Id);
         var during = await MeasureAsync($"{ConsoleCount} consoles", door, waiting, rounds);
-        foreach (var desk in desks.Where(desk => desk.Page.Url.EndsWith(Live, StringComparison.Ordinal)))
+        foreach (var desk in desks.Where(desk => desk.Page.Url.EndsWith(LivePagePath, StringComparison.Ordinal)))
         {
             await Expect(desk.Main).ToContainTextAsync($"{PeopleCount - waiting.Count:N0}");
         }
@@ -55,7 +60,7 @@ internal static class OpenConsoles
         Console.WriteLine(
             $"growth of the heap per round: {Growth(before):0.00} MB without, {Growth(during):0.00} MB with consoles"
         );
-        await MeasureTableAsync(door);
+        await MeasureAttendeeListAsync(door);
 
         static double Median(List<(double Answer, long Heap)> all) =>
             Samples.From(all.Select(round => round.Answer)).Percentile(0.5);
@@ -69,13 +74,13 @@ internal static class OpenConsoles
         DoorFixture door,
         Queue<Guid> waiting,
         int rounds,
-        int perSecond = PerSecond
+        int perSecond = ScansPerSecond
     )
     {
         var measured = new List<(double, long)>();
         while (measured.Count < rounds)
         {
-            var run = new ScanRun(perSecond * Seconds, perSecond);
+            var run = new ScanRun(perSecond * RoundSeconds, perSecond);
             var pages = await Task.WhenAll(
                 door.Readers.Select(reader => ScanPage.ConnectAsync(door.Api.BaseAddress, reader, run))
             );
@@ -87,11 +92,11 @@ internal static class OpenConsoles
                 await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, timeout.Token);
             }
 
-            var cores = ProcessUsage.Read(door.Api.Id).Since(used).Processor.TotalSeconds / Seconds;
+            var cores = ProcessUsage.Read(door.Api.Id).Since(used).Processor.TotalSeconds / RoundSeconds;
             await Task.WhenAll(pages.Select(page => page.DisposeAsync().AsTask()));
             var (answers, heap) = (
                 Samples.From(pages.SelectMany(page => page.ResponseTimes)),
-                await ManagedHeap.LiveBytesAsync(door.Api.Id)
+                await ManagedHeap.MeasureLiveBytesAsync(door.Api.Id)
             );
             Console.WriteLine(
                 $"{what, -14} {answers.Percentile(0.5), 15:0.00} {answers.Percentile(0.95), 7:0.0} "
@@ -104,7 +109,7 @@ internal static class OpenConsoles
         return measured;
     }
 
-    private static async Task MeasureTableAsync(DoorFixture door)
+    private static async Task MeasureAttendeeListAsync(DoorFixture door)
     {
         foreach (
             var query in (string[])
@@ -118,7 +123,7 @@ internal static class OpenConsoles
                 await door.Client.GetStringAsync(
                     $"/api/campaigns/{DoorFixture.Campaign}/certificates?limit=20&{query}"
                 );
-                times.Add(began);
+                times.AddElapsedSince(began);
             }
 
             Console.WriteLine($"20 of {PeopleCount:N0} people, {query, -34} {times.Percentile(0.5), 6:0} ms");

@@ -26,9 +26,9 @@ internal static class PushLatency
 
     public static async Task RunAsync(string[] arguments)
     {
-        if (arguments is [BareServer.Argument, var address])
+        if (arguments is [StubServer.Argument, var address])
         {
-            await BareServer.ServeAsync(address);
+            await StubServer.ServeAsync(address);
             return;
         }
 
@@ -36,7 +36,7 @@ internal static class PushLatency
             $"{"scans/s by pages", -26} {"reply, ms: p50", 15} {"p99", 8} {"push, ms: p50", 14} {"p99", 8} "
                 + $"{"events pushed", 14} {"messages", 9} {"bytes/event", 11} {"API, cores", 14} {"client", 7}"
         );
-        await MeasureBareAsync();
+        await MeasureBaselineAsync();
         await using var door = await DoorFixture.StartAsync(PageCount);
         var certificates = await door.CreateCertificatesAsync(CertificateCount);
         using var server = Process.GetProcessById(door.Api.Id);
@@ -51,9 +51,9 @@ internal static class PushLatency
         }
     }
 
-    private static async Task MeasureBareAsync()
+    private static async Task MeasureBaselineAsync()
     {
-        await using var bare = await BareServer.StartAsync();
+        await using var bare = await StubServer.StartAsync();
         var readers = Enumerable.Range(0, PageCount).Select(_ => Guid.NewGuid().ToString()).ToArray();
         foreach (var load in s_loads.Prepend(s_warmUp))
         {
@@ -72,23 +72,23 @@ internal static class PushLatency
     {
         var run = new ScanRun(load.PerSecond * load.Seconds, load.PerSecond);
         var pages = await Task.WhenAll(readers.Select(reader => ScanPage.ConnectAsync(address, reader, run)));
-        await SettleAsync(pages, 1, TimeSpan.FromMilliseconds(500));
-        var (serverBefore, clientBefore) = (Processor(server), Environment.CpuUsage.TotalTime);
+        await WaitForPushesAsync(pages, 1, TimeSpan.FromMilliseconds(500));
+        var (serverBefore, clientBefore) = (GetCpuTime(server), Environment.CpuUsage.TotalTime);
         await run.SendAsync(number => pages[number % load.Scanning].ScanAsync(number, certificate()));
-        await SettleAsync(pages, run.Count * pages.Length, s_pushTimeout);
-        var (serverAfter, clientAfter) = (Processor(server), Environment.CpuUsage.TotalTime);
+        await WaitForPushesAsync(pages, run.Count * pages.Length, s_pushTimeout);
+        var (serverAfter, clientAfter) = (GetCpuTime(server), Environment.CpuUsage.TotalTime);
 
         var (answers, pushes) = (
             Samples.From(pages.SelectMany(page => page.ResponseTimes)),
-            Samples.From(pages.SelectMany(page => page.Pushes))
+            Samples.From(pages.SelectMany(page => page.PushLatencies))
         );
         Console.WriteLine(
             $"{$"{what}{load.PerSecond} by {load.Scanning}", -26} {answers.Percentile(0.5), 15:0.0} "
                 + $"{answers.Percentile(0.99), 8:0.0} "
                 + $"{pushes.Percentile(0.5), 14:0.0} {pushes.Percentile(0.99), 8:0.0} "
                 + $"{(double)pushes.Count / run.Count / pages.Length, 14:P1} "
-                + $"{pages.Sum(page => page.Messages), 9} "
-                + $"{(double)pages.Sum(page => page.Bytes) / Math.Max(1, pushes.Count), 11:0} "
+                + $"{pages.Sum(page => page.MessageCount), 9} "
+                + $"{(double)pages.Sum(page => page.BytesReceived) / Math.Max(1, pushes.Count), 11:0} "
                 + $"{(serverAfter - serverBefore) / TimeSpan.FromSeconds(load.Seconds), 14:0.00} "
                 + $"{(clientAfter - clientBefore) / TimeSpan.FromSeconds(load.Seconds), 7:0.00}"
         );
@@ -99,16 +99,16 @@ internal static class PushLatency
     }
 
     /// <summary>Waits until this many pushes have arrived or the timeout elapses.</summary>
-    private static async Task SettleAsync(ScanPage[] pages, int pushes, TimeSpan timeout)
+    private static async Task WaitForPushesAsync(ScanPage[] pages, int pushes, TimeSpan timeout)
     {
         var started = Stopwatch.GetTimestamp();
-        while (pages.Sum(page => page.Pushes.Count) < pushes && Stopwatch.GetElapsedTime(started) < timeout)
+        while (pages.Sum(page => page.PushLatencies.Count) < pushes && Stopwatch.GetElapsedTime(started) < timeout)
         {
             await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System);
         }
     }
 
-    private static TimeSpan Processor(Process process)
+    private static TimeSpan GetCpuTime(Process process)
     {
         process.Refresh();
         return process.TotalProcessorTime;

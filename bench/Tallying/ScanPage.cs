@@ -19,7 +19,7 @@ internal sealed class ScanPage(
     private const int NumberDigits = 12;
     private const int EventDigits = 36;
 
-    private readonly List<double> _answers = [];
+    private readonly List<double> _responseTimes = [];
     private readonly List<double> _pushes = [];
     private readonly CancellationTokenSource _stop = new();
     private Task _reading = Task.CompletedTask;
@@ -27,17 +27,17 @@ internal sealed class ScanPage(
     /// <summary>
     /// For each scan that this page sent, the milliseconds from its scheduled send time to the response.
     /// </summary>
-    public IReadOnlyCollection<double> ResponseTimes => _answers;
+    public IReadOnlyCollection<double> ResponseTimes => _responseTimes;
 
     /// <summary>
     /// For each scan pushed to this page, the milliseconds from its scheduled send time to its arrival.
     /// </summary>
-    public IReadOnlyCollection<double> Pushes => _pushes;
+    public IReadOnlyCollection<double> PushLatencies => _pushes;
 
     /// <summary>The number of SignalR messages received that contained scan events.</summary>
-    public int Messages { get; private set; }
+    public int MessageCount { get; private set; }
 
-    public long Bytes { get; private set; }
+    public long BytesReceived { get; private set; }
 
     public static async Task<ScanPage> ConnectAsync(
         Uri server,
@@ -109,7 +109,7 @@ internal sealed class ScanPage(
                 {
                     // Each WebSocket message holds whole SignalR records, so no partial record has to be kept for the
                     // next message.
-                    Bytes += received.WrittenCount;
+                    BytesReceived += received.WrittenCount;
                     ParseRecords(received.WrittenSpan, Stopwatch.GetTimestamp());
                     received.ResetWrittenCount();
                 }
@@ -144,12 +144,12 @@ internal sealed class ScanPage(
                 throw new InvalidOperationException($"A scan failed: {Encoding.UTF8.GetString(record)}");
             }
 
-            _answers.Add(run.Since(number, now));
+            _responseTimes.Add(run.GetMillisecondsSinceScheduled(number, now));
             answered?.Invoke(number, now);
         }
         else if (record.StartsWith("{\"type\":1,\"target\":\"Events\""u8))
         {
-            Messages++;
+            MessageCount++;
             ParseEvents(record, now);
         }
     }
@@ -165,7 +165,7 @@ internal sealed class ScanPage(
                 && Utf8Parser.TryParse(record.Slice(EventDigits - NumberDigits, NumberDigits), out int number, out _)
             )
             {
-                _pushes.Add(run.Since(number, now));
+                _pushes.Add(run.GetMillisecondsSinceScheduled(number, now));
                 pushed?.Invoke(number, now);
             }
         }

@@ -21,7 +21,7 @@ internal sealed class ScanRun(int count, double perSecond)
     /// <summary>
     /// Returns the milliseconds from the time at which a scan was due to be sent until <paramref name="timestamp"/>.
     /// </summary>
-    public double Since(int number, long timestamp) =>
+    public double GetMillisecondsSinceScheduled(int number, long timestamp) =>
         Stopwatch.GetElapsedTime(_started, timestamp).TotalMilliseconds - number * 1000.0 / perSecond;
 
     /// <summary>Sends each scan at its scheduled time.</summary>

@@ -5,8 +5,8 @@ namespace Actors.Bench.Tallying;
 /// </summary>
 internal sealed class SyncPost
 {
-    private const string NoUuid = "00000000-0000-0000-0000-000000000000";
-    private const string NoTime = "0000000000.000000";
+    private const string UuidPlaceholder = "00000000-0000-0000-0000-000000000000";
+    private const string TimePlaceholder = "0000000000.000000";
 
     /// <summary>
     /// The time of the most recent scan, in Unix seconds. Requests without scans use it to compute their first
@@ -17,13 +17,13 @@ internal sealed class SyncPost
     /// <summary>How far a request's <c>since</c> cursor lies before the most recent scan, in seconds.</summary>
     private const double CursorLagSeconds = 0.05;
 
-    private static ReadOnlySpan<byte> Cursor => "\"timestamp\":"u8;
+    private static ReadOnlySpan<byte> CursorJsonPrefix => "\"timestamp\":"u8;
 
     private readonly byte[] _bytes;
-    private readonly int[] _uuids;
-    private readonly int[] _times;
+    private readonly int[] _uuidOffsets;
+    private readonly int[] _timeOffsets;
     private readonly int _batch;
-    private bool _isUpToDate;
+    private bool _hasCursorFromResponse;
 
     /// <param name="server">The base address of the API.</param>
     /// <param name="reader">The reader's UUID.</param>
@@ -33,16 +33,19 @@ internal sealed class SyncPost
         _batch = batch;
         var rows = string.Join(
             ',',
-            Enumerable.Repeat($$"""{"certificate":"{{NoUuid}}","event":"{{NoUuid}}","timestamp":{{NoTime}}}""", batch)
+            Enumerable.Repeat(
+                $$"""{"certificate":"{{UuidPlaceholder}}","event":"{{UuidPlaceholder}}","timestamp":{{TimePlaceholder}}}""",
+                batch
+            )
         );
         // A request with scans asks for only one event in return, because a real page gets events through SignalR.
-        var body = $$"""{"limit":{{(batch == 0 ? 1_000 : 1)}},"since":{{NoTime}},"events":[{{rows}}]}""";
+        var body = $$"""{"limit":{{(batch == 0 ? 1_000 : 1)}},"since":{{TimePlaceholder}},"events":[{{rows}}]}""";
         var text =
             $"POST /pointage/?uuid={reader} HTTP/1.1\r\nHost: {server.Authority}\r\nContent-Type: "
             + $"application/json\r\nContent-Length: {body.Length}\r\n\r\n{body}";
         _bytes = Encoding.ASCII.GetBytes(text);
-        _uuids = FindOffsets(text, NoUuid, 2 * batch);
-        _times = FindOffsets(text, NoTime, batch + 1);
+        _uuidOffsets = FindOffsets(text, UuidPlaceholder, 2 * batch);
+        _timeOffsets = FindOffsets(text, TimePlaceholder, batch + 1);
     }
 
     /// <summary>Posts a batch of scans and checks that each has an outcome.</summary>
@@ -53,9 +56,9 @@ internal sealed class SyncPost
     public void Send(RawConnection connection, Func<Guid> certificate, Guid? repeated = null)
     {
         var now = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0;
-        if (_batch > 0 || !_isUpToDate)
+        if (_batch > 0 || !_hasCursorFromResponse)
         {
-            Write((_batch > 0 ? now : s_lastScan) - CursorLagSeconds, _times[0]);
+            WriteTime((_batch > 0 ? now : s_lastScan) - CursorLagSeconds, _timeOffsets[0]);
         }
 
         if (_batch > 0)
@@ -65,9 +68,9 @@ internal sealed class SyncPost
 
         for (var i = 0; i < _batch; i++)
         {
-            certificate().TryFormat(_bytes.AsSpan(_uuids[2 * i]), out _);
-            (repeated ?? Guid.CreateVersion7()).TryFormat(_bytes.AsSpan(_uuids[2 * i + 1]), out _);
-            Write(now, _times[i + 1]);
+            certificate().TryFormat(_bytes.AsSpan(_uuidOffsets[2 * i]), out _);
+            (repeated ?? Guid.CreateVersion7()).TryFormat(_bytes.AsSpan(_uuidOffsets[2 * i + 1]), out _);
+            WriteTime(now, _timeOffsets[i + 1]);
         }
 
         var response = connection.Exchange(_bytes);
@@ -79,13 +82,15 @@ internal sealed class SyncPost
 
         if (_batch == 0)
         {
-            response.Slice(response.IndexOf(Cursor) + Cursor.Length, NoTime.Length).CopyTo(_bytes.AsSpan(_times[0]));
-            _isUpToDate = true;
+            response
+                .Slice(response.IndexOf(CursorJsonPrefix) + CursorJsonPrefix.Length, TimePlaceholder.Length)
+                .CopyTo(_bytes.AsSpan(_timeOffsets[0]));
+            _hasCursorFromResponse = true;
         }
     }
 
-    private void Write(double time, int offset) =>
-        time.TryFormat(_bytes.AsSpan(offset), out _, NoTime, CultureInfo.InvariantCulture);
+    private void WriteTime(double time, int offset) =>
+        time.TryFormat(_bytes.AsSpan(offset), out _, TimePlaceholder, CultureInfo.InvariantCulture);
 
     private static int[] FindOffsets(string text, string what, int count)
     {

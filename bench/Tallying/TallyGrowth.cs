@@ -7,21 +7,25 @@ namespace Actors.Bench.Tallying;
 internal static class TallyGrowth
 {
     private const int ReaderCount = 50;
-    private const int Measured = 5_000;
-    private const int WarmCount = 2_000;
-    private static readonly int[] s_sizes = [1_000, 10_000, 100_000];
+    private const int MeasuredScans = 5_000;
+    private const int WarmCertificateCount = 2_000;
+    private static readonly int[] s_logSizes = [1_000, 10_000, 100_000];
     private static readonly TimeSpan s_maxDuration = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_warmUp = TimeSpan.FromSeconds(4);
 
     public static async Task RunAsync()
     {
         Console.WriteLine(TallyLoad.Header);
-        await GrowAsync("batches of 1, warm", 1, WarmCount);
-        await GrowAsync("batches of 100, warm", 100, WarmCount);
-        await GrowAsync("batches of 100, untouched", 100, s_sizes[^1] + s_sizes.Length * Measured);
+        await MeasureAtEachLogSizeAsync("batches of 1, warm", 1, WarmCertificateCount);
+        await MeasureAtEachLogSizeAsync("batches of 100, warm", 100, WarmCertificateCount);
+        await MeasureAtEachLogSizeAsync(
+            "batches of 100, untouched",
+            100,
+            s_logSizes[^1] + s_logSizes.Length * MeasuredScans
+        );
     }
 
-    private static async Task GrowAsync(string what, int batch, int certificateCount)
+    private static async Task MeasureAtEachLogSizeAsync(string what, int batch, int certificateCount)
     {
         await using var door = await DoorFixture.StartAsync(ReaderCount);
         var certificates = await door.CreateCertificatesAsync(certificateCount);
@@ -29,10 +33,10 @@ internal static class TallyGrowth
         await door.Api.RestartAsync(CancellationToken.None);
         using var load = new TallyLoad(door);
         // Warm up by resending the same scans. The API deduplicates them, so the scan log does not grow.
-        _ = load.MeasureRepeats("warm-up", s_warmUp, certificates[0]);
+        _ = load.MeasureResends("warm-up", s_warmUp, certificates[0]);
         var next = -1;
         var done = 0;
-        foreach (var size in s_sizes)
+        foreach (var size in s_logSizes)
         {
             _ = load.MeasureSyncs("growth", 100, s_maxDuration, size - done, _ => Next());
             Console.WriteLine(
@@ -40,11 +44,11 @@ internal static class TallyGrowth
                     string.Create(CultureInfo.InvariantCulture, $"{what}, after {size:N0} events"),
                     batch,
                     s_maxDuration,
-                    Measured,
+                    MeasuredScans,
                     _ => Next()
                 )
             );
-            done = size + Measured;
+            done = size + MeasuredScans;
         }
 
         Guid Next() => certificates[(Interlocked.Increment(ref next) & int.MaxValue) % certificates.Length];

@@ -48,7 +48,7 @@ internal sealed class TallyLoad : IDisposable
     /// <summary>
     /// Measures the throughput of duplicate requests, in which each reader keeps resending the same scan.
     /// </summary>
-    public string MeasureRepeats(string label, TimeSpan window, Guid certificate)
+    public string MeasureResends(string label, TimeSpan window, Guid certificate)
     {
         var posts = _door
             .Readers.Select(reader => (Post: new SyncPost(_door.Api.BaseAddress, reader, 1), Event: Guid.NewGuid()))

@@ -9,9 +9,9 @@ internal static class TallyOverHttp
 {
     private const int ReaderCount = 50;
     private const int CampaignCount = 20;
-    private const int UntouchedCount = 80_000;
-    private const int UntouchedWarmUp = 30_000;
-    private static readonly TimeSpan s_window = TimeSpan.FromSeconds(5);
+    private const int ColdCertificateCount = 80_000;
+    private const int ColdWarmUpScans = 30_000;
+    private static readonly TimeSpan s_measurementDuration = TimeSpan.FromSeconds(5);
 
     // A new process spends about 20 s under load on JIT compilation. That phase is measured separately.
     private static readonly TimeSpan s_warmUp = TimeSpan.FromSeconds(10);
@@ -21,61 +21,75 @@ internal static class TallyOverHttp
         var rounds = arguments is [var count, ..] ? int.Parse(count, CultureInfo.InvariantCulture) : 3;
         var usesPostgres = arguments is [_, "postgres"];
         await using var door = usesPostgres
-            ? await DoorFixture.StartSharedAsync(ReaderCount)
+            ? await DoorFixture.StartOnPostgresAsync(ReaderCount)
             : await DoorFixture.StartAsync(ReaderCount);
         var warm = await door.CreateCertificatesAsync(2_000);
-        await using var spread = await door.SpreadAsync(CampaignCount);
+        await using var spread = await door.SpreadOverCampaignsAsync(CampaignCount);
         var spreadWarm = await spread.CreateCertificatesAsync(2_000);
         using (var load = new TallyLoad(door))
         using (var spreadLoad = new TallyLoad(spread))
         {
             Console.WriteLine(TallyLoad.Header);
-            DiskSync.Print(door.Api.DataPath);
+            DiskSync.MeasureAndPrint(door.Api.DataPath);
             Console.WriteLine(
-                load.MeasureSyncs("a new process: batches of 1", 1, s_window, int.MaxValue, _ => AnyOf(warm))
+                load.MeasureSyncs("a new process: batches of 1", 1, s_measurementDuration, int.MaxValue, _ =>
+                    PickRandom(warm)
+                )
             );
             Console.WriteLine(
-                load.MeasureSyncs("a new process: then batches of 100", 100, s_window, int.MaxValue, _ => AnyOf(warm))
+                load.MeasureSyncs("a new process: then batches of 100", 100, s_measurementDuration, int.MaxValue, _ =>
+                    PickRandom(warm)
+                )
             );
             WarmUpWith(load, warm);
-            _ = spreadLoad.MeasureSyncs("warm-up", 100, s_window, int.MaxValue, AnyOfItsCampaign);
-            _ = load.MeasureRequests("warm-up", "/healthz", s_window);
+            _ = spreadLoad.MeasureSyncs("warm-up", 100, s_measurementDuration, int.MaxValue, AnyOfItsCampaign);
+            _ = load.MeasureRequests("warm-up", "/healthz", s_measurementDuration);
             for (var round = 1; round <= rounds; round++)
             {
-                Console.WriteLine(load.MeasureRequests($"baseline: GET /healthz ({round})", "/healthz", s_window));
+                Console.WriteLine(
+                    load.MeasureRequests($"baseline: GET /healthz ({round})", "/healthz", s_measurementDuration)
+                );
                 Console.WriteLine(
                     load.MeasureSyncs(
                         $"baseline: a synchronisation without scans ({round})",
                         0,
-                        s_window,
+                        s_measurementDuration,
                         int.MaxValue,
-                        _ => AnyOf(warm)
+                        _ => PickRandom(warm)
                     )
                 );
                 Console.WriteLine(
-                    load.MeasureSyncs($"batches of 1, warm certificates ({round})", 1, s_window, int.MaxValue, _ =>
-                        AnyOf(warm)
+                    load.MeasureSyncs(
+                        $"batches of 1, warm certificates ({round})",
+                        1,
+                        s_measurementDuration,
+                        int.MaxValue,
+                        _ => PickRandom(warm)
                     )
                 );
                 Console.WriteLine(
                     spreadLoad.MeasureSyncs(
                         $"batches of 1, {CampaignCount} campaigns ({round})",
                         1,
-                        s_window,
+                        s_measurementDuration,
                         int.MaxValue,
                         AnyOfItsCampaign
                     )
                 );
                 Console.WriteLine(
-                    load.MeasureSyncs($"batches of 100, warm certificates ({round})", 100, s_window, int.MaxValue, _ =>
-                        AnyOf(warm)
+                    load.MeasureSyncs(
+                        $"batches of 100, warm certificates ({round})",
+                        100,
+                        s_measurementDuration,
+                        int.MaxValue,
+                        _ => PickRandom(warm)
                     )
                 );
                 Console.WriteLine(
                     spreadLoad.MeasureSyncs(
                         $"batches of 100, {CampaignCount} campaigns ({round})",
                         100,
-                        s_window,
+                        s_measurementDuration,
                         int.MaxValue,
                         AnyOfItsCampaign
                     )
@@ -96,7 +110,7 @@ internal static class TallyOverHttp
             }
         }
 
-        await UntouchedAsync(door, warm);
+        await MeasureColdCertificatesAsync(door, warm);
 
         Guid AnyOfItsCampaign(int reader) =>
             spreadWarm[
@@ -108,20 +122,20 @@ internal static class TallyOverHttp
     /// Measures scans of certificates whose grains are not active yet. Restarts the API process to deactivate all
     /// grains, then warms it up with other certificates.
     /// </summary>
-    private static async Task UntouchedAsync(DoorFixture door, Guid[] warm)
+    private static async Task MeasureColdCertificatesAsync(DoorFixture door, Guid[] warm)
     {
-        var untouched = await door.CreateCertificatesAsync(UntouchedCount);
+        var untouched = await door.CreateCertificatesAsync(ColdCertificateCount);
         await door.RestartAsync();
         using var load = new TallyLoad(door);
         WarmUpWith(load, warm);
         var next = -1;
-        _ = load.MeasureSyncs("warm-up", 100, s_warmUp, UntouchedWarmUp, _ => Next());
+        _ = load.MeasureSyncs("warm-up", 100, s_warmUp, ColdWarmUpScans, _ => Next());
         Console.WriteLine(
             load.MeasureSyncs(
                 "batches of 100, untouched certificates",
                 100,
-                s_window,
-                untouched.Length - UntouchedWarmUp,
+                s_measurementDuration,
+                untouched.Length - ColdWarmUpScans,
                 _ => Next()
             )
         );
@@ -131,9 +145,9 @@ internal static class TallyOverHttp
 
     private static void WarmUpWith(TallyLoad load, Guid[] warm)
     {
-        _ = load.MeasureSyncs("warm-up", 1, s_warmUp, int.MaxValue, _ => AnyOf(warm));
-        _ = load.MeasureSyncs("warm-up", 100, s_warmUp, int.MaxValue, _ => AnyOf(warm));
+        _ = load.MeasureSyncs("warm-up", 1, s_warmUp, int.MaxValue, _ => PickRandom(warm));
+        _ = load.MeasureSyncs("warm-up", 100, s_warmUp, int.MaxValue, _ => PickRandom(warm));
     }
 
-    private static Guid AnyOf(Guid[] certificates) => certificates[Random.Shared.Next(certificates.Length)];
+    private static Guid PickRandom(Guid[] certificates) => certificates[Random.Shared.Next(certificates.Length)];
 }

@@ -19,7 +19,7 @@ public interface IBbbServerGrain : IGrainWithStringKey
 
     /// <summary>Returns the conferences that were running at the last successful poll.</summary>
     [Alias("running"), Idempotent, AlwaysInterleave]
-    Task<ImmutableArray<RunningConference>> GetRunningAsync();
+    Task<ImmutableArray<RunningConference>> GetRunningConferencesAsync();
 
     /// <summary>Returns a meeting's attendees at the last successful poll.</summary>
     [Alias("attendees"), Idempotent, AlwaysInterleave]
@@ -36,7 +36,7 @@ public interface IBbbServerGrain : IGrainWithStringKey
     /// </summary>
     /// <remarks>A duplicate call is harmless: the load is merely overestimated for 15 minutes.</remarks>
     [Alias("placed"), Idempotent, AlwaysInterleave]
-    Task RecordPlacementAsync();
+    Task RecordNewConferenceAsync();
 
     /// <summary>
     /// Polls the server now and returns its status. If a poll finished in the last 300 ms, reuses that result.

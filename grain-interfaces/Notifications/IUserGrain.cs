@@ -52,7 +52,7 @@ public interface IUserGrain : IWatchedGrain
     /// If so, the subscription comes from someone who knows only the endpoint URL, and it must be rejected.
     /// </summary>
     [Alias("has-other-secret"), Idempotent]
-    Task<bool> HasOtherSecretAsync(PushSubscription subscription);
+    Task<bool> HasEndpointWithDifferentSecretAsync(PushSubscription subscription);
 
     /// <summary>Records that a delivery to a device was rejected. The device stays subscribed.</summary>
     /// <remarks>A retry can count a rejection twice, which is harmless because the count is only displayed.</remarks>

@@ -18,7 +18,7 @@ public interface IPrintFileGrain : IGrainWithStringKey
     /// content.
     /// </summary>
     [Alias("accept"), Idempotent]
-    Task<PrintFileOutcome> AcceptAsync(AcceptPrintContent command);
+    Task<PrintFileOutcome> AttachContentAsync(AcceptPrintContent command);
 
     /// <summary>Changes the print options. If the new options are invalid, nothing changes.</summary>
     [Alias("change"), Idempotent]
@@ -27,7 +27,7 @@ public interface IPrintFileGrain : IGrainWithStringKey
     /// <summary>Returns the file to a terminal at which the PIN was entered, and counts it as printed.</summary>
     /// <remarks>Repeated calls from the same terminal within one minute count as one print.</remarks>
     [Alias("take"), Idempotent]
-    Task<TakeOutcome> TakeAsync(string terminal);
+    Task<TakeOutcome> FetchForPrintingAsync(string terminal);
 
     /// <summary>Records which job, at which terminal, prints this file. Call it after the job is queued.</summary>
     /// <returns>
@@ -39,7 +39,7 @@ public interface IPrintFileGrain : IGrainWithStringKey
     /// <summary>Adds this file to the help desk's file list, with the progress of its latest print.</summary>
     /// <returns>False if the PIN has no uploaded file.</returns>
     [Alias("add-to-list"), Idempotent]
-    Task<bool> AddToListAsync();
+    Task<bool> AddToHelpDeskListAsync();
 
     /// <summary>
     /// Deletes the file and frees its PIN. Also cancels the file's job, unless the terminal has already received it.

@@ -20,7 +20,7 @@ public interface IPrintQuotaGrain : IGrainWithStringKey
 
     /// <summary>Returns the number of sheets that are currently reserved.</summary>
     [Alias("get-held"), Idempotent]
-    Task<long> GetHeldAsync();
+    Task<long> GetReservedSheetsAsync();
 
     /// <summary>Sets the member's monthly limit. Null restores the default, <c>Print:MonthlySheets</c>.</summary>
     [Alias("set-limit"), Idempotent]

@@ -29,7 +29,7 @@ public interface ITerminalGrain : IGrainWithStringKey
     /// Records that the terminal answered a ping on this connection, so that a newer connection does not replace it.
     /// </summary>
     [Alias("heard"), Idempotent]
-    Task MarkSeenAsync(Guid connection);
+    Task MarkProbeAnsweredAsync(Guid connection);
 
     /// <summary>Records that a connection has closed. Does nothing unless it is the active connection.</summary>
     [Alias("disconnect"), Idempotent]
@@ -40,7 +40,7 @@ public interface ITerminalGrain : IGrainWithStringKey
     /// not yet received.
     /// </summary>
     [Alias("hello"), Idempotent]
-    Task HelloAsync(Guid connection, TerminalAbilities abilities);
+    Task SetAbilitiesAsync(Guid connection, TerminalAbilities abilities);
 
     /// <summary>Queues a print job and invalidates the QR token that the user scanned. Idempotent by job ID.</summary>
     [Alias("print"), Idempotent]
@@ -67,7 +67,7 @@ public interface ITerminalGrain : IGrainWithStringKey
     /// </summary>
     /// <returns>False if the job is unknown or has already finished. True if it was already cancelled.</returns>
     [Alias("abandon"), AtMostOnce]
-    Task<bool> AbandonAsync(Guid job);
+    Task<bool> ForceCancelAsync(Guid job);
 
     /// <summary>Marks the terminal as removed. Cancels all its jobs and rejects any new ones.</summary>
     [Alias("remove"), Idempotent]
@@ -101,7 +101,7 @@ public interface ITerminalGrain : IGrainWithStringKey
 
     /// <summary>Records a job's progress. The job's sheets are charged when the terminal reports it as done.</summary>
     [Alias("report"), Idempotent]
-    Task ReportAsync(Guid connection, Guid item, PrintProgress progress);
+    Task ReportProgressAsync(Guid connection, Guid item, PrintProgress progress);
 
     /// <summary>Returns the terminal's connection status and recent jobs.</summary>
     [Alias("get"), Idempotent, ReadOnly]

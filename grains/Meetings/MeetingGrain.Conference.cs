@@ -102,15 +102,15 @@ internal sealed partial class MeetingGrain
     /// <summary>Calls BigBlueButton's idempotent <c>create</c>. Returns null if the server is unreachable.</summary>
     private async Task<ConferenceOutcome?> TryCreateConferenceAsync(StoredMeeting meeting, string server)
     {
-        var attendee = await secrets.DeriveAsync(AttendeePurpose, Id, CancellationToken.None);
-        var moderator = await secrets.DeriveAsync(ModeratorPurpose, Id, CancellationToken.None);
-        var endedToken = await secrets.DeriveAsync(EndedPurpose, Id, CancellationToken.None);
+        var attendee = await secrets.DeriveAsync(AttendeePasswordPurpose, Id, CancellationToken.None);
+        var moderator = await secrets.DeriveAsync(ModeratorPasswordPurpose, Id, CancellationToken.None);
+        var endedToken = await secrets.DeriveAsync(EndedCallbackPurpose, Id, CancellationToken.None);
         var endedUrl = $"{meeting.Content.GetUrl(meeting.Address, Id)}ended/{endedToken}/";
         try
         {
             var response = await bbb.CreateAsync(
                 server,
-                ConferenceCalls.Create(Id, meeting.Content, attendee, moderator, endedUrl),
+                BbbParameterBuilder.BuildCreateParameters(Id, meeting.Content, attendee, moderator, endedUrl),
                 CancellationToken.None
             );
             if (response.Problem is { } problem)
@@ -122,7 +122,7 @@ internal sealed partial class MeetingGrain
             if (conference.CreateTime != _createTime)
             {
                 _createTime = conference.CreateTime;
-                await GrainFactory.GetBbbServerGrain(server).RecordPlacementAsync();
+                await GrainFactory.GetBbbServerGrain(server).RecordNewConferenceAsync();
             }
 
             _conference = conference;

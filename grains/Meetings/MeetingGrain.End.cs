@@ -21,7 +21,7 @@ internal sealed partial class MeetingGrain
             return MeetingStatus.Done;
         }
 
-        var password = await secrets.DeriveAsync(ModeratorPurpose, Id, CancellationToken.None);
+        var password = await secrets.DeriveAsync(ModeratorPasswordPurpose, Id, CancellationToken.None);
         try
         {
             await bbb.EndAsync(meeting.Server, $"{Id:D}", password, CancellationToken.None);
@@ -43,7 +43,7 @@ internal sealed partial class MeetingGrain
         {
             // Register the Orleans reminder first. If this call fails partway, the reminder finishes closing the
             // meeting.
-            await this.RegisterOrUpdateReminder(NotifyReminder, s_retryInterval, s_retryInterval);
+            await this.RegisterOrUpdateReminder(NotifyReminderName, s_retryInterval, s_retryInterval);
 
             // Revoke each link whose start time is still in the future, so that its invitee gets a calendar
             // cancellation.
@@ -54,9 +54,9 @@ internal sealed partial class MeetingGrain
             await StoreAsync(state.State with { Meeting = meeting with { Closed = now }, Links = [.. links] });
         }
 
-        await UpdateListAsync();
+        await UpdateMeetingListAsync();
         await _watchers.NotifyAsync(new PresencePush(_presence ?? MeetingPresence.Empty(time.GetUtcNow())));
         await SendPendingInvitationsAsync(meeting);
-        await CancelReminderAsync(NotifyReminder);
+        await CancelReminderAsync(NotifyReminderName);
     }
 }

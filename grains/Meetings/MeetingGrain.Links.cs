@@ -74,7 +74,7 @@ internal sealed partial class MeetingGrain
     }
 
     public async Task<ImmutableArray<LinkInfo>?> GetLinksAsync() =>
-        _meeting is null ? null : [.. await Task.WhenAll(_links.Select(DescribeAsync))];
+        _meeting is null ? null : [.. await Task.WhenAll(_links.Select(ToInfoAsync))];
 
     public async Task<LinkOutcome> RevokeLinkAsync(string id)
     {
@@ -137,12 +137,12 @@ internal sealed partial class MeetingGrain
             return new(new(MeetingStatus.Unknown), Link: null);
         }
 
-        var info = await DescribeAsync(link);
+        var info = await ToInfoAsync(link);
         return new(await JoinAsync(meeting, link, command), info);
     }
 
     public async Task<LinkInfo?> FindLinkAsync(string key) =>
-        await FindByKeyAsync(key) is { } link ? await DescribeAsync(link) : null;
+        await FindByKeyAsync(key) is { } link ? await ToInfoAsync(link) : null;
 
     private async Task<JoinOutcome> JoinAsync(StoredMeeting meeting, StoredLink link, JoinByLink command)
     {
@@ -162,7 +162,7 @@ internal sealed partial class MeetingGrain
             return new(MeetingStatus.Used);
         }
 
-        if (CheckWindow(meeting, link.Content.Role, link.Content) is { } rejection)
+        if (CheckJoinWindow(meeting, link.Content.Role, link.Content) is { } rejection)
         {
             return rejection;
         }
@@ -221,12 +221,13 @@ internal sealed partial class MeetingGrain
             await StoreLinkAsync(link with { Mailed = link.Sequence + 1 });
         }
 
-        return new(LinkStatus.Done, await DescribeAsync(link));
+        return new(LinkStatus.Done, await ToInfoAsync(link));
     }
 
-    private Task StoreLinkAsync(StoredLink link) => StoreAsync(state.State with { Links = GetLinksWith(link) });
+    private Task StoreLinkAsync(StoredLink link) =>
+        StoreAsync(state.State with { Links = GetLinksWithReplacement(link) });
 
-    private List<StoredLink> GetLinksWith(StoredLink link) =>
+    private List<StoredLink> GetLinksWithReplacement(StoredLink link) =>
         [.. state.State.Links.Select(known => known.Number == link.Number ? link : known)];
 
     private StoredLink? FindActiveLink(string id) =>
@@ -256,7 +257,7 @@ internal sealed partial class MeetingGrain
         return $"{number}-{await secrets.DeriveAsync(purpose, Id, CancellationToken.None)}";
     }
 
-    private async Task<LinkInfo> DescribeAsync(StoredLink link) =>
+    private async Task<LinkInfo> ToInfoAsync(StoredLink link) =>
         new(
             link.Content,
             await DeriveLinkKeyAsync(link),

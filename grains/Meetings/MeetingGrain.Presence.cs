@@ -8,14 +8,14 @@ internal sealed partial class MeetingGrain
     private static readonly TimeSpan s_presenceMaxAge = TimeSpan.FromMinutes(1);
 
     private static readonly TimeSpan s_refreshTimeout = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan s_writeInterval = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan s_touchInterval = TimeSpan.FromDays(1);
+    private static readonly TimeSpan s_lastSeenWriteInterval = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_lastUsedUpdateInterval = TimeSpan.FromDays(1);
 
     private MeetingPresence? _presence;
-    private DateTimeOffset? _lastSeen;
+    private DateTimeOffset? _lastSeenRunning;
     private IGrainTimer? _writeTimer;
 
-    private DateTimeOffset? LastTimeRunning => _lastSeen ?? _meeting?.LastTimeRunning;
+    private DateTimeOffset? LastTimeRunning => _lastSeenRunning ?? _meeting?.LastTimeRunning;
 
     public async Task<MeetingPresence?> GetPresenceAsync()
     {
@@ -92,7 +92,7 @@ internal sealed partial class MeetingGrain
         _presence = presence;
         if (presence.Running)
         {
-            _lastSeen = presence.At;
+            _lastSeenRunning = presence.At;
         }
         else if (wasRunning)
         {
@@ -100,7 +100,7 @@ internal sealed partial class MeetingGrain
             _conference = null;
         }
 
-        if (_lastSeen is not { } seen || _writeTimer is not null)
+        if (_lastSeenRunning is not { } seen || _writeTimer is not null)
         {
             return;
         }
@@ -108,7 +108,7 @@ internal sealed partial class MeetingGrain
         var isWriteDue =
             _meeting!.LastTimeRunning is not { } written
             || presence.Running != wasRunning
-            || seen - written > s_writeInterval;
+            || seen - written > s_lastSeenWriteInterval;
         if (isWriteDue)
         {
             _writeTimer = this.RegisterGrainTimer(WriteLastSeenAsync, TimeSpan.Zero, Timeout.InfiniteTimeSpan);
@@ -119,7 +119,7 @@ internal sealed partial class MeetingGrain
     {
         _writeTimer?.Dispose();
         _writeTimer = null;
-        if (_meeting is { } meeting && _lastSeen is { } seen && seen != meeting.LastTimeRunning)
+        if (_meeting is { } meeting && _lastSeenRunning is { } seen && seen != meeting.LastTimeRunning)
         {
             await StoreAsync(state.State with { Meeting = meeting with { LastTimeRunning = seen } });
         }

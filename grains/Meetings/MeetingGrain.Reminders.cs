@@ -6,8 +6,8 @@ namespace Actors.Meetings;
 // deletes the meeting when its retention period ends.
 internal sealed partial class MeetingGrain
 {
-    private const string ExpiryReminder = "expiry";
-    private const string NotifyReminder = "remind";
+    private const string ExpiryReminderName = "expiry";
+    private const string NotifyReminderName = "remind";
     private const int DefaultDurationMinutes = 60;
     private static readonly TimeSpan s_expiryCheckInterval = TimeSpan.FromDays(1);
 
@@ -16,16 +16,16 @@ internal sealed partial class MeetingGrain
 
     public async Task ReceiveReminder(string reminderName, TickStatus status)
     {
-        if (reminderName == NotifyReminder)
+        if (reminderName == NotifyReminderName)
         {
-            await RemindAsync();
+            await SendDueRemindersAsync();
             return;
         }
 
-        if (_meeting is { } meeting && GetLastUse(meeting) > time.GetUtcNow() - _options.KeepFor)
+        if (_meeting is { } meeting && GetRetentionStart(meeting) > time.GetUtcNow() - _options.KeepFor)
         {
             await SendPendingInvitationsAsync(meeting);
-            await UpdateListAsync();
+            await UpdateMeetingListAsync();
             return;
         }
 
@@ -33,8 +33,8 @@ internal sealed partial class MeetingGrain
         await this.WriteOrDeactivateAsync(state.ClearStateAsync);
         _meeting = null;
         _links = [];
-        await CancelReminderAsync(ExpiryReminder);
-        await CancelReminderAsync(NotifyReminder);
+        await CancelReminderAsync(ExpiryReminderName);
+        await CancelReminderAsync(NotifyReminderName);
         LogExpired(Id);
     }
 
@@ -43,7 +43,7 @@ internal sealed partial class MeetingGrain
     /// an open meeting, it is the latest of these times: last update, planned start, <c>NotAfter</c>, last seen
     /// running.
     /// </summary>
-    private DateTimeOffset? GetLastUse(StoredMeeting meeting) =>
+    private DateTimeOffset? GetRetentionStart(StoredMeeting meeting) =>
         meeting.Closed ?? new[] { meeting.Updated, GetStart(meeting), meeting.Content.NotAfter, LastTimeRunning }.Max();
 
     private async Task CancelReminderAsync(string name)
@@ -68,15 +68,19 @@ internal sealed partial class MeetingGrain
         var now = time.GetUtcNow();
         if (links.Select(link => GetReminderTime(meeting, link, now)).Min() is { } due)
         {
-            await this.RegisterOrUpdateReminder(NotifyReminder, due > now ? due - now : TimeSpan.Zero, s_retryInterval);
+            await this.RegisterOrUpdateReminder(
+                NotifyReminderName,
+                due > now ? due - now : TimeSpan.Zero,
+                s_retryInterval
+            );
         }
         else
         {
-            await CancelReminderAsync(NotifyReminder);
+            await CancelReminderAsync(NotifyReminderName);
         }
     }
 
-    private async Task RemindAsync()
+    private async Task SendDueRemindersAsync()
     {
         if (_meeting is { Closed: not null } closed)
         {
@@ -86,7 +90,7 @@ internal sealed partial class MeetingGrain
 
         if (_meeting is not { } meeting || _links.All(link => link.Content.User is null))
         {
-            await CancelReminderAsync(NotifyReminder);
+            await CancelReminderAsync(NotifyReminderName);
             return;
         }
 
@@ -158,7 +162,7 @@ internal sealed partial class MeetingGrain
         var start = GetStart(meeting, link)!.Value;
         var plan = MeetingPlan.Parse(meeting.Content.Metadata, organisation.Value.Zone);
         var end = start + TimeSpan.FromMinutes(plan.Minutes ?? DefaultDurationMinutes);
-        var (summary, body) = InvitationTexts.Reminder(
+        var (summary, body) = InvitationTexts.GetPushReminder(
             meeting.Content.Name,
             start,
             link.Content.Locale,

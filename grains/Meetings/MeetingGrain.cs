@@ -7,7 +7,7 @@ internal sealed partial class MeetingGrain(
     BbbServers servers,
     MeetingList list,
     MeetingSecrets secrets,
-    Invitations invitations,
+    InvitationSender invitations,
     MeetingEvents events,
     SkippedItems skipped,
     MeetingInstruments instruments,
@@ -17,11 +17,11 @@ internal sealed partial class MeetingGrain(
     ILogger<MeetingGrain> logger
 ) : Grain, IMeetingGrain, IRemindable, IMayBeEmpty
 {
-    private const string UserPurpose = "join-user";
-    private const string AgentPurpose = "join-agent";
-    private const string AttendeePurpose = "password-attendee";
-    private const string ModeratorPurpose = "password-moderator";
-    private const string EndedPurpose = "ended";
+    private const string UserKeyPurpose = "join-user";
+    private const string AgentKeyPurpose = "join-agent";
+    private const string AttendeePasswordPurpose = "password-attendee";
+    private const string ModeratorPasswordPurpose = "password-moderator";
+    private const string EndedCallbackPurpose = "ended";
 
     private readonly MeetingOptions _options = options.Value;
     private readonly Watchers _watchers = new(time, logger);
@@ -46,9 +46,9 @@ internal sealed partial class MeetingGrain(
     {
         if (_meeting is { } existing)
         {
-            await UpdateListAsync();
+            await UpdateMeetingListAsync();
             return existing.Content.ContentEquals(command.Content)
-                ? new(MeetingStatus.Done, await DescribeAsync(existing))
+                ? new(MeetingStatus.Done, await ToInfoAsync(existing))
                 : new(MeetingStatus.NotUnique);
         }
 
@@ -69,16 +69,16 @@ internal sealed partial class MeetingGrain(
         }
 
         // Register the reminder before writing the state, so that a crash cannot leave a meeting that never expires.
-        await this.RegisterOrUpdateReminder(ExpiryReminder, s_expiryCheckInterval, s_expiryCheckInterval);
+        await this.RegisterOrUpdateReminder(ExpiryReminderName, s_expiryCheckInterval, s_expiryCheckInterval);
         await StoreAsync(
             state.State with
             {
                 Meeting = next with { Server = conference.Server, CreateAnswer = conference.Values },
             }
         );
-        await UpdateListAsync();
+        await UpdateMeetingListAsync();
         LogCreated(Id, conference.Server);
-        return new(MeetingStatus.Done, await DescribeAsync(_meeting!));
+        return new(MeetingStatus.Done, await ToInfoAsync(_meeting!));
     }
 
     public async Task<MeetingInfo?> GetAsync()
@@ -89,23 +89,23 @@ internal sealed partial class MeetingGrain(
         }
 
         await RefreshPresenceAsync();
-        return await DescribeAsync(meeting);
+        return await ToInfoAsync(meeting);
     }
 
     public async Task<JoinOutcome> JoinAsync(JoinMeeting command)
     {
-        var purpose = command.Role is MeetingRole.Agent ? AgentPurpose : UserPurpose;
+        var purpose = command.Role is MeetingRole.Agent ? AgentKeyPurpose : UserKeyPurpose;
         if (_meeting is not { } meeting || !await IsValidKeyAsync(purpose, command.Key))
         {
             return new(MeetingStatus.Unknown);
         }
 
-        return CheckWindow(meeting, command.Role, link: null) ?? await AdmitAsync(meeting, command);
+        return CheckJoinWindow(meeting, command.Role, link: null) ?? await AdmitAsync(meeting, command);
     }
 
     public async Task<bool> HandleEndedCallbackAsync(string token)
     {
-        if (_meeting is not { } meeting || !await IsValidKeyAsync(EndedPurpose, token))
+        if (_meeting is not { } meeting || !await IsValidKeyAsync(EndedCallbackPurpose, token))
         {
             return false;
         }
@@ -123,7 +123,7 @@ internal sealed partial class MeetingGrain(
     /// <remarks>
     /// Agents can join before the meeting's opening time. So can users, if the conference is already running.
     /// </remarks>
-    private JoinOutcome? CheckWindow(StoredMeeting meeting, MeetingRole role, LinkContent? link)
+    private JoinOutcome? CheckJoinWindow(StoredMeeting meeting, MeetingRole role, LinkContent? link)
     {
         if (meeting.Closed is { } closed)
         {
@@ -143,46 +143,53 @@ internal sealed partial class MeetingGrain(
     }
 
     /// <summary>Ensures that the conference exists and returns the join URL for an authorized participant.</summary>
-    /// <param name="used">
+    /// <param name="updatedLink">
     /// The new state of the personal link, which is saved if the join succeeds. Null for a shared link.
     /// </param>
     private async Task<JoinOutcome> AdmitAsync(
         StoredMeeting meeting,
         JoinMeeting command,
         string? userId = null,
-        StoredLink? used = null
+        StoredLink? updatedLink = null
     )
     {
         var outcome = await EnsureConferenceAsync(meeting);
-        instruments.Joins.Count(outcome.Status.ToString());
+        instruments.Joins.Increment(outcome.Status.ToString());
         if (outcome is not { Status: MeetingStatus.Done, Conference: { } conference })
         {
             return new(outcome.Status, Problem: outcome.Problem);
         }
 
         var now = time.GetUtcNow();
-        var isTouched = conference.Server != meeting.Server || now - meeting.Updated > s_touchInterval;
-        var next = isTouched ? _meeting! with { Server = conference.Server, Updated = now } : _meeting!;
-        if (next != _meeting || used is not null)
+        var needsUpdate = conference.Server != meeting.Server || now - meeting.Updated > s_lastUsedUpdateInterval;
+        var next = needsUpdate ? _meeting! with { Server = conference.Server, Updated = now } : _meeting!;
+        if (next != _meeting || updatedLink is not null)
         {
             // Save the chosen server before returning the join URL, so that later participants go to the same server.
             await StoreAsync(
                 state.State with
                 {
                     Meeting = next,
-                    Links = used is null ? state.State.Links : GetLinksWith(used),
+                    Links = updatedLink is null ? state.State.Links : GetLinksWithReplacement(updatedLink),
                 }
             );
         }
 
         var password = await secrets.DeriveAsync(
-            command.Role is MeetingRole.Agent ? ModeratorPurpose : AttendeePurpose,
+            command.Role is MeetingRole.Agent ? ModeratorPasswordPurpose : AttendeePasswordPurpose,
             Id,
             CancellationToken.None
         );
         var url = bbb.GetJoinUrl(
             conference.Server,
-            ConferenceCalls.Join(Id, command, meeting.Content, password, conference.CreateTime, userId)
+            BbbParameterBuilder.BuildJoinParameters(
+                Id,
+                command,
+                meeting.Content,
+                password,
+                conference.CreateTime,
+                userId
+            )
         );
         return new(MeetingStatus.Done, url.IsAbsoluteUri ? url.AbsoluteUri : url.OriginalString);
     }
@@ -193,7 +200,7 @@ internal sealed partial class MeetingGrain(
         return CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(expected), Encoding.UTF8.GetBytes(key));
     }
 
-    private async Task<MeetingInfo> DescribeAsync(StoredMeeting meeting) =>
+    private async Task<MeetingInfo> ToInfoAsync(StoredMeeting meeting) =>
         new(
             Id,
             meeting.Content,
@@ -202,8 +209,8 @@ internal sealed partial class MeetingGrain(
             _presence?.Running ?? false,
             LastTimeRunning,
             _presence?.Participants ?? 0,
-            await secrets.DeriveAsync(UserPurpose, Id, CancellationToken.None),
-            await secrets.DeriveAsync(AgentPurpose, Id, CancellationToken.None),
+            await secrets.DeriveAsync(UserKeyPurpose, Id, CancellationToken.None),
+            await secrets.DeriveAsync(AgentKeyPurpose, Id, CancellationToken.None),
             meeting.CreateAnswer,
             meeting.Server,
             meeting.Closed
@@ -213,7 +220,8 @@ internal sealed partial class MeetingGrain(
     /// Updates this meeting's row in <see cref="MeetingList"/>. Call it after saving the grain state.
     /// </summary>
     /// <remarks>If a crash prevents this update, a retried call or the daily Orleans reminder makes it later.</remarks>
-    private Task UpdateListAsync() => list.PutAsync([(Id, _meeting!)], organisation.Value.Zone, CancellationToken.None);
+    private Task UpdateMeetingListAsync() =>
+        list.InsertOrMarkClosedAsync([(Id, _meeting!)], organisation.Value.Zone, CancellationToken.None);
 
     private async Task StoreAsync(MeetingState next)
     {

@@ -10,7 +10,7 @@ public sealed class MeetingList(Tables tables)
         "id text, slug text, name text, search_key text, created bigint, starts bigint, closed bigint";
 
     /// <summary>Inserts meetings. If a meeting already has a row, only its closing time is updated.</summary>
-    internal async Task PutAsync(
+    internal async Task InsertOrMarkClosedAsync(
         IEnumerable<(Guid Id, StoredMeeting Meeting)> meetings,
         TimeZoneInfo zone,
         CancellationToken cancellationToken
@@ -31,7 +31,7 @@ public sealed class MeetingList(Tables tables)
         await tables.WriteAsync(
             $"""
             INSERT INTO meeting ({Tables.GetColumnNames(InsertColumns)})
-            SELECT * FROM {tables.JsonRows("@rows", InsertColumns)} WHERE true
+            SELECT * FROM {tables.JsonRowsSql("@rows", InsertColumns)} WHERE true
             ON CONFLICT (id) DO UPDATE SET closed = excluded.closed
             WHERE meeting.closed IS NULL AND excluded.closed IS NOT NULL
             """,
@@ -64,7 +64,7 @@ public sealed class MeetingList(Tables tables)
         var list = new ListSql(Columns, "meeting", from is null ? "created DESC, number DESC" : "starts, number")
         {
             Where =
-                (only is null ? "true" : $"id IN {tables.JsonValues("@only")}")
+                (only is null ? "true" : $"id IN {tables.JsonValuesSql("@only")}")
                 + (from is null ? "" : " AND starts >= @from AND closed IS NULL"),
             SearchKey = "search_key",
             Sorts =
@@ -101,7 +101,7 @@ public sealed class MeetingList(Tables tables)
                 row.GetString(0).Split('-')[2],
                 row.GetString(0).Split('>')[1],
                 (MailState)row.GetInt32(1),
-                row.TextOrNull(2)
+                row.GetStringOrNull(2)
             ),
             cancellationToken
         );
@@ -114,8 +114,8 @@ public sealed class MeetingList(Tables tables)
             Guid.Parse(row.GetString(1)),
             row.GetString(2),
             row.GetString(3),
-            row.Time(4),
-            row.TimeOrNull(5),
-            row.TimeOrNull(6)
+            row.GetTime(4),
+            row.GetTimeOrNull(5),
+            row.GetTimeOrNull(6)
         );
 }

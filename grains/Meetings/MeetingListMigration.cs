@@ -12,15 +12,18 @@ internal sealed class MeetingListMigration(
         states.CopyAsync<MeetingState>(
             nameof(MeetingListMigration),
             "meeting",
-            batch => PutAsync(batch, cancellationToken),
+            batch => InsertBatchAsync(batch, cancellationToken),
             cancellationToken
         );
 
-    private Task PutAsync(IReadOnlyList<StoredGrainState<MeetingState>> batch, CancellationToken cancellationToken)
+    private Task InsertBatchAsync(
+        IReadOnlyList<StoredGrainState<MeetingState>> batch,
+        CancellationToken cancellationToken
+    )
     {
         var meetings = batch
             .Where(stored => stored.State.Meeting is not null)
             .Select(stored => (Guid.Parse(stored.Id), stored.State.Meeting!));
-        return list.PutAsync(meetings, organisation.Value.Zone, cancellationToken);
+        return list.InsertOrMarkClosedAsync(meetings, organisation.Value.Zone, cancellationToken);
     }
 }

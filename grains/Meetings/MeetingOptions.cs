@@ -76,7 +76,7 @@ public sealed partial class MeetingOptions : ISettings
         return Servers.ContainsKey(slug) ? [slug] : [];
     }
 
-    public static bool IsSlug(string name) => Slug().IsMatch(name);
+    public static bool IsSlug(string name) => SlugRegex().IsMatch(name);
 
     public IEnumerable<string> Validate()
     {
@@ -104,5 +104,5 @@ public sealed partial class MeetingOptions : ISettings
     }
 
     [GeneratedRegex(@"^[A-Za-z0-9][A-Za-z0-9_-]{0,49}\z", RegexOptions.NonBacktracking)]
-    private static partial Regex Slug();
+    private static partial Regex SlugRegex();
 }

@@ -24,7 +24,7 @@ public static class MeetingServiceCollectionExtensions
             .AddSingleton<BbbHttp>()
             .AddSingleton<BbbCheck>()
             .AddSingleton<IBbbApi, BbbClient>()
-            .AddSingleton<Invitations>();
+            .AddSingleton<InvitationSender>();
 
     /// <summary>Adds the stores, which every process needs. Call it after registering the database.</summary>
     internal static IServiceCollection AddMeetingStores(this IServiceCollection services) =>

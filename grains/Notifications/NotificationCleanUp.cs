@@ -30,7 +30,7 @@ internal sealed class NotificationCleanUp(
     /// browser, so all are removed and the owner must subscribe again.
     /// </summary>
     private async Task RemoveSharedDevicesAsync(CancellationToken cancellationToken) =>
-        await FanOut.ForEachAsync(
+        await FanOut.ForEachSequentiallyAsync(
             await deliveries.ListSharedDevicesAsync(cancellationToken),
             shared =>
             {

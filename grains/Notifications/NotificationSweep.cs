@@ -26,7 +26,7 @@ internal sealed class NotificationSweep(
     }
 
     private async Task WakeMessagesAsync(DateTimeOffset now, CancellationToken cancellationToken) =>
-        await FanOut.ForEachAsync(
+        await FanOut.ForEachSequentiallyAsync(
             await messages.ListUnfinishedAsync(now, SweepBatchSize, cancellationToken),
             message => grains.GetMessageGrain(message).WakeAsync().WaitAsync(cancellationToken),
             cancellationToken

@@ -13,15 +13,15 @@ internal sealed class PushInstruments : IDisposable
     public const string MeterName = "Actors.Notifications";
 
     private const int MaxOrigins = 50;
-    private static readonly InstrumentAdvice<double> s_seconds = new()
+    private static readonly InstrumentAdvice<double> s_secondsBuckets = new()
     {
         HistogramBucketBoundaries = [0.05, 0.1, 0.25, 0.5, 1, 2.5, 10, 60, 600, 3_600],
     };
 
     private readonly Meter _meter;
-    private readonly Counter<long> _sent;
-    private readonly Histogram<double> _duration;
-    private readonly Histogram<double> _wait;
+    private readonly Counter<long> _requestCount;
+    private readonly Histogram<double> _responseTime;
+    private readonly Histogram<double> _queueTime;
     private readonly TimeProvider _time;
     private readonly ConcurrentDictionary<string, bool> _origins = new(StringComparer.Ordinal);
     private ImmutableArray<QueueLength> _queues = [];
@@ -31,22 +31,22 @@ internal sealed class PushInstruments : IDisposable
         _time = time;
         Statistics = new PushStatisticsBuffer(time);
         _meter = meters.Create(MeterName);
-        _sent = _meter.CreateCounter<long>(
+        _requestCount = _meter.CreateCounter<long>(
             "actors.push.sent",
             "{message}",
             "Requests to push services, by service and HTTP status. Status 0 means no response."
         );
-        _duration = _meter.CreateHistogram<double>(
+        _responseTime = _meter.CreateHistogram<double>(
             "actors.push.duration",
             "s",
             "Response time of push services.",
-            advice: s_seconds
+            advice: s_secondsBuckets
         );
-        _wait = _meter.CreateHistogram<double>(
+        _queueTime = _meter.CreateHistogram<double>(
             "actors.push.wait",
             "s",
             "Time from queueing a message until the push service accepts it.",
-            advice: s_seconds
+            advice: s_secondsBuckets
         );
         _meter.CreateObservableGauge(
             "actors.push.queue.length",
@@ -69,12 +69,12 @@ internal sealed class PushInstruments : IDisposable
         var name = GetServiceTag(origin);
         var service = new KeyValuePair<string, object?>("service", name);
         Statistics.Add(name, status, duration);
-        _sent.Add(1, service, new KeyValuePair<string, object?>("status", status));
-        _duration.Record(duration.TotalSeconds, service);
+        _requestCount.Add(1, service, new KeyValuePair<string, object?>("status", status));
+        _responseTime.Record(duration.TotalSeconds, service);
     }
 
     internal void RecordDelivery(string origin, TimeSpan wait) =>
-        _wait.Record(wait.TotalSeconds, new KeyValuePair<string, object?>("service", GetServiceTag(origin)));
+        _queueTime.Record(wait.TotalSeconds, new KeyValuePair<string, object?>("service", GetServiceTag(origin)));
 
     internal void SetQueueLengths(ImmutableArray<QueueLength> queues) => _queues = queues;
 

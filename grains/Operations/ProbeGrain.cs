@@ -29,7 +29,7 @@ internal sealed class ProbeGrain(MailOptions mail, BbbCheck bbb, TimeProvider ti
 
     public async Task<Finding> TestMailAsync(string address)
     {
-        if (!mail.Sends)
+        if (!mail.IsSendingEnabled)
         {
             return new(
                 Process,

@@ -108,7 +108,7 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
         var rows = await tables.ListAsync(
             sql,
             new { overdue = time.GetUtcNow() - s_overdueAfter, yesterday = time.GetUtcNow().AddDays(-1) },
-            row => new QueueInfo(row.GetInt64(0), row.GetInt64(1), row.GetInt64(2), row.NumberOrNull(3)),
+            row => new QueueInfo(row.GetInt64(0), row.GetInt64(1), row.GetInt64(2), row.GetInt64OrNull(3)),
             cancellationToken
         );
         return rows[0];

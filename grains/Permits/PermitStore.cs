@@ -13,7 +13,7 @@ public sealed class PermitStore(Tables tables)
         tables.FindAsync(
             "SELECT record FROM permit WHERE number = @number ORDER BY key DESC LIMIT 1",
             new { number },
-            row => DossierCodec.Decode<Permit>(row.Bytes(0)),
+            row => DossierCodec.Decode<Permit>(row.GetByteArray(0)),
             cancellationToken
         );
 
@@ -58,7 +58,7 @@ public sealed class PermitStore(Tables tables)
             },
             row => new PermitLookupRow(
                 row.GetInt64(0),
-                new PermitLookup(row.Time(1), row.GetInt64(2), row.GetBoolean(3), row.GetString(4))
+                new PermitLookup(row.GetTime(1), row.GetInt64(2), row.GetBoolean(3), row.GetString(4))
             ),
             cancellationToken
         );

@@ -6,7 +6,7 @@ namespace Actors.Printing;
 /// <summary>Creates the webhook event that announces a printed file.</summary>
 internal static class PrintWebhookEvents
 {
-    public static WebhookEvent FromPrint(PrintFact print)
+    public static WebhookEvent FromPrint(PrintLogEntry print)
     {
         var data = new
         {

@@ -14,7 +14,7 @@ internal static class PrintingServiceCollectionExtensions
         services
             .UseUploadFolder()
             .AddSingleton<MemberDirectory>()
-            .AddSingleton<PrintFacts>()
+            .AddSingleton<PrintLog>()
             .AddSingleton<StorageUsageStore>()
             .AddSingleton<FileExpiryStore>()
             .AddSingleton<FileExpiryMigration>()

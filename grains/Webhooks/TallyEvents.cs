@@ -88,14 +88,14 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
     {
         var recorded = DateTimeOffset.UnixEpoch.AddTicks(row.GetInt64(0) * TimeSpan.TicksPerMicrosecond);
         var campaign = row.GetString(2);
-        var certificate = row.Uuid(3);
-        var scan = new PublicScan(row.Uuid(1), row.GetString(4), row.Time(6));
+        var certificate = row.GetUuid(3);
+        var scan = new PublicScan(row.GetUuid(1), row.GetString(4), row.GetTime(6));
         var decision = new ScanDecision(
             (ScanOutcome)row.GetInt32(7),
-            row.JsonOrNull<FirstScan>(8),
-            row.JsonOrNull<FirstScan>(9)
+            row.GetJsonOrNull<FirstScan>(8),
+            row.GetJsonOrNull<FirstScan>(9)
         );
-        var holder = (row.JsonOrNull<TextPair[]>(11) ?? [])
+        var holder = (row.GetJsonOrNull<TextPair[]>(11) ?? [])
             .DistinctBy(pair => pair.Key)
             .ToDictionary(pair => pair.Key, pair => pair.Value);
         if (decision.Outcome is ScanOutcome.Duplicate)
@@ -117,7 +117,7 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
             );
         }
 
-        return VisitRules.IsReturn(decision, row.JsonOrNull<VisitState>(10))
+        return VisitRules.IsReturn(decision, row.GetJsonOrNull<VisitState>(10))
             ? null
             : WebhookEvent.Create(
                 WebhookEventTypes.FirstEntry,
@@ -128,7 +128,7 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
                     campaign,
                     certificate,
                     holder,
-                    gate = row.TextOrNull(5),
+                    gate = row.GetStringOrNull(5),
                     scan,
                 }
             );

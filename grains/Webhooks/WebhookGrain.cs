@@ -98,7 +98,7 @@ internal sealed partial class WebhookGrain(
 
     private async Task QueueScansAsync(Webhook hook)
     {
-        var end = hook.SubscribesToScans ? await tallyLog.FindEndAsync(_stopping) : 0;
+        var end = hook.SubscribesToScans ? await tallyLog.GetLastPositionAsync(_stopping) : 0;
         var cursor = hook.TallyCursor;
         while (cursor < end)
         {
@@ -126,7 +126,7 @@ internal sealed partial class WebhookGrain(
         {
             var attempt = await sender.SendAsync(hook, delivery, _stopping);
             attempts.Add(attempt);
-            instruments.Posts.Count(attempt.IsDelivered ? "Done" : "Failed");
+            instruments.Posts.Increment(attempt.IsDelivered ? "Done" : "Failed");
             if (!attempt.IsDelivered || time.GetElapsedTime(startedAt) >= s_interval)
             {
                 break;
@@ -136,10 +136,10 @@ internal sealed partial class WebhookGrain(
         if (attempts[0].IsDelivered && hook.Failures > 0)
         {
             hook = hook with { Failures = 0, RetryAt = null };
-            await hooks.SetFailuresAsync(hook, CancellationToken.None);
+            await hooks.SaveRetryStateAsync(hook, CancellationToken.None);
         }
 
-        await queue.RecordAsync(hook.Id, attempts, CancellationToken.None);
+        await queue.RecordAttemptsAsync(hook.Id, attempts, CancellationToken.None);
         if (!attempts[^1].IsDelivered)
         {
             await HandleFailureAsync(hook, attempts[^1].Answer);
@@ -170,7 +170,7 @@ internal sealed partial class WebhookGrain(
             LogDisabled(hook.Id, result);
         }
 
-        await hooks.SetFailuresAsync(
+        await hooks.SaveRetryStateAsync(
             hook with
             {
                 Failures = hook.Failures + 1,

@@ -26,7 +26,7 @@ public sealed class WebhookOptions : ISettings
     /// <summary>
     /// Validates a webhook URL. The resolved IP address is checked later, on each connection.
     /// </summary>
-    public bool Allows(string url)
+    public bool IsUrlAllowed(string url)
     {
         try
         {

@@ -7,7 +7,7 @@ namespace Actors.Webhooks;
 public sealed class WebhookQueue(Tables tables)
 {
     private const string Columns = "id, type, at, body, state, attempts, attempted_at, answer";
-    private const string Waiting = "FROM webhook_delivery WHERE hook = @hook AND state = 0";
+    private const string FromPendingSql = "FROM webhook_delivery WHERE hook = @hook AND state = 0";
 
     /// <summary>
     /// Queues events for one webhook, and records how far the scan log has been read for it. The stored cursor never
@@ -35,14 +35,14 @@ public sealed class WebhookQueue(Tables tables)
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync(
-            $"SELECT {Columns} {Waiting} ORDER BY at, place LIMIT @limit",
+            $"SELECT {Columns} {FromPendingSql} ORDER BY at, place LIMIT @limit",
             new { hook, limit },
             Read,
             cancellationToken
         );
 
     public ValueTask<long> CountWaitingAsync(string hook, CancellationToken cancellationToken) =>
-        tables.FindAsync($"SELECT count(*) {Waiting}", new { hook }, row => row.GetInt64(0), cancellationToken);
+        tables.FindAsync($"SELECT count(*) {FromPendingSql}", new { hook }, row => row.GetInt64(0), cancellationToken);
 
     /// <summary>Returns a page of a webhook's deliveries, newest first.</summary>
     public Task<ListPage<WebhookDelivery>> ListAsync(
@@ -63,7 +63,7 @@ public sealed class WebhookQueue(Tables tables)
             cancellationToken
         );
 
-    internal async Task RecordAsync(
+    internal async Task RecordAttemptsAsync(
         string hook,
         IEnumerable<WebhookAttempt> attempts,
         CancellationToken cancellationToken
@@ -72,7 +72,7 @@ public sealed class WebhookQueue(Tables tables)
             $"""
             UPDATE webhook_delivery SET state = CASE WHEN item.is_delivered THEN 1 ELSE state END,
               attempts = attempts + 1, attempted_at = item.at, answer = item.answer
-            FROM {tables.JsonRows("@attempts", "id text, at bigint, answer text, is_delivered boolean")}
+            FROM {tables.JsonRowsSql("@attempts", "id text, at bigint, answer text, is_delivered boolean")}
             WHERE place = (SELECT place FROM webhook_delivery d WHERE d.hook = @hook AND d.id = item.id)
             """,
             new { hook, attempts = ColumnTypes.Json(attempts) },
@@ -82,7 +82,12 @@ public sealed class WebhookQueue(Tables tables)
     /// <summary>Queues a delivery again, or skips it if it is pending. Also resets the webhook's backoff.</summary>
     /// <param name="isWaiting">True to requeue the delivery, or false to skip it.</param>
     /// <returns>False if the delivery does not exist.</returns>
-    public async Task<bool> SetWaitingAsync(string hook, string id, bool isWaiting, CancellationToken cancellationToken)
+    public async Task<bool> RequeueOrSkipAsync(
+        string hook,
+        string id,
+        bool isWaiting,
+        CancellationToken cancellationToken
+    )
     {
         var newState = isWaiting ? "0" : "CASE state WHEN 0 THEN 2 ELSE state END";
         var changed = await tables.WriteAsync(
@@ -102,7 +107,7 @@ public sealed class WebhookQueue(Tables tables)
     /// check, because rows are inserted roughly in time order.
     /// </summary>
     /// <returns>The number of deleted deliveries.</returns>
-    internal ValueTask<int> DeleteAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
+    internal ValueTask<int> DeleteExpiredAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(
             """
             DELETE FROM webhook_delivery
@@ -118,11 +123,11 @@ public sealed class WebhookQueue(Tables tables)
         new(
             row.GetString(0),
             row.GetString(1),
-            row.Time(2),
+            row.GetTime(2),
             row.GetString(3),
             (WebhookDeliveryState)row.GetInt32(4),
             row.GetInt32(5),
-            row.TimeOrNull(6),
-            row.TextOrNull(7)
+            row.GetTimeOrNull(6),
+            row.GetStringOrNull(7)
         );
 }

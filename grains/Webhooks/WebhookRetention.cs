@@ -11,6 +11,6 @@ internal sealed class WebhookRetention(
 {
     protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
         Tables.DeleteInBatchesAsync(limit =>
-            queue.DeleteAsync(Time.GetUtcNow() - options.Value.Retention, limit, cancellationToken)
+            queue.DeleteExpiredAsync(Time.GetUtcNow() - options.Value.Retention, limit, cancellationToken)
         );
 }

@@ -27,7 +27,7 @@ public sealed class WebhookSender(INetwork network, IOptions<WebhookOptions> opt
     {
         var now = time.GetUtcNow();
         // Validate the URL again, because the settings may have changed since the webhook was registered.
-        var result = options.Value.Allows(hook.Url)
+        var result = options.Value.IsUrlAllowed(hook.Url)
             ? await PostAsync(hook, delivery, now.ToUnixTimeSeconds(), cancellationToken)
             : "address";
         return new(delivery.Id, ColumnTypes.ToTicks(now), result);

@@ -81,7 +81,7 @@ public sealed class WebhookStore(Tables tables)
     /// Saves a webhook's failure count, retry time and enabled flag. Does nothing if staff changed the webhook after
     /// <paramref name="hook"/> was loaded.
     /// </summary>
-    internal async Task SetFailuresAsync(Webhook hook, CancellationToken cancellationToken) =>
+    internal async Task SaveRetryStateAsync(Webhook hook, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             """
             UPDATE webhook SET failures = @Failures, retry_at = CAST(@retryAt AS bigint), enabled = @Enabled
@@ -138,6 +138,6 @@ public sealed class WebhookStore(Tables tables)
             row.GetBoolean(8),
             row.GetInt32(9),
             row.GetInt32(10),
-            row.TimeOrNull(11)
+            row.GetTimeOrNull(11)
         );
 }

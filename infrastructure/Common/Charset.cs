@@ -50,7 +50,7 @@ public sealed partial class Charset(Encoding? declared)
     {
         var pipe = PipeReader.Create(body, new StreamPipeReaderOptions(bufferSize: 64 << 10, leaveOpen: true));
         var start = (await pipe.ReadAtLeastAsync(4, cancellationToken)).Buffer;
-        var (multiByte, bomLength) = Sniff(start);
+        var (multiByte, bomLength) = DetectEncoding(start);
         pipe.AdvanceTo(start.GetPosition(bomLength));
         return multiByte is null
             ? pipe.AsStream()
@@ -58,9 +58,9 @@ public sealed partial class Charset(Encoding? declared)
     }
 
     /// <summary>Converts a whole body to UTF-8. Returns false if its encoding cannot be determined reliably.</summary>
-    public bool TryRead(ReadOnlySequence<byte> body, out ReadOnlyMemory<byte> utf8)
+    public bool TryConvertBody(ReadOnlySequence<byte> body, out ReadOnlyMemory<byte> utf8)
     {
-        var (multiByte, bomLength) = Sniff(body);
+        var (multiByte, bomLength) = DetectEncoding(body);
         var bytes = body.Slice(bomLength).ToArray();
         return TryToUtf8(multiByte is null ? bytes : Encoding.Convert(multiByte, Encoding.UTF8, bytes), out utf8);
     }
@@ -76,13 +76,13 @@ public sealed partial class Charset(Encoding? declared)
 
         var text = (declared ?? s_windows1252).GetString(bytes.Span);
         utf8 = Encoding.UTF8.GetBytes(text);
-        return declared?.IsSingleByte ?? !MisdecodedText().IsMatch(text);
+        return declared?.IsSingleByte ?? !MisdecodedTextRegex().IsMatch(text);
     }
 
     /// <summary>
     /// Detects the encoding and the length of the byte order mark. The encoding is null for UTF-8 and single-byte text.
     /// </summary>
-    private (Encoding? MultiByte, int BomLength) Sniff(ReadOnlySequence<byte> start) =>
+    private (Encoding? MultiByte, int BomLength) DetectEncoding(ReadOnlySequence<byte> start) =>
         start.Slice(0, Math.Min(4, start.Length)).ToArray() switch
         {
             [0xEF, 0xBB, 0xBF, ..] => (null, 3),
@@ -104,5 +104,5 @@ public sealed partial class Charset(Encoding? declared)
             + @"|[a-z]{3}[³¹]|[A-Z][ŽŸ][a-z]|[a-z][ŽŠŸ‚]|Ã[\u00A0-¿]",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture
     )]
-    private static partial Regex MisdecodedText();
+    private static partial Regex MisdecodedTextRegex();
 }

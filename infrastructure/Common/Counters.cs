@@ -23,7 +23,7 @@ public static class Counters
 
         foreach (var outcome in outcomes)
         {
-            counter.Add(0, Tag(outcome));
+            counter.Add(0, CreateOutcomeTag(outcome));
         }
 
         return counter;
@@ -34,7 +34,8 @@ public static class Counters
     /// The value of the <c>outcome</c> label: a constant or an enum member name. Do not pass an id, because each
     /// distinct value creates a time series.
     /// </param>
-    public static void Count(this Counter<long> counter, string outcome) => counter.Add(1, Tag(outcome));
+    public static void Increment(this Counter<long> counter, string outcome) =>
+        counter.Add(1, CreateOutcomeTag(outcome));
 
-    private static KeyValuePair<string, object?> Tag(string outcome) => new("outcome", outcome);
+    private static KeyValuePair<string, object?> CreateOutcomeTag(string outcome) => new("outcome", outcome);
 }

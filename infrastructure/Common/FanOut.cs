@@ -25,7 +25,7 @@ public sealed class FanOut(int limit)
     /// Runs a call for each item, and returns how many calls returned true. If calls fail, the exception is thrown
     /// after the remaining items have been processed.
     /// </summary>
-    public static async Task<long> CountAsync<T>(
+    public static async Task<long> RunAndCountAsync<T>(
         IReadOnlyCollection<T> items,
         int limit,
         Func<T, Task<bool>> call,
@@ -38,12 +38,12 @@ public sealed class FanOut(int limit)
     }
 
     /// <summary>Processes items one at a time. Failures are thrown after the last item.</summary>
-    public static Task ForEachAsync<T>(
+    public static Task ForEachSequentiallyAsync<T>(
         IReadOnlyCollection<T> items,
         Func<T, Task> call,
         CancellationToken cancellationToken
     ) =>
-        CountAsync(
+        RunAndCountAsync(
             items,
             limit: 1,
             async item =>
@@ -56,7 +56,7 @@ public sealed class FanOut(int limit)
 
     /// <summary>Runs independent steps in order, even if one fails. Failures are thrown after the last step.</summary>
     public static Task RunStepsAsync(IReadOnlyCollection<Func<Task>> steps, CancellationToken cancellationToken) =>
-        ForEachAsync(steps, step => step(), cancellationToken);
+        ForEachSequentiallyAsync(steps, step => step(), cancellationToken);
 
     /// <summary>
     /// Processes a stream of items concurrently, preserving the order of items that have the same key. Stops at the

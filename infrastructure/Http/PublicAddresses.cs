@@ -6,7 +6,7 @@ namespace Actors.Http;
 /// <summary>Distinguishes public IP addresses from special-purpose ones (RFC 6890 and its successors).</summary>
 internal static class PublicAddresses
 {
-    private static readonly IPNetwork[] s_special =
+    private static readonly IPNetwork[] s_specialPurposeNetworks =
     [
         .. new[]
         {
@@ -36,7 +36,7 @@ internal static class PublicAddresses
         }.Select(IPNetwork.Parse),
     ];
 
-    private static readonly IPNetwork s_global = IPNetwork.Parse("2000::/3");
+    private static readonly IPNetwork s_globalUnicastIPv6 = IPNetwork.Parse("2000::/3");
     private static readonly IPNetwork s_nat64 = IPNetwork.Parse("64:ff9b::/96");
 
     public static bool IsPublic(IPAddress address)
@@ -52,7 +52,7 @@ internal static class PublicAddresses
             return IsPublic(new IPAddress(address.GetAddressBytes().AsSpan(12, 4)));
         }
 
-        return (address.AddressFamily is AddressFamily.InterNetwork || s_global.Contains(address))
-            && !s_special.Any(network => network.Contains(address));
+        return (address.AddressFamily is AddressFamily.InterNetwork || s_globalUnicastIPv6.Contains(address))
+            && !s_specialPurposeNetworks.Any(network => network.Contains(address));
     }
 }

@@ -8,7 +8,7 @@ public sealed class JobRunStore(Tables tables)
         tables.FindAsync<DateTimeOffset?>(
             "SELECT started_at FROM job_run WHERE job = @job",
             new { job },
-            row => row.Time(row.GetOrdinal("started_at")),
+            row => row.GetTime(row.GetOrdinal("started_at")),
             cancellationToken
         );
 

@@ -6,7 +6,7 @@ namespace Actors.Jobs;
 /// <summary>Logs the invalid items that background jobs skip, and counts them for the status page.</summary>
 public sealed partial class SkippedItems(TimeProvider time, ILogger<SkippedItems>? logger = null)
 {
-    private static readonly TimeSpan s_reportFor = TimeSpan.FromDays(1);
+    private static readonly TimeSpan s_reportDuration = TimeSpan.FromDays(1);
 
     private readonly ConcurrentDictionary<string, Entry> _jobs = new(StringComparer.Ordinal);
 
@@ -42,7 +42,7 @@ public sealed partial class SkippedItems(TimeProvider time, ILogger<SkippedItems
         );
     }
 
-    private bool IsRecent(Entry entry) => time.GetUtcNow() - entry.LastAt < s_reportFor;
+    private bool IsRecent(Entry entry) => time.GetUtcNow() - entry.LastAt < s_reportDuration;
 
     [LoggerMessage(Level = LogLevel.Error, Message = "{Job} could not process {Item} and skipped it.")]
     private static partial void LogSkipped(ILogger logger, Exception exception, string job, string item);

@@ -21,7 +21,7 @@ public static class FrenchDates
         "décembre",
     ];
 
-    public static string Day(DayOfWeek day) => s_days[(int)day];
+    public static string GetDayName(DayOfWeek day) => s_days[(int)day];
 
-    public static string Month(int month) => s_months[month - 1];
+    public static string GetMonthName(int month) => s_months[month - 1];
 }

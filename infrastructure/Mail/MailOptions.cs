@@ -64,7 +64,7 @@ public sealed class MailOptions : ISettings
     [Range(typeof(TimeSpan), "00:00:01", "00:10:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(30);
 
-    public bool Sends => Enabled && Host is not null;
+    public bool IsSendingEnabled => Enabled && Host is not null;
 
     public MailSecurity EffectiveSecurity =>
         Security

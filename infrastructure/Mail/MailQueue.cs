@@ -32,7 +32,7 @@ public sealed class MailQueue(MailStore store, MailSignal signal, TimeProvider t
 
         foreach (var recipient in recipients)
         {
-            var payload = JsonSerializer.SerializeToUtf8Bytes(new MailJob(normalized, recipient, now));
+            var payload = JsonSerializer.SerializeToUtf8Bytes(new MailPayload(normalized, recipient, now));
             await store.EnqueueAsync($"{mail.Id}>{recipient.ToLowerInvariant()}", payload, now, cancellationToken);
         }
 

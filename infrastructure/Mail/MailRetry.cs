@@ -4,7 +4,7 @@ namespace Actors.Mail;
 internal static class MailRetry
 {
     /// <summary>The maximum number of attempts to send an email. They span about three days.</summary>
-    public const int MaxTries = 77;
+    public const int MaxAttempts = 77;
 
     private static readonly TimeSpan s_initialDelay = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_maxDelay = TimeSpan.FromHours(1);
@@ -15,7 +15,7 @@ internal static class MailRetry
     /// </summary>
     public static DateTimeOffset? GetNextAttempt(int tries, DateTimeOffset now)
     {
-        if (tries >= MaxTries)
+        if (tries >= MaxAttempts)
         {
             return null;
         }

@@ -24,7 +24,7 @@ internal sealed partial class MailSender(
     {
         // Create the counters now, so that they are exported as zero before the first failure.
         MailInstruments.Failed.Add(0);
-        if (!options.Sends)
+        if (!options.IsSendingEnabled)
         {
             LogSendingDisabled(
                 logger,
@@ -99,7 +99,7 @@ internal sealed partial class MailSender(
 
     private Task<SmtpResult> SendAsync(SmtpSession session, QueuedMail mail, CancellationToken cancellationToken)
     {
-        var job = JsonSerializer.Deserialize<MailJob>(mail.Payload)!;
+        var job = JsonSerializer.Deserialize<MailPayload>(mail.Payload)!;
         var from = job.Mail.From ?? MailAddresses.Parse(options.From!);
         return session.SendAsync(
             MailMessages.Create(job.Mail, from, job.QueuedAt),
@@ -146,7 +146,7 @@ internal sealed partial class MailSender(
         {
             _nextCleanup = now + TimeSpan.FromHours(1);
             await Tables.DeleteInBatchesAsync(limit =>
-                store.DeleteDoneAsync(now - s_retention, limit, cancellationToken)
+                store.DeleteFinishedAsync(now - s_retention, limit, cancellationToken)
             );
         }
 

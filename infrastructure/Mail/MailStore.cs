@@ -55,7 +55,7 @@ public class MailStore(Tables tables)
         var claimed = await tables.WriteAsync(
             $"""
             UPDATE mail SET tries = tries + 1, next_attempt_at = @until
-            WHERE id IN {tables.JsonValues("@ids")} AND {Due} RETURNING {Columns}
+            WHERE id IN {tables.JsonValuesSql("@ids")} AND {Due} RETURNING {Columns}
             """,
             new
             {
@@ -109,7 +109,7 @@ public class MailStore(Tables tables)
         tables.FindAsync(
             "SELECT min(next_attempt_at) FROM mail WHERE state = 1",
             parameters: null,
-            row => row.TimeOrNull(0),
+            row => row.GetTimeOrNull(0),
             cancellationToken
         );
 
@@ -118,7 +118,7 @@ public class MailStore(Tables tables)
     /// <paramref name="before"/>.
     /// </summary>
     /// <returns>The number of rows deleted.</returns>
-    public ValueTask<int> DeleteDoneAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
+    public ValueTask<int> DeleteFinishedAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(
             """
             DELETE FROM mail WHERE id IN (
@@ -131,10 +131,10 @@ public class MailStore(Tables tables)
     private static QueuedMail Read(DbDataReader row) =>
         new(
             row.GetString(0),
-            row.Bytes(1),
+            row.GetByteArray(1),
             row.GetInt32(2),
-            row.Time(3),
+            row.GetTime(3),
             (MailState)row.GetInt32(4),
-            row.TextOrNull(5)
+            row.GetStringOrNull(5)
         );
 }

@@ -10,7 +10,7 @@ public sealed partial class TemplateFile
 {
     private const int MaxBytes = 256 * 1024;
     private static readonly FluidParser s_parser = new();
-    private static readonly HtmlEncoder s_html = HtmlEncoder.Create(UnicodeRanges.All);
+    private static readonly HtmlEncoder s_htmlEncoder = HtmlEncoder.Create(UnicodeRanges.All);
 
     // Operators can write loops in their templates, so limit the number of steps and the output size.
     private static readonly TemplateOptions s_options = new TemplateOptionsBuilder()
@@ -80,7 +80,7 @@ public sealed partial class TemplateFile
 
         try
         {
-            return _template.Render(context, isHtml ? s_html : NullEncoder.Default);
+            return _template.Render(context, isHtml ? s_htmlEncoder : NullEncoder.Default);
         }
         catch (Exception exception) when (exception is FluidException or InvalidOperationException)
         {

@@ -40,7 +40,7 @@ public sealed record ProcessInfo(
     /// Returns whether this process is a restart of <paramref name="other"/>. Both must have the same role, machine and
     /// data folder. The other process must have missed two heartbeats, and sent none since this one started.
     /// </summary>
-    public bool Replaces(ProcessInfo other) =>
+    public bool IsRestartOf(ProcessInfo other) =>
         (Role, Machine, DataPath) == (other.Role, other.Machine, other.DataPath)
         && other.SeenAt < StartedAt
         && SeenAt - other.SeenAt > 2 * HeartbeatInterval;

@@ -17,7 +17,7 @@ internal static class SettingBinder
             ? type.GetGenericArguments()[1]
             : null;
 
-    public static void Assign(
+    public static void BindProperty(
         object target,
         PropertyInfo property,
         IConfigurationSection section,
@@ -107,7 +107,7 @@ internal static class SettingBinder
         var item = Activator.CreateInstance(type)!;
         foreach (var property in GetWritableProperties(type))
         {
-            Assign(item, property, section.GetSection(property.Name), problems);
+            BindProperty(item, property, section.GetSection(property.Name), problems);
         }
 
         return item;

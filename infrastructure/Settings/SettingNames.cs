@@ -27,7 +27,7 @@ public static class SettingNames
                         ? path.Contains(':', StringComparison.Ordinal) && catalog.IsSection(section)
                         : provider is JsonConfigurationProvider or CommandLineConfigurationProvider
                             || catalog.IsSection(section);
-                if (shouldCheck && !catalog.IsFramework(section) && !catalog.IsKnown(path))
+                if (shouldCheck && !catalog.IsFrameworkSetting(section) && !catalog.IsKnown(path))
                 {
                     unknown.TryAdd(path, DescribeSource(provider, path));
                 }

@@ -70,7 +70,7 @@ public sealed class SettingsCatalog
                 var configured =
                     IsAllowedWithoutSection(name) && !section.Exists() ? configuration.GetSection(name) : section;
                 sections[name] = ResolveSection(configuration, configured, property, problems);
-                SettingBinder.Assign(value, property, sections[name], problems);
+                SettingBinder.BindProperty(value, property, sections[name], problems);
             }
 
             // Record the effective values only after all are bound, because a default can depend on another setting.
@@ -93,7 +93,7 @@ public sealed class SettingsCatalog
         return problems;
     }
 
-    internal bool IsFramework(string name) => _frameworkSections.Contains(name);
+    internal bool IsFrameworkSetting(string name) => _frameworkSections.Contains(name);
 
     internal bool IsSection(string name) => Find(name) is not null;
 

@@ -33,11 +33,11 @@ public static class TimeZones
         }
 
         // Give the Windows time zone the IANA id, because emails and exports show the id.
-        zone = s_windowsZones.GetOrAdd(id, Rename, windowsZone);
+        zone = s_windowsZones.GetOrAdd(id, CopyWithId, windowsZone);
         return true;
     }
 
-    private static TimeZoneInfo Rename(string id, TimeZoneInfo zone) =>
+    private static TimeZoneInfo CopyWithId(string id, TimeZoneInfo zone) =>
         TimeZoneInfo.CreateCustomTimeZone(
             id,
             zone.BaseUtcOffset,

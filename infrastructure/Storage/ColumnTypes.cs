@@ -36,7 +36,7 @@ public static class ColumnTypes
     public static long? ToTicks(DateTimeOffset? time) => time is { } known ? ToTicks(known) : null;
 
     /// <summary>
-    /// Encodes bytes in the format that <see cref="Tables.JsonRows"/> expects for a <c>bytea</c> column.
+    /// Encodes bytes in the format that <see cref="Tables.JsonRowsSql"/> expects for a <c>bytea</c> column.
     /// </summary>
     public static string ToByteaHex(ReadOnlySpan<byte> bytes) => @"\x" + Convert.ToHexString(bytes);
 
@@ -46,31 +46,32 @@ public static class ColumnTypes
     public static T Json<T>(this DbDataReader row, int column) =>
         JsonSerializer.Deserialize<T>(row.GetString(column), s_json)!;
 
-    public static T? JsonOrNull<T>(this DbDataReader row, int column)
+    public static T? GetJsonOrNull<T>(this DbDataReader row, int column)
         where T : class => row.IsDBNull(column) ? null : row.Json<T>(column);
 
-    public static DateTimeOffset Time(this DbDataReader row, int column) =>
+    public static DateTimeOffset GetTime(this DbDataReader row, int column) =>
         DateTimeOffset.UnixEpoch.AddTicks(row.GetInt64(column));
 
-    public static DateTimeOffset? TimeOrNull(this DbDataReader row, int column) =>
-        row.IsDBNull(column) ? null : row.Time(column);
+    public static DateTimeOffset? GetTimeOrNull(this DbDataReader row, int column) =>
+        row.IsDBNull(column) ? null : row.GetTime(column);
 
-    public static string? TextOrNull(this DbDataReader row, int column) =>
+    public static string? GetStringOrNull(this DbDataReader row, int column) =>
         row.IsDBNull(column) ? null : row.GetString(column);
 
-    public static long? NumberOrNull(this DbDataReader row, int column) =>
+    public static long? GetInt64OrNull(this DbDataReader row, int column) =>
         row.IsDBNull(column) ? null : row.GetInt64(column);
 
     /// <summary>Reads a date that is stored as the number of days since 0001-01-01.</summary>
-    public static DateOnly? DayOrNull(this DbDataReader row, int column) =>
+    public static DateOnly? GetDateOrNull(this DbDataReader row, int column) =>
         row.IsDBNull(column) ? null : DateOnly.FromDayNumber(row.GetInt32(column));
 
-    public static byte[] Bytes(this DbDataReader row, int column) => row.GetFieldValue<byte[]>(column);
+    public static byte[] GetByteArray(this DbDataReader row, int column) => row.GetFieldValue<byte[]>(column);
 
-    public static Guid Uuid(this DbDataReader row, int column) =>
+    public static Guid GetUuid(this DbDataReader row, int column) =>
         row.GetValue(column) is byte[] bytes ? new Guid(bytes, bigEndian: true) : row.GetGuid(column);
 
-    public static Guid? UuidOrNull(this DbDataReader row, int column) => row.IsDBNull(column) ? null : row.Uuid(column);
+    public static Guid? GetUuidOrNull(this DbDataReader row, int column) =>
+        row.IsDBNull(column) ? null : row.GetUuid(column);
 
     private sealed class TimeHandler : SqlMapper.TypeHandler<DateTimeOffset>
     {

@@ -25,12 +25,12 @@ public sealed class DatabaseHealthCheck(Tables tables, TimeProvider time) : IHea
     public async Task<string?> FindProblemAsync(CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
-        if (now - _probedAt >= s_probeInterval || tables.Problem is not null)
+        if (now - _probedAt >= s_probeInterval || tables.WriteProblem is not null)
         {
             _probedAt = now;
             await tables.ProbeAsync(cancellationToken);
         }
 
-        return tables.Problem;
+        return tables.WriteProblem;
     }
 }

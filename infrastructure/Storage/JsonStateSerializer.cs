@@ -10,14 +10,14 @@ namespace Actors.Storage;
 /// </summary>
 public sealed class JsonStateSerializer : IGrainStorageSerializer
 {
-    private static readonly JsonSerializerOptions s_readable = new()
+    private static readonly JsonSerializerOptions s_jsonOptions = new()
     {
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
         IgnoreReadOnlyProperties = true,
         Converters = { new JsonStringEnumConverter() },
     };
 
-    public BinaryData Serialize<T>(T? input) => new(JsonSerializer.SerializeToUtf8Bytes(input, s_readable));
+    public BinaryData Serialize<T>(T? input) => new(JsonSerializer.SerializeToUtf8Bytes(input, s_jsonOptions));
 
-    public T Deserialize<T>(BinaryData input) => input.ToObjectFromJson<T>(s_readable)!;
+    public T Deserialize<T>(BinaryData input) => input.ToObjectFromJson<T>(s_jsonOptions)!;
 }

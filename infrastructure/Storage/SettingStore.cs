@@ -3,10 +3,10 @@ namespace Actors.Storage;
 /// <summary>Stores small named values and secrets that all processes share.</summary>
 public sealed class SettingStore(Tables tables)
 {
-    private const string Select = "SELECT value FROM setting WHERE name = @name";
+    private const string SelectSql = "SELECT value FROM setting WHERE name = @name";
 
     public ValueTask<byte[]?> ReadAsync(string name, CancellationToken cancellationToken) =>
-        tables.FindAsync(Select, new { name }, row => row.Bytes(0), cancellationToken);
+        tables.FindAsync(SelectSql, new { name }, row => row.GetByteArray(0), cancellationToken);
 
     /// <summary>
     /// Returns the stored value, or stores the result of <paramref name="create"/> if there is none. Concurrent callers
@@ -24,9 +24,9 @@ public sealed class SettingStore(Tables tables)
         }
 
         var stored = await tables.WriteAsync(
-            $"INSERT INTO setting (name, value) VALUES (@name, @value) ON CONFLICT (name) DO NOTHING; {Select}",
+            $"INSERT INTO setting (name, value) VALUES (@name, @value) ON CONFLICT (name) DO NOTHING; {SelectSql}",
             new { name, value = create() },
-            row => row.Bytes(0),
+            row => row.GetByteArray(0),
             cancellationToken
         );
         return stored[0];

@@ -25,7 +25,7 @@ public abstract class Tables(StorageHealth health)
     public virtual Tables ForBatches => this;
 
     /// <summary>Why the last write failed, or null while writes succeed.</summary>
-    public string? Problem => health.Problem;
+    public string? WriteProblem => health.Problem;
 
     protected StorageHealth Health => health;
 
@@ -59,7 +59,7 @@ public abstract class Tables(StorageHealth health)
 
     /// <summary>Returns SQL that expands a JSON array of strings into a table with the column <c>value</c>.</summary>
     /// <param name="parameter">The SQL parameter that holds the array, with its prefix, such as <c>@ids</c>.</param>
-    public abstract string JsonValues(string parameter);
+    public abstract string JsonValuesSql(string parameter);
 
     /// <summary>Returns SQL that expands a JSON array of objects into a table named <c>item</c>.</summary>
     /// <param name="parameter">
@@ -69,7 +69,7 @@ public abstract class Tables(StorageHealth health)
     /// The properties to read, with their PostgreSQL types, such as <c>surname text, id bigint</c>. A nested object in
     /// a text column is read as JSON.
     /// </param>
-    public abstract string JsonRows(string parameter, string columns);
+    public abstract string JsonRowsSql(string parameter, string columns);
 
     /// <summary>
     /// Returns a statement that takes an advisory lock until the end of the transaction. Start a write with it to
@@ -81,7 +81,7 @@ public abstract class Tables(StorageHealth health)
     /// Throws to report that rows written by this process have disappeared, because the database was restored from a
     /// backup. On PostgreSQL, it also blocks all further reads and writes, and shuts down the process.
     /// </summary>
-    public virtual void FailAsReplaced(string reason) =>
+    public virtual void ThrowDatabaseReplaced(string reason) =>
         throw new DependencyUnavailableException($"The database was replaced: {reason}.");
 
     public ValueTask<ImmutableArray<T>> ListAsync<T>(
@@ -123,7 +123,7 @@ public abstract class Tables(StorageHealth health)
     /// <summary>Appends a batch of rows in a single transaction and assigns each row a log position.</summary>
     public abstract ValueTask<AppendResult> InsertAsync(AppendBatch rows);
 
-    /// <summary>Performs a test write, updates <see cref="Problem"/> and returns whether the write succeeded.</summary>
+    /// <summary>Performs a test write, updates <see cref="WriteProblem"/> and returns whether the write succeeded.</summary>
     public async ValueTask<bool> ProbeAsync(CancellationToken cancellationToken)
     {
         try

@@ -11,7 +11,7 @@ namespace Actors.Silo.Hosting;
 /// </summary>
 internal sealed class ClusterCertificate : IDisposable
 {
-    private const string Setting = "cluster-certificate";
+    private const string SettingName = "cluster-certificate";
     private const string ServerAuthentication = "1.3.6.1.5.5.7.3.1";
     private const string ClientAuthentication = "1.3.6.1.5.5.7.3.2";
 
@@ -19,7 +19,7 @@ internal sealed class ClusterCertificate : IDisposable
 
     public ClusterCertificate(IOptions<ClusterOptions> options, SettingStore settings)
     {
-        _trusted = options.Value.Certificate is { } file ? FromFile(file) : FromSettings(settings);
+        _trusted = options.Value.Certificate is { } file ? FromFile(file) : LoadOrCreateInDatabase(settings);
         Tls = CreateTlsOptions(_ => OrleansDatabase.ServiceId);
     }
 
@@ -101,10 +101,14 @@ internal sealed class ClusterCertificate : IDisposable
     }
 
 #pragma warning disable VSTHRD002 // Called once, while the host is being built, which is synchronous.
-    private static X509Certificate2Collection FromSettings(SettingStore settings) =>
+    private static X509Certificate2Collection LoadOrCreateInDatabase(SettingStore settings) =>
         [
             X509CertificateLoader.LoadPkcs12(
-                settings.GetOrCreateAsync(Setting, Generate, CancellationToken.None).AsTask().GetAwaiter().GetResult(),
+                settings
+                    .GetOrCreateAsync(SettingName, Generate, CancellationToken.None)
+                    .AsTask()
+                    .GetAwaiter()
+                    .GetResult(),
                 password: null
             ),
         ];

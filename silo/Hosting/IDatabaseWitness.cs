@@ -7,5 +7,5 @@ namespace Actors.Silo.Hosting;
 internal interface IDatabaseWitness : IGrainService
 {
     [Alias("sees-database"), Idempotent]
-    Task<bool> SeesDatabaseAsync();
+    Task<bool> CanReachDatabaseAsync();
 }

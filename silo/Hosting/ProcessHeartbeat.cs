@@ -30,7 +30,7 @@ public sealed partial class ProcessHeartbeat(
             .AddSingleton(provider => ActivatorUtilities.CreateInstance<ProcessHeartbeat>(provider, role))
             .AddHostedService(provider => provider.GetRequiredService<ProcessHeartbeat>());
 
-    public ProcessInfo Describe() =>
+    public ProcessInfo GetProcessInfo() =>
         new(
             ProcessInfo.CurrentName,
             role,
@@ -41,7 +41,7 @@ public sealed partial class ProcessHeartbeat(
             Time.GetUtcNow(),
             Environment.WorkingSet,
             Directory.Exists(data.FullPath) ? new DriveInfo(data.FullPath).AvailableFreeSpace : null,
-            role is not ProcessRole.Api && mail.Sends,
+            role is not ProcessRole.Api && mail.IsSendingEnabled,
             _clockAheadSeconds
         )
         {
@@ -76,11 +76,11 @@ public sealed partial class ProcessHeartbeat(
         var after = Time.GetUtcNow();
         _clockAheadSeconds =
             database < before ? (before - database).TotalSeconds : Math.Min(0, (after - database).TotalSeconds);
-        var self = Describe();
+        var self = GetProcessInfo();
         await store.WriteAsync(self, settings.All, cancellationToken);
 
         var processes = await store.ListAsync(cancellationToken);
-        var stale = processes.Where(other => self.Replaces(other) || self.SeenAt - other.SeenAt > s_staleRetention);
+        var stale = processes.Where(other => self.IsRestartOf(other) || self.SeenAt - other.SeenAt > s_staleRetention);
         foreach (var process in stale)
         {
             await store.DeleteAsync(process.Name, cancellationToken);

@@ -13,7 +13,7 @@ namespace Actors.Silo.Hosting;
 /// <summary>Configures a host as an Orleans silo or as a client of a cluster.</summary>
 public static class SiloHosting
 {
-    private const string AdoNet = "AdoNet";
+    private const string AdoNetProviderName = "AdoNet";
     private const int MinThreads = 16;
 
     /// <summary>Registers the stores on PostgreSQL if there is a connection string, and otherwise on SQLite.</summary>
@@ -42,7 +42,7 @@ public static class SiloHosting
     /// <param name="isServing">
     /// True if the process serves requests. False for a CLI command, which must not lock the data folder.
     /// </param>
-    public static void AddGrains(this IHostApplicationBuilder builder, bool isServing)
+    public static void AddOrleansSiloOrClient(this IHostApplicationBuilder builder, bool isServing)
     {
         var connections = builder.Services.Find<ConnectionStringsOptions>();
         builder.Services.AddActorsStorage(builder.Services.Find<DataOptions>().FullPath, connections.Actors, isServing);
@@ -76,7 +76,11 @@ public static class SiloHosting
         string? redis
     ) =>
         builder.UseOrleansClient(client =>
-            client.AddTracing().JoinCluster(cluster, redis).AddDashboard(HideLogStream).Services.AddExceptionTypes()
+            client
+                .AddTracing()
+                .JoinCluster(cluster, redis)
+                .AddDashboard(HideLogStream)
+                .Services.AllowExceptionSerialization()
         );
 
     /// <summary>Registers the services that grains depend on, and the storage for grain state and reminders.</summary>
@@ -84,17 +88,17 @@ public static class SiloHosting
     {
         silo.Services.TryAddSingleton(TimeProvider.System);
         silo.Services.TryAddSingleton<SiloLossMonitor>();
-        silo.Services.AddExceptionTypes();
+        silo.Services.AllowExceptionSerialization();
         silo.AddIncomingGrainCallFilter<EmptyActivationLimiter>();
         silo.Services.AddSingleton<IJobLeader, SiloJobLeader>().AddSingleton<JobScheduler>();
         silo.Services.AddCapabilities();
         silo.Services.AddGrainStorage(ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME, (services, _) =>
             new OutageAwareGrainStorage(
-                services.GetRequiredKeyedService<IGrainStorage>(AdoNet),
+                services.GetRequiredKeyedService<IGrainStorage>(AdoNetProviderName),
                 services.GetRequiredService<OrleansDatabase>()
             )
         );
-        silo.AddAdoNetGrainStorage(AdoNet, options => options.Configure<OrleansDatabase>(
+        silo.AddAdoNetGrainStorage(AdoNetProviderName, options => options.Configure<OrleansDatabase>(
                 (storage, database) =>
                 {
                     storage.Invariant = database.Invariant;
@@ -136,7 +140,7 @@ public static class SiloHosting
     private static void HideLogStream(DashboardOptions dashboard) => dashboard.HideTrace = true;
 
     /// <summary>Lets Actors and Npgsql exceptions keep their type when they cross process boundaries.</summary>
-    internal static void AddExceptionTypes(this IServiceCollection services) =>
+    internal static void AllowExceptionSerialization(this IServiceCollection services) =>
         services.Configure<ExceptionSerializationOptions>(exceptions =>
             exceptions.SupportedNamespacePrefixes.UnionWith(["Actors", "Npgsql"])
         );

@@ -15,7 +15,7 @@ public sealed class SiloLossMonitor : IOutgoingGrainCallFilter, IClusterConnecti
 
     /// <summary>How long the surviving silos get to complete the calls that they are handling.</summary>
     private static readonly TimeSpan s_gracePeriod = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan s_settleDelay = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_secondNotificationDelay = TimeSpan.FromSeconds(1);
 
     private readonly Lock _lock = new();
     private readonly List<Action> _handlers = [];
@@ -29,7 +29,7 @@ public sealed class SiloLossMonitor : IOutgoingGrainCallFilter, IClusterConnecti
     /// Registers a callback that runs when a silo joins or leaves. Grains may then move and lose their in-memory
     /// subscriptions, which the callback can renew. The callback must not block.
     /// </summary>
-    public void OnChanged(Action handler)
+    public void OnSilosChanged(Action handler)
     {
         lock (_lock)
         {
@@ -109,7 +109,7 @@ public sealed class SiloLossMonitor : IOutgoingGrainCallFilter, IClusterConnecti
         }
 
         Array.ForEach(handlers, handler => handler());
-        await Task.Delay(s_settleDelay, TimeProvider.System);
+        await Task.Delay(s_secondNotificationDelay, TimeProvider.System);
         Array.ForEach(handlers, handler => handler());
     }
 

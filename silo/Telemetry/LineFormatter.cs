@@ -13,7 +13,7 @@ internal sealed class LineFormatter(TimeProvider time) : ConsoleFormatter(Format
 {
     public const string FormatterName = "line";
 
-    private readonly RepeatLimiter _repeats = new(time);
+    private readonly RepeatedLogLimiter _repeats = new(time);
 
     public override void Write<TState>(
         in LogEntry<TState> logEntry,

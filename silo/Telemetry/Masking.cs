@@ -12,11 +12,11 @@ public static partial class Masking
     /// </summary>
     public static string MaskSecrets(string text)
     {
-        var withoutUuids = Uuid()
+        var withoutUuids = UuidRegex()
             .Replace(text, match =>
                 match.Groups["trace"].Success ? match.Value : string.Concat(match.ValueSpan[..8], "…")
             );
-        return ShortSecret().Replace(withoutUuids, "${prefix}…");
+        return ShortSecretRegex().Replace(withoutUuids, "${prefix}…");
     }
 
     /// <summary>
@@ -26,7 +26,7 @@ public static partial class Masking
         """(?<trace> trace=|TraceId:|"TraceId":")?[0-9A-Fa-f]{8}-?(?:[0-9A-Fa-f]{4}-?){3}[0-9A-Fa-f]{12}""",
         RegexOptions.NonBacktracking
     )]
-    private static partial Regex Uuid();
+    private static partial Regex UuidRegex();
 
     [GeneratedRegex(
         "(?<prefix>/file/|/print/files/|/static/|/pointage/code/|/pairings/|/print/members/|/print/printers/"
@@ -34,5 +34,5 @@ public static partial class Masking
             + """[0-9A-Za-z_-][^/\s"'?]*|(?<prefix>/apt_validity_check/)[^\s"'?]*""",
         RegexOptions.NonBacktracking | RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
-    private static partial Regex ShortSecret();
+    private static partial Regex ShortSecretRegex();
 }

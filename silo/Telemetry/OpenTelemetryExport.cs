@@ -89,7 +89,7 @@ public static class OpenTelemetryExport
         if (hasCollector)
         {
             telemetry.WithMetrics(metrics =>
-                metrics.AddOtlpExporter((exporter, _) => Apply(otlp, exporter, "v1/metrics"))
+                metrics.AddOtlpExporter((exporter, _) => ConfigureExporter(otlp, exporter, "v1/metrics"))
             );
             telemetry.WithTracing(traces =>
                 traces
@@ -102,7 +102,7 @@ public static class OpenTelemetryExport
                     )
                     .SetSampler(new RequestSampler(otlp.TraceRatio))
                     .AddProcessor(new SpanScrubber())
-                    .AddOtlpExporter(exporter => Apply(otlp, exporter, "v1/traces"))
+                    .AddOtlpExporter(exporter => ConfigureExporter(otlp, exporter, "v1/traces"))
             );
         }
 
@@ -110,7 +110,7 @@ public static class OpenTelemetryExport
     }
 
     /// <summary>Applies the Otlp settings. Unset values fall back to the standard OTEL_* variables.</summary>
-    private static void Apply(OtlpOptions otlp, OtlpExporterOptions exporter, string path)
+    private static void ConfigureExporter(OtlpOptions otlp, OtlpExporterOptions exporter, string path)
     {
         if (otlp.Endpoint is { } endpoint)
         {

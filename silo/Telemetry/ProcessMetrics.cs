@@ -70,5 +70,5 @@ internal sealed class ProcessMetrics(
     public void Dispose() => _listener?.Dispose();
 
     private IEnumerable<Measurement<long>> ReadFreeBytes() =>
-        heartbeat.Describe().FreeBytes is { } free ? [new(free)] : [];
+        heartbeat.GetProcessInfo().FreeBytes is { } free ? [new(free)] : [];
 }

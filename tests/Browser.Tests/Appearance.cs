@@ -9,7 +9,7 @@ internal static class Appearance
     /// A script that runs the axe accessibility checker. In dark mode it checks only the colour rules, because nothing
     /// else differs.
     /// </summary>
-    private const string RunAxe = """
+    private const string RunAxeScript = """
         async isDark => (await axe.run({ resultTypes: ['violations'], iframes: false, ...isDark && { runOnly: ['cat.color'], rules: { 'color-contrast-enhanced': { enabled: false } } } }))
             .violations.flatMap(rule => rule.nodes.map(node => `${rule.id}: ${node.html}`))
         """;
@@ -50,7 +50,7 @@ internal static class Appearance
                 );
             }
 
-            var violations = await page.EvaluateAsync<string[]>(RunAxe, scheme is ColorScheme.Dark);
+            var violations = await page.EvaluateAsync<string[]>(RunAxeScript, scheme is ColorScheme.Dark);
             Assert.True(violations.Length == 0, $"{name}, {scheme}:\n{string.Join('\n', violations)}");
         }
 

@@ -12,8 +12,12 @@ internal static class TestApi
         ApiServer.StartAsync(services => services.AddSingleton(clock), settings);
 
     /// <summary>Creates a campaign, by default under a unique slug.</summary>
-    public static Task<Door> OpenDoorAsync(this ApiServer api, string? campaign = null) =>
-        Door.OpenAsync(api.CreateClient(), campaign ?? NewCampaign(), TestContext.Current.CancellationToken);
+    public static Task<CampaignClient> CreateCampaignAsync(this ApiServer api, string? campaign = null) =>
+        CampaignClient.OpenAsync(
+            api.CreateClient(),
+            campaign ?? NewCampaignSlug(),
+            TestContext.Current.CancellationToken
+        );
 
-    public static string NewCampaign() => $"concert-{Guid.NewGuid():N}";
+    public static string NewCampaignSlug() => $"concert-{Guid.NewGuid():N}";
 }

@@ -35,10 +35,10 @@ public sealed class BoundaryTests
         typeof(TimeOnly),
     ];
 
-    public static TheoryData<string, Type> Crossing()
+    public static TheoryData<string, Type> GrainCallTypes()
     {
         var data = new TheoryData<string, Type>();
-        foreach (var method in GrainInterfaces().SelectMany(i => i.GetMethods()))
+        foreach (var method in GetGrainInterfaces().SelectMany(i => i.GetMethods()))
         {
             var parameters = method
                 .GetParameters()
@@ -53,10 +53,10 @@ public sealed class BoundaryTests
         return data;
     }
 
-    public static TheoryData<string, Type> States()
+    public static TheoryData<string, Type> GrainStateTypes()
     {
         var data = new TheoryData<string, Type>();
-        foreach (var grain in GrainClasses())
+        foreach (var grain in GetGrainClasses())
         {
             foreach (var parameter in grain.GetConstructors().SelectMany(c => c.GetParameters()))
             {
@@ -71,20 +71,20 @@ public sealed class BoundaryTests
     }
 
     [Fact]
-    public void Assemblies_OfTheProduct_HaveGrains()
+    public void ProductAssemblies_ContainGrains()
     {
-        Assert.NotEmpty(GrainInterfaces());
-        Assert.NotEmpty(GrainClasses());
-        Assert.NotEmpty(States());
+        Assert.NotEmpty(GetGrainInterfaces());
+        Assert.NotEmpty(GetGrainClasses());
+        Assert.NotEmpty(GrainStateTypes());
     }
 
     [Theory]
-    [MemberData(nameof(Crossing))]
+    [MemberData(nameof(GrainCallTypes))]
     public void Value_CrossingAGrainBoundary_IsImmutable(string method, Type type) =>
         Assert.Null(FindMutabilityProblem(type, method, []));
 
     [Theory]
-    [MemberData(nameof(States))]
+    [MemberData(nameof(GrainStateTypes))]
     public void StateClass_OfAGrain_IsSerializable(string name, Type type)
     {
         Assert.NotNull(type.GetCustomAttribute<GenerateSerializerAttribute>());
@@ -95,17 +95,17 @@ public sealed class BoundaryTests
     [Fact]
     public void StateNames_OfAllGrains_AreUnique()
     {
-        var names = States().Select(row => row.Data.Item1).ToList();
+        var names = GrainStateTypes().Select(row => row.Data.Item1).ToList();
 
         Assert.Equal(names.Distinct().Count(), names.Count);
     }
 
-    private static IEnumerable<Type> GrainInterfaces() =>
+    private static IEnumerable<Type> GetGrainInterfaces() =>
         s_assemblies
             .SelectMany(a => a.GetTypes())
             .Where(t => t.IsInterface && typeof(IAddressable).IsAssignableFrom(t));
 
-    private static IEnumerable<Type> GrainClasses() =>
+    private static IEnumerable<Type> GetGrainClasses() =>
         s_assemblies
             .SelectMany(a => a.GetTypes())
             .Where(t => t is { IsClass: true, IsAbstract: false } && typeof(Grain).IsAssignableFrom(t));
@@ -148,7 +148,7 @@ public sealed class BoundaryTests
             return $"{path}: {type} is not [Immutable].";
         }
 
-        foreach (var property in Properties(type))
+        foreach (var property in GetProperties(type))
         {
             if (
                 property.SetMethod is { } setter
@@ -201,7 +201,7 @@ public sealed class BoundaryTests
         }
 
         var instance = type.GetConstructor(Type.EmptyTypes) is { } constructor ? constructor.Invoke(null) : null;
-        foreach (var property in Properties(type))
+        foreach (var property in GetProperties(type))
         {
             if (
                 instance is not null
@@ -221,7 +221,7 @@ public sealed class BoundaryTests
         return null;
     }
 
-    private static IEnumerable<PropertyInfo> Properties(Type type) =>
+    private static IEnumerable<PropertyInfo> GetProperties(Type type) =>
         type.GetProperties(BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance)
             .Where(property => property.GetCustomAttribute<IdAttribute>() is not null);
 

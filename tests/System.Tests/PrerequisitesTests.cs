@@ -25,7 +25,7 @@ public sealed class PrerequisitesTests
         var assembly = typeof(PrerequisitesTests).Assembly.Location;
         var testClass = typeof(Cluster.RedisClusterTests).FullName;
 
-        var (code, output) = await new Shell().TryAsync(
+        var (code, output) = await new Shell().TryRunAsync(
             $"""dotnet=$(command -v dotnet); CI={ci} PATH=/nonexistent "$dotnet" '{assembly}' -noColor -class {testClass}""",
             TestContext.Current.CancellationToken
         );

@@ -14,8 +14,8 @@ public static class LoopbackPorts
 {
     // The range lies below the ephemeral ports of every operating system, and below the ports that Orleans.TestingHost
     // uses (from 22,300).
-    private const int Lowest = 12_000;
-    private const int Blocks = 100;
+    private const int LowestPort = 12_000;
+    private const int BlockCount = 100;
     private const int BlockSize = 100;
 
     private static readonly Lock s_gate = new();
@@ -47,7 +47,9 @@ public static class LoopbackPorts
 
     private static void ReserveBlock()
     {
-        foreach (var first in Enumerable.Range(0, Blocks).Select(block => Lowest + (block * BlockSize)).Shuffle())
+        foreach (
+            var first in Enumerable.Range(0, BlockCount).Select(block => LowestPort + (block * BlockSize)).Shuffle()
+        )
         {
             if (TryBind(first, listen: true) is { } reservation)
             {

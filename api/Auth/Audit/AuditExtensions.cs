@@ -13,7 +13,7 @@ internal static class AuditExtensions
         services.AddHostedService<AuditRetention>();
     }
 
-    public static void MapAudit(this IEndpointRouteBuilder app)
+    public static void MapAuditEndpoints(this IEndpointRouteBuilder app)
     {
         app.MapGet("/api/audit", ReadAsync)
             .RequireScope(Scopes.AuditRead)
@@ -40,9 +40,12 @@ internal static class AuditExtensions
         HttpContext http
     )
     {
-        if (!Times.TryParse(from, http.Zone(), out var start) || !Times.TryParse(before, http.Zone(), out var end))
+        if (
+            !Times.TryParse(from, http.GetTimeZone(), out var start)
+            || !Times.TryParse(before, http.GetTimeZone(), out var end)
+        )
         {
-            throw new ProblemException(Problem.Invalid, $"'from' or 'before' is invalid. {TimeConverter.Hint}");
+            throw new ProblemException(Problem.Invalid, $"'from' or 'before' is invalid. {TimeConverter.FormatHint}");
         }
 
         return trail.SearchAsync(caller, query, start, end, refused ?? false, http.RequestAborted);

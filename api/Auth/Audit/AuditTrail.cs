@@ -14,7 +14,7 @@ internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<Audi
     /// When this many audit events are waiting to be written, rejected requests and data reads no longer get their own
     /// rows. They are only counted, which reduces the load on the database.
     /// </summary>
-    private const int RoutineBacklog = 1_000;
+    private const int MaxRoutineBacklog = 1_000;
 
     /// <summary>
     /// When this many audit events are waiting to be written, even administrative actions no longer get their own rows.
@@ -25,11 +25,11 @@ internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<Audi
     private static readonly TimeSpan s_summaryPeriod = TimeSpan.FromMinutes(1);
 
     private readonly AuditWriter _writer = new(store, time, logger);
-    private readonly AuditSummaries _failedAttempts = new(allowance: 100, maxKinds: 500);
-    private readonly AuditSummaries _rejections = new(allowance: 100, maxKinds: 10_000);
-    private readonly AuditSummaries _failedActions = new(allowance: 1_000, maxKinds: 10_000);
-    private readonly AuditSummaries _routine = new(allowance: 0, maxKinds: 10_000);
-    private readonly AuditSummaries _overflow = new(allowance: 0, maxKinds: 10_000);
+    private readonly AuditRateLimiter _failedAttempts = new(allowance: 100, maxKinds: 500);
+    private readonly AuditRateLimiter _rejections = new(allowance: 100, maxKinds: 10_000);
+    private readonly AuditRateLimiter _failedActions = new(allowance: 1_000, maxKinds: 10_000);
+    private readonly AuditRateLimiter _dataAccesses = new(allowance: 0, maxKinds: 10_000);
+    private readonly AuditRateLimiter _overflow = new(allowance: 0, maxKinds: 10_000);
     private volatile bool _isStopped;
 
     /// <summary>
@@ -161,7 +161,7 @@ internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<Audi
         caller = WithAction(caller, action);
         var auditEvent = CreateEvent(caller, StatusCodes.Status200OK, subject.Length > 0 ? subject : collection);
         return AddOrCountAsync(
-            _routine,
+            _dataAccesses,
             auditEvent,
             GetEventKind(caller, auditEvent, collection),
             Masking.MaskSecrets(subject)
@@ -214,7 +214,7 @@ internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<Audi
         }
 
         _writer.CopyToProcessLog(auditEvent);
-        _overflow.Admit(auditEvent with { About = "" }, subject: "", canWrite: false, Time.GetUtcNow());
+        _overflow.ShouldWrite(auditEvent with { About = "" }, subject: "", canWrite: false, Time.GetUtcNow());
         return Task.CompletedTask;
     }
 
@@ -239,7 +239,7 @@ internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<Audi
     {
         var isWritable = await _writer.RetryAsync();
         var now = Time.GetUtcNow();
-        if (_writer.Backlog < RoutineBacklog)
+        if (_writer.Backlog < MaxRoutineBacklog)
         {
             await WriteSummariesAsync(startedBefore: now - s_summaryPeriod);
         }
@@ -260,17 +260,23 @@ internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<Audi
     private static Caller WithAction(Caller caller, string action)
     {
         var name = action.Replace("Async", "", StringComparison.Ordinal);
-        return caller.IsConsole ? caller with { Via = $"{name} {caller.Via}".TrimEnd(), Route = name } : caller;
+        return caller.IsConsole
+            ? caller with
+            {
+                MethodAndPath = $"{name} {caller.MethodAndPath}".TrimEnd(),
+                Route = name,
+            }
+            : caller;
     }
 
     private static AuditEvent CreateEvent(Caller caller, int outcome, string about)
     {
         about = Masking.MaskSecrets(about);
-        var isInPath = !caller.IsConsole && caller.Via.Contains(about, StringComparison.Ordinal);
+        var isInPath = !caller.IsConsole && caller.MethodAndPath.Contains(about, StringComparison.Ordinal);
         return new AuditEvent(
             $"{caller.Name} ({caller.Id})",
             caller.Address,
-            caller.Via,
+            caller.MethodAndPath,
             isInPath ? "" : about,
             outcome.ToString(CultureInfo.InvariantCulture)
         );
@@ -279,20 +285,20 @@ internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<Audi
     private static AuditEvent GetEventKind(Caller caller, AuditEvent auditEvent, string about) =>
         auditEvent with
         {
-            What = caller.Route.Length > 0 ? caller.Route : caller.Via,
+            What = caller.Route.Length > 0 ? caller.Route : caller.MethodAndPath,
             About = about,
         };
 
     private async Task AddOrCountAsync(
-        AuditSummaries summaries,
+        AuditRateLimiter summaries,
         AuditEvent auditEvent,
         AuditEvent kind,
         string subject = "",
-        int maxBacklog = RoutineBacklog
+        int maxBacklog = MaxRoutineBacklog
     )
     {
         var canWrite = _writer.Backlog < maxBacklog;
-        if (_isStopped || summaries.Admit(kind, subject, canWrite, Time.GetUtcNow()))
+        if (_isStopped || summaries.ShouldWrite(kind, subject, canWrite, Time.GetUtcNow()))
         {
             await AddAsync(auditEvent);
         }
@@ -300,8 +306,8 @@ internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<Audi
 
     private Task WriteSummariesAsync(DateTimeOffset startedBefore)
     {
-        AuditSummaries[] all = [_overflow, _failedActions, _rejections, _failedAttempts, _routine];
-        var summaries = all.SelectMany(counted => counted.Take(startedBefore, Time.GetUtcNow()));
+        AuditRateLimiter[] all = [_overflow, _failedActions, _rejections, _failedAttempts, _dataAccesses];
+        var summaries = all.SelectMany(counted => counted.TakeSummaries(startedBefore, Time.GetUtcNow()));
         return Task.WhenAll(summaries.Select(_writer.WriteAsync));
     }
 }

@@ -52,7 +52,9 @@ internal static class OpenIdConnect
                             .HttpContext.RequestServices.GetRequiredService<PublicAddress>()
                             .GetBaseUrl(context.Request);
                         context.ProtocolMessage.RedirectUri = site + oidc.CallbackPath;
-                        context.HttpContext.RequestServices.GetRequiredService<FreshLogin>().Begin(context.Properties);
+                        context
+                            .HttpContext.RequestServices.GetRequiredService<FreshLoginVerifier>()
+                            .RecordRedirectTime(context.Properties);
                         return Task.CompletedTask;
                     },
                     OnTicketReceived = context => SignInAsync(context, provider),
@@ -114,7 +116,7 @@ internal static class OpenIdConnect
 
         try
         {
-            var freshLogin = http.RequestServices.GetRequiredService<FreshLogin>();
+            var freshLogin = http.RequestServices.GetRequiredService<FreshLoginVerifier>();
             var login = await freshLogin.VerifyAsync(caller.Id, context.Properties!, http.RequestAborted);
             await http.RequestServices.GetRequiredService<SessionService>().SignInAsync(http, caller, login);
             http.Response.Redirect(context.ReturnUri!);

@@ -62,7 +62,7 @@ internal sealed partial class SessionService(
 
         // Only page navigation restarts the idle timeout. A browser also loads images and reconnects WebSockets while
         // the user is away.
-        if (SmallPage.IsNavigation(http))
+        if (SmallPage.IsBrowserNavigation(http))
         {
             await RecordActivityAsync(session.Id);
         }
@@ -112,7 +112,7 @@ internal sealed partial class SessionService(
 
         var secret = TokenSecret.Create();
         var origin = await tokens.GetOriginAsync(caller, http.RequestAborted);
-        var expiresAt = origin.Limit(time.GetUtcNow() + s_lifetime);
+        var expiresAt = origin.LimitExpiry(time.GetUtcNow() + s_lifetime);
         var session = new StaffSession(TokenSecret.CreateId(), caller.Id, caller.Name, caller.Scopes, expiresAt)
         {
             IdleExpiresAt = time.GetUtcNow() + options.IdleTimeout,
@@ -123,7 +123,7 @@ internal sealed partial class SessionService(
             StatusCodes.Status200OK,
             $"session {session.Id}: {string.Join(' ', caller.Scopes)}"
         );
-        http.Response.Cookies.Append(GetCookieName(http.Request), secret, Cookie(http.Request));
+        http.Response.Cookies.Append(GetCookieName(http.Request), secret, CreateCookieOptions(http.Request));
     }
 
     /// <summary>Ends the request's session. Returns its OpenID Connect ID token, or null if it has none.</summary>
@@ -136,7 +136,7 @@ internal sealed partial class SessionService(
 
         var idToken = await store.DeleteAndGetIdTokenAsync(id, http.RequestAborted);
         await audit.AddAsync(Caller.From(http.User).WithRequest(http), StatusCodes.Status200OK, $"session {id}");
-        http.Response.Cookies.Delete(GetCookieName(http.Request), Cookie(http.Request));
+        http.Response.Cookies.Delete(GetCookieName(http.Request), CreateCookieOptions(http.Request));
         return idToken;
     }
 
@@ -165,7 +165,7 @@ internal sealed partial class SessionService(
     /// </summary>
     private string GetCookieName(HttpRequest request) => IsSecure(request) ? "__Host-actors-session" : "actors-session";
 
-    private CookieOptions Cookie(HttpRequest request) =>
+    private CookieOptions CreateCookieOptions(HttpRequest request) =>
         new()
         {
             HttpOnly = true,

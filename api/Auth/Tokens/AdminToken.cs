@@ -47,7 +47,7 @@ internal sealed class AdminToken(TokenService tokens, DataOptions data, AdminOpt
         // Write the file before the database row. Otherwise a crash in between would leave an admin token whose secret
         // is lost. The file name includes the process id, because another process may use the same folder.
         var tempPath = $"{path}.{Environment.ProcessId}";
-        OwnerFile.Write(tempPath, secret + "\n");
+        OwnerOnlyFile.Write(tempPath, secret + "\n");
         if (!await tokens.CreateFirstAdminAsync(secret, cancellationToken))
         {
             File.Delete(tempPath);

@@ -31,12 +31,14 @@ internal sealed class TokenAuthenticationHandler(
     /// Returns the API token in the request, without verifying it. Returns null if there is none, or if the request has
     /// a notification recipient's user token instead.
     /// </summary>
-    public static string? ReadSecret(HttpRequest request) =>
-        Read(request) is { } secret && !secret.StartsWith(UserTokens.Prefix, StringComparison.Ordinal) ? secret : null;
+    public static string? ReadApiToken(HttpRequest request) =>
+        ReadAnyToken(request) is { } secret && !secret.StartsWith(UserTokens.Prefix, StringComparison.Ordinal)
+            ? secret
+            : null;
 
     protected override async Task<AuthenticateResult> HandleAuthenticateAsync()
     {
-        if (IsConsole || ReadSecret(Request) is not { } secret)
+        if (IsConsole || ReadApiToken(Request) is not { } secret)
         {
             return await sessions.AuthenticateAsync(Context) is { } user
                 ? AuthenticateResult.Success(new AuthenticationTicket(user, Scheme.Name))
@@ -57,7 +59,7 @@ internal sealed class TokenAuthenticationHandler(
 
     protected override async Task HandleChallengeAsync(AuthenticationProperties properties)
     {
-        if (IsConsole && SmallPage.IsNavigation(Context))
+        if (IsConsole && SmallPage.IsBrowserNavigation(Context))
         {
             Response.Redirect(
                 SessionService.SignInPath + QueryString.Create("next", Request.Path + Request.QueryString)
@@ -107,7 +109,7 @@ internal sealed class TokenAuthenticationHandler(
         await Context.WriteProblemAsync(Problem.MissingScope, $"The token lacks the scope {scope}.", ("scope", scope));
     }
 
-    private static string? Read(HttpRequest request)
+    private static string? ReadAnyToken(HttpRequest request)
     {
         var header = request.Headers.Authorization.ToString().Trim();
         if (Array.Find(s_schemes, scheme => header.StartsWith(scheme, StringComparison.OrdinalIgnoreCase)) is { } named)
@@ -115,7 +117,7 @@ internal sealed class TokenAuthenticationHandler(
             return header[named.Length..].Trim();
         }
 
-        if (BasicPassword.Read(header) is { Length: > 0 } password)
+        if (BasicPassword.ReadPassword(header) is { Length: > 0 } password)
         {
             return BasicPassword.IsCrossSite(request) ? null : password;
         }

@@ -3,7 +3,7 @@ namespace Actors.Api.Auth;
 /// <summary>The administrative endpoints for tokens and console sessions.</summary>
 internal static class TokenEndpoints
 {
-    public static void MapTokens(this IEndpointRouteBuilder app)
+    public static void MapTokenEndpoints(this IEndpointRouteBuilder app)
     {
         var tokens = app.MapGroup("/api/tokens").RequireScope(Scopes.Admin).WithTags("Tokens");
         tokens

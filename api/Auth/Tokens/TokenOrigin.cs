@@ -6,5 +6,5 @@ namespace Actors.Api.Auth;
 internal sealed record TokenOrigin(string? CreatedBy, DateTimeOffset? NotAfter = null)
 {
     /// <summary>Returns the earlier of the requested expiry and <see cref="NotAfter"/>.</summary>
-    public DateTimeOffset Limit(DateTimeOffset requested) => NotAfter < requested ? NotAfter.Value : requested;
+    public DateTimeOffset LimitExpiry(DateTimeOffset requested) => NotAfter < requested ? NotAfter.Value : requested;
 }

@@ -13,6 +13,6 @@ internal static class TokenSecret
 
     public static ImmutableArray<byte> Hash(string secret) => [.. SHA256.HashData(Encoding.UTF8.GetBytes(secret))];
 
-    public static bool Equal(ImmutableArray<byte> a, ImmutableArray<byte> b) =>
+    public static bool HashesEqual(ImmutableArray<byte> a, ImmutableArray<byte> b) =>
         CryptographicOperations.FixedTimeEquals(a.AsSpan(), b.AsSpan());
 }

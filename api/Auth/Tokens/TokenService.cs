@@ -32,7 +32,7 @@ internal sealed class TokenService(
         }
 
         var hash = TokenSecret.Hash(secret);
-        if (machine.IsKey(hash))
+        if (machine.MatchesHash(hash))
         {
             return machine.Caller;
         }
@@ -45,7 +45,7 @@ internal sealed class TokenService(
         }
 
         var token = await store.FindByHashAsync(hash.AsMemory(), cancellationToken);
-        if (token is null || !token.IsValidAt(now) || !TokenSecret.Equal(token.Hash, hash))
+        if (token is null || !token.IsValidAt(now) || !TokenSecret.HashesEqual(token.Hash, hash))
         {
             _cache.TryRemove(key, out _);
             return null;
@@ -94,7 +94,7 @@ internal sealed class TokenService(
                 if (token.ExpiresAt is { } requested)
                 {
                     CheckExpiry(requested);
-                    origin = origin with { NotAfter = origin.Limit(requested) };
+                    origin = origin with { NotAfter = origin.LimitExpiry(requested) };
                 }
 
                 return await CreateAsync(token.Name, token.Scopes, origin, cancellationToken);
@@ -132,7 +132,7 @@ internal sealed class TokenService(
 
     /// <summary>Creates the first admin token with this secret. Returns false if an admin token exists.</summary>
     public ValueTask<bool> CreateFirstAdminAsync(string secret, CancellationToken cancellationToken) =>
-        store.InsertFirstAsync(
+        store.InsertIfNoneHasScopeAsync(
             BuildToken(AdminToken.Name, [Scopes.Admin], secret, new("server start")),
             Scopes.Admin,
             cancellationToken

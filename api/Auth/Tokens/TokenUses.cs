@@ -31,7 +31,7 @@ internal sealed class TokenUses(TokenStore store, TimeProvider time, ILogger<Tok
 
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        await FanOut.ForEachAsync(
+        await FanOut.ForEachSequentiallyAsync(
             _unsaved.ToArray(),
             async use =>
             {

@@ -6,11 +6,11 @@ namespace Actors.Api.StaffConsole.Notifications;
 /// </summary>
 internal static class PushLinks
 {
-    public static string Message(string reference) => $"/console/notifications/messages/{reference}";
+    public static string GetMessageUrl(string reference) => $"/console/notifications/messages/{reference}";
 
-    public static string Person(string id) => $"/console/notifications/people/person{Query("id", id)}";
+    public static string GetPersonUrl(string id) => $"/console/notifications/people/person{BuildQueryString("id", id)}";
 
-    public static string Group(string id) => $"/console/notifications/groups/group{Query("id", id)}";
+    public static string GetGroupUrl(string id) => $"/console/notifications/groups/group{BuildQueryString("id", id)}";
 
-    public static string Query(string name, string? id) => $"?{name}={Uri.EscapeDataString(id ?? "")}";
+    public static string BuildQueryString(string name, string? id) => $"?{name}={Uri.EscapeDataString(id ?? "")}";
 }

@@ -3,7 +3,7 @@ namespace Actors.Api.StaffConsole.Permits;
 /// <summary>The display names of departments, alert causes and schedules on the permit pages.</summary>
 internal static class PermitTexts
 {
-    public static string Department(this ConsoleState state, DossierGroup group)
+    public static string GetDepartmentName(this ConsoleState state, DossierGroup group)
     {
         if (group.Label.Length > 0)
         {
@@ -13,23 +13,23 @@ internal static class PermitTexts
         return group.Id.Length > 0 ? group.Id : state.L("no department", "sans département");
     }
 
-    public static string Cause(this ConsoleState state, AlertCode code) =>
-        $"{(int)code} · " + state.L(English(code), AlertTexts.French(code));
+    public static string DescribeAlertCause(this ConsoleState state, AlertCode code) =>
+        $"{(int)code} · " + state.L(GetEnglishCause(code), AlertTexts.GetFrenchDescription(code));
 
-    public static string Schedule(this ConsoleState state, string name) =>
+    public static string GetScheduleName(this ConsoleState state, string name) =>
         name switch
         {
-            PermitJobs.Checks => state.L("Fetching the dossiers", "Lecture des dossiers"),
-            PermitJobs.Cleaning => state.L("Clearing expired permits", "Purge des permis expirés"),
-            PermitJobs.Alerts => state.L("Review of the alerts", "Revue des alertes"),
-            PermitJobs.AlertMails => state.L("Mails of the alerts", "Courriels des alertes"),
-            PermitJobs.Reports => state.L("Monthly reports", "Rapports mensuels"),
-            PermitJobs.AllReports => state.L("Recount of all reports", "Recalcul de tous les rapports"),
-            PermitJobs.Dashboard => state.L("Dashboard by mail", "Tableau de bord par courriel"),
+            PermitJobs.FetchDossiersJob => state.L("Fetching the dossiers", "Lecture des dossiers"),
+            PermitJobs.CleanupJob => state.L("Clearing expired permits", "Purge des permis expirés"),
+            PermitJobs.EvaluateAlertsJob => state.L("Review of the alerts", "Revue des alertes"),
+            PermitJobs.MailAlertsJob => state.L("Mails of the alerts", "Courriels des alertes"),
+            PermitJobs.MonthlyReportsJob => state.L("Monthly reports", "Rapports mensuels"),
+            PermitJobs.RecomputeReportsJob => state.L("Recount of all reports", "Recalcul de tous les rapports"),
+            PermitJobs.MailDashboardJob => state.L("Dashboard by mail", "Tableau de bord par courriel"),
             _ => name,
         };
 
-    private static string English(AlertCode code) =>
+    private static string GetEnglishCause(AlertCode code) =>
         code switch
         {
             AlertCode.StartMissing => "accepted, first day of the permit missing",

@@ -3,7 +3,7 @@ namespace Actors.Api.StaffConsole.Printing;
 /// <summary>The texts that the printing pages share.</summary>
 internal static class PrintingPageTexts
 {
-    public static string Sheets(this ConsoleState state, long count) =>
+    public static string FormatSheetCount(this ConsoleState state, long count) =>
         state.L(
             $"{count} sheet{(count == 1 ? "" : "s")}",
             $"{count} feuille{(count < 2 ? "" : "s")}",

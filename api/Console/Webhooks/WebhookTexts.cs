@@ -6,7 +6,7 @@ namespace Actors.Api.StaffConsole.Webhooks;
 /// <summary>The texts that the webhook pages share.</summary>
 internal static class WebhookTexts
 {
-    public static string EventName(this ConsoleState state, string type) =>
+    public static string GetEventName(this ConsoleState state, string type) =>
         type switch
         {
             WebhookEventTypes.FirstEntry => state.L("First entry", "Première entrée"),
@@ -18,7 +18,7 @@ internal static class WebhookTexts
             _ => "Test",
         };
 
-    public static (string Tone, string Text) Status(this ConsoleState state, WebhookInfo hook) =>
+    public static (string Tone, string Text) DescribeStatus(this ConsoleState state, WebhookInfo hook) =>
         hook switch
         {
             { Enabled: true, Failures: 0 } => ("good", state.L("on", "activé")),
@@ -27,7 +27,7 @@ internal static class WebhookTexts
             _ => ("bad", state.L("off after failures", "désactivé après échecs")),
         };
 
-    public static string SecretHint(this ConsoleState state) =>
+    public static string GetSecretHint(this ConsoleState state) =>
         state.L(
             "The receiver verifies our signatures with this secret (Standard Webhooks). Copy it now: it is not shown again.",
             "Le destinataire vérifie nos signatures avec ce secret (Standard Webhooks). Copiez-le maintenant : il ne sera plus affiché."

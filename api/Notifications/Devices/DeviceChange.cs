@@ -4,7 +4,7 @@ namespace Actors.Api.Notifications;
 public sealed class DeviceChange : PreferenceChange
 {
     /// <summary>The device's new name. Null or an empty string removes the name.</summary>
-    [StringLength(100), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)]
+    [StringLength(100), RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)]
     public string? Name
     {
         get;
@@ -15,5 +15,12 @@ public sealed class DeviceChange : PreferenceChange
     public bool? On { get; set; }
 
     internal ChangeDevice ToCommand(string id) =>
-        new(id, Name, On, HasMuted || HasQuiet ? ToPreferences() : null, KeepsMuted: !HasMuted, KeepsQuiet: !HasQuiet);
+        new(
+            id,
+            Name,
+            On,
+            IsMutedOriginsSet || IsQuietSet ? ToPreferences() : null,
+            KeepsMuted: !IsMutedOriginsSet,
+            KeepsQuiet: !IsQuietSet
+        );
 }

@@ -133,7 +133,7 @@ internal static class DeviceEndpoints
         if (
             owner is not null
             && owner != caller.User
-            && await grains.GetUserGrain(owner).HasOtherSecretAsync(subscription)
+            && await grains.GetUserGrain(owner).HasEndpointWithDifferentSecretAsync(subscription)
         )
         {
             return PushProblems.EndpointTaken.ToResult();
@@ -227,7 +227,7 @@ internal static class DeviceEndpoints
         // A device token can remove only its own device.
         if (http.GetUserCaller().Device is { } callingDevice && callingDevice != id)
         {
-            return PushProblems.DeviceTokenOnly.ToResult();
+            return PushProblems.DeviceTokenNotAllowed.ToResult();
         }
 
         var removed = await grains.GetCurrentUserGrain(http).RemoveDevicesAsync(id);

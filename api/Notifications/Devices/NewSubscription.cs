@@ -23,7 +23,7 @@ public sealed record NewSubscription(
             yield return new ValidationResult(reason, [nameof(Endpoint)]);
         }
 
-        if (!EcPoints.IsPoint(DecodeKey(Keys.P256dh)))
+        if (!EcPoints.IsValidPoint(DecodeKey(Keys.P256dh)))
         {
             yield return new ValidationResult(
                 "keys.p256dh must be a P-256 point: 65 bytes as base64url.",

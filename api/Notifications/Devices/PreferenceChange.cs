@@ -17,7 +17,7 @@ public class PreferenceChange : IValidatableObject
         set
         {
             field = value;
-            HasMuted = true;
+            IsMutedOriginsSet = true;
         }
     }
 
@@ -28,13 +28,13 @@ public class PreferenceChange : IValidatableObject
         set
         {
             field = value;
-            HasQuiet = true;
+            IsQuietSet = true;
         }
     }
 
-    internal bool HasMuted { get; private set; }
+    internal bool IsMutedOriginsSet { get; private set; }
 
-    internal bool HasQuiet { get; private set; }
+    internal bool IsQuietSet { get; private set; }
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext) =>
         MutedOrigins?.All(static origin => origin is { Length: > 0 and <= 64 } && !origin.Any(char.IsControl)) is false
@@ -42,5 +42,5 @@ public class PreferenceChange : IValidatableObject
             : [];
 
     internal PushPreferences ToPreferences() =>
-        new([.. (MutedOrigins ?? []).Distinct(StringComparer.Ordinal)], Quiet?.ToHours());
+        new([.. (MutedOrigins ?? []).Distinct(StringComparer.Ordinal)], Quiet?.ToQuietHours());
 }

@@ -32,7 +32,7 @@ public sealed record QuietBody(
     internal static QuietBody? Create(QuietHours? quiet) =>
         quiet is null ? null : new(FormatTime(quiet.From), FormatTime(quiet.To), quiet.TimeZone);
 
-    internal QuietHours ToHours() => new(ParseMinutes(From), ParseMinutes(To), TimeZone);
+    internal QuietHours ToQuietHours() => new(ParseMinutes(From), ParseMinutes(To), TimeZone);
 
     private static string FormatTime(int minute) =>
         new TimeOnly(minute / 60, minute % 60).ToString("HH:mm", CultureInfo.InvariantCulture);

@@ -15,7 +15,7 @@ internal static class GroupEndpoints
             .WithMetadata(new RequestSizeLimitAttribute(PortalEndpoints.MaxBytes), new ReportBindingErrorsAsInvalid());
         members
             .MapPut("", (GroupMembers body, Caller caller, NotificationService notifications, HttpContext http) =>
-                CountAsync(notifications.ReplaceGroupAsync(caller, Ids.FromRoute(http), body))
+                ToMemberCountBodyAsync(notifications.ReplaceGroupAsync(caller, Ids.FromRoute(http), body))
             )
             .Produces<MembersBody>()
             .WithExample(Example)
@@ -23,7 +23,7 @@ internal static class GroupEndpoints
             .WithSummary("Replaces all members of the group.");
         members
             .MapPost("", (GroupMembers body, Caller caller, NotificationService notifications, HttpContext http) =>
-                CountAsync(notifications.AddToGroupAsync(caller, Ids.FromRoute(http), body))
+                ToMemberCountBodyAsync(notifications.AddToGroupAsync(caller, Ids.FromRoute(http), body))
             )
             .Produces<MembersBody>()
             .WithExample(Example)
@@ -51,7 +51,7 @@ internal static class GroupEndpoints
     {
         if (members is not null)
         {
-            return CountAsync(notifications.RemoveFromGroupAsync(caller, Ids.FromRoute(http), members));
+            return ToMemberCountBodyAsync(notifications.RemoveFromGroupAsync(caller, Ids.FromRoute(http), members));
         }
 
         // Only a request without a body may remove all members. The parameter is also null if the body is the JSON
@@ -62,10 +62,10 @@ internal static class GroupEndpoints
             throw new ProblemException(Problem.Invalid, "The body must be a JSON object.");
         }
 
-        return CountAsync(notifications.ReplaceGroupAsync(caller, Ids.FromRoute(http), new([])));
+        return ToMemberCountBodyAsync(notifications.ReplaceGroupAsync(caller, Ids.FromRoute(http), new([])));
     }
 
-    private static async Task<MembersBody> CountAsync(Task<int> change) => new(Users: null, await change);
+    private static async Task<MembersBody> ToMemberCountBodyAsync(Task<int> change) => new(Users: null, await change);
 
     private static async Task<MembersBody> ListAsync(
         Caller caller,
@@ -75,7 +75,11 @@ internal static class GroupEndpoints
         int limit = MaxLimit
     )
     {
-        if (Ids.FromRoute(http) is not { } id || limit is < 1 or > MaxLimit || after is not null && !Ids.IsUser(after))
+        if (
+            Ids.FromRoute(http) is not { } id
+            || limit is < 1 or > MaxLimit
+            || after is not null && !Ids.IsValidUserOrGroupId(after)
+        )
         {
             throw new ProblemException(
                 Problem.Invalid,

@@ -10,5 +10,7 @@ public sealed record GroupMembers([property: MaxLength(100_000)] IReadOnlyList<s
     internal ImmutableArray<string> Members => [.. Users.Distinct(StringComparer.Ordinal)];
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext) =>
-        Users.All(Ids.IsUser) ? [] : [new ValidationResult("Ids must have 1 to 128 characters.", [nameof(Users)])];
+        Users.All(Ids.IsValidUserOrGroupId)
+            ? []
+            : [new ValidationResult("Ids must have 1 to 128 characters.", [nameof(Users)])];
 }

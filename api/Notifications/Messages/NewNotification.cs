@@ -24,27 +24,27 @@ namespace Actors.Api.Notifications;
 public sealed record NewNotification(
     [property:
         StringLength(64, MinimumLength = 1),
-        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
+        RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)
     ]
         string Origin,
     [property:
         StringLength(200, MinimumLength = 1),
-        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
+        RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)
     ]
         string Summary,
-    [property: StringLength(2_000), RegularExpression(Patterns.Lines, ErrorMessage = Patterns.LineMessage)]
+    [property: StringLength(2_000), RegularExpression(Patterns.Multiline, ErrorMessage = Patterns.LineMessage)]
         string? Body = null,
     [property: StringLength(64, MinimumLength = 1), RegularExpression(Patterns.Id, ErrorMessage = Patterns.IdMessage)]
         string? Id = null,
     [property:
         StringLength(128, MinimumLength = 1),
-        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
+        RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)
     ]
         string? User = null,
     [property: Length(1, 100_000)] IReadOnlyList<string>? Users = null,
     [property:
         StringLength(128, MinimumLength = 1),
-        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
+        RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)
     ]
         string? Group = null,
     [property: StringLength(1_000), RegularExpression(Patterns.Link, ErrorMessage = Patterns.LinkMessage)]
@@ -53,7 +53,7 @@ public sealed record NewNotification(
         string? Icon = null,
     [property: StringLength(1_000), RegularExpression(Patterns.Link, ErrorMessage = Patterns.LinkMessage)]
         string? Image = null,
-    [property: StringLength(35), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)]
+    [property: StringLength(35), RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)]
         string? Locale = null,
     [property: MaxLength(2)] IReadOnlyList<NewAction>? Actions = null,
     [property: Range(0, 28 * 86_400)] int? Ttl = null,
@@ -73,7 +73,7 @@ public sealed record NewNotification(
             yield return new ValidationResult("Specify exactly one of user, users and group.", [nameof(User)]);
         }
 
-        if (Users?.All(Ids.IsUser) is false)
+        if (Users?.All(Ids.IsValidUserOrGroupId) is false)
         {
             yield return new ValidationResult("Ids must have 1 to 128 characters.", [nameof(Users)]);
         }
@@ -131,12 +131,12 @@ public sealed record NewNotification(
 public sealed record NewAction(
     [property:
         StringLength(32, MinimumLength = 1),
-        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
+        RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)
     ]
         string Action,
     [property:
         StringLength(60, MinimumLength = 1),
-        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
+        RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)
     ]
         string Title,
     [property: StringLength(1_000), RegularExpression(Patterns.Link, ErrorMessage = Patterns.LinkMessage)]

@@ -57,7 +57,8 @@ internal sealed class PushHistoryService(IGrainFactory grains, PushHistory histo
         string? user,
         ListQuery query,
         CancellationToken cancellationToken
-    ) => ReadPersonalAsync(caller, () => history.ListReceivedAsync(Ids.EnsureValid(user), query, cancellationToken));
+    ) =>
+        ReadPersonalAsync(caller, () => history.ListUserMessagesAsync(Ids.EnsureValid(user), query, cancellationToken));
 
     public Task<ListPage<ListedGroup>> ListGroupsAsync(
         Caller caller,

@@ -14,7 +14,7 @@ internal sealed class FileBody : OptionsBody
 
     public string? Number { get; init; }
 
-    [Required(AllowEmptyStrings = true, ErrorMessage = PrintBodies.Missing)]
+    [Required(AllowEmptyStrings = true, ErrorMessage = PrintBodies.MissingFieldMessage)]
     public string? Filename
     {
         get;
@@ -38,7 +38,9 @@ internal sealed class FileBody : OptionsBody
     public static string? GetExtension(string name)
     {
         var word = string.Concat(
-            name[(name.LastIndexOf('.') + 1)..].SkipWhile(character => !IsWord(character)).TakeWhile(IsWord)
+            name[(name.LastIndexOf('.') + 1)..]
+                .SkipWhile(character => !IsWordCharacter(character))
+                .TakeWhile(IsWordCharacter)
         );
         if (word.Length == 0)
         {
@@ -60,5 +62,5 @@ internal sealed class FileBody : OptionsBody
         return kept[(start > 0 && char.IsLowSurrogate(kept[start]) ? start + 1 : start)..];
     }
 
-    private static bool IsWord(char character) => char.IsLetterOrDigit(character) || character == '_';
+    private static bool IsWordCharacter(char character) => char.IsLetterOrDigit(character) || character == '_';
 }

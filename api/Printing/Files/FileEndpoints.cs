@@ -42,7 +42,7 @@ internal static class FileEndpoints
                     + "If the caller is a terminal, the file counts as printed."
             )
             .ProducesProblem(StatusCodes.Status415UnsupportedMediaType)
-            .WithExample(response: PrintExamples.Found);
+            .WithExample(response: PrintExamples.GetFileResponse);
         pins.MapPatch("", ChangeAsync)
             .WithName("changeFile")
             .WithSummary("Updates the file's print options. Can be called any number of times.")
@@ -55,10 +55,10 @@ internal static class FileEndpoints
                     + "Requires the owner's surname and number, or an API token with the print.file.send scope."
             )
             .ProducesProblem(StatusCodes.Status403Forbidden)
-            .WithExample(response: PrintExamples.Done);
+            .WithExample(response: PrintExamples.OkResponse);
     }
 
-    public static void MapQr(this IEndpointRouteBuilder print)
+    public static void MapPrintByQrToken(this IEndpointRouteBuilder print)
     {
         print
             .MapPost("/qr", PrintAsync)
@@ -66,8 +66,8 @@ internal static class FileEndpoints
             .ProducesProblem(StatusCodes.Status404NotFound)
             .ProducesProblem(StatusCodes.Status415UnsupportedMediaType)
             .ProducesProblem(StatusCodes.Status429TooManyRequests)
-            .WithExample(PrintExamples.Print, PrintExamples.Done);
-        print.MapGet("/qr", TerminalSocketMiddleware.Refuse).ExcludeFromDescription();
+            .WithExample(PrintExamples.PrintRequest, PrintExamples.OkResponse);
+        print.MapGet("/qr", TerminalSocketMiddleware.RejectNonWebSocketRequest).ExcludeFromDescription();
     }
 
     /// <summary>Returns the legacy API's success response, <c>{"status":"ok"}</c>.</summary>
@@ -92,7 +92,7 @@ internal static class FileEndpoints
 
         if (FileBody.GetExtension(body.Filename!) is null)
         {
-            return PrintProblems.BadName.ToResult();
+            return PrintProblems.InvalidFileName.ToResult();
         }
 
         var command = new ReservePrintFile(
@@ -102,7 +102,11 @@ internal static class FileEndpoints
             owner,
             PrintOptions.Default.With(body.ToChange())
         );
-        var (file, rejection) = await intake.ReserveAsync(command, UploadQuota.GetAddress(http), http.RequestAborted);
+        var (file, rejection) = await intake.ReserveAsync(
+            command,
+            UploadQuota.GetQuotaIpAddress(http),
+            http.RequestAborted
+        );
         return rejection?.ToResult() ?? FileResponse(file!);
     }
 
@@ -111,7 +115,7 @@ internal static class FileEndpoints
         var grain = grains.GetPrintFileGrain(pin);
         var terminal = TerminalNames.GetTerminalId(http.User);
         var (isInQuota, file, limit) = terminal is not null
-            ? await grain.TakeAsync(terminal)
+            ? await grain.FetchForPrintingAsync(terminal)
             : new TakeOutcome(IsInQuota: true, await grain.GetAsync());
         if (!isInQuota)
         {
@@ -120,7 +124,7 @@ internal static class FileEndpoints
 
         if (file is null)
         {
-            return PrintProblems.FilesMissing(1).ToResult();
+            return PrintProblems.CreateFilesNotFoundResult(1).ToResult();
         }
 
         if (file.StoredName is null)
@@ -158,7 +162,7 @@ internal static class FileEndpoints
     {
         if (await grains.GetPrintFileGrain(pin).GetAsync() is not { } file)
         {
-            return PrintProblems.PinUnknown(pin).ToResult();
+            return PrintProblems.CreateUnknownPinResult(pin).ToResult();
         }
 
         var (wait, owner, _) =
@@ -233,19 +237,19 @@ internal static class FileEndpoints
     /// <summary>Prints at the terminal whose QR code was scanned.</summary>
     private static async Task<IResult> PrintAsync(
         HttpContext http,
-        TerminalCodes codes,
+        TerminalQrCodes codes,
         PrintService service,
         PinLimiter pins
     )
     {
-        var body = await PrintBodies.ReadAsync<QrBody>(http, MaxBodyBytes);
+        var body = await PrintBodies.ReadAsync<PrintByQrTokenBody>(http, MaxBodyBytes);
         return await codes.WithTerminalAsync(http, body.QrToken!, async (terminal, token) =>
         {
             var result = await pins.AttemptAsync(
                 pins.GetClient(http),
                 body.Surname,
                 surname => service.PrintAsync(terminal, token, [.. body.Pins], surname, http.RequestAborted),
-                static result => result.IsFailedAttempt,
+                static result => result.IsWrongPin,
                 http.RequestAborted
             );
             return result switch
@@ -257,9 +261,10 @@ internal static class FileEndpoints
         });
     }
 
-    private sealed record QrBody(
-        [property: Required(AllowEmptyStrings = true, ErrorMessage = PrintBodies.Missing)] string? QrToken = null,
-        [property: Required(ErrorMessage = PrintBodies.Missing)] ImmutableArray<string>? Files = null,
+    private sealed record PrintByQrTokenBody(
+        [property: Required(AllowEmptyStrings = true, ErrorMessage = PrintBodies.MissingFieldMessage)]
+            string? QrToken = null,
+        [property: Required(ErrorMessage = PrintBodies.MissingFieldMessage)] ImmutableArray<string>? Files = null,
         string? Surname = null
     ) : IValidatableObject
     {

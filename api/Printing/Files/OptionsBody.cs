@@ -5,7 +5,7 @@ namespace Actors.Api.Printing;
 /// </summary>
 internal class OptionsBody : IValidatableObject
 {
-    public Values? Options { get; init; }
+    public RawOptions? Options { get; init; }
 
     public PrintOptionsChange ToChange() =>
         new(
@@ -45,5 +45,5 @@ internal class OptionsBody : IValidatableObject
     /// <param name="Copies">
     /// The number of copies. It is a decimal because the legacy API also accepts 2.0 and "2".
     /// </param>
-    internal sealed record Values(string? Pages = null, decimal? Copies = null, JsonElement? TwoSided = null);
+    internal sealed record RawOptions(string? Pages = null, decimal? Copies = null, JsonElement? TwoSided = null);
 }

@@ -24,8 +24,8 @@ internal sealed class PinGuessFilter(PinLimiter limiter, RecentPins recent, IGra
             { Wait: { } wait } => http.TooManyAttempts(wait, guess.Problem),
             { Value: true } => await next(context),
             // The legacy API words this error differently for GET: "1 file(s) not found".
-            _ when HttpMethods.IsGet(http.Request.Method) => PrintProblems.FilesMissing(1).ToResult(),
-            _ => PrintProblems.PinUnknown(PinLimiter.IsWellFormed(pin) ? pin : "").ToResult(),
+            _ when HttpMethods.IsGet(http.Request.Method) => PrintProblems.CreateFilesNotFoundResult(1).ToResult(),
+            _ => PrintProblems.CreateUnknownPinResult(PinLimiter.IsWellFormed(pin) ? pin : "").ToResult(),
         };
     }
 

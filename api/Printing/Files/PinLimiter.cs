@@ -50,20 +50,20 @@ internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, I
         CancellationToken cancellationToken
     )
     {
-        var (kind, asker) = limitedClient;
-        if (asker.IsTrusted)
+        var (kind, requester) = limitedClient;
+        if (requester.IsTrusted)
         {
             return new(Wait: null, await attempt(null));
         }
 
         var isTerminal = kind == GuessKind.TerminalPins;
         var globalLimit = isTerminal ? options.Value.TotalTerminalPinMisses : options.Value.TotalPinMisses;
-        var globalFailures = await counter.CountAsync(kind.Name, guesser: null, cancellationToken);
+        var globalFailures = await counter.GetCountAsync(kind.Name, requesterKey: null, cancellationToken);
         var isGlobalLimitReached = globalFailures.Value >= globalLimit;
         if (isGlobalLimitReached && isTerminal)
         {
             // Terminals cannot send a surname, so block each terminal after a single wrong PIN instead.
-            asker = asker with { Limit = 1 };
+            requester = requester with { Limit = 1 };
         }
         else if (isGlobalLimitReached && string.IsNullOrWhiteSpace(surname))
         {
@@ -73,7 +73,7 @@ internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, I
         var requiredSurname = isGlobalLimitReached && !isTerminal ? MemberEndpoints.Normalize(surname!) : null;
         var guess = await limiter.EvaluateAsync(
             kind,
-            asker,
+            requester,
             target: null,
             () => attempt(requiredSurname),
             isFailedAttempt,
@@ -84,7 +84,7 @@ internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, I
             return guess;
         }
 
-        await counter.AddAsync(kind.Name, guesser: null, cancellationToken);
+        await counter.AddAsync(kind.Name, requesterKey: null, cancellationToken);
         // Do not reveal whether the PIN or the surname was wrong.
         return requiredSurname is null
             ? guess

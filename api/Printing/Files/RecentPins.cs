@@ -13,7 +13,7 @@ internal sealed class RecentPins
     /// The maximum number of PINs in <c>_newer</c>. When that set is full, it becomes <c>_older</c>, and the PINs that
     /// were in <c>_older</c> are forgotten.
     /// </summary>
-    public const int GenerationSize = 10_000;
+    public const int MaxPinsPerSet = 10_000;
 
     private readonly Lock _lock = new();
     private HashSet<string> _newer = new(StringComparer.OrdinalIgnoreCase);
@@ -23,7 +23,7 @@ internal sealed class RecentPins
     {
         lock (_lock)
         {
-            if (_newer.Count == GenerationSize && !_newer.Contains(pin))
+            if (_newer.Count == MaxPinsPerSet && !_newer.Contains(pin))
             {
                 (_older, _newer) = (_newer, _older);
                 _newer.Clear();

@@ -17,7 +17,7 @@ internal sealed class HelpDeskService(
     public async Task<FileCounts> CountFilesAsync(Caller caller, CancellationToken cancellationToken)
     {
         caller.EnsureScope(Scopes.PrintFileService);
-        var counts = await list.CountAsync(cancellationToken);
+        var counts = await list.CountByStageAsync(cancellationToken);
         return new(
             counts.GetValueOrDefault(PrintFileList.Waiting),
             counts.GetValueOrDefault(PrintFileList.Printed),
@@ -73,7 +73,7 @@ internal sealed class HelpDeskService(
             {
                 var isCancelled =
                     file is { Terminal: { } terminal, Job: { } job }
-                    && await grains.GetTerminalGrain(terminal).AbandonAsync(job);
+                    && await grains.GetTerminalGrain(terminal).ForceCancelAsync(job);
                 if (!isCancelled)
                 {
                     throw new ProblemException(PrintProblems.NoJob);

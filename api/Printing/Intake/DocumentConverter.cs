@@ -20,7 +20,7 @@ internal sealed partial class DocumentConverter(
 {
     private const int MaxConcurrency = 2;
     private const int MaxQueuedPerSender = 20;
-    private const int MaxListBytes = 1_000;
+    private const int MaxFormatListBytes = 1_000;
     private const int MaxLengthDigits = 12;
     private const int BufferBytes = 64 << 10;
 
@@ -29,7 +29,7 @@ internal sealed partial class DocumentConverter(
     /// </summary>
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan s_formatsMaxAge = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan s_firstListTimeout = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_initialFormatsTimeout = TimeSpan.FromSeconds(2);
 
     private readonly SemaphoreSlim _slots = new(MaxConcurrency);
     private readonly PartitionedRateLimiter<string> _senderLimiter = PartitionedRateLimiter.Create<string, string>(
@@ -50,10 +50,10 @@ internal sealed partial class DocumentConverter(
     /// <remarks>
     /// The result is cached. While the cache is empty, a call waits up to two seconds for the converter.
     /// </remarks>
-    public async Task<PrintableFormats> DescribeAsync()
+    public async Task<PrintableFormats> GetPrintableFormatsAsync()
     {
         await RefreshFormatsAsync()
-            .WaitAsync(s_firstListTimeout, time)
+            .WaitAsync(s_initialFormatsTimeout, time)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var formats = _formats ?? [];
         (string Format, string Program)[] needs =
@@ -240,7 +240,7 @@ internal sealed partial class DocumentConverter(
         {
             using var timeout = new CancellationTokenSource(s_timeout, time);
             using var list = new MemoryStream();
-            await SendRequestAsync("list", list, MaxListBytes, timeout.Token);
+            await SendRequestAsync("list", list, MaxFormatListBytes, timeout.Token);
             _formats = Encoding
                 .ASCII.GetString(list.ToArray())
                 .Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries);

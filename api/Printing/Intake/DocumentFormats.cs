@@ -56,8 +56,8 @@ internal static class DocumentFormats
     {
         var bytes = new ReadOnlySequence<byte>(await File.ReadAllBytesAsync(spool.Path, cancellationToken));
         if (
-            !new Charset(declared: null).TryRead(bytes, out var utf8)
-            && !Charset.FromName("windows-1251")!.TryRead(bytes, out utf8)
+            !new Charset(declared: null).TryConvertBody(bytes, out var utf8)
+            && !Charset.FromName("windows-1251")!.TryConvertBody(bytes, out utf8)
         )
         {
             return false;

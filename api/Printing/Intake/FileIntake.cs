@@ -17,7 +17,7 @@ internal sealed class FileIntake(
     /// is converted to PDF.
     /// </summary>
     public const int RasterSizeFactor = 4;
-    private const int MaxPinAttempts = 64;
+    private const int MaxPinGenerationAttempts = 64;
 
     /// <summary>
     /// The number of random characters in the name of a stored PDF. They make its download URL unguessable.
@@ -29,7 +29,7 @@ internal sealed class FileIntake(
         spools.Create(file, owner, address, origin);
 
     /// <summary>Reserves a random, unused PIN for a new file.</summary>
-    /// <param name="address">The uploader's IP address, from <see cref="UploadQuota.GetAddress"/>.</param>
+    /// <param name="address">The uploader's IP address, from <see cref="UploadQuota.GetQuotaIpAddress"/>.</param>
     public async Task<IntakeResult> ReserveAsync(
         ReservePrintFile command,
         string? address,
@@ -41,7 +41,7 @@ internal sealed class FileIntake(
             return IntakeResult.Rejected(PrintProblems.StorageQuotaExceeded);
         }
 
-        for (var attempt = 0; attempt < MaxPinAttempts; attempt++)
+        for (var attempt = 0; attempt < MaxPinGenerationAttempts; attempt++)
         {
             var pin = RandomNumberGenerator.GetString(options.Value.PinSymbols, options.Value.PinLength);
             var file = grains.GetPrintFileGrain(pin);
@@ -57,7 +57,7 @@ internal sealed class FileIntake(
             }
         }
 
-        return IntakeResult.Rejected(PrintProblems.NoPinFree);
+        return IntakeResult.Rejected(PrintProblems.NoPinAvailable);
     }
 
     /// <summary>Validates and stores the uploaded content of a file that already has a PIN.</summary>
@@ -70,7 +70,7 @@ internal sealed class FileIntake(
         CancellationToken cancellationToken
     )
     {
-        var (pages, rejection) = await PrepareAsync(
+        var (pages, rejection) = await ConvertAndCountPagesAsync(
             spool,
             file.Name,
             conversion,
@@ -98,7 +98,14 @@ internal sealed class FileIntake(
         CancellationToken cancellationToken
     )
     {
-        var (pages, rejection) = await PrepareAsync(spool, job.Name, job.Ticket, owner, address, cancellationToken);
+        var (pages, rejection) = await ConvertAndCountPagesAsync(
+            spool,
+            job.Name,
+            job.Ticket,
+            owner,
+            address,
+            cancellationToken
+        );
         if (rejection is not null || PageRanges.Clip(job.Ticket.Options.Pages, pages) is not { } ranges)
         {
             return IntakeResult.Rejected(rejection ?? new(PrintProblems.NoSuchPage));
@@ -130,7 +137,7 @@ internal sealed class FileIntake(
     }
 
     /// <summary>Converts the spool file to PDF if necessary, and counts its pages.</summary>
-    private async Task<(int Pages, PrintResult? Refused)> PrepareAsync(
+    private async Task<(int Pages, PrintResult? Refused)> ConvertAndCountPagesAsync(
         SpoolFile spool,
         string name,
         PrintTicket? conversion,
@@ -186,7 +193,7 @@ internal sealed class FileIntake(
             )
         )
         {
-            var printable = await converter.DescribeAsync();
+            var printable = await converter.GetPrintableFormatsAsync();
             var supported = string.Join(", ", printable.Formats);
             return new(
                 PrintProblems.FormatUnknown,
@@ -223,14 +230,14 @@ internal sealed class FileIntake(
         }
 
         var length = new FileInfo(spool.Path).Length;
-        await spool.CountUntilAsync(file.ExpiresAt);
+        await spool.RecordFinalSizeAsync(file.ExpiresAt);
         var randomPart = RandomNumberGenerator.GetString(options.Value.PinSymbols, RandomNameLength);
         var name = $"{time.GetUtcNow().UtcDateTime:yyyy-MM-dd}-{randomPart}.{extension ?? "pdf"}";
         await store.SaveAsync(name, spool.Path, CancellationToken.None);
         var grain = grains.GetPrintFileGrain(file.Pin);
         var command = new AcceptPrintContent(name, pages, length);
         var outcome = await Retry.ExecuteAsync(
-            _ => grain.AcceptAsync(command),
+            _ => grain.AttachContentAsync(command),
             PrintService.RetryTimeout,
             time,
             CancellationToken.None

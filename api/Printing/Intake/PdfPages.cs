@@ -19,7 +19,7 @@ internal sealed class PdfPages(Structure document)
     private const int MaxDepth = 1_000;
 
     /// <summary>The maximum number of content streams checked per page.</summary>
-    private const int MaxStreams = 1_000;
+    private const int MaxStreamsPerPage = 1_000;
 
     private const int ZLibHeaderLength = 2;
 
@@ -54,7 +54,7 @@ internal sealed class PdfPages(Structure document)
     /// <remarks>
     /// A PDF that was accidentally re-encoded as text still opens, but its pages have lost their content.
     /// </remarks>
-    public bool AreReadable() =>
+    public bool HasReadableContent() =>
         _contents.Exists(page => !IsBlank(page) && IsReadable(page)) || _contents.TrueForAll(IsReadable);
 
     private static bool CanDecompress(StreamToken stream)
@@ -102,7 +102,7 @@ internal sealed class PdfPages(Structure document)
     {
         // A page's /Contents is one stream or a flat array of streams (ISO 32000-1, 7.7.3.3).
         var whole = TryRead(contents);
-        var parts = whole is ArrayToken array ? array.Data.Take(MaxStreams).Select(TryRead) : [whole];
+        var parts = whole is ArrayToken array ? array.Data.Take(MaxStreamsPerPage).Select(TryRead) : [whole];
         return parts.All(part => part is StreamToken stream ? CanDecompress(stream) : part is not null);
     }
 

@@ -39,7 +39,7 @@ internal static partial class PdfWorker
             using var document = Open(file);
             var pages = new PdfPages(document.Structure);
             var count = pages.Count();
-            return count > 0 && pages.AreReadable() ? count.ToString(CultureInfo.InvariantCulture) : Refused;
+            return count > 0 && pages.HasReadableContent() ? count.ToString(CultureInfo.InvariantCulture) : Refused;
         }
 #pragma warning disable CA1031 // Any exception from the PDF parser means that the file is unreadable.
         catch (Exception)

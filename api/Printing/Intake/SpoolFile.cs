@@ -10,7 +10,7 @@ internal sealed class SpoolFile(
     StorageUsageEntry quotaEntry,
     Action abort,
     UploadSpool spool,
-    StorageUsageStore kept,
+    StorageUsageStore usageStore,
     PrintingOptions options,
     TimeProvider time
 ) : IAsyncDisposable
@@ -20,16 +20,16 @@ internal sealed class SpoolFile(
     /// <summary>
     /// When a client retries an upload, the earlier attempt's storage reservation expires after this time.
     /// </summary>
-    private static readonly TimeSpan s_grace = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_supersededGracePeriod = TimeSpan.FromSeconds(5);
 
     /// <summary>
     /// How many bytes to reserve beyond what a write needs, so that most writes need no database update.
     /// </summary>
     private readonly long _headroom = Math.Min(1 << 20, Math.Min(options.MemberBytes, options.AddressBytes) / 16);
     private readonly CancellationTokenSource _stopWatching = new();
-    private Task? _watching;
+    private Task? _retryWatchTask;
     private long _peakLength;
-    private long _reserved;
+    private long _reservedBytes;
     private bool _hasQuotaEntry;
     private bool _isStored;
 
@@ -39,19 +39,19 @@ internal sealed class SpoolFile(
 
     /// <summary>Opens or creates the file.</summary>
     /// <remarks>Writes throw <see cref="ProblemException"/> when a quota is exceeded.</remarks>
-    public Stream Open() => new CountedStream(this);
+    public Stream Open() => new QuotaEnforcingStream(this);
 
     /// <summary>
     /// Counts the file's final size against the storage quotas. The size stops counting at <paramref name="expiry"/>.
     /// </summary>
-    public async Task CountUntilAsync(DateTimeOffset expiry)
+    public async Task RecordFinalSizeAsync(DateTimeOffset expiry)
     {
         await StopWatchingAsync();
         if (HasQuota)
         {
             _hasQuotaEntry = true;
             var final = quotaEntry with { Bytes = new FileInfo(path).Length, Until = expiry, UploadKey = null };
-            await kept.RecordAsync(final, CancellationToken.None);
+            await usageStore.RecordAsync(final, CancellationToken.None);
         }
     }
 
@@ -64,32 +64,32 @@ internal sealed class SpoolFile(
     {
         await StopWatchingAsync();
         _stopWatching.Dispose();
-        spool.Release(quotaEntry.Address, _peakLength);
+        spool.ReleaseDiskSpace(quotaEntry.Address, _peakLength);
         File.Delete(path);
         if (_hasQuotaEntry && !_isStored)
         {
-            await kept.RemoveAsync(quotaEntry.Id, CancellationToken.None);
+            await usageStore.RemoveAsync(quotaEntry.Id, CancellationToken.None);
         }
     }
 
-    private async Task GrowAsync(long length, CancellationToken cancellationToken)
+    private async Task ReserveSpaceAsync(long length, CancellationToken cancellationToken)
     {
-        if (HasQuota && length > _reserved)
+        if (HasQuota && length > _reservedBytes)
         {
-            await ReserveAsync(length, cancellationToken);
+            await ReserveQuotaAsync(length, cancellationToken);
         }
 
         if (length > _peakLength)
         {
-            spool.Acquire(quotaEntry.Address, length - _peakLength);
+            spool.ReserveDiskSpace(quotaEntry.Address, length - _peakLength);
             _peakLength = length;
         }
     }
 
-    private async Task ReserveAsync(long length, CancellationToken cancellationToken)
+    private async Task ReserveQuotaAsync(long length, CancellationToken cancellationToken)
     {
         var hasEarlierAttempts = true;
-        while (!await TryReserveAsync(length))
+        while (!await TryReserveQuotaAsync(length))
         {
             if (!hasEarlierAttempts)
             {
@@ -98,7 +98,11 @@ internal sealed class SpoolFile(
 
             // An earlier attempt at this upload may still have space reserved, because a broken connection can go
             // unnoticed for minutes. Make its reservation expire soon, and try again.
-            hasEarlierAttempts = await kept.SupersedeAsync(quotaEntry, s_grace, cancellationToken);
+            hasEarlierAttempts = await usageStore.SupersedeAsync(
+                quotaEntry,
+                s_supersededGracePeriod,
+                cancellationToken
+            );
             if (hasEarlierAttempts)
             {
                 await Task.Delay(s_pollInterval / 2, time, cancellationToken);
@@ -106,15 +110,15 @@ internal sealed class SpoolFile(
         }
     }
 
-    private async Task<bool> TryReserveAsync(long length)
+    private async Task<bool> TryReserveQuotaAsync(long length)
     {
         var requested = length + _headroom;
         _hasQuotaEntry = true;
-        var sum = await kept.RecordAsync(quotaEntry with { Bytes = requested }, CancellationToken.None);
-        _watching ??= AbortWhenSupersededAsync(_stopWatching.Token);
+        var sum = await usageStore.RecordAsync(quotaEntry with { Bytes = requested }, CancellationToken.None);
+        _retryWatchTask ??= AbortWhenSupersededAsync(_stopWatching.Token);
         var excess = Math.Max(sum.MemberBytes - options.MemberBytes, sum.AddressBytes - options.AddressBytes);
-        _reserved = requested - Math.Max(excess, 0);
-        return _reserved >= length;
+        _reservedBytes = requested - Math.Max(excess, 0);
+        return _reservedBytes >= length;
     }
 
     /// <summary>
@@ -128,7 +132,7 @@ internal sealed class SpoolFile(
             await Task.Delay(s_pollInterval, time, cancellationToken);
             try
             {
-                if (!await kept.IsCurrentAsync(quotaEntry, cancellationToken))
+                if (!await usageStore.IsCurrentAsync(quotaEntry, cancellationToken))
                 {
                     abort();
                     return;
@@ -144,13 +148,13 @@ internal sealed class SpoolFile(
     private async Task StopWatchingAsync()
     {
         await _stopWatching.CancelAsync();
-        if (_watching is not null)
+        if (_retryWatchTask is not null)
         {
-            await _watching.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await _retryWatchTask.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
-    private sealed class CountedStream(SpoolFile file)
+    private sealed class QuotaEnforcingStream(SpoolFile file)
         : FileStream(file.Path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, bufferSize: 0)
     {
         public override async ValueTask WriteAsync(
@@ -158,7 +162,7 @@ internal sealed class SpoolFile(
             CancellationToken cancellationToken = default
         )
         {
-            await file.GrowAsync(Position + buffer.Length, cancellationToken);
+            await file.ReserveSpaceAsync(Position + buffer.Length, cancellationToken);
             await base.WriteAsync(buffer, cancellationToken);
         }
     }

@@ -38,13 +38,13 @@ internal static class UploadEndpoint
                 return length switch
                 {
                     null => PrintProblems.SizeExceeded(options.Value).ToResult(),
-                    0 => PrintProblems.NothingReceived.ToResult(),
+                    0 => PrintProblems.NoFileReceived.ToResult(),
                     _ => null,
                 };
             }
             catch (InvalidDataException)
             {
-                return PrintProblems.NothingReceived.ToResult();
+                return PrintProblems.NoFileReceived.ToResult();
             }
         });
 
@@ -61,7 +61,7 @@ internal static class UploadEndpoint
     {
         if (await grains.GetPrintFileGrain(pin).GetAsync() is not { } file)
         {
-            return PrintProblems.PinUnknown(pin).ToResult();
+            return PrintProblems.CreateUnknownPinResult(pin).ToResult();
         }
 
         if (file.IsUploaded)
@@ -69,7 +69,7 @@ internal static class UploadEndpoint
             return PrintProblems.AlreadyUploaded.ToResult();
         }
 
-        var address = UploadQuota.GetAddress(http);
+        var address = UploadQuota.GetQuotaIpAddress(http);
         await using var spool = intake.CreateSpool(file.Id, file.Owner, address, new($"file {file.Id}", http.Abort));
         try
         {

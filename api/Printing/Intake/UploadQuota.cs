@@ -8,7 +8,7 @@ namespace Actors.Api.Printing;
 /// A file that is registered but never uploaded counts for only 15 minutes. Otherwise failed uploads or an impersonator
 /// could use up a member's quota.
 /// </remarks>
-internal sealed class UploadQuota(StorageUsageStore kept, IOptions<PrintingOptions> options, TimeProvider time)
+internal sealed class UploadQuota(StorageUsageStore usageStore, IOptions<PrintingOptions> options, TimeProvider time)
 {
     private static readonly TimeSpan s_reservationLifetime = TimeSpan.FromMinutes(15);
 
@@ -16,7 +16,7 @@ internal sealed class UploadQuota(StorageUsageStore kept, IOptions<PrintingOptio
     /// Returns the IP address to which an upload's storage is charged. Returns null if the caller has the
     /// print.file.send scope, which exempts it from the quota per IP address.
     /// </summary>
-    public static string? GetAddress(HttpContext http) =>
+    public static string? GetQuotaIpAddress(HttpContext http) =>
         Caller.HasScope(http.User, Scopes.PrintFileSend)
             ? null
             : GuessLimiter.GetNetworkKey(http.Connection.RemoteIpAddress);
@@ -38,7 +38,7 @@ internal sealed class UploadQuota(StorageUsageStore kept, IOptions<PrintingOptio
     }
 
     /// <summary>Stops counting a file against the quotas.</summary>
-    public ValueTask ReleaseAsync(Guid file) => kept.RemoveAsync(file, CancellationToken.None);
+    public ValueTask ReleaseAsync(Guid file) => usageStore.RemoveAsync(file, CancellationToken.None);
 
     /// <summary>
     /// Records a file's storage usage and returns the new totals. Returns null if there is neither an owner nor an IP
@@ -54,7 +54,7 @@ internal sealed class UploadQuota(StorageUsageStore kept, IOptions<PrintingOptio
     ) =>
         owner is null && address is null
             ? null
-            : await kept.RecordAsync(
+            : await usageStore.RecordAsync(
                 new StorageUsageEntry(id, file, owner?.Id, address, bytes, until),
                 CancellationToken.None
             );

@@ -29,7 +29,7 @@ internal static class UploadReader
         }
         catch (InvalidDataException)
         {
-            return (0, PrintProblems.NothingReceived.ToResult());
+            return (0, PrintProblems.NoFileReceived.ToResult());
         }
     }
 
@@ -45,7 +45,7 @@ internal static class UploadReader
             || HeaderUtilities.RemoveQuotes(type.Boundary) is not { Length: > 0 and <= MaxBoundaryLength } boundary
         )
         {
-            return (0, PrintProblems.NothingReceived.ToResult());
+            return (0, PrintProblems.NoFileReceived.ToResult());
         }
 
         var reader = new MultipartReader(boundary.Value!, http.Request.Body)
@@ -75,7 +75,7 @@ internal static class UploadReader
 
             if (received is not null)
             {
-                return (0, PrintProblems.NothingReceived.ToResult("Send one file.", "Отправьте один файл"));
+                return (0, PrintProblems.NoFileReceived.ToResult("Send one file.", "Отправьте один файл"));
             }
 
             if (!IsAllowed(section.ContentType, options))
@@ -90,7 +90,7 @@ internal static class UploadReader
             }
         }
 
-        return received is { } length ? (length, null) : (0, PrintProblems.NothingReceived.ToResult());
+        return received is { } length ? (length, null) : (0, PrintProblems.NoFileReceived.ToResult());
     }
 
     private static bool IsFile(MultipartSection section) =>

@@ -3,7 +3,7 @@ namespace Actors.Api.Printing;
 /// <summary>Creates the temporary files for uploads, and limits their total size in this API process.</summary>
 internal sealed class UploadSpool(
     IFileStore store,
-    StorageUsageStore kept,
+    StorageUsageStore usageStore,
     IOptions<PrintingOptions> options,
     TimeProvider time
 )
@@ -12,7 +12,7 @@ internal sealed class UploadSpool(
     /// How long an unfinished upload's storage reservation lasts, in case its API process crashes. It must be longer
     /// than receiving and converting a file can take.
     /// </summary>
-    private static readonly TimeSpan s_lifetime = TimeSpan.FromMinutes(30);
+    private static readonly TimeSpan s_reservationLifetime = TimeSpan.FromMinutes(30);
 
     /// <summary>
     /// Limits the disk space that unfinished uploads use. One IP address may use only a quarter of it, because a small
@@ -22,7 +22,7 @@ internal sealed class UploadSpool(
 
     /// <summary>Creates the temporary file for one upload. Quota is reserved only as the file is written.</summary>
     /// <param name="file">The ID of the print file whose content is being uploaded.</param>
-    /// <param name="address">The uploader's IP address, from <see cref="UploadQuota.GetAddress"/>.</param>
+    /// <param name="address">The uploader's IP address, from <see cref="UploadQuota.GetQuotaIpAddress"/>.</param>
     public SpoolFile Create(Guid file, PrintOwner? owner, string? address, UploadOrigin origin)
     {
         var id = Guid.NewGuid();
@@ -32,17 +32,17 @@ internal sealed class UploadSpool(
             owner?.Id,
             address,
             Bytes: 0,
-            time.GetUtcNow() + s_lifetime,
+            time.GetUtcNow() + s_reservationLifetime,
             origin.Key
         );
-        var path = Path.Combine(store.Spool, $"{id:N}.part");
-        return new SpoolFile(path, quotaEntry, origin.Abort, this, kept, options.Value, time);
+        var path = Path.Combine(store.SpoolFolder, $"{id:N}.part");
+        return new SpoolFile(path, quotaEntry, origin.Abort, this, usageStore, options.Value, time);
     }
 
     /// <exception cref="DependencyUnavailableException">
     /// Unfinished uploads have used up their disk space. Retry later.
     /// </exception>
-    public void Acquire(string? address, long bytes)
+    public void ReserveDiskSpace(string? address, long bytes)
     {
         if (!_budget.TryAdd(address, bytes))
         {
@@ -52,5 +52,5 @@ internal sealed class UploadSpool(
         }
     }
 
-    public void Release(string? address, long bytes) => _budget.TryAdd(address, -bytes);
+    public void ReleaseDiskSpace(string? address, long bytes) => _budget.TryAdd(address, -bytes);
 }

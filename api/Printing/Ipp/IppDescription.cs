@@ -20,14 +20,14 @@ internal static class IppDescription
     /// </summary>
     private static readonly DateTimeOffset s_epoch = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
     private static readonly byte[] s_dpi300 = [0, 0, 1, 44, 0, 0, 1, 44, 3];
-    private static readonly string[] s_margins =
+    private static readonly string[] s_marginAttributeNames =
     [
         "media-top-margin",
         "media-bottom-margin",
         "media-left-margin",
         "media-right-margin",
     ];
-    private static readonly string[] s_template =
+    private static readonly string[] s_jobTemplateAttributes =
     [
         "copies",
         "sides",
@@ -43,15 +43,15 @@ internal static class IppDescription
         "output-bin",
     ];
 
-    private static readonly IppValues[] s_size =
+    private static readonly IppValues[] s_a4Dimensions =
     [
         new(Integer, "x-dimension", 21_000),
         new(Integer, "y-dimension", 29_700),
     ];
-    private static readonly IppValues[] s_media =
+    private static readonly IppValues[] s_mediaAttributes =
     [
-        new(Collection, "media-size", [s_size]),
-        .. s_margins.Select(name => new IppValues(Integer, name, Margin)),
+        new(Collection, "media-size", [s_a4Dimensions]),
+        .. s_marginAttributeNames.Select(name => new IppValues(Integer, name, Margin)),
         new(Keyword, "media-source", "main"),
         new(Keyword, "media-type", "stationery"),
     ];
@@ -61,7 +61,9 @@ internal static class IppDescription
     /// calls these job template attributes (RFC 8011, 5.2).
     /// </summary>
     public static bool IsJobTemplate(string name) =>
-        s_template.Any(known => name == known || name == $"{known}-default" || name == $"{known}-supported");
+        s_jobTemplateAttributes.Any(known =>
+            name == known || name == $"{known}-default" || name == $"{known}-supported"
+        );
 
     public static string[] GetMediaTypes(PrintableFormats printable) =>
         [
@@ -110,7 +112,7 @@ internal static class IppDescription
             new(Keyword, "printer-state-reasons", "none"),
             new(IppTag.Boolean, "printer-is-accepting-jobs", true),
             new(Integer, "queued-job-count", 0),
-            new(Integer, "printer-up-time", UpTime(now)),
+            new(Integer, "printer-up-time", ToUpTimeSeconds(now)),
             new(IppTag.DateTime, "printer-current-time", now),
             .. ((string[])["printer-config-change", "printer-state-change"]).SelectMany(name =>
                 (IppValues[])[new(IppTag.DateTime, $"{name}-date-time", s_epoch), new(Integer, $"{name}-time", 1)]
@@ -135,7 +137,7 @@ internal static class IppDescription
             new(IppTag.Boolean, "preferred-attributes-supported", false),
             new(Keyword, "printer-get-attributes-supported", "document-format"),
             new(Keyword, "which-jobs-supported", "completed", "not-completed", "all"),
-            new(Keyword, "job-creation-attributes-supported", s_template),
+            new(Keyword, "job-creation-attributes-supported", s_jobTemplateAttributes),
             new(Keyword, "overrides-supported", "document-number", "pages"),
             .. DefaultAndSupported(Keyword, "identify-actions", "display"),
             .. DefaultAndSupported(MediaType, "document-format", GetMediaTypes(printable)),
@@ -171,15 +173,15 @@ internal static class IppDescription
             .. DefaultAndSupported(IppTag.Enum, "finishings", FinishingsNone),
             .. DefaultAndSupported(Keyword, "media", A4),
             new(Keyword, "media-ready", A4),
-            new(Keyword, "media-col-supported", [.. s_media.Select(member => member.Name)]),
+            new(Keyword, "media-col-supported", [.. s_mediaAttributes.Select(member => member.Name)]),
             new(Keyword, "media-source-supported", "main"),
             new(Keyword, "media-type-supported", "stationery"),
-            new(Collection, "media-size-supported", [s_size]),
-            .. s_margins.Select(name => new IppValues(Integer, $"{name}-supported", Margin)),
+            new(Collection, "media-size-supported", [s_a4Dimensions]),
+            .. s_marginAttributeNames.Select(name => new IppValues(Integer, $"{name}-supported", Margin)),
             .. ((string[])["media-col-default", "media-col-ready", "media-col-database"]).Select(name => new IppValues(
                 Collection,
                 name,
-                [s_media]
+                [s_mediaAttributes]
             )),
         ];
 
@@ -217,11 +219,11 @@ internal static class IppDescription
                     _ => "",
                 }
             ),
-            new(Integer, "job-printer-up-time", UpTime(now)),
-            new(Integer, "time-at-creation", UpTime(job.CreatedAt)),
+            new(Integer, "job-printer-up-time", ToUpTimeSeconds(now)),
+            new(Integer, "time-at-creation", ToUpTimeSeconds(job.CreatedAt)),
             .. ((string[])["time-at-processing", "time-at-completed"]).Select(name =>
                 job.EndedAt is { } ended
-                    ? new IppValues(Integer, name, UpTime(ended))
+                    ? new IppValues(Integer, name, ToUpTimeSeconds(ended))
                     : new IppValues(NoValue, name, "")
             ),
             new(Integer, "job-impressions-completed", 0),
@@ -233,5 +235,5 @@ internal static class IppDescription
     private static IppValues[] DefaultAndSupported(IppTag tag, string name, params object[] values) =>
         [new(tag, $"{name}-default", values[0]), new(tag, $"{name}-supported", values)];
 
-    private static int UpTime(DateTimeOffset time) => Math.Max(1, (int)(time - s_epoch).TotalSeconds);
+    private static int ToUpTimeSeconds(DateTimeOffset time) => Math.Max(1, (int)(time - s_epoch).TotalSeconds);
 }

@@ -23,7 +23,7 @@ internal sealed partial class IppPrinter(
     /// <summary>IPP 1.1, used to respond to a request with an unsupported version.</summary>
     private const ushort FallbackVersion = 0x0101;
 
-    private static readonly string[] s_jobStatus =
+    private static readonly string[] s_jobStatusAttributes =
     [
         "job-id",
         "job-uri",
@@ -165,7 +165,7 @@ internal sealed partial class IppPrinter(
             return Status.BadRequest;
         }
 
-        var printable = await converter.DescribeAsync();
+        var printable = await converter.GetPrintableFormatsAsync();
         var operation = (Operation)request.Code;
         if (
             operation is not Operation.GetPrinterAttributes
@@ -193,13 +193,13 @@ internal sealed partial class IppPrinter(
                     time.GetUtcNow()
                 );
                 context.ResponseGroups.Add(
-                    (IppTag.Printer, FilterAttributes(all, context.Requested, "printer-description"))
+                    (IppTag.Printer, FilterAttributes(all, context.RequestedAttributes, "printer-description"))
                 );
                 return Status.Ok;
             case Operation.IdentifyPrinter:
                 return Status.Ok;
             case Operation.ValidateJob or Operation.CreateJob or Operation.PrintJob:
-                return await CreateAsync(context, operation);
+                return await CreateJobAsync(context, operation);
             case Operation.GetJobs or Operation.CancelMyJobs:
                 return await HandleJobListAsync(context, operation);
             case Operation.SendDocument or Operation.CloseJob or Operation.CancelJob or Operation.GetJobAttributes:
@@ -213,7 +213,7 @@ internal sealed partial class IppPrinter(
         }
     }
 
-    private async Task<Status> CreateAsync(IppContext context, Operation operation)
+    private async Task<Status> CreateJobAsync(IppContext context, Operation operation)
     {
         var request = context.Request;
         var copies = request.GetNumber("copies") ?? 1;
@@ -258,7 +258,7 @@ internal sealed partial class IppPrinter(
             job = await ReceiveAsync(context, job);
         }
 
-        AddJobAttributes(context, job, s_jobStatus);
+        AddJobAttributes(context, job, s_jobStatusAttributes);
         return accepted;
     }
 
@@ -267,16 +267,17 @@ internal sealed partial class IppPrinter(
         switch (operation)
         {
             case Operation.GetJobAttributes:
-                AddJobAttributes(context, job, context.Requested);
+                AddJobAttributes(context, job, context.RequestedAttributes);
                 return Status.Ok;
             case Operation.CancelJob:
-                return !job.HasEnded && await store.AdvanceAsync(job, PrinterJobState.Canceled)
+                return !job.HasEnded && await store.TryAdvanceJobAsync(job, PrinterJobState.Canceled)
                     ? Status.Ok
                     : Status.NotPossible;
             case Operation.SendDocument when context.Request.GetBoolean("last-document") is null:
                 return Status.BadRequest;
             case Operation.SendDocument
-                when job.State is PrinterJobState.Pending && await store.AdvanceAsync(job, PrinterJobState.Processing):
+                when job.State is PrinterJobState.Pending
+                    && await store.TryAdvanceJobAsync(job, PrinterJobState.Processing):
                 job = await ReceiveAsync(context, job);
                 break;
             case Operation.SendDocument when job.State is not PrinterJobState.Completed:
@@ -287,12 +288,13 @@ internal sealed partial class IppPrinter(
                 when await context.Http.Request.Body.ReadAsync(new byte[1], context.Http.RequestAborted) > 0:
                 return Status.MultipleDocumentsNotSupported;
             case Operation.CloseJob
-                when job.State is PrinterJobState.Pending && await store.AdvanceAsync(job, PrinterJobState.Aborted):
+                when job.State is PrinterJobState.Pending
+                    && await store.TryAdvanceJobAsync(job, PrinterJobState.Aborted):
                 job = job with { State = PrinterJobState.Aborted };
                 break;
         }
 
-        AddJobAttributes(context, job, s_jobStatus);
+        AddJobAttributes(context, job, s_jobStatusAttributes);
         return Status.Ok;
     }
 
@@ -318,11 +320,15 @@ internal sealed partial class IppPrinter(
         {
             if (operation is Operation.GetJobs)
             {
-                AddJobAttributes(context, job, context.Requested.Any() ? context.Requested : ["job-id", "job-uri"]);
+                AddJobAttributes(
+                    context,
+                    job,
+                    context.RequestedAttributes.Any() ? context.RequestedAttributes : ["job-id", "job-uri"]
+                );
             }
             else
             {
-                await store.AdvanceAsync(job, PrinterJobState.Canceled);
+                await store.TryAdvanceJobAsync(job, PrinterJobState.Canceled);
             }
         }
 
@@ -348,14 +354,14 @@ internal sealed partial class IppPrinter(
                 job,
                 "ipp",
                 decompressed ?? body,
-                UploadQuota.GetAddress(context.Http),
+                UploadQuota.GetQuotaIpAddress(context.Http),
                 origin,
                 context.Http.RequestAborted
             );
         }
         catch
         {
-            await store.AdvanceAsync(job, PrinterJobState.Aborted);
+            await store.TryAdvanceJobAsync(job, PrinterJobState.Aborted);
             throw;
         }
     }
@@ -387,6 +393,6 @@ internal sealed partial class IppPrinter(
         /// <summary>The user name that the client reports. It is not authenticated.</summary>
         public string User => SanitizeName(Request.GetText("requesting-user-name"), "anonymous");
 
-        public IEnumerable<string> Requested => Request.GetValues<string>("requested-attributes");
+        public IEnumerable<string> RequestedAttributes => Request.GetValues<string>("requested-attributes");
     }
 }

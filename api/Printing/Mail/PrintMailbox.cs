@@ -22,12 +22,12 @@ internal sealed partial class PrintMailbox(
     ILogger<PrintMailbox> logger
 ) : PeriodicService(mailbox.Interval, time, logger)
 {
-    private const int MaxMailsPerRound = 50;
+    private const int MaxMailsPerPoll = 50;
     private const int MaxAttachments = 10;
     private const int ImplicitTlsPort = 993;
 
     /// <summary>An inline image below this size is assumed to be a logo and is not printed.</summary>
-    private const int LogoBytes = 100_000;
+    private const int MaxLogoBytes = 100_000;
     private const int TimeoutMilliseconds = 60_000;
 
     /// <summary>
@@ -41,7 +41,7 @@ internal sealed partial class PrintMailbox(
     /// </summary>
     private static readonly TimeSpan s_retryPeriod = TimeSpan.FromHours(6);
 
-    private readonly Dictionary<UniqueId, FailedMail> _failed = [];
+    private readonly Dictionary<UniqueId, FailedMail> _failedMails = [];
 
     /// <summary>
     /// The time spent on each member's attachments during the current poll. Once it reaches <c>Mailbox:Interval</c>,
@@ -53,7 +53,7 @@ internal sealed partial class PrintMailbox(
     /// The emails whose processing was postponed because their sender had used up the time allowed per poll. They stay
     /// unread, and a later poll processes their remaining attachments.
     /// </summary>
-    private readonly HashSet<UniqueId> _deferred = [];
+    private readonly HashSet<UniqueId> _deferredMails = [];
 
     private enum MailOutcome
     {
@@ -75,28 +75,28 @@ internal sealed partial class PrintMailbox(
         var inbox = client.Inbox!;
         await inbox.OpenAsync(FolderAccess.ReadWrite, cancellationToken);
         var unread = await inbox.SearchAsync(SearchQuery.NotSeen.And(SearchQuery.NotDeleted), cancellationToken);
-        foreach (var gone in _failed.Keys.Except(unread).ToList())
+        foreach (var gone in _failedMails.Keys.Except(unread).ToList())
         {
-            _failed.Remove(gone);
+            _failedMails.Remove(gone);
         }
 
         _timeByMember.Clear();
-        _deferred.IntersectWith(unread);
+        _deferredMails.IntersectWith(unread);
 
         // Process new emails first, then postponed ones, then failed ones. Among failed emails, those with fewer
         // attempts come first.
         var queue = unread
-            .OrderBy(id => _failed.GetValueOrDefault(id)?.Attempts ?? 0)
-            .ThenBy(_deferred.Contains)
+            .OrderBy(id => _failedMails.GetValueOrDefault(id)?.Attempts ?? 0)
+            .ThenBy(_deferredMails.Contains)
             .ToList();
         var processed = 0;
         Exception? lastFailure = null;
-        foreach (var id in queue.TakeWhile(_ => processed < MaxMailsPerRound))
+        foreach (var id in queue.TakeWhile(_ => processed < MaxMailsPerPoll))
         {
-            var isRetry = _failed.ContainsKey(id);
+            var isRetry = _failedMails.ContainsKey(id);
             var exception = await ProcessAsync(client, id, cancellationToken);
             lastFailure = exception ?? lastFailure;
-            processed += _deferred.Contains(id) ? 0 : 1;
+            processed += _deferredMails.Contains(id) ? 0 : 1;
             // End this poll if a previously failed email fails again. Each failure can take minutes, and more of them
             // would delay new emails.
             if (!client.IsConnected || (isRetry && exception is not null))
@@ -129,7 +129,7 @@ internal sealed partial class PrintMailbox(
     private async Task<Exception?> ProcessAsync(ImapClient client, UniqueId id, CancellationToken cancellationToken)
     {
         var inbox = client.Inbox!;
-        var earlier = _failed.GetValueOrDefault(id);
+        var earlier = _failedMails.GetValueOrDefault(id);
         try
         {
             if (earlier?.RetryUntil <= Time.GetUtcNow())
@@ -137,12 +137,12 @@ internal sealed partial class PrintMailbox(
                 var flags = MessageFlags.Seen | MessageFlags.Flagged;
                 await inbox.AddFlagsAsync(id, flags, silent: true, cancellationToken);
                 LogMailSetAside(Logger, id.Id, earlier.Attempts);
-                _failed.Remove(id);
+                _failedMails.Remove(id);
                 return null;
             }
 
-            _deferred.Remove(id);
-            switch (await ReadAsync(inbox, id, cancellationToken))
+            _deferredMails.Remove(id);
+            switch (await StoreAttachmentsAndReplyAsync(inbox, id, cancellationToken))
             {
                 case MailOutcome.Replied:
                     await inbox.AddFlagsAsync(id, MessageFlags.Deleted, silent: true, cancellationToken);
@@ -152,7 +152,7 @@ internal sealed partial class PrintMailbox(
                     await inbox.AddFlagsAsync(id, MessageFlags.Seen, silent: true, cancellationToken);
                     break;
                 default:
-                    _deferred.Add(id);
+                    _deferredMails.Add(id);
                     break;
             }
 
@@ -165,7 +165,7 @@ internal sealed partial class PrintMailbox(
             var now = Time.GetUtcNow();
             var isTransient = Outages.IsOutage(exception) || !client.IsConnected;
             var retryUntil = earlier?.RetryUntil ?? now + s_retryPeriod;
-            _failed[id] = new FailedMail((earlier?.Attempts ?? 0) + 1, isTransient ? retryUntil : now);
+            _failedMails[id] = new FailedMail((earlier?.Attempts ?? 0) + 1, isTransient ? retryUntil : now);
             return exception;
         }
     }
@@ -178,7 +178,7 @@ internal sealed partial class PrintMailbox(
                     part is { FileName: not null, Content: not null }
                     && !part.ContentType.MediaSubtype.EndsWith("-signature", StringComparison.OrdinalIgnoreCase)
                     && !(
-                        part is { ContentId: { } contentId, Content.Stream.Length: < LogoBytes }
+                        part is { ContentId: { } contentId, Content.Stream.Length: < MaxLogoBytes }
                         && message.HtmlBody?.Contains($"cid:{contentId}", StringComparison.Ordinal) is true
                     )
                 ),
@@ -192,9 +192,13 @@ internal sealed partial class PrintMailbox(
         }
     }
 
-    private bool IsTurnOver(long member) => _timeByMember.GetValueOrDefault(member) >= mailbox.Interval;
+    private bool HasUsedTimeBudget(long member) => _timeByMember.GetValueOrDefault(member) >= mailbox.Interval;
 
-    private async Task<MailOutcome> ReadAsync(IMailFolder inbox, UniqueId id, CancellationToken cancellationToken)
+    private async Task<MailOutcome> StoreAttachmentsAndReplyAsync(
+        IMailFolder inbox,
+        UniqueId id,
+        CancellationToken cancellationToken
+    )
     {
         if (
             await inbox.FetchAsync([id], MessageSummaryItems.Headers | MessageSummaryItems.Size, cancellationToken)
@@ -219,7 +223,7 @@ internal sealed partial class PrintMailbox(
         }
 
         var member = printer.Owner.Id;
-        if (IsTurnOver(member))
+        if (HasUsedTimeBudget(member))
         {
             return MailOutcome.Deferred;
         }
@@ -233,7 +237,7 @@ internal sealed partial class PrintMailbox(
         var lines = new List<string>();
         foreach (var (index, part) in attachments.Take(MaxAttachments).Index())
         {
-            if (IsTurnOver(member))
+            if (HasUsedTimeBudget(member))
             {
                 return MailOutcome.Deferred;
             }
@@ -265,7 +269,7 @@ internal sealed partial class PrintMailbox(
                 _timeByMember[member] = _timeByMember.GetValueOrDefault(member) + Time.GetElapsedTime(started);
             }
 
-            lines.Add(PrinterTexts.Outcome(job, language, limits));
+            lines.Add(PrinterTexts.DescribeOutcome(job, language, limits));
         }
 
         if (message is null)

@@ -33,7 +33,7 @@ internal sealed class PrinterMailService(
     }
 
     /// <summary>Returns the printer's mail settings, or null when no mailbox is configured.</summary>
-    public async Task<PrinterMail?> DescribeAsync(PersonalPrinter printer, CancellationToken cancellationToken)
+    public async Task<PrinterMail?> GetSettingsAsync(PersonalPrinter printer, CancellationToken cancellationToken)
     {
         if (mailbox.Host is null)
         {

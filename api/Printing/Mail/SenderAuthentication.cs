@@ -32,7 +32,7 @@ internal static class SenderAuthentication
             return null;
         }
 
-        return IsSame(results.AuthenticationServiceIdentifier, mailbox.AuthServId) ? results : null;
+        return EqualsIgnoreCase(results.AuthenticationServiceIdentifier, mailbox.AuthServId) ? results : null;
     }
 
     /// <summary>
@@ -44,7 +44,7 @@ internal static class SenderAuthentication
         if (
             IsAutomatic(headers)
             || GetSingleFrom(headers) is not { } from
-            || GetPassedDomain(results) is not { } domain
+            || GetDmarcVerifiedDomain(results) is not { } domain
         )
         {
             return null;
@@ -80,19 +80,21 @@ internal static class SenderAuthentication
     /// Returns null if there are several DMARC results or domains, which means that the sender injected text into the
     /// header.
     /// </remarks>
-    private static string? GetPassedDomain(AuthenticationResults results)
+    private static string? GetDmarcVerifiedDomain(AuthenticationResults results)
     {
-        if (results.Results.Where(result => IsSame(result.Method, "dmarc")).ToList() is not [var dmarc])
+        if (results.Results.Where(result => EqualsIgnoreCase(result.Method, "dmarc")).ToList() is not [var dmarc])
         {
             return null;
         }
 
         var domains = dmarc
-            .Properties.Where(property => IsSame(property.PropertyType, "header") && IsSame(property.Property, "from"))
+            .Properties.Where(property =>
+                EqualsIgnoreCase(property.PropertyType, "header") && EqualsIgnoreCase(property.Property, "from")
+            )
             .ToList();
-        return IsSame(dmarc.Result, "pass") && domains is [var domain] ? domain.Value : null;
+        return EqualsIgnoreCase(dmarc.Result, "pass") && domains is [var domain] ? domain.Value : null;
     }
 
-    private static bool IsSame(string? one, string? other) =>
+    private static bool EqualsIgnoreCase(string? one, string? other) =>
         string.Equals(one, other, StringComparison.OrdinalIgnoreCase);
 }

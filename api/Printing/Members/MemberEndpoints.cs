@@ -6,7 +6,7 @@ namespace Actors.Api.Printing;
 /// <summary>The routes that manage and look up members, the people who are allowed to print.</summary>
 internal static class MemberEndpoints
 {
-    private const int MaxListBytes = 32 << 20;
+    private const int MaxMemberListBytes = 32 << 20;
     private const int MaxMembers = 200_000;
     public const int MaxTextLength = 250;
     private const int PageSize = 100;
@@ -23,7 +23,7 @@ internal static class MemberEndpoints
             .RequireScope(Scopes.PrintUserCreate)
             .RequireScope(Scopes.PrintUserUpdate)
             .RequireScope(Scopes.PrintUserDelete)
-            .WithMetadata(new RequestSizeLimitAttribute(MaxListBytes))
+            .WithMetadata(new RequestSizeLimitAttribute(MaxMemberListBytes))
             .WithExample(PrintExamples.Members, PrintExamples.MembersResponse);
         print
             .MapGet("/is_union_member", FindAsync)
@@ -96,7 +96,7 @@ internal static class MemberEndpoints
 
     private static async Task<IResult> PutAsync(HttpContext http, Caller caller, PrintService print)
     {
-        var body = await PrintBodies.ReadAsync<MembersBody>(http, MaxListBytes);
+        var body = await PrintBodies.ReadAsync<MembersBody>(http, MaxMemberListBytes);
         var count = await print.PutMembersAsync(
             caller,
             [
@@ -124,7 +124,7 @@ internal static class MemberEndpoints
             throw PrintBodies.CreateValidationException(
                 new PrintValidationError(
                     ["query", string.IsNullOrWhiteSpace(surname) ? "surname" : "number"],
-                    PrintBodies.Missing,
+                    PrintBodies.MissingFieldMessage,
                     "missing"
                 )
             );
@@ -274,7 +274,7 @@ internal static class MemberEndpoints
     }
 
     private sealed record MembersBody(
-        [property: Required(ErrorMessage = PrintBodies.Missing)] List<NewMemberBody?>? Users = null
+        [property: Required(ErrorMessage = PrintBodies.MissingFieldMessage)] List<NewMemberBody?>? Users = null
     ) : IValidatableObject
     {
         public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
@@ -296,7 +296,7 @@ internal static class MemberEndpoints
         {
             if (user?.Username is null)
             {
-                yield return new(PrintBodies.Missing, user is null ? path : [.. path, "username"]);
+                yield return new(PrintBodies.MissingFieldMessage, user is null ? path : [.. path, "username"]);
                 yield break;
             }
 

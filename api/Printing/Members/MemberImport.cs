@@ -5,7 +5,7 @@ namespace Actors.Api.Printing;
 /// <summary>Imports members from the rows of a spreadsheet.</summary>
 internal sealed class MemberImport(PrintService print, MemberDirectory directory)
 {
-    private static readonly ImportField s_surname = new(
+    private static readonly ImportField s_surnameField = new(
         "surname",
         "Surname",
         "Nom de famille",
@@ -13,7 +13,7 @@ internal sealed class MemberImport(PrintService print, MemberDirectory directory
         Russian: "Фамилия"
     );
 
-    private static readonly ImportField s_union = new(
+    private static readonly ImportField s_unionNumberField = new(
         "unionNumber",
         "Union number",
         "Numéro d’adhérent",
@@ -22,7 +22,7 @@ internal sealed class MemberImport(PrintService print, MemberDirectory directory
         Russian: "Номер профсоюзного билета"
     );
 
-    private static readonly ImportField s_student = new(
+    private static readonly ImportField s_studentNumberField = new(
         "studentNumber",
         "Student number",
         "Numéro d’étudiant",
@@ -32,7 +32,8 @@ internal sealed class MemberImport(PrintService print, MemberDirectory directory
     );
 
     /// <summary>The fields that can be imported. Only the surname column is required.</summary>
-    public static IReadOnlyList<ImportField> Fields { get; } = [s_surname, s_union, s_student];
+    public static IReadOnlyList<ImportField> Fields { get; } =
+    [s_surnameField, s_unionNumberField, s_studentNumberField];
 
     /// <summary>Validates the rows without reading the database.</summary>
     public static ImportResult Preview(ImportTable table)
@@ -42,9 +43,13 @@ internal sealed class MemberImport(PrintService print, MemberDirectory directory
         foreach (var row in table.Rows)
         {
             var (surname, union, student) = ReadMember(table, row);
-            (ImportField Field, string Text)[] cells = [(s_union, union ?? ""), (s_student, student ?? "")];
+            (ImportField Field, string Text)[] cells =
+            [
+                (s_unionNumberField, union ?? ""),
+                (s_studentNumberField, student ?? ""),
+            ];
             var numbers = cells.Where(cell => cell.Text.Length > 0).ToList();
-            var problem = table.Validate(row, s_union, s_student)
+            var problem = table.Validate(row, s_unionNumberField, s_studentNumberField)
                 ?? ValidateRow(table, row, surname, numbers, linesByNumber);
             if (problem is null)
             {
@@ -52,7 +57,12 @@ internal sealed class MemberImport(PrintService print, MemberDirectory directory
             }
 
             rows.Add(
-                new ImportRow(row, surname, ImportRow.Join(union, student), ImportOutcome.Accepted).Refuse(problem)
+                new ImportRow(
+                    row,
+                    surname,
+                    ImportRow.JoinDetails(union, student),
+                    ImportOutcome.Accepted
+                ).RejectIfProblem(problem)
             );
         }
 
@@ -67,8 +77,8 @@ internal sealed class MemberImport(PrintService print, MemberDirectory directory
         [
             .. result.Rows.Where(row => row.Problem is null).Select(row => ReadMember(table, row.Source)),
         ];
-        var hasUnion = table.Columns[s_union] > 0;
-        var hasStudent = table.Columns[s_student] > 0;
+        var hasUnion = table.Columns[s_unionNumberField] > 0;
+        var hasStudent = table.Columns[s_studentNumberField] > 0;
         if (!hasUnion || !hasStudent)
         {
             members = await FillMissingNumbersAsync(members, hasUnion);
@@ -161,9 +171,9 @@ internal sealed class MemberImport(PrintService print, MemberDirectory directory
     private static NewMember ReadMember(ImportTable table, SheetRow row)
     {
         return new(
-            MemberEndpoints.Normalize(table.GetCell(row, s_surname)),
-            ReadNumber(s_union),
-            ReadNumber(s_student)
+            MemberEndpoints.Normalize(table.GetCell(row, s_surnameField)),
+            ReadNumber(s_unionNumberField),
+            ReadNumber(s_studentNumberField)
         );
 
         string? ReadNumber(ImportField field) =>

@@ -67,7 +67,7 @@ internal static class PrinterEndpoints
 
     public static void MapIpp(this IEndpointRouteBuilder app)
     {
-        var ipp = app.MapGroup(PrinterService.Path + "/{key}").ExcludeFromDescription();
+        var ipp = app.MapGroup(PrinterService.IppPath + "/{key}").ExcludeFromDescription();
         ipp.MapGet("", () => Results.Redirect("/print"));
         foreach (var path in (string[])["", "{job:int}"])
         {
@@ -104,7 +104,7 @@ internal static class PrinterEndpoints
         IOptions<PrintingOptions> options
     )
     {
-        var (printer, owner) = await OpenAsync(secret, http, printers);
+        var (printer, owner) = await GetPrinterBySecretAsync(secret, http, printers);
         var jobs = (await store.ListJobsAsync(printer.Id, http.RequestAborted)).Where(job =>
             job.Pin is not null || job.Problem is not null
         );
@@ -112,20 +112,20 @@ internal static class PrinterEndpoints
             options.Value.PrinterName,
             owner.Surname,
             PrinterService.GetIppAddress(address.GetBaseUrl(http.Request), PrinterService.DeriveKey(secret)),
-            await mail.DescribeAsync(printer, http.RequestAborted),
+            await mail.GetSettingsAsync(printer, http.RequestAborted),
             [.. jobs.Select(job => new PrinterJobBody(job.Id, job.Name, job.CreatedAt, job.Pin, job.Problem))]
         );
     }
 
     private static async Task<IResult> SendMailCodeAsync(
         string secret,
-        PrinterMailAddress body,
+        SenderAddressBody body,
         HttpContext http,
         PrinterService printers,
         PrinterMailService mail
     )
     {
-        var (printer, _) = await OpenAsync(secret, http, printers);
+        var (printer, _) = await GetPrinterBySecretAsync(secret, http, printers);
         var caller = GuessLimiter.GetNetworkKey(http.Connection.RemoteIpAddress);
         var problem = await mail.SendCodeAsync(printer, body.Address, caller, http.RequestAborted);
         return problem?.ToResult() ?? Results.Accepted();
@@ -133,13 +133,13 @@ internal static class PrinterEndpoints
 
     private static async Task<IResult> ConfirmMailAsync(
         string secret,
-        PrinterMailCode body,
+        ConfirmationCodeBody body,
         HttpContext http,
         PrinterService printers,
         PrinterMailService mail
     )
     {
-        var (printer, _) = await OpenAsync(secret, http, printers);
+        var (printer, _) = await GetPrinterBySecretAsync(secret, http, printers);
         var isConfirmed = await mail.ConfirmAsync(printer, body.Code, http.RequestAborted);
         return isConfirmed ? Results.NoContent() : PrintProblems.MailCodeInvalid.ToResult();
     }
@@ -151,7 +151,7 @@ internal static class PrinterEndpoints
         PublicAddress address
     )
     {
-        await OpenAsync(secret, http, printers);
+        await GetPrinterBySecretAsync(secret, http, printers);
         return Results.Text(
             QrImage.ToSvg($"{address.GetBaseUrl(http.Request)}/print#printer={secret}", label: null),
             "image/svg+xml"
@@ -171,12 +171,12 @@ internal static class PrinterEndpoints
         IOptions<PrintingOptions> options
     )
     {
-        var printer = await OpenAsync(secret, http, printers);
+        var printer = await GetPrinterBySecretAsync(secret, http, printers);
         var site = new Uri(address.GetBaseUrl(http.Request));
         var destination = Dictionary(
             ("IPAddress", site.IdnHost),
             ("Port", site.Port),
-            ("ResourcePath", $"{PrinterService.Path}/{PrinterService.DeriveKey(secret)}"),
+            ("ResourcePath", $"{PrinterService.IppPath}/{PrinterService.DeriveKey(secret)}"),
             ("ForceTLS", site.Scheme is "https")
         );
         var profile = Payload(
@@ -227,7 +227,8 @@ internal static class PrinterEndpoints
         string secret,
         HttpContext http,
         PrinterService printers
-    ) => await printers.CreateUserTokenAsync(await OpenAsync(secret, http, printers), http.RequestAborted);
+    ) =>
+        await printers.CreateUserTokenAsync(await GetPrinterBySecretAsync(secret, http, printers), http.RequestAborted);
 
     private static async Task<IResult> DeleteAsync(
         string secret,
@@ -236,13 +237,16 @@ internal static class PrinterEndpoints
         PrinterStore store
     )
     {
-        var printer = await OpenAsync(secret, http, printers);
+        var printer = await GetPrinterBySecretAsync(secret, http, printers);
         await store.DeleteAsync(printer.Id, http.RequestAborted);
         return Results.NoContent();
     }
 
-    private static Task<OwnedPrinter> OpenAsync(string secret, HttpContext http, PrinterService printers) =>
-        printers.OpenAsync(secret, http.RequestAborted);
+    private static Task<OwnedPrinter> GetPrinterBySecretAsync(
+        string secret,
+        HttpContext http,
+        PrinterService printers
+    ) => printers.GetBySecretAsync(secret, http.RequestAborted);
 }
 
 /// <summary>A request to create a personal printer, with the member's surname and number.</summary>
@@ -270,10 +274,10 @@ public sealed record PrinterBody(
 );
 
 /// <summary>The email address from which a member wants to send documents.</summary>
-public sealed record PrinterMailAddress([property: Required, StringLength(254)] string Address);
+public sealed record SenderAddressBody([property: Required, StringLength(254)] string Address);
 
 /// <summary>The eight-digit code from the confirmation email.</summary>
-public sealed record PrinterMailCode([property: Required, StringLength(32)] string Code);
+public sealed record ConfirmationCodeBody([property: Required, StringLength(32)] string Code);
 
 /// <summary>A document that was sent to a personal printer.</summary>
 /// <param name="Problem">The error code if the document was rejected, otherwise null.</param>

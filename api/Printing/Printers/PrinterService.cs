@@ -20,7 +20,7 @@ internal sealed class PrinterService(
     IOptions<PushOptions> push
 ) : IDisposable
 {
-    public const string Path = "/ipp/print";
+    public const string IppPath = "/ipp/print";
 
     /// <summary>The length of the key in a printer's IPP address. 20 characters of 5 bits each give 100 bits.</summary>
     public const int KeyLength = 20;
@@ -49,7 +49,7 @@ internal sealed class PrinterService(
     public static string GetIppAddress(string site, string key)
     {
         var server = new Uri(site);
-        return $"{(server.Scheme is "https" ? "ipps" : "ipp")}://{server.Host}:{server.Port}{Path}/{key}";
+        return $"{(server.Scheme is "https" ? "ipps" : "ipp")}://{server.Host}:{server.Port}{IppPath}/{key}";
     }
 
     /// <summary>Creates a printer and returns its secret.</summary>
@@ -65,23 +65,26 @@ internal sealed class PrinterService(
 
     /// <summary>Returns the printer that has this secret.</summary>
     /// <exception cref="ProblemException">The printer does not exist, or its owner may no longer print.</exception>
-    public async Task<OwnedPrinter> OpenAsync(string secret, CancellationToken cancellationToken) =>
+    public async Task<OwnedPrinter> GetBySecretAsync(string secret, CancellationToken cancellationToken) =>
         await FindByKeyAsync(DeriveKey(secret), cancellationToken)
         ?? throw new ProblemException(PrintProblems.UnknownPrinter);
 
     public async Task<OwnedPrinter?> FindByKeyAsync(string key, CancellationToken cancellationToken) =>
-        await WithOwnerAsync(await store.FindAsync(Hash(key), cancellationToken), cancellationToken);
+        await ResolveOwnerAsync(await store.FindAsync(Hash(key), cancellationToken), cancellationToken);
 
     /// <summary>Returns the printer that has this confirmed email address, or null.</summary>
     /// <param name="mail">The sender's email address, normalized and authenticated.</param>
     public async Task<OwnedPrinter?> FindByMailAsync(string mail, CancellationToken cancellationToken) =>
-        await WithOwnerAsync(await store.FindByMailAsync(mail, cancellationToken), cancellationToken);
+        await ResolveOwnerAsync(await store.FindByMailAsync(mail, cancellationToken), cancellationToken);
 
     /// <summary>Creates a user token that gives access to this printer's notifications.</summary>
     public async Task<UserTokenBody> CreateUserTokenAsync(OwnedPrinter printer, CancellationToken cancellationToken)
     {
         var expires = time.GetUtcNow() + push.Value.UserTokenLifetime;
-        return new(await tokens.CreateUserTokenAsync(printer.Printer.User, expires, cancellationToken), expires);
+        return new(
+            await tokens.CreateUserTokenAsync(printer.Printer.NotificationUserId, expires, cancellationToken),
+            expires
+        );
     }
 
     /// <summary>Stores a job's document as a print file, finishes the job and notifies the member.</summary>
@@ -124,7 +127,7 @@ internal sealed class PrinterService(
 
         var state = result.File is null ? PrinterJobState.Aborted : PrinterJobState.Completed;
         var problem = result.Rejection?.Problem!.Code;
-        if (!await store.AdvanceAsync(job, state, problem))
+        if (!await store.TryAdvanceJobAsync(job, state, problem))
         {
             if (result.File is not null)
             {
@@ -154,7 +157,10 @@ internal sealed class PrinterService(
                 .Select(value => Symbols[value % Symbols.Length])
         );
 
-    private async Task<OwnedPrinter?> WithOwnerAsync(PersonalPrinter? printer, CancellationToken cancellationToken) =>
+    private async Task<OwnedPrinter?> ResolveOwnerAsync(
+        PersonalPrinter? printer,
+        CancellationToken cancellationToken
+    ) =>
         printer is not null
         && await members.ListAsync([printer.Member], cancellationToken) is [var owner]
         && NameKey.AreSame(owner.Surname, printer.Surname)
@@ -166,8 +172,8 @@ internal sealed class PrinterService(
     {
         var content = new NotificationContent(
             options.Value.PrinterName,
-            PrinterTexts.Title(job, printer.Language),
-            PrinterTexts.Outcome(job, printer.Language, options.Value),
+            PrinterTexts.GetTitle(job, printer.Language),
+            PrinterTexts.DescribeOutcome(job, printer.Language, options.Value),
             "/print",
             Icon: null,
             Image: null,
@@ -182,7 +188,9 @@ internal sealed class PrinterService(
         // Use a random message ID. The message contains the PIN, and any API client that may send notifications can
         // read a message if it knows the ID.
         var message = grains.GetMessageGrain(RandomNumberGenerator.GetString(Symbols, MessageIdLength));
-        Task sending = message.SendAsync(new([.. job.File.ToByteArray()], content, printer.User, [], Group: null));
+        Task sending = message.SendAsync(
+            new([.. job.File.ToByteArray()], content, printer.NotificationUserId, [], Group: null)
+        );
         // Ignore a failure to notify: the file is stored, and the print page shows its PIN. Returning an error would
         // make the client send the document again.
         await sending.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -3,12 +3,12 @@ namespace Actors.Api.Printing;
 /// <summary>The localized texts about printer jobs, for notifications, emails and the member's page.</summary>
 internal static class PrinterTexts
 {
-    public static string Title(PrinterJob job, string language) =>
+    public static string GetTitle(PrinterJob job, string language) =>
         job.State is PrinterJobState.Completed
             ? Localize(language, "Ready to print", "Prêt à imprimer", "Готово к печати")
             : Localize(language, "Cannot be printed", "Impression impossible", "Печать невозможна");
 
-    public static string Outcome(PrinterJob job, string language, PrintingOptions options) =>
+    public static string DescribeOutcome(PrinterJob job, string language, PrintingOptions options) =>
         job.Pin is { } pin
             ? Localize(language, $"PIN {pin}: {job.Name}", $"PIN {pin} : {job.Name}", $"ПИН-код {pin}: {job.Name}")
             : $"{job.Name}{(language is "fr" ? " :" : ":")} {ExplainProblem(job.Problem, language, options)}";

@@ -11,7 +11,7 @@ internal sealed class KioskSession(
     TimeProvider time
 ) : TerminalSession(terminal, grain, new TerminalAbilities(Acknowledges: true, Reports: true))
 {
-    public override CancellationToken Ended => page.ConnectionAborted;
+    public override CancellationToken ConnectionClosed => page.ConnectionAborted;
 
     public override void End() => page.Abort();
 
@@ -51,7 +51,7 @@ internal sealed class KioskSession(
     protected override async Task ProbeAsync()
     {
         using var timeout = new CancellationTokenSource(options.ProbeTime, time);
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, Ended);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, ConnectionClosed);
         try
         {
             await client.InvokeAsync<object?>("Alive", limit.Token);
@@ -63,5 +63,5 @@ internal sealed class KioskSession(
     }
 
     private async Task CallAsync(string method, object argument) =>
-        await page.WriteAsync(HubRecords.Call(method, argument), Ended);
+        await page.WriteAsync(HubMessages.CreateInvocation(method, argument), ConnectionClosed);
 }

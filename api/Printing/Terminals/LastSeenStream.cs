@@ -14,11 +14,11 @@ internal sealed class LastSeenStream(Stream inner, TimeProvider time) : ReadStre
     // An empty ping frame. Frames from the server side are not masked.
     private static readonly byte[] s_ping = [0x89, 0x00];
 
-    private readonly SemaphoreSlim _writing = new(1);
-    private TaskCompletionSource _received = CreateSignal();
+    private readonly SemaphoreSlim _writeLock = new(1);
+    private TaskCompletionSource _dataReceived = CreateSignal();
     private long _lastSeen = time.GetTimestamp();
 
-    public TimeSpan Silence => time.GetElapsedTime(Volatile.Read(ref _lastSeen));
+    public TimeSpan IdleTime => time.GetElapsedTime(Volatile.Read(ref _lastSeen));
 
     public override bool CanWrite => true;
 
@@ -31,7 +31,7 @@ internal sealed class LastSeenStream(Stream inner, TimeProvider time) : ReadStre
     /// <summary>Sends a ping and waits until any data arrives from the terminal.</summary>
     public async Task PingAndWaitAsync(CancellationToken cancellationToken)
     {
-        var received = Volatile.Read(ref _received).Task;
+        var received = Volatile.Read(ref _dataReceived).Task;
         await PingAsync(cancellationToken);
         await received.WaitAsync(cancellationToken);
     }
@@ -42,7 +42,7 @@ internal sealed class LastSeenStream(Stream inner, TimeProvider time) : ReadStre
         if (count > 0)
         {
             Volatile.Write(ref _lastSeen, time.GetTimestamp());
-            Interlocked.Exchange(ref _received, CreateSignal()).TrySetResult();
+            Interlocked.Exchange(ref _dataReceived, CreateSignal()).TrySetResult();
         }
 
         return count;
@@ -57,14 +57,14 @@ internal sealed class LastSeenStream(Stream inner, TimeProvider time) : ReadStre
         CancellationToken cancellationToken = default
     )
     {
-        await _writing.WaitAsync(cancellationToken);
+        await _writeLock.WaitAsync(cancellationToken);
         try
         {
             await inner.WriteAsync(buffer, cancellationToken);
         }
         finally
         {
-            _writing.Release();
+            _writeLock.Release();
         }
     }
 

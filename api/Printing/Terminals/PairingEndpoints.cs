@@ -8,7 +8,7 @@ namespace Actors.Api.Printing;
 /// </summary>
 internal static class PairingEndpoints
 {
-    private const int MaxCodeAttempts = 8;
+    private const int MaxCodeGenerationAttempts = 8;
     private const int CodeLength = 8;
     private const int SecretBytes = 32;
     private const int MaxIdLength = 64;
@@ -20,12 +20,12 @@ internal static class PairingEndpoints
 
     public static void MapPairings(this IEndpointRouteBuilder api)
     {
-        api.MapPost("/pairings", OpenAsync)
+        api.MapPost("/pairings", StartPairingAsync)
             .WithName("openPairing")
             .WithSummary("Starts pairing a kiosk. Returns a pairing code to display and a secret ID for polling.")
             .Produces<OpenedPairing>(StatusCodes.Status201Created)
             .ProducesProblem(StatusCodes.Status429TooManyRequests);
-        api.MapGet("/pairings/{id}", ClaimAsync)
+        api.MapGet("/pairings/{id}", PollPairingAsync)
             .WithName("claimPairing")
             .WithSummary(
                 "Returns whether staff have confirmed the kiosk's pairing code. "
@@ -42,7 +42,7 @@ internal static class PairingEndpoints
             .ProducesValidationProblem();
     }
 
-    private static async Task<IResult> OpenAsync(
+    private static async Task<IResult> StartPairingAsync(
         HttpContext http,
         IGrainFactory grains,
         TimeProvider time,
@@ -57,7 +57,7 @@ internal static class PairingEndpoints
 
         var secret = Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(SecretBytes));
         var until = time.GetUtcNow() + options.Value.PairingTime;
-        for (var attempt = 0; attempt < MaxCodeAttempts; attempt++)
+        for (var attempt = 0; attempt < MaxCodeGenerationAttempts; attempt++)
         {
             var code = RandomNumberGenerator.GetString(CodeSymbols, CodeLength);
             if (await grains.GetPairingGrain(code).OpenAsync(Hash(secret), until))
@@ -72,9 +72,9 @@ internal static class PairingEndpoints
         return Problem.Unavailable.ToResult();
     }
 
-    private static async Task<IResult> ClaimAsync(IGrainFactory grains, TokenService tokens, string id)
+    private static async Task<IResult> PollPairingAsync(IGrainFactory grains, TokenService tokens, string id)
     {
-        if (id.Length is <= CodeLength or > MaxIdLength || !IsCode(id[..CodeLength]))
+        if (id.Length is <= CodeLength or > MaxIdLength || !IsWellFormedCode(id[..CodeLength]))
         {
             return PrintProblems.UnknownPairing.ToResult();
         }
@@ -102,7 +102,7 @@ internal static class PairingEndpoints
     private static async Task<IResult> ConfirmAsync(ConfirmPairing body, Caller caller, PrintService print) =>
         Results.Accepted(value: new ConfirmedPairing(await print.ConfirmPairingAsync(caller, body.Code, body.Name)));
 
-    public static bool IsCode(string text) =>
+    public static bool IsWellFormedCode(string text) =>
         text.Length == CodeLength && text.All(symbol => CodeSymbols.Contains(symbol, StringComparison.Ordinal));
 
     private static string Hash(string secret) => Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(secret)));

@@ -25,7 +25,7 @@ internal sealed partial class TerminalConnections(
     /// How long a terminal may send nothing before its connection is closed. The timeout is long, because a terminal
     /// does not answer pings while it is printing.
     /// </summary>
-    private static readonly TimeSpan s_silenceTimeout = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan s_idleTimeout = TimeSpan.FromMinutes(3);
 
     /// <summary>A terminal is pinged after it has been silent for this long.</summary>
     private static readonly TimeSpan s_pingAfter = TimeSpan.FromSeconds(20);
@@ -44,17 +44,17 @@ internal sealed partial class TerminalConnections(
     /// </summary>
     public async Task<bool> OpenAsync(TerminalSession session)
     {
-        session.Reference = grains.CreateObjectReference<IPushObserver>(session);
+        session.ObserverReference = grains.CreateObjectReference<IPushObserver>(session);
         for (var isRepeated = false; ; isRepeated = true)
         {
             var known = session.Abilities;
             var outcome = await session.Grain.ConnectAsync(
                 new ConnectTerminal(session.Id, isRepeated, known),
-                session.Reference
+                session.ObserverReference
             );
             if (outcome.Status is ConnectStatus.Asked)
             {
-                await Task.Delay(options.Value.ProbeTime, time, session.Ended);
+                await Task.Delay(options.Value.ProbeTime, time, session.ConnectionClosed);
                 continue;
             }
 
@@ -70,7 +70,7 @@ internal sealed partial class TerminalConnections(
             {
                 // The terminal announced its capabilities while ConnectAsync was running. The grain did not know this
                 // connection yet and may have ignored them, so send them again.
-                await session.Grain.HelloAsync(session.Id, session.Abilities);
+                await session.Grain.SetAbilitiesAsync(session.Id, session.Abilities);
             }
 
             LogConnected(session.Terminal);
@@ -82,7 +82,7 @@ internal sealed partial class TerminalConnections(
     public async Task CloseAsync(TerminalSession session)
     {
         _sessions.TryRemove(session.Id, out _);
-        if (session.Failure is { } sendError && !IsDisconnect(sendError))
+        if (session.SendException is { } sendError && !IsDisconnect(sendError))
         {
             LogSendFailed(sendError, session.Terminal);
         }
@@ -97,7 +97,7 @@ internal sealed partial class TerminalConnections(
             LogConnectionUpdateFailed(exception, session.Terminal);
         }
 
-        grains.DeleteObjectReference<IPushObserver>(session.Reference!);
+        grains.DeleteObjectReference<IPushObserver>(session.ObserverReference!);
     }
 
     public override async Task StopAsync(CancellationToken cancellationToken)
@@ -126,15 +126,18 @@ internal sealed partial class TerminalConnections(
     {
         try
         {
-            var hasTimedOut = session.Silence > s_silenceTimeout;
-            if (!hasTimedOut && session.Silence > s_pingAfter)
+            var hasTimedOut = session.IdleTime > s_idleTimeout;
+            if (!hasTimedOut && session.IdleTime > s_pingAfter)
             {
                 await session.PingAsync();
             }
 
             if (
                 hasTimedOut
-                || !await session.Grain.RenewAsync(new RenewTerminal(session.Id, session.Abilities), session.Reference!)
+                || !await session.Grain.RenewAsync(
+                    new RenewTerminal(session.Id, session.Abilities),
+                    session.ObserverReference!
+                )
             )
             {
                 session.End();

@@ -46,7 +46,7 @@ internal static class TerminalEndpoints
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status404NotFound);
         terminals
-            .MapPost("{id}/commands", CommandAsync)
+            .MapPost("{id}/commands", SendCommandAsync)
             .WithName("commandTerminal")
             .WithSummary("Queues a command for a terminal: check for updates, or reboot.")
             .Produces(StatusCodes.Status202Accepted)
@@ -56,7 +56,7 @@ internal static class TerminalEndpoints
     }
 
     /// <summary>Maps the legacy API's update and reboot routes, which identify a terminal by its API token.</summary>
-    public static void MapAdmin(this IEndpointRouteBuilder print)
+    public static void MapLegacyTerminalCommands(this IEndpointRouteBuilder print)
     {
         Map("update", TerminalCommand.Update, "Tells a terminal to check for software updates.");
         Map("reboot", TerminalCommand.Reboot, "Tells a terminal to reboot.");
@@ -66,11 +66,11 @@ internal static class TerminalEndpoints
                 .MapPost(
                     $"/admin/{route}",
                     (HttpContext http, Caller caller, TokenService tokens, PrintService print) =>
-                        CommandByTokenAsync(http, caller, tokens, print, command)
+                        SendCommandByTerminalTokenAsync(http, caller, tokens, print, command)
                 )
                 .RequireScope(Scopes.PrintTerminalService)
                 .LimitAttempts(GuessKind.Terminals, PrintProblems.UnknownTerminal)
-                .WithExample(PrintExamples.Terminal, PrintExamples.Done)
+                .WithExample(PrintExamples.TerminalCommandRequest, PrintExamples.OkResponse)
                 .WithSummary(summary);
     }
 
@@ -126,7 +126,7 @@ internal static class TerminalEndpoints
         return Results.NoContent();
     }
 
-    private static async Task<IResult> CommandAsync(
+    private static async Task<IResult> SendCommandAsync(
         string id,
         NewCommand body,
         Caller caller,
@@ -138,7 +138,7 @@ internal static class TerminalEndpoints
         return Results.Accepted();
     }
 
-    private static async Task<IResult> CommandByTokenAsync(
+    private static async Task<IResult> SendCommandByTerminalTokenAsync(
         HttpContext http,
         Caller caller,
         TokenService tokens,
@@ -158,7 +158,8 @@ internal static class TerminalEndpoints
     }
 
     private sealed record CommandBody(
-        [property: Required(AllowEmptyStrings = true, ErrorMessage = PrintBodies.Missing)] string? TerminalToken = null
+        [property: Required(AllowEmptyStrings = true, ErrorMessage = PrintBodies.MissingFieldMessage)]
+            string? TerminalToken = null
     );
 }
 

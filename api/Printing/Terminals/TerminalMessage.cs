@@ -24,9 +24,9 @@ internal sealed record TerminalMessage(
 
     public TerminalAbilities? Abilities => Hello is null ? null : new(Hello.Ack, Hello.Progress);
 
-    public Guid? Acknowledged => ParseId(Ack);
+    public Guid? AcknowledgedId => ParseId(Ack);
 
-    public Guid? Reported => Progress is null ? null : ParseId(Id);
+    public Guid? ReportedJobId => Progress is null ? null : ParseId(Id);
 
     public PrintProgress? Progress
     {

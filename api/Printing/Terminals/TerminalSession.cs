@@ -16,12 +16,12 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
     private const int Woken = 2;
 
     private readonly Lock _lock = new();
-    private readonly List<TerminalItem> _waiting = [];
-    private readonly Queue<Guid> _cancelled = new();
+    private readonly List<TerminalItem> _unsentItems = [];
+    private readonly Queue<Guid> _unsentCancellations = new();
     private ImmutableArray<TerminalItem> _recentItems = [];
     private QrToken? _token;
     private DateTimeOffset _shownUntil;
-    private int _sending;
+    private int _sendLoopState;
 
     public string Terminal => terminal;
 
@@ -30,20 +30,20 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
     public Guid Id { get; } = Guid.NewGuid();
 
     /// <summary>The observer reference through which the grain calls this object.</summary>
-    public IPushObserver? Reference { get; set; }
+    public IPushObserver? ObserverReference { get; set; }
 
     /// <summary>The capabilities that the terminal has announced.</summary>
     public TerminalAbilities Abilities { get; private set; } = abilities;
 
     /// <summary>The exception that stopped the send loop, or null.</summary>
-    public Exception? Failure { get; private set; }
+    public Exception? SendException { get; private set; }
 
     /// <summary>
     /// The time since the terminal last sent data. Always zero for SignalR, which has its own timeout.
     /// </summary>
-    public virtual TimeSpan Silence => TimeSpan.Zero;
+    public virtual TimeSpan IdleTime => TimeSpan.Zero;
 
-    public abstract CancellationToken Ended { get; }
+    public abstract CancellationToken ConnectionClosed { get; }
 
     /// <summary>Closes the connection. The terminal reconnects automatically.</summary>
     public abstract void End();
@@ -60,7 +60,9 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
     {
         lock (_lock)
         {
-            var sent = Abilities.Acknowledges ? [] : _recentItems.Where(item => item.Command is null).Except(_waiting);
+            var sent = Abilities.Acknowledges
+                ? []
+                : _recentItems.Where(item => item.Command is null).Except(_unsentItems);
             Abilities = abilities;
             return [.. sent.Select(item => item.Id)];
         }
@@ -71,14 +73,14 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
         switch (push)
         {
             case ChallengePush:
-                _ = RespondToChallengeAsync();
+                _ = ProbeAndNotifyGrainAsync();
                 break;
             case ReplacedPush:
                 End();
                 break;
             default:
                 Enqueue(push);
-                Wake();
+                StartSendLoop();
                 break;
         }
 
@@ -115,14 +117,14 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
                 case ItemsPush { Items: var items }:
                     // The grain resends jobs and commands until the terminal confirms receipt, so skip duplicates.
                     var added = items.ExceptBy(_recentItems.Select(known => known.Id), item => item.Id).ToList();
-                    _waiting.AddRange(added);
+                    _unsentItems.AddRange(added);
                     _recentItems = [.. _recentItems.Concat(added).TakeLast(MaxRecentItems)];
                     break;
                 case CancelledPush { Item: var job }:
-                    var wasUnsent = _waiting.RemoveAll(item => item.Id == job) > 0;
+                    var wasUnsent = _unsentItems.RemoveAll(item => item.Id == job) > 0;
                     if (!wasUnsent)
                     {
-                        _cancelled.Enqueue(job);
+                        _unsentCancellations.Enqueue(job);
                     }
 
                     break;
@@ -135,9 +137,9 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
     /// The loop runs only while there are messages to send. Terminals are idle for days, and a waiting loop would cost
     /// 1 KB per terminal.
     /// </remarks>
-    private void Wake()
+    private void StartSendLoop()
     {
-        if (Interlocked.Exchange(ref _sending, Woken) is Idle)
+        if (Interlocked.Exchange(ref _sendLoopState, Woken) is Idle)
         {
             ThreadPool.UnsafeQueueUserWorkItem(static session => _ = session.SendAllAsync(), this, preferLocal: false);
         }
@@ -150,17 +152,17 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
         {
             do
             {
-                Interlocked.Exchange(ref _sending, Sending);
+                Interlocked.Exchange(ref _sendLoopState, Sending);
                 while (DequeueNext() is var (token, item, withId, cancelled))
                 {
                     await SendAsync(token, item, withId, cancelled);
                 }
-            } while (Interlocked.CompareExchange(ref _sending, Idle, Sending) is not Sending);
+            } while (Interlocked.CompareExchange(ref _sendLoopState, Idle, Sending) is not Sending);
         }
         catch (Exception exception)
         {
             // TerminalConnections.CloseAsync logs the exception. The send loop does not restart after a failure.
-            Failure = exception;
+            SendException = exception;
             End();
         }
     }
@@ -170,29 +172,32 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
         lock (_lock)
         {
             // A WebSocket message must include the current QR token, so send nothing until the grain has supplied one.
-            if (_shownUntil == default || (_token is null && _waiting.Count == 0 && _cancelled.Count == 0))
+            if (
+                _shownUntil == default
+                || (_token is null && _unsentItems.Count == 0 && _unsentCancellations.Count == 0)
+            )
             {
                 return null;
             }
 
             var token = _token;
             _token = null;
-            var item = _waiting.FirstOrDefault();
+            var item = _unsentItems.FirstOrDefault();
             if (item is not null)
             {
-                _waiting.RemoveAt(0);
+                _unsentItems.RemoveAt(0);
             }
 
-            return (token, item, Abilities.Acknowledges, _cancelled.TryDequeue(out var job) ? job : null);
+            return (token, item, Abilities.Acknowledges, _unsentCancellations.TryDequeue(out var job) ? job : null);
         }
     }
 
-    private async Task RespondToChallengeAsync()
+    private async Task ProbeAndNotifyGrainAsync()
     {
         try
         {
             await ProbeAsync();
-            await grain.MarkSeenAsync(Id);
+            await grain.MarkProbeAnsweredAsync(Id);
         }
         catch (Exception exception) when (exception is HubException || TerminalConnections.IsDisconnect(exception))
         {

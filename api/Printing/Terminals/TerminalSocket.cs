@@ -13,10 +13,10 @@ internal sealed class TerminalSocket : TerminalSession, IDisposable
 
     private readonly WebSocket _socket;
     private readonly LastSeenStream _stream;
-    private readonly string _prefix;
-    private readonly CancellationTokenSource _end = new();
+    private readonly string _qrTokenPrefix;
+    private readonly CancellationTokenSource _closeSource = new();
     private readonly TimeProvider _time;
-    private QrToken? _shown;
+    private QrToken? _displayedToken;
 
     public TerminalSocket(
         string terminal,
@@ -28,7 +28,7 @@ internal sealed class TerminalSocket : TerminalSession, IDisposable
         : base(terminal, grain, TerminalAbilities.None)
     {
         _stream = stream;
-        _prefix = prefix;
+        _qrTokenPrefix = prefix;
         _time = time;
         // Disable the built-in keep-alive. It would close the connection of a terminal that is busy printing.
         _socket = WebSocket.CreateFromStream(
@@ -37,15 +37,15 @@ internal sealed class TerminalSocket : TerminalSession, IDisposable
         );
     }
 
-    public override TimeSpan Silence => _stream.Silence;
+    public override TimeSpan IdleTime => _stream.IdleTime;
 
-    public override CancellationToken Ended => _end.Token;
+    public override CancellationToken ConnectionClosed => _closeSource.Token;
 
     public override void End()
     {
         try
         {
-            _end.Cancel();
+            _closeSource.Cancel();
         }
         catch (ObjectDisposedException)
         {
@@ -53,13 +53,13 @@ internal sealed class TerminalSocket : TerminalSession, IDisposable
         }
     }
 
-    public override Task PingAsync() => _stream.PingAsync(_end.Token);
+    public override Task PingAsync() => _stream.PingAsync(_closeSource.Token);
 
     public void Dispose()
     {
         _socket.Dispose();
         _stream.Dispose();
-        _end.Dispose();
+        _closeSource.Dispose();
     }
 
     /// <summary>
@@ -92,7 +92,7 @@ internal sealed class TerminalSocket : TerminalSession, IDisposable
         while (true)
         {
             // Wait with a zero-byte read, so that an idle terminal holds no buffer.
-            await _socket.ReceiveAsync(Memory<byte>.Empty, _end.Token);
+            await _socket.ReceiveAsync(Memory<byte>.Empty, _closeSource.Token);
             if (_socket.State is not WebSocketState.Open)
             {
                 return;
@@ -107,7 +107,7 @@ internal sealed class TerminalSocket : TerminalSession, IDisposable
                 {
                     part = await _socket.ReceiveAsync(
                         buffer.AsMemory(length, TerminalMessage.MaxBytes - length),
-                        _end.Token
+                        _closeSource.Token
                     );
                     length += part.Count;
                 } while (
@@ -141,8 +141,11 @@ internal sealed class TerminalSocket : TerminalSession, IDisposable
             return;
         }
 
-        _shown = token ?? _shown!;
-        var frame = new Dictionary<string, object>(StringComparer.Ordinal) { ["qr_token"] = _prefix + _shown.Text };
+        _displayedToken = token ?? _displayedToken!;
+        var frame = new Dictionary<string, object>(StringComparer.Ordinal)
+        {
+            ["qr_token"] = _qrTokenPrefix + _displayedToken.Text,
+        };
         if (item is not null && withId)
         {
             frame["id"] = item.Id.ToString("N");
@@ -150,7 +153,7 @@ internal sealed class TerminalSocket : TerminalSession, IDisposable
 
         // A legacy terminal does not acknowledge commands, so a command sent on a dead connection would be lost. Ping
         // the terminal first.
-        var isPlainCommand = item is { Command: not null } && !withId;
+        var isLegacyCommand = item is { Command: not null } && !withId;
         if (item is { Command: { } command })
         {
             frame[command is TerminalCommand.Reboot ? "reboot" : "manual_update"] = true;
@@ -160,24 +163,24 @@ internal sealed class TerminalSocket : TerminalSession, IDisposable
             frame["files"] = item.Files.Select(static file => new { Filename = file.StoredName, file.Options });
         }
 
-        if (isPlainCommand)
+        if (isLegacyCommand)
         {
             await ProbeAsync();
         }
 
         await SendAsync(frame);
-        if (isPlainCommand)
+        if (isLegacyCommand)
         {
             await Grain.MarkSentAsync(Id, [item!.Id]);
         }
     }
 
-    protected override Task ProbeAsync() => _stream.PingAndWaitAsync(_end.Token);
+    protected override Task ProbeAsync() => _stream.PingAndWaitAsync(_closeSource.Token);
 
     private async Task SendAsync(object frame)
     {
         using var timeout = new CancellationTokenSource(s_sendTimeout, _time);
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, _end.Token);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, _closeSource.Token);
         await _socket.SendAsync(SnakeJson.Serialize(frame), WebSocketMessageType.Text, endOfMessage: true, limit.Token);
     }
 }

@@ -13,13 +13,13 @@ internal sealed partial class TerminalSocketMiddleware(
     IGrainFactory grains,
     TerminalConnections connections,
     OpenConnections open,
-    TerminalCodes codes,
+    TerminalQrCodes codes,
     IOptions<PrintingOptions> options,
     TimeProvider time,
     ILogger<TerminalSocketMiddleware> logger
 )
 {
-    private const string Version = "13";
+    private const string WebSocketVersion = "13";
     private const string HandshakeGuid = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
     private const int KeyBytes = 16;
 
@@ -44,10 +44,10 @@ internal sealed partial class TerminalSocketMiddleware(
     /// Rejects a GET /qr request that is not a WebSocket handshake. Valid handshakes never reach the endpoint, because
     /// this middleware handles them.
     /// </summary>
-    public static IResult Refuse(HttpContext http)
+    public static IResult RejectNonWebSocketRequest(HttpContext http)
     {
         http.Response.Headers.Upgrade = "websocket";
-        http.Response.Headers.SecWebSocketVersion = Version;
+        http.Response.Headers.SecWebSocketVersion = WebSocketVersion;
         return PrintProblems.UpgradeRequired.ToResult();
     }
 
@@ -56,7 +56,7 @@ internal sealed partial class TerminalSocketMiddleware(
         Caller? caller = null;
         try
         {
-            if (TokenAuthenticationHandler.ReadSecret(http.Request) is { } secret)
+            if (TokenAuthenticationHandler.ReadApiToken(http.Request) is { } secret)
             {
                 caller = await tokens.FindAsync(secret, http.RequestAborted);
                 if (caller is null)
@@ -120,7 +120,7 @@ internal sealed partial class TerminalSocketMiddleware(
         catch (Exception exception) when (TerminalConnections.IsDisconnect(exception))
         {
             // The terminal reconnects after a few seconds.
-            LogEnded(socket.Failure ?? exception, socket.Terminal);
+            LogEnded(socket.SendException ?? exception, socket.Terminal);
         }
         finally
         {
@@ -141,15 +141,15 @@ internal sealed partial class TerminalSocketMiddleware(
                 await grain.MarkSentAsync(socket.Id, sentWithoutId);
             }
 
-            await grain.HelloAsync(socket.Id, abilities);
+            await grain.SetAbilitiesAsync(socket.Id, abilities);
         }
-        else if (message.Acknowledged is { } item)
+        else if (message.AcknowledgedId is { } item)
         {
             await grain.AcknowledgeAsync(socket.Id, item);
         }
-        else if (message.Reported is { } job)
+        else if (message.ReportedJobId is { } job)
         {
-            await grain.ReportAsync(socket.Id, job, message.Progress!);
+            await grain.ReportProgressAsync(socket.Id, job, message.Progress!);
         }
     }
 
@@ -159,7 +159,7 @@ internal sealed partial class TerminalSocketMiddleware(
         Span<byte> key = stackalloc byte[KeyBytes + 2];
         if (
             !headers.Upgrade.Any(value => value?.Contains("websocket", StringComparison.OrdinalIgnoreCase) == true)
-            || headers.SecWebSocketVersion != Version
+            || headers.SecWebSocketVersion != WebSocketVersion
             || headers.SecWebSocketKey is not [{ Length: 24 } text]
             || !Convert.TryFromBase64String(text, key, out var length)
             || length != KeyBytes

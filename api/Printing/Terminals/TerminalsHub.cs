@@ -9,12 +9,12 @@ internal sealed class TerminalsHub(
     IHubContext<TerminalsHub> hub,
     PrintService service,
     PinLimiter limiter,
-    TerminalCodes codes,
+    TerminalQrCodes codes,
     IOptions<PrintingOptions> options,
     TimeProvider time
 ) : Hub
 {
-    private KioskSession Page => (KioskSession)Context.Items[typeof(KioskSession)]!;
+    private KioskSession Session => (KioskSession)Context.Items[typeof(KioskSession)]!;
 
     public override async Task OnConnectedAsync()
     {
@@ -45,22 +45,22 @@ internal sealed class TerminalsHub(
 
         if (!isOpen)
         {
-            throw HubProblems.CreateException(PrintProblems.TokenUsed);
+            throw HubProblems.CreateException(PrintProblems.TerminalAlreadyConnected);
         }
     }
 
-    public override Task OnDisconnectedAsync(Exception? exception) => connections.CloseAsync(Page);
+    public override Task OnDisconnectedAsync(Exception? exception) => connections.CloseAsync(Session);
 
     /// <summary>Acknowledges a job before the kiosk prints it.</summary>
     /// <returns>
     /// False if the kiosk must not print the job, because the job was cancelled or this connection was replaced.
     /// </returns>
-    public Task<bool> Acknowledge(Guid id) => Page.Grain.AcknowledgeAsync(Page.Id, id);
+    public Task<bool> Acknowledge(Guid id) => Session.Grain.AcknowledgeAsync(Session.Id, id);
 
     /// <summary>Reports the progress of a job: <c>{id,state,sheet,of,reason}</c>.</summary>
     public Task Progress(TerminalMessage report) =>
-        report is { Reported: { } job, Progress: { } progress }
-            ? Page.Grain.ReportAsync(Page.Id, job, progress)
+        report is { ReportedJobId: { } job, Progress: { } progress }
+            ? Session.Grain.ReportProgressAsync(Session.Id, job, progress)
             : throw HubProblems.CreateException(
                 Problem.Invalid,
                 "A report must be {id,state,sheet,of,reason}, where state is printing, stopped, done or failed."
@@ -69,13 +69,13 @@ internal sealed class TerminalsHub(
     /// <summary>
     /// Queues the file whose PIN was typed at this kiosk. The kiosk then receives it as a normal job.
     /// </summary>
-    public async Task<PrintedJob> Print(string pin)
+    public async Task<QueuedJob> Print(string pin)
     {
         var result = await limiter.AttemptAsync(
-            limiter.GetTerminalClient(Page.Terminal),
+            limiter.GetTerminalClient(Session.Terminal),
             surname: null,
-            surname => service.PrintAsync(Page.Terminal, token: null, [pin], surname, Context.ConnectionAborted),
-            static result => result.IsFailedAttempt,
+            surname => service.PrintAsync(Session.Terminal, token: null, [pin], surname, Context.ConnectionAborted),
+            static result => result.IsWrongPin,
             Context.ConnectionAborted
         );
         if (result.Wait is { } wait)

@@ -21,16 +21,16 @@ internal sealed class AttendanceFile(
 
     private string[] Header =>
         [
-            AttendanceLabels.Field(Attendee.NameField, isFrench),
+            AttendanceLabels.GetFieldLabel(Attendee.NameField, isFrench),
             $"{(isFrench ? "Première entrée" : "First entry")} ({zone.Id})",
             isFrench ? "Porte" : "Gate",
             isFrench ? "État" : "Status",
-            .. fields.Select(column => AttendanceLabels.Field(column.Key, isFrench)),
+            .. fields.Select(column => AttendanceLabels.GetFieldLabel(column.Key, isFrench)),
             "uuid",
         ];
 
     /// <summary>Creates the export, reading the attendance list once to determine its columns.</summary>
-    public static async Task<AttendanceFile> OpenAsync(
+    public static async Task<AttendanceFile> CreateAsync(
         AttendanceStore store,
         string slug,
         TimeZoneInfo zone,
@@ -125,7 +125,7 @@ internal sealed class AttendanceFile(
                 line.Name,
                 zone.ToLocalTime(line.FirstEntry!.Value),
                 line.Gate,
-                AttendanceLabels.Status(line.Status, isFrench),
+                AttendanceLabels.GetStatusLabel(line.Status, isFrench),
                 .. values,
                 line.Uuid,
             ];

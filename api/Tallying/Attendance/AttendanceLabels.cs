@@ -3,7 +3,7 @@ namespace Actors.Api.Tallying;
 /// <summary>Localised labels shared by the console and the attendance export.</summary>
 internal static class AttendanceLabels
 {
-    public static string Field(string key, bool isFrench) =>
+    public static string GetFieldLabel(string key, bool isFrench) =>
         key switch
         {
             Attendee.NameField => isFrench ? "Nom" : "Name",
@@ -12,11 +12,11 @@ internal static class AttendanceLabels
             _ => key,
         };
 
-    public static string Status(string status, bool isFrench) =>
+    public static string GetStatusLabel(string status, bool isFrench) =>
         status switch
         {
             "expected" => isFrench ? "Attendu(e)" : "Expected",
-            AttendanceStore.Came => isFrench ? "Venu(e)" : "Came",
+            AttendanceStore.CameFilter => isFrench ? "Venu(e)" : "Came",
             "inside" => isFrench ? "À l’intérieur" : "Inside",
             "left" => isFrench ? "Sorti(e)" : "Left",
             _ => isFrench ? "Code révoqué" : "Code revoked",

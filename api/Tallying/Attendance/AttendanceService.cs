@@ -15,14 +15,14 @@ internal sealed class AttendanceService(
     PublicOptions organisation
 )
 {
-    public static IReadOnlyList<string> Filters { get; } =
-    ["expected", AttendanceStore.Came, "inside", "left", "revoked"];
+    public static IReadOnlyList<string> StatusFilters { get; } =
+    ["expected", AttendanceStore.CameFilter, "inside", "left", "revoked"];
 
     /// <summary>
     /// Searches attendees by their certificate's UUID, data (the fields in the QR code) or metadata (the fields stored
     /// only on the server). Callers with the <c>tally.write</c> scope can also search by short code.
     /// </summary>
-    /// <param name="status">One of <see cref="Filters"/>, or null or empty for all attendees.</param>
+    /// <param name="status">One of <see cref="StatusFilters"/>, or null or empty for all attendees.</param>
     public async Task<ListPage<AttendeeLine>> ListCertificatesAsync(
         Caller caller,
         string slug,
@@ -34,9 +34,12 @@ internal sealed class AttendanceService(
         caller.EnsureScope(Scopes.TallyRead);
         await EnsureCampaignExistsAsync(slug);
         status = status is "" ? null : status;
-        if (status is not null && !Filters.Contains(status))
+        if (status is not null && !StatusFilters.Contains(status))
         {
-            throw new ProblemException(Problem.Invalid, $"'status' must be one of: {string.Join(", ", Filters)}.");
+            throw new ProblemException(
+                Problem.Invalid,
+                $"'status' must be one of: {string.Join(", ", StatusFilters)}."
+            );
         }
 
         var exact = await FindExactMatchAsync(caller, slug, query.Search, cancellationToken);
@@ -84,7 +87,10 @@ internal sealed class AttendanceService(
     {
         caller.EnsureScope(Scopes.TallyRead);
         await EnsureCampaignExistsAsync(slug);
-        return [.. (await store.ListMetadataNamesAsync(slug, cancellationToken)).Take(SaveCampaign.MaxNames)];
+        return
+        [
+            .. (await store.ListMetadataNamesAsync(slug, cancellationToken)).Take(SaveCampaign.MaxGatesOrMetadataKeys),
+        ];
     }
 
     /// <summary>Prepares the attendance export. It is audited because it contains personal data.</summary>
@@ -99,7 +105,7 @@ internal sealed class AttendanceService(
                 caller,
                 slug,
                 isFrench,
-                cancel => AttendanceFile.OpenAsync(store, slug, organisation.Zone, isFrench, cancel),
+                cancel => AttendanceFile.CreateAsync(store, slug, organisation.Zone, isFrench, cancel),
                 cancellationToken
             )
         );

@@ -119,7 +119,7 @@ internal static class CampaignEndpoints
     {
         var keys = await tally.GetKeysAsync(slug);
         http.Response.Headers.CacheControl = "public, max-age=60";
-        return Envelope.Plain(new { Keys = JwkSet.Create(keys) });
+        return Envelope.UnwrappedJson(new { Keys = JwkSet.Create(keys) });
     }
 
     private static async Task<IResult> RotateAsync(Caller caller, TallyService tally, string slug) =>

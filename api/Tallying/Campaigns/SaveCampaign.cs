@@ -12,7 +12,7 @@ public sealed record SaveCampaign(
     [property:
         Required,
         StringLength(Texts.MaxNameLength),
-        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
+        RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)
     ]
         string Name,
     [property: Range(0, 10_000_000)] int? Capacity = null,
@@ -21,5 +21,5 @@ public sealed record SaveCampaign(
     bool? OfflineRoster = null
 )
 {
-    internal const int MaxNames = 64;
+    internal const int MaxGatesOrMetadataKeys = 64;
 }

@@ -5,9 +5,9 @@ namespace Actors.Api.Tallying;
 /// <summary>Builds the certificate responses for readers and staff.</summary>
 internal static class CertificateResponses
 {
-    public const char CursorWithoutData = 'n';
+    public const char CursorPrefixWithoutData = 'n';
 
-    public static char CursorKind(bool withData) => withData ? 'c' : CursorWithoutData;
+    public static char GetCursorPrefix(bool withData) => withData ? 'c' : CursorPrefixWithoutData;
 
     /// <summary>
     /// Builds a page of changed certificates for a reader. If <paramref name="withData"/> is true, it includes the
@@ -16,7 +16,7 @@ internal static class CertificateResponses
     public static object ToChangesPage(CertificateChanges changes, bool withData) =>
         new
         {
-            Cursor = Cursors.Format(changes.Cursor, CursorKind(withData)),
+            Cursor = Cursors.Format(changes.Cursor, GetCursorPrefix(withData)),
             changes.More,
             Certificates = changes.Certificates.Select(change => new Change(
                 change.Id,

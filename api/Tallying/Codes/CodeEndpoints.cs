@@ -78,9 +78,9 @@ internal static class CodeEndpoints
         int part = 1
     )
     {
-        if (!Times.TryParse(since, http.Zone(), out var time))
+        if (!Times.TryParse(since, http.GetTimeZone(), out var time))
         {
-            throw new ProblemException(Problem.Invalid, $"'since' is not a valid time. {TimeConverter.Hint}");
+            throw new ProblemException(Problem.Invalid, $"'since' is not a valid time. {TimeConverter.FormatHint}");
         }
 
         var request = new PrintCodes(format ?? LabelFormat.All[0].Name, certificate, time, skip, part);

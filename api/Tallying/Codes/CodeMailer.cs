@@ -18,8 +18,8 @@ internal sealed class CodeMailer(
 
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        var ordered = await mails.ListRequestedAsync(BatchSize, cancellationToken);
-        foreach (var mail in ordered)
+        var requested = await mails.ListRequestedAsync(BatchSize, cancellationToken);
+        foreach (var mail in requested)
         {
             try
             {
@@ -33,12 +33,12 @@ internal sealed class CodeMailer(
             }
         }
 
-        await mails.SyncWithQueueAsync(ordered.Select(mail => mail.Holder.Id), cancellationToken);
+        await mails.SyncWithQueueAsync(requested.Select(mail => mail.Holder.Id), cancellationToken);
     }
 
-    private async Task EnqueueAsync(RequestedMail ordered, CancellationToken cancellationToken)
+    private async Task EnqueueAsync(RequestedMail requested, CancellationToken cancellationToken)
     {
-        var (holder, queueId, address, letter) = ordered;
+        var (holder, queueId, address, mailTemplate) = requested;
         var recipient = MailAddresses.Parse(address);
         var id = queueId.Split('>')[0];
         if (queueId != $"{id}>{recipient.Address.ToLowerInvariant()}")
@@ -48,9 +48,13 @@ internal sealed class CodeMailer(
             throw new FormatException("An earlier version encoded this address differently. Send the email again.");
         }
 
-        var link = await links.CreateAsync(new Caller("", "", [], BaseUrl: letter.Site), letter.Campaign, holder.Id);
-        var text = $"{Fill(letter.Text)}\n\n{holder.Name}\n{holder.Code}\n{link.QrCodeUrl}&label=1\n";
-        var mail = new OutgoingMail(id, [recipient], Fill(letter.Subject), text)
+        var link = await links.CreateAsync(
+            new Caller("", "", [], BaseUrl: mailTemplate.Site),
+            mailTemplate.Campaign,
+            holder.Id
+        );
+        var text = $"{Fill(mailTemplate.Text)}\n\n{holder.Name}\n{holder.Code}\n{link.QrCodeUrl}&label=1\n";
+        var mail = new OutgoingMail(id, [recipient], Fill(mailTemplate.Subject), text)
         {
             Attachments = [new("code.png", "image/png", QrImage.ToPng(holder.QrText, holder.Code))],
         };

@@ -47,11 +47,11 @@ internal sealed class CodeService(
         {
             var campaign = await FindCampaignAsync(caller, slug);
             var format = LabelFormat.GetByName(request.Format);
-            if (request.Part is < 1 or > 100_000 || request.Skip < 0 || request.Skip >= format.PerSheet)
+            if (request.Part is < 1 or > 100_000 || request.Skip < 0 || request.Skip >= format.LabelsPerSheet)
             {
                 throw new ProblemException(
                     Problem.Invalid,
-                    $"'part' must be between 1 and 100000, and 'skip' between 0 and {format.PerSheet - 1}."
+                    $"'part' must be between 1 and 100000, and 'skip' between 0 and {format.LabelsPerSheet - 1}."
                 );
             }
 
@@ -69,27 +69,27 @@ internal sealed class CodeService(
                     .OrderBy(holder => NameKey.From(holder.Name), StringComparer.Ordinal)
                     .ThenBy(holder => holder.Id),
             ];
-            var part = labels.Chunk(format.PerFile).ElementAtOrDefault(request.Part - 1);
+            var part = labels.Chunk(format.LabelsPerFile).ElementAtOrDefault(request.Part - 1);
             if (part is null || part[^1] is null)
             {
                 // The requested part does not exist, or all of its labels are blank.
                 throw new ProblemException(s_noCodes);
             }
 
-            var pdf = await CodeSheets.WriteAsync(campaign.Name, format, part, cancellationToken);
+            var pdf = await QrLabelPdf.WriteAsync(campaign.Name, format, part, cancellationToken);
             return (pdf, format.CountFiles(labels.Length));
         });
 
     public async Task<CodeMailing> GetMailingAsync(Caller caller, string slug, CancellationToken cancellationToken)
     {
         var campaign = await FindCampaignAsync(caller, slug);
-        var letter = await mails.FindTemplateAsync(slug, cancellationToken);
+        var template = await mails.FindTemplateAsync(slug, cancellationToken);
         return new(
             campaign.Name,
             mailOptions.Host is not null,
             !mailOptions.Enabled,
-            letter?.Subject,
-            letter?.Text,
+            template?.Subject,
+            template?.Text,
             await mails.CountAsync(slug, cancellationToken)
         );
     }
@@ -160,7 +160,7 @@ internal sealed class CodeService(
             var expected = holder.Content;
             holder = holder with
             {
-                Metadata = Holder.Set(holder.Metadata, Attendee.EmailField, request.Email?.Trim() ?? holder.Email),
+                Metadata = Holder.SetField(holder.Metadata, Attendee.EmailField, request.Email?.Trim() ?? holder.Email),
             };
             if (!MailAddresses.IsValid(holder.Email))
             {

@@ -18,7 +18,7 @@ internal sealed record LabelFormat(
 )
 {
     public const double PointsPerMillimetre = 72 / 25.4;
-    private const int MaxPerFile = 2_000;
+    private const int MaxLabelsPerFile = 2_000;
 
     private static readonly XSize s_a4 = new(210, 297);
     private static readonly XSize s_letter = new(215.9, 279.4);
@@ -89,10 +89,10 @@ internal sealed record LabelFormat(
         new("a4", "One A4 page for each person", "Une page A4 par personne", s_a4, new(148, 210), 1, 1),
     ];
 
-    public int PerSheet => Columns * Rows;
+    public int LabelsPerSheet => Columns * Rows;
 
     /// <summary>The maximum number of labels in one PDF, rounded down to whole sheets.</summary>
-    public int PerFile => MaxPerFile / PerSheet * PerSheet;
+    public int LabelsPerFile => MaxLabelsPerFile / LabelsPerSheet * LabelsPerSheet;
 
     /// <summary>Returns the format with the given name.</summary>
     /// <exception cref="ProblemException">The format does not exist.</exception>
@@ -103,7 +103,7 @@ internal sealed record LabelFormat(
             $"'format' must be one of: {string.Join(", ", All.Select(format => format.Name))}."
         );
 
-    public int CountFiles(int labels) => (labels + PerFile - 1) / PerFile;
+    public int CountFiles(int labels) => (labels + LabelsPerFile - 1) / LabelsPerFile;
 
     /// <summary>Returns the bounds of a label on its sheet, in points.</summary>
     public XRect GetLabelBounds(int index)

@@ -7,9 +7,13 @@ namespace Actors.Api.Tallying;
 /// </summary>
 /// <param name="RetryFailed">Whether to resend emails that failed.</param>
 public sealed record SendCodes(
-    [property: Required, StringLength(300), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)]
+    [property: Required, StringLength(300), RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)]
         string Subject,
-    [property: Required, StringLength(5_000), RegularExpression(Patterns.Lines, ErrorMessage = Patterns.LineMessage)]
+    [property:
+        Required,
+        StringLength(5_000),
+        RegularExpression(Patterns.Multiline, ErrorMessage = Patterns.LineMessage)
+    ]
         string Text,
     bool RetryFailed = false
 );

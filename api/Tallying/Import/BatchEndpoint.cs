@@ -10,7 +10,7 @@ internal static class BatchEndpoint
     /// <summary>The request timeout. It is long enough to save 100,000 certificates.</summary>
     private static readonly TimeSpan s_timeout = BodyTimeouts.MaxTimeout;
 
-    public static void MapBatch(this IEndpointRouteBuilder app) =>
+    public static void MapCertificateBatch(this IEndpointRouteBuilder app) =>
         app.MapPost("/api/campaigns/{slug}/certificates", CreateAsync)
             .RequireScope(Scopes.TallyWrite)
             .WithMetadata(new RequestSizeLimitAttribute(MaxBytes))
@@ -42,7 +42,7 @@ internal static class BatchEndpoint
             var charset = RequestBodies.GetCharset(http);
             http.HoldBodyBytes(Math.Min(http.Request.ContentLength ?? MaxBytes, BatchRow.MaxBytes));
             await using var body = await charset.OpenAsync(http.Request.Body, linked.Token);
-            var zone = http.Zone();
+            var zone = http.GetTimeZone();
             var mediaType = http.Request.ContentType?.Split(';')[0].Trim().ToLowerInvariant();
             var rows = mediaType switch
             {

@@ -11,7 +11,7 @@ internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, 
 {
     private const int MaxRows = 100_000;
     private const int MaxConcurrency = 64;
-    private const int MaxRefused = 1_000;
+    private const int MaxReportedRejections = 1_000;
 
     private readonly Lock _lock = new();
     private readonly List<SavedLine> _saved = [];
@@ -102,7 +102,7 @@ internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, 
         {
             _refusedCount++;
             _complete &= isComplete;
-            if (_refused.Count < MaxRefused)
+            if (_refused.Count < MaxReportedRejections)
             {
                 _refused.Add(line);
             }

@@ -135,7 +135,13 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
             return "The header row contains a duplicate column name.";
         }
 
-        if (!header.All(name => s_columns.Contains(name) || IsEntry(name, DataPrefix) || IsEntry(name, MetadataPrefix)))
+        if (
+            !header.All(name =>
+                s_columns.Contains(name)
+                || HasKeyAfterPrefix(name, DataPrefix)
+                || HasKeyAfterPrefix(name, MetadataPrefix)
+            )
+        )
         {
             return "Column names must be uuid, validity_start, validity_end, data.<key> or metadata.<key>.";
         }
@@ -143,7 +149,7 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
         return null;
     }
 
-    private static bool IsEntry(string column, string prefix) =>
+    private static bool HasKeyAfterPrefix(string column, string prefix) =>
         column.Length > prefix.Length && column.StartsWith(prefix, StringComparison.Ordinal);
 
     private BatchRow Read(string[] header, string[] fields, int line)
@@ -187,7 +193,7 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
         ImmutableArray<TextPair> Entries(string prefix) =>
             [
                 .. given
-                    .Where(field => IsEntry(field.Key, prefix))
+                    .Where(field => HasKeyAfterPrefix(field.Key, prefix))
                     .Select(field => field with { Key = field.Key[prefix.Length..] }),
             ];
     }

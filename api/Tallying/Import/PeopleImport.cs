@@ -17,7 +17,7 @@ internal sealed class PeopleImport(
 {
     private const int BatchSize = 200;
 
-    public static readonly ImportProblem StillValid = new(
+    public static readonly ImportProblem CancelledButStillValid = new(
         "cancelled_but_valid",
         "The ticket is cancelled, but its code is still valid.",
         "Le billet est annulé, mais son code est encore valable."
@@ -43,13 +43,13 @@ internal sealed class PeopleImport(
         "Plusieurs personnes correspondent. Donnez à chacune son propre courriel ou numéro de billet, dans le fichier et sous Personnes."
     );
 
-    private static readonly ImportProblem s_byName = new(
+    private static readonly ImportProblem s_matchedByNameOnly = new(
         "found_by_name",
         "Found by the name alone. If this is somebody else, add an initial to the name in the file.",
         "Personne retrouvée par son seul nom. S’il s’agit d’un homonyme, ajoutez une initiale au nom dans le fichier."
     );
 
-    private static readonly ImportProblem s_namesake = new(
+    private static readonly ImportProblem s_sameNameExists = new(
         "namesake",
         "Somebody of this name has a code already. If it is the same person, first correct the address under People.",
         "Une personne de ce nom a déjà un code. Si c’est la même, corrigez d’abord son courriel sous Personnes."
@@ -109,7 +109,7 @@ internal sealed class PeopleImport(
         var changed = rows.Index()
             .Where(row => row.Item.Result.Outcome is ImportOutcome.New or ImportOutcome.Updated)
             .Select(row =>
-                BatchRow.Create(row.Index, row.Item.Id, row.Item.ToBody(), slug, row.Item.Existing?.Content)
+                BatchRow.Create(row.Index, row.Item.Id, row.Item.ToBody(), slug, row.Item.ExistingCertificate?.Content)
             );
         var import = new BatchImport(grains, links, caller);
         var report = await import.RunAsync(changed.ToAsyncEnumerable(), CancellationToken.None);
@@ -117,7 +117,7 @@ internal sealed class PeopleImport(
         {
             var translated = Array.Find(s_saveProblems, known => known.Code == code);
             var problem = translated ?? new ImportProblem(code, reason, reason);
-            rows[index].Result = rows[index].Result.Refuse(problem);
+            rows[index].Result = rows[index].Result.RejectIfProblem(problem);
         }
 
         foreach (var row in rows.Where(row => row.Result.Outcome is ImportOutcome.Revoked))
@@ -139,7 +139,7 @@ internal sealed class PeopleImport(
         var known = await holders.ListAsync(slug, since: null, cancellationToken);
         var rows = table.Rows.Select(row => new PersonRow(table, row, organisation.Zone)).ToList();
         var people = WithoutDuplicates(rows);
-        Match(people, known, secret);
+        MatchRowsToCertificates(people, known, secret);
         var absent = known
             .Where(holder => !holder.Revoked)
             .ExceptBy(people.Select(row => row.Id), holder => holder.Id)
@@ -147,7 +147,7 @@ internal sealed class PeopleImport(
             .ToHashSet();
         foreach (var row in people.Where(row => row.Result.Problem is null))
         {
-            row.Result = Decide(row, table.Revoke);
+            row.Result = DecideOutcome(row, table.RevokeCancelled);
             row.Result = row.Result with { Warning = GetWarning(row, absent) };
         }
 
@@ -176,7 +176,7 @@ internal sealed class PeopleImport(
             }
             else
             {
-                row.Result = row.Result.Refuse(CreateDuplicateProblem(firsts[row.Key.Identity]));
+                row.Result = row.Result.RejectIfProblem(CreateDuplicateProblem(firsts[row.Key.Identity]));
             }
         }
 
@@ -186,7 +186,7 @@ internal sealed class PeopleImport(
     private static ImportProblem CreateDuplicateProblem(PersonRow first)
     {
         var line = first.Result.Source.Line;
-        return first.Key.Reference.Length > 0
+        return first.Key.TicketNumber.Length > 0
             ? new("duplicate", $"Same ticket number as in line {line}.", $"Même numéro de billet qu’à la ligne {line}.")
             : new(
                 "duplicate",
@@ -196,7 +196,11 @@ internal sealed class PeopleImport(
     }
 
     /// <summary>Matches rows to existing certificates. Each certificate is matched to at most one row.</summary>
-    private static void Match(List<PersonRow> rows, IReadOnlyList<Holder> known, CertificateSecret secret)
+    private static void MatchRowsToCertificates(
+        List<PersonRow> rows,
+        IReadOnlyList<Holder> known,
+        CertificateSecret secret
+    )
     {
         // A replaced certificate and its replacement have the same ticket number, email address and name. Keep only the
         // one that is not revoked.
@@ -206,14 +210,14 @@ internal sealed class PeopleImport(
             .DistinctBy(candidate => candidate.Key)
             .ToList();
         var taken = new HashSet<Guid>();
-        var withoutNumber = candidates.FindAll(candidate => candidate.Key.Reference.Length == 0);
+        var withoutNumber = candidates.FindAll(candidate => candidate.Key.TicketNumber.Length == 0);
 
         // First, match by ticket number.
-        MatchBy(rows.Where(row => row.Key.Reference.Length > 0), candidates, key => key.Reference);
+        MatchBy(rows.Where(row => row.Key.TicketNumber.Length > 0), candidates, key => key.TicketNumber);
 
         // Then match by email address and name. Skip pairs in which both the row and the certificate have a ticket
         // number, because those numbers differ.
-        foreach (var group in rows.GroupBy(row => row.Key.Reference.Length > 0))
+        foreach (var group in rows.GroupBy(row => row.Key.TicketNumber.Length > 0))
         {
             var hasNumber = group.Key;
             var eligible = hasNumber ? withoutNumber : candidates;
@@ -222,7 +226,7 @@ internal sealed class PeopleImport(
 
         // Finally, match by name alone, unless both the row and the certificate have an email address.
         var groups = rows.Where(row => !row.IsCancelled)
-            .GroupBy(row => (HasNumber: row.Key.Reference.Length > 0, HasEmail: row.Key.Email.Length > 0));
+            .GroupBy(row => (HasNumber: row.Key.TicketNumber.Length > 0, HasEmail: row.Key.Email.Length > 0));
         foreach (var group in groups)
         {
             var (hasNumber, hasEmail) = group.Key;
@@ -240,10 +244,10 @@ internal sealed class PeopleImport(
                 .Range(0, int.MaxValue)
                 .Select(attempt => secret.GetAttendeeId($"{attempt}:{row.Key.Identity}"))
                 .First(taken.Add);
-            row.Existing = byId.GetValueOrDefault(row.Id);
+            row.ExistingCertificate = byId.GetValueOrDefault(row.Id);
         }
 
-        static bool IsUnmatched(PersonRow row) => row is { Existing: null, Result.Problem: null };
+        static bool IsUnmatched(PersonRow row) => row is { ExistingCertificate: null, Result.Problem: null };
 
         void MatchBy(
             IEnumerable<PersonRow> rowsToMatch,
@@ -258,7 +262,7 @@ internal sealed class PeopleImport(
 
             // A match is ambiguous if a row fits several unrevoked certificates, or if a certificate fits several rows
             // with different email addresses.
-            var sharedByRows = rows.Where(row => row is { Existing: null, IsCancelled: false })
+            var sharedByRows = rows.Where(row => row is { ExistingCertificate: null, IsCancelled: false })
                 .Select(row => (Key: keySelector(row.Key), row.Key.Email))
                 .Where(pair => available.ContainsKey(pair.Key))
                 .Distinct()
@@ -274,11 +278,11 @@ internal sealed class PeopleImport(
                 var key = keySelector(row.Key);
                 if (ambiguous.Contains(key))
                 {
-                    row.Result = row.Result.Refuse(s_ambiguous);
+                    row.Result = row.Result.RejectIfProblem(s_ambiguous);
                 }
                 else if (available.TryGetValue(key, out var queue) && queue.TryDequeue(out var holder))
                 {
-                    row.Existing = holder;
+                    row.ExistingCertificate = holder;
                     row.Id = holder.Id;
                     taken.Add(holder.Id);
                 }
@@ -290,10 +294,13 @@ internal sealed class PeopleImport(
     /// <param name="absent">The normalised names of attendees with a valid certificate but no row in the file.</param>
     private static ImportProblem? GetWarning(PersonRow row, HashSet<string> absent)
     {
-        if (row is not { Existing: { } known, Result.Outcome: ImportOutcome.Updated or ImportOutcome.Unchanged })
+        if (
+            row
+            is not { ExistingCertificate: { } known, Result.Outcome: ImportOutcome.Updated or ImportOutcome.Unchanged }
+        )
         {
-            return row is { Result.Outcome: ImportOutcome.New, Key.Reference: "" } && absent.Contains(row.Key.Name)
-                ? s_namesake
+            return row is { Result.Outcome: ImportOutcome.New, Key.TicketNumber: "" } && absent.Contains(row.Key.Name)
+                ? s_sameNameExists
                 : null;
         }
 
@@ -304,13 +311,13 @@ internal sealed class PeopleImport(
         }
 
         var isEmailMissing = old.Email.Length == 0 || row.Key.Email.Length == 0;
-        return old.Identity != row.Key.Identity && isEmailMissing ? s_byName : null;
+        return old.Identity != row.Key.Identity && isEmailMissing ? s_matchedByNameOnly : null;
     }
 
-    private static ImportRow Decide(PersonRow row, bool revoke)
+    private static ImportRow DecideOutcome(PersonRow row, bool revoke)
     {
         var result = row.Result;
-        var known = row.Existing;
+        var known = row.ExistingCertificate;
         if (row.IsCancelled)
         {
             if (known is null || known.Revoked)
@@ -318,25 +325,30 @@ internal sealed class PeopleImport(
                 return result with { Outcome = ImportOutcome.Cancelled };
             }
 
-            return revoke ? result with { Outcome = ImportOutcome.Revoked } : result.Refuse(StillValid);
+            return revoke
+                ? result with
+                {
+                    Outcome = ImportOutcome.Revoked,
+                }
+                : result.RejectIfProblem(CancelledButStillValid);
         }
 
         if (known is { Revoked: true })
         {
-            return result.Refuse(s_revoked);
+            return result.RejectIfProblem(s_revoked);
         }
 
         var body = row.ToBody();
         if (body.ValidityStart >= body.ValidityEnd)
         {
-            return result.Refuse(
+            return result.RejectIfProblem(
                 new("date_invalid", "The validity ends before it begins.", "La validité se termine avant de commencer.")
             );
         }
 
-        if (!CertificateLimits.Allow(body.Data, body.Metadata))
+        if (!CertificateLimits.AreSatisfiedBy(body.Data, body.Metadata))
         {
-            return result.Refuse(
+            return result.RejectIfProblem(
                 new(
                     TallyProblems.CertificateTooLarge.Code,
                     "Too much text for one code. Keep fewer columns.",

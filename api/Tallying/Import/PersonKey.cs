@@ -4,12 +4,12 @@ namespace Actors.Api.Tallying;
 /// The normalised ticket number, email address and name by which an import recognises an attendee. A missing value is
 /// an empty string.
 /// </summary>
-internal sealed record PersonKey(string Reference, string Email, string Name)
+internal sealed record PersonKey(string TicketNumber, string Email, string Name)
 {
     /// <summary>
     /// The text that identifies the attendee: the ticket number if there is one, otherwise the email address and name.
     /// </summary>
-    public string Identity => Reference.Length > 0 ? Reference : $"{Email}\n{Name}";
+    public string Identity => TicketNumber.Length > 0 ? TicketNumber : $"{Email}\n{Name}";
 
     /// <summary>Creates a key. Leading zeros of a ticket number are ignored, because spreadsheets drop them.</summary>
     public static PersonKey Create(string reference, string email, string name)

@@ -40,7 +40,7 @@ internal sealed class PersonRow
         "buyer email, order email, email acheteur, email payeur, email"
     );
 
-    private static readonly ImportField s_reference = new(
+    private static readonly ImportField s_ticketNumber = new(
         "reference",
         "Ticket number",
         "Numéro de billet",
@@ -79,7 +79,7 @@ internal sealed class PersonRow
         IsDate: true
     );
 
-    private static readonly string[] s_cancelled =
+    private static readonly string[] s_cancelledStatusPrefixes =
     [
         "CANCELED",
         "CANCELLED",
@@ -105,7 +105,7 @@ internal sealed class PersonRow
         _table = table;
         var first = table.GetCell(row, s_firstName);
         var last = table.GetCell(row, s_name);
-        var reference = table.GetCell(row, s_reference);
+        var reference = table.GetCell(row, s_ticketNumber);
 
         // If the name column already holds full names, do not prepend the first name column.
         var isFullName = last != first && table.Rows.Take(NameSampleRows).Prepend(row).All(HasFullName);
@@ -115,7 +115,7 @@ internal sealed class PersonRow
         var hasDates =
             table.TryReadTime(table.GetCell(row, s_start), zone, isEnd: false, out _start)
             && table.TryReadTime(table.GetCell(row, s_end), zone, isEnd: true, out _end);
-        var details = ImportRow.Join(
+        var details = ImportRow.JoinDetails(
             _email,
             reference,
             table.GetCell(row, s_category),
@@ -123,13 +123,13 @@ internal sealed class PersonRow
         );
         Key = PersonKey.Create(reference, _email, name);
         IsCancelled = HasCancelledStatus(table, row);
-        var problem = table.Validate(row, s_reference);
+        var problem = table.Validate(row, s_ticketNumber);
         if (problem is null && !IsCancelled)
         {
             problem = Validate(name, hasDates);
         }
 
-        Result = new ImportRow(row, name, details, ImportOutcome.New).Refuse(problem);
+        Result = new ImportRow(row, name, details, ImportOutcome.New).RejectIfProblem(problem);
 
         bool HasFullName(SheetRow sample)
         {
@@ -143,7 +143,7 @@ internal sealed class PersonRow
 
     /// <summary>The fields that can be imported. The first one is required.</summary>
     public static IReadOnlyList<ImportField> Fields { get; } =
-    [s_name, s_firstName, s_email, s_buyerEmail, s_reference, s_category, s_status, s_start, s_end];
+    [s_name, s_firstName, s_email, s_buyerEmail, s_ticketNumber, s_category, s_status, s_start, s_end];
 
     public PersonKey Key { get; }
 
@@ -152,7 +152,7 @@ internal sealed class PersonRow
     public ImportRow Result { get; set; }
 
     /// <summary>The attendee's existing certificate, or null if there is none.</summary>
-    public Holder? Existing { get; set; }
+    public Holder? ExistingCertificate { get; set; }
 
     public Guid Id { get; set; }
 
@@ -164,16 +164,16 @@ internal sealed class PersonRow
     {
         var row = Result.Source;
         var data =
-            Existing is { } known && known.Name == Result.Name
+            ExistingCertificate is { } known && known.Name == Result.Name
                 ? known.Data
-                : Holder.Set(Existing?.Data ?? [], Attendee.NameField, Result.Name);
+                : Holder.SetField(ExistingCertificate?.Data ?? [], Attendee.NameField, Result.Name);
         if (_table.Columns[s_category] > 0)
         {
-            data = Holder.Set(data, Holder.CategoryField, _table.GetCell(row, s_category));
+            data = Holder.SetField(data, Holder.CategoryField, _table.GetCell(row, s_category));
         }
 
         var extraFields = _table
-            .Keep.Except(_table.Columns.Values)
+            .MetadataColumns.Except(_table.Columns.Values)
             .Select(column => new TextPair(
                 string.Concat(_table.Headers[column - 1].EnumerateRunes().Take(MaxHeaderLength)),
                 row[column]
@@ -181,18 +181,20 @@ internal sealed class PersonRow
         TextPair[] standardFields =
         [
             new(Attendee.EmailField, _email),
-            new(Attendee.ReferenceField, _table.GetCell(row, s_reference)),
+            new(Attendee.ReferenceField, _table.GetCell(row, s_ticketNumber)),
         ];
         var metadata = standardFields
             .Where(entry => entry.Value.Length > 0)
             .Concat(extraFields.ExceptBy(standardFields.Select(entry => entry.Key), entry => entry.Key))
-            .Aggregate(Existing?.Metadata ?? [], (all, entry) => Holder.Set(all, entry.Key, entry.Value));
+            .Aggregate(ExistingCertificate?.Metadata ?? [], (all, entry) =>
+                Holder.SetField(all, entry.Key, entry.Value)
+            );
         return new()
         {
             Data = data,
             Metadata = metadata,
-            ValidityStart = _table.Columns[s_start] > 0 ? _start : Existing?.ValidityStart,
-            ValidityEnd = _table.Columns[s_end] > 0 ? _end : Existing?.ValidityEnd,
+            ValidityStart = _table.Columns[s_start] > 0 ? _start : ExistingCertificate?.ValidityStart,
+            ValidityEnd = _table.Columns[s_end] > 0 ? _end : ExistingCertificate?.ValidityEnd,
         };
     }
 
@@ -216,7 +218,7 @@ internal sealed class PersonRow
 
         // A partial refund or cancellation leaves the ticket valid.
         return !status.Contains("PARTI", StringComparison.Ordinal)
-            && s_cancelled.Any(word => status.StartsWith(word, StringComparison.Ordinal));
+            && s_cancelledStatusPrefixes.Any(word => status.StartsWith(word, StringComparison.Ordinal));
     }
 
     private ImportProblem? Validate(string name, bool hasDates)

@@ -5,15 +5,15 @@ namespace Actors.Api.Tallying;
 /// <summary>Endpoints that let a reader page connect to other phones and upload scans received from them.</summary>
 internal static class PeerEndpoints
 {
-    private const int MaxReportBytes = 64 << 10;
+    private const int MaxRegistrationBytes = 64 << 10;
     private const int MaxRelayBytes = 2 << 20;
 
     public static void MapPeers(this RouteGroupBuilder pages)
     {
         pages
-            .MapPost("/pointage/peers", ReportAsync)
-            .WithMetadata(new RequestSizeLimitAttribute(MaxReportBytes))
-            .WithExample(Examples.PeerReport, Examples.PeerResponse)
+            .MapPost("/pointage/peers", RegisterPhoneAsync)
+            .WithMetadata(new RequestSizeLimitAttribute(MaxRegistrationBytes))
+            .WithExample(Examples.PeerRegistrationRequest, Examples.PeerResponse)
             .WithName("readerPeers")
             .WithSummary("Registers a phone for direct connections to the campaign's other phones.")
             .WithDescription(
@@ -23,27 +23,27 @@ internal static class PeerEndpoints
         pages
             .MapPost("/pointage/relay", RelayAsync)
             .WithMetadata(new RequestSizeLimitAttribute(MaxRelayBytes))
-            .WithExample(Examples.Relay, Examples.Relayed)
+            .WithExample(Examples.RelayRequest, Examples.RelayResponse)
             .WithName("relayScans")
             .WithSummary("Uploads scans signed by other phones. Each scan is attributed to the reader that made it.");
     }
 
-    private static async Task<IResult> ReportAsync(HttpContext http, PeerService peers, string? uuid)
+    private static async Task<IResult> RegisterPhoneAsync(HttpContext http, PeerService peers, string? uuid)
     {
-        var (reader, problem) = await peers.OpenAsync(http, uuid);
+        var (reader, problem) = await peers.AuthorizeReaderAsync(http, uuid);
         if (reader is null)
         {
             return problem!.ToResult();
         }
 
-        var body = await RequestBodies.BindAsync<PeerBody>(http, MaxReportBytes);
+        var body = await RequestBodies.BindAsync<PeerBody>(http, MaxRegistrationBytes);
         var network = GuessLimiter.GetNetworkKey(http.Connection.RemoteIpAddress);
-        return Envelope.Success(await peers.ReportAsync(reader, body, network));
+        return Envelope.Success(await peers.RegisterPhoneAsync(reader, body, network));
     }
 
     private static async Task<IResult> RelayAsync(HttpContext http, PeerService peers, string? uuid)
     {
-        var (reader, problem) = await peers.OpenAsync(http, uuid);
+        var (reader, problem) = await peers.AuthorizeReaderAsync(http, uuid);
         if (reader is null)
         {
             return problem!.ToResult();

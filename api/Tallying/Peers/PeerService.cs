@@ -13,12 +13,12 @@ internal sealed class PeerService(
     TimeProvider time
 )
 {
-    private const int MaxCodeLength = 600;
+    private const int MaxLinkCodeLength = 600;
 
     /// <summary>Looks up a reader by UUID. Returns an error instead if the reader may not record scans now.</summary>
-    public async Task<(ReaderInfo? Reader, Problem? Problem)> OpenAsync(HttpContext http, string? uuid)
+    public async Task<(ReaderInfo? Reader, Problem? Problem)> AuthorizeReaderAsync(HttpContext http, string? uuid)
     {
-        var (reader, problem) = await grains.OpenReaderAsync(uuid, time);
+        var (reader, problem) = await grains.FindValidReaderAsync(uuid, time);
         if (reader is not null)
         {
             BodyLease.ChargeToReader(http, reader.Id);
@@ -29,17 +29,17 @@ internal sealed class PeerService(
 
     /// <summary>Adds a phone to the campaign's list of online phones, and issues its peer pass.</summary>
     /// <exception cref="ProblemException">The public key or a signalling message is not valid.</exception>
-    public async Task<PeerResponse> ReportAsync(ReaderInfo reader, PeerBody body, string network)
+    public async Task<PeerResponse> RegisterPhoneAsync(ReaderInfo reader, PeerBody body, string network)
     {
         using var phoneKey = SignedPayload.ImportKey(body.Key)
             ?? throw new ProblemException(Problem.Invalid, "'key' must be a base64-encoded P-256 public key.");
-        ImmutableArray<PeerCall> calls = [.. (body.Calls ?? []).Select(ValidateCall)];
+        ImmutableArray<PeerCall> calls = [.. (body.Calls ?? []).Select(ValidateSignallingMessage)];
 
         // Include the reader in the hash that forms the phone's ID. With the public key alone, a phone could
         // impersonate another reader's phone by sending that phone's public key.
         var readerId = ReaderRules.GetPublicId(reader.Id);
         var phone = HashedUuid.Create(Encoding.UTF8.GetBytes($"phone:{readerId}:{body.Key}"));
-        var news = await grains
+        var directory = await grains
             .GetPeerDirectoryGrain(reader.Campaign)
             .ReportAsync(new PeerReport(phone, readerId, network, calls));
 
@@ -50,9 +50,9 @@ internal sealed class PeerService(
             expires = validityEnd;
         }
 
-        using var key = await GetPassKeyAsync(reader);
-        var pass = new Pass(
-            Pass.PassKind,
+        using var key = await GetPeerPassSigningKeyAsync(reader);
+        var pass = new PeerPass(
+            PeerPass.PassKind,
             phone,
             readerId,
             reader.Name,
@@ -65,9 +65,9 @@ internal sealed class PeerService(
         return new(
             SignedPayload.Create(pass, key),
             Convert.ToBase64String(key.ExportSubjectPublicKeyInfo()),
-            SignedPayload.Create(new Revocations("revocations", news.Revoked, Times.ToSeconds(now)), key),
-            news.Phones,
-            news.Calls
+            SignedPayload.Create(new Revocations("revocations", directory.Revoked, Times.ToSeconds(now)), key),
+            directory.Phones,
+            directory.Calls
         );
     }
 
@@ -77,20 +77,20 @@ internal sealed class PeerService(
     /// <c>reader_ended</c>.
     /// </summary>
     public async Task<Dictionary<Guid, string>> RelayAsync(
-        ReaderInfo carrier,
+        ReaderInfo uploader,
         RelayBody body,
         CancellationToken cancellationToken
     )
     {
-        using var key = await GetPassKeyAsync(carrier);
+        using var key = await GetPeerPassSigningKeyAsync(uploader);
         var passes = body
-            .Passes.Select(pass => Pass.Read(pass, key))
-            .OfType<Pass>()
+            .Passes.Select(pass => PeerPass.VerifyAndParse(pass, key))
+            .OfType<PeerPass>()
             .OrderByDescending(pass => pass.Expires)
             .DistinctBy(pass => pass.Phone)
             .ToList();
-        var verified = Pass.ReadScans(passes, body.Scans);
-        var readers = (await store.ListReadersAsync(carrier.Campaign, cancellationToken)).ToDictionary(
+        var verified = PeerPass.VerifyScans(passes, body.Scans);
+        var readers = (await store.ListReadersAsync(uploader.Campaign, cancellationToken)).ToDictionary(
             reader => ReaderRules.GetPublicId(reader.Id),
             reader => reader.Id
         );
@@ -137,13 +137,13 @@ internal sealed class PeerService(
         return outcomes;
     }
 
-    private static PeerCall ValidateCall(PeerCall? call)
+    private static PeerCall ValidateSignallingMessage(PeerCall? call)
     {
-        if (call is not { Code.Length: <= MaxCodeLength, Answers: null or { Length: <= MaxCodeLength } })
+        if (call is not { Code.Length: <= MaxLinkCodeLength, Answers: null or { Length: <= MaxLinkCodeLength } })
         {
             throw new ProblemException(
                 Problem.Invalid,
-                $"Each call must have a phone and a code of at most {MaxCodeLength} characters."
+                $"Each call must have a phone and a code of at most {MaxLinkCodeLength} characters."
             );
         }
 
@@ -175,6 +175,6 @@ internal sealed class PeerService(
         return assigned.GroupBy(item => item.Batch, item => item.Scan).OrderBy(batch => batch.Key.Round);
     }
 
-    private async Task<ECDsa> GetPassKeyAsync(ReaderInfo reader) =>
-        (await secrets.FindAsync(reader.Campaign))!.CreatePassKey();
+    private async Task<ECDsa> GetPeerPassSigningKeyAsync(ReaderInfo reader) =>
+        (await secrets.FindAsync(reader.Campaign))!.CreatePeerPassSigningKey();
 }

@@ -5,7 +5,7 @@ namespace Actors.Api.Tallying;
 /// <summary>The request body that creates or updates a reader.</summary>
 internal sealed class ReaderBody : ValidityBody
 {
-    private const int MaxReadable = 64;
+    private const int MaxReadableKeys = 64;
     private const int MaxLength = 100;
 
     public string? Name { get; set; }
@@ -44,11 +44,11 @@ internal sealed class ReaderBody : ValidityBody
         }
 
         if (
-            ReadableMetadatas.Length > MaxReadable
+            ReadableMetadatas.Length > MaxReadableKeys
             || !ReadableMetadatas.All(key => key.Length is > 0 and <= MaxLength && Texts.IsSingleLine(key))
         )
         {
-            yield return $"'readable_metadatas' must have at most {MaxReadable} keys of 1 to {MaxLength} characters.";
+            yield return $"'readable_metadatas' must have at most {MaxReadableKeys} keys of 1 to {MaxLength} characters.";
         }
 
         if (!string.IsNullOrEmpty(Gate) && (Gate.Length > MaxLength || !Texts.IsName(Gate)))

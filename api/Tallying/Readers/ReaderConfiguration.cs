@@ -9,14 +9,14 @@ internal static class ReaderConfiguration
     /// <summary>
     /// Looks up a reader by UUID. Returns an error instead if the reader is unknown, expired or not valid yet.
     /// </summary>
-    public static async Task<(ReaderInfo? Reader, Problem? Problem)> OpenReaderAsync(
+    public static async Task<(ReaderInfo? Reader, Problem? Problem)> FindValidReaderAsync(
         this IGrainFactory grains,
         string? uuid,
         TimeProvider time
     )
     {
         var reader = Uuids.TryParse(uuid, out var id) ? await grains.GetReaderGrain(id).GetAsync() : null;
-        return TallyProblems.FromStatus(ReaderRules.GetOpenStatus(reader, time.GetUtcNow())) is { } problem
+        return TallyProblems.FromStatus(ReaderRules.GetValidityStatus(reader, time.GetUtcNow())) is { } problem
             ? (null, problem)
             : (reader, null);
     }
@@ -33,7 +33,7 @@ internal static class ReaderConfiguration
                 Id = ReaderRules.GetPublicId(reader.Id),
                 reader.Name,
                 reader.Tally,
-                ReaderRules.Restrict(reader, campaign.Doors).ReadableMetadata,
+                ReaderRules.ApplyCampaignPermissions(reader, campaign.Doors).ReadableMetadata,
                 reader.Gate,
                 Direction = WireNames.Format(reader.Direction),
                 ValidityStart = Times.Format(reader.ValidityStart),

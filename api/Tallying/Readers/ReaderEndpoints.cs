@@ -34,17 +34,17 @@ internal static class ReaderEndpoints
             .WithExample(response: Examples.Reader)
             .WithName("getReader")
             .WithSummary("Returns a reader's settings and permissions.");
-        passerelle.MapGet("open-reader/{uuid}", OpenAsync).ExcludeFromDescription();
+        passerelle.MapGet("open-reader/{uuid}", ServeReaderPageAsync).ExcludeFromDescription();
         passerelle
             .MapGet("reader/{uuid}/manifest.webmanifest", GetManifestAsync)
             .LimitAttempts(GuessKind.Readers, TallyProblems.ReaderUnknown)
             .ExcludeFromDescription();
-        MapByPublicId(
+        MapReaderManagement(
             app.MapGroup("/api/campaigns/{slug}").WithTags("Readers").ProducesProblem(StatusCodes.Status404NotFound)
         );
     }
 
-    private static void MapByPublicId(RouteGroupBuilder campaign)
+    private static void MapReaderManagement(RouteGroupBuilder campaign)
     {
         campaign
             .MapGet(
@@ -143,7 +143,7 @@ internal static class ReaderEndpoints
     /// Serves the reader page. The page is served even for an unknown or expired reader, because it displays the error
     /// in the user's language.
     /// </summary>
-    private static async Task<IResult> OpenAsync(
+    private static async Task<IResult> ServeReaderPageAsync(
         HttpContext http,
         TallyService tally,
         IWebHostEnvironment environment,
@@ -185,7 +185,7 @@ internal static class ReaderEndpoints
             ("icon-512.png", "512x512", "any"),
             ("maskable-512.png", "512x512", "maskable"),
         ];
-        return Envelope.Plain(
+        return Envelope.UnwrappedJson(
             new
             {
                 Id = path,

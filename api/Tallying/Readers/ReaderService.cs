@@ -28,7 +28,7 @@ internal sealed class ReaderService(
     )
     {
         caller.EnsureScope(Scopes.TallyRead);
-        var lines = await cache.ReadAsync(caller, slug, cancel => ReadLinesAsync(slug, cancel), cancellationToken);
+        var lines = await cache.ReadAsync(caller, slug, cancel => LoadReaderListAsync(slug, cancel), cancellationToken);
         return lines.Page(
             query,
             line => $"{line.Name} {line.Gate}",
@@ -80,7 +80,7 @@ internal sealed class ReaderService(
 
                 return ToLink(caller, await grains.GetReaderGrain(id).GetAsync());
             },
-            Describe
+            FormatAuditSubject
         );
 
     /// <summary>Returns the URL that opens a reader. The call is audited because the URL is a credential.</summary>
@@ -108,7 +108,7 @@ internal sealed class ReaderService(
     public Task<ReaderLink> ReplaceReaderAsync(Caller caller, string slug, string readerId) =>
         WithReaderAsync(caller, slug, readerId, id => grains.GetReaderAdminGrain(id).ReplaceAsync());
 
-    private static string Describe(ReaderLink link) => $"reader {link.ReaderId} {link.Name}";
+    private static string FormatAuditSubject(ReaderLink link) => $"reader {link.ReaderId} {link.Name}";
 
     private static string ValidateSlug(string slug) =>
         Texts.IsSlug(slug) ? slug : throw new ProblemException(TallyProblems.CampaignUnknown);
@@ -131,8 +131,8 @@ internal sealed class ReaderService(
         return (settings.Name.Trim(), gate, WireNames.ParseDirection(settings.Direction)!.Value);
     }
 
-    private bool HasEnded(ReaderInfo reader) =>
-        ReaderRules.GetOpenStatus(reader, time.GetUtcNow()) == ReaderStatus.Expired;
+    private bool HasExpired(ReaderInfo reader) =>
+        ReaderRules.GetValidityStatus(reader, time.GetUtcNow()) == ReaderStatus.Expired;
 
     /// <summary>Looks up a reader and runs an audited operation on it.</summary>
     /// <param name="readerId">The reader's public ID or its UUID.</param>
@@ -157,7 +157,7 @@ internal sealed class ReaderService(
                 cache.Invalidate(caller);
                 return ToLink(caller, reader);
             },
-            Describe,
+            FormatAuditSubject,
             action
         );
 
@@ -181,7 +181,7 @@ internal sealed class ReaderService(
         return stored?.Campaign == slug ? id : null;
     }
 
-    private async Task<List<ReaderLine>> ReadLinesAsync(string slug, CancellationToken cancellationToken)
+    private async Task<List<ReaderLine>> LoadReaderListAsync(string slug, CancellationToken cancellationToken)
     {
         var statistics = await grains.GetCampaignGrain(ValidateSlug(slug)).GetStatisticsAsync()
             ?? throw new ProblemException(TallyProblems.CampaignUnknown);
@@ -193,7 +193,7 @@ internal sealed class ReaderService(
         return
         [
             .. readers
-                .OrderBy(HasEnded)
+                .OrderBy(HasExpired)
                 .ThenBy(reader => NameKey.From(reader.Name))
                 .ThenBy(reader => reader.Id)
                 .Select(reader =>
@@ -210,7 +210,7 @@ internal sealed class ReaderService(
     {
         var now = time.GetUtcNow();
         var seen = contact?.At ?? count?.LastReceivedAt;
-        var status = ReaderRules.GetTallyStatus(reader, now) switch
+        var status = ReaderRules.CheckCanRecordScans(reader, now) switch
         {
             ReaderStatus.Expired => "ended",
             ReaderStatus.Early => "early",

@@ -6,10 +6,10 @@ public sealed record ReaderSettings(
     [property:
         Required,
         StringLength(Texts.MaxNameLength),
-        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)
+        RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)
     ]
         string Name,
-    [property: StringLength(100), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineMessage)]
+    [property: StringLength(100), RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)]
         string? Gate = null,
     [property: RegularExpression("entry|exit|both")] string? Direction = null
 );

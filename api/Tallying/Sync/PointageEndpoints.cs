@@ -40,7 +40,7 @@ internal static class PointageEndpoints
             .WithSummary("Returns the settings and public keys that a reader needs to verify certificates offline.");
         pages
             .MapGet("/pointage/certificates", CertificatesAsync)
-            .WithExample(response: Examples.Changes)
+            .WithExample(response: Examples.CertificateChangesResponse)
             .WithName("readerCertificates")
             .WithSummary("Lists certificate revocations and updates in the order they occurred.");
         pages
@@ -50,7 +50,7 @@ internal static class PointageEndpoints
             .WithSummary("Returns when each of the campaign's readers was last online.");
         pages
             .MapGet("/pointage/code/{code}", FindByCodeAsync)
-            .WithExample(response: Examples.Found)
+            .WithExample(response: Examples.ShortCodeLookupResponse)
             .WithName("readerCode")
             .WithSummary("Looks up a certificate by the short code printed under its QR code.");
         pages
@@ -91,8 +91,8 @@ internal static class PointageEndpoints
     }
 
     private static Task<IResult> GetConfigurationAsync(IGrainFactory grains, TimeProvider time, string? uuid) =>
-        ForReaderAsync(grains, time, uuid, async reader =>
-            Envelope.Plain(await ReaderConfiguration.CreateAsync(reader, grains, time))
+        WithValidReaderAsync(grains, time, uuid, async reader =>
+            Envelope.UnwrappedJson(await ReaderConfiguration.CreateAsync(reader, grains, time))
         );
 
     private static Task<IResult> CertificatesAsync(
@@ -103,17 +103,17 @@ internal static class PointageEndpoints
         string? uuid,
         string? cursor,
         int? limit
-    ) => ForReaderAsync(grains, time, uuid, async reader =>
+    ) => WithValidReaderAsync(grains, time, uuid, async reader =>
         {
-            var hadData = cursor is not [CertificateResponses.CursorWithoutData, ..];
-            if (!Cursors.TryParse(cursor, out var after, CertificateResponses.CursorKind(hadData)))
+            var hadData = cursor is not [CertificateResponses.CursorPrefixWithoutData, ..];
+            if (!Cursors.TryParse(cursor, out var after, CertificateResponses.GetCursorPrefix(hadData)))
             {
                 return Problem.Invalid.ToResult("'cursor' must be a value returned by this endpoint.");
             }
 
             // The cursor's prefix says whether the reader's earlier pages included the certificates' data fields. If
             // the reader has since been allowed to download those fields, list all certificates again.
-            var withData = (await RestrictAsync(grains, reader)).OfflineRoster;
+            var withData = (await ApplyCampaignPermissionsAsync(grains, reader)).OfflineRoster;
             var changes = await grains
                 .GetCampaignGrain(reader.Campaign)
                 .ReadChangesAsync(
@@ -132,7 +132,7 @@ internal static class PointageEndpoints
         });
 
     private static Task<IResult> ListReaderContactsAsync(IGrainFactory grains, TimeProvider time, string? uuid) =>
-        ForReaderAsync(grains, time, uuid, async reader =>
+        WithValidReaderAsync(grains, time, uuid, async reader =>
         {
             var contacts = await grains.GetReaderDirectoryGrain(reader.Campaign).ReadContactsAsync();
             return Envelope.Success(
@@ -162,7 +162,7 @@ internal static class PointageEndpoints
         TimeProvider time,
         string code,
         string? uuid
-    ) => ForReaderAsync(grains, time, uuid, async reader =>
+    ) => WithValidReaderAsync(grains, time, uuid, async reader =>
         {
             if (!ShortCode.TryParse(code, out var canonical))
             {
@@ -199,7 +199,7 @@ internal static class PointageEndpoints
         string campaign,
         string reader,
         string? certificate
-    ) => ForReaderAsync(grains, time, reader, async opened =>
+    ) => WithValidReaderAsync(grains, time, reader, async opened =>
         {
             if (opened.Campaign != campaign)
             {
@@ -216,7 +216,7 @@ internal static class PointageEndpoints
                 return rejection;
             }
 
-            var restricted = await RestrictAsync(grains, opened);
+            var restricted = await ApplyCampaignPermissionsAsync(grains, opened);
             var metadata = await grains
                 .GetCertificateGrain(id)
                 .ReadMetadataAsync(campaign, restricted.ReadableMetadata);
@@ -229,17 +229,20 @@ internal static class PointageEndpoints
     /// Returns the reader with its permissions adjusted to the campaign's settings: which metadata it may read, and
     /// whether it may download the attendee list.
     /// </summary>
-    private static async Task<ReaderInfo> RestrictAsync(IGrainFactory grains, ReaderInfo reader) =>
-        ReaderRules.Restrict(reader, (await grains.GetCampaignGrain(reader.Campaign).GetAsync())!.Doors);
+    private static async Task<ReaderInfo> ApplyCampaignPermissionsAsync(IGrainFactory grains, ReaderInfo reader) =>
+        ReaderRules.ApplyCampaignPermissions(
+            reader,
+            (await grains.GetCampaignGrain(reader.Campaign).GetAsync())!.Doors
+        );
 
-    private static async Task<IResult> ForReaderAsync(
+    private static async Task<IResult> WithValidReaderAsync(
         IGrainFactory grains,
         TimeProvider time,
         string? uuid,
         Func<ReaderInfo, Task<IResult>> handler
     )
     {
-        var (reader, problem) = await grains.OpenReaderAsync(uuid, time);
+        var (reader, problem) = await grains.FindValidReaderAsync(uuid, time);
         return reader is null ? problem!.ToResult() : await handler(reader);
     }
 }

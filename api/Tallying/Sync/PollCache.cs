@@ -8,7 +8,7 @@ namespace Actors.Api.Tallying;
 /// </summary>
 internal sealed class PollCache : IDisposable
 {
-    private static readonly MemoryCacheEntryOptions s_entry = new()
+    private static readonly MemoryCacheEntryOptions s_entryOptions = new()
     {
         AbsoluteExpirationRelativeToNow = TimeSpan.FromSeconds(2),
         Size = 1,
@@ -36,7 +36,7 @@ internal sealed class PollCache : IDisposable
         var query = _cache.GetOrCreate(
             (typeof(T), key),
             _ => Task.Run(() => read(CancellationToken.None), CancellationToken.None),
-            s_entry
+            s_entryOptions
         )!;
         return query.WaitAsync(cancellationToken);
     }

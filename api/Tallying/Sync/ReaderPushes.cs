@@ -6,29 +6,31 @@ namespace Actors.Api.Tallying;
 internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvider time) : IPushWriter
 {
     private static readonly TimeSpan s_retryDelay = TimeSpan.FromMilliseconds(500);
-    private static readonly SerializedHubMessage s_missed = SerializeEvents(new EventsPush([], More: true));
+    private static readonly SerializedHubMessage s_syncRequiredMessage = SerializeEvents(
+        new EventsPush([], More: true)
+    );
 
     /// <summary>
     /// The SignalR message for each push. All readers of a campaign receive the same push, so it is serialised only
     /// once.
     /// </summary>
-    private static readonly ConditionalWeakTable<EventsPush, SerializedHubMessage> s_events = [];
+    private static readonly ConditionalWeakTable<EventsPush, SerializedHubMessage> s_serializedPushes = [];
 
     private int _pendingChanges;
 
-    public SerializedHubMessage? Missed => s_missed;
+    public SerializedHubMessage? ReloadMessage => s_syncRequiredMessage;
 
     public async ValueTask<SerializedHubMessage?> WriteAsync(Push push) =>
         push switch
         {
-            EventsPush events => s_events.GetValue(events, SerializeEvents),
-            ConflictPush { Conflict: var conflict } => HubRecords.Invocation("Conflict", json =>
+            EventsPush events => s_serializedPushes.GetValue(events, SerializeEvents),
+            ConflictPush { Conflict: var conflict } => HubMessages.CreateObjectInvocation("Conflict", json =>
             {
                 json.WriteString("event", conflict.EventId);
                 json.WriteString("certificate", conflict.CertificateId);
-                SyncResponseWriter.WriteFirst(json, conflict.First, reader);
+                SyncResponseWriter.WriteFirstScan(json, conflict.First, reader);
             }),
-            CountersPush { Counters: var counters } => HubRecords.Invocation("Counters", json =>
+            CountersPush { Counters: var counters } => HubMessages.CreateObjectInvocation("Counters", json =>
                 SyncResponseWriter.WriteCounters(json, counters)
             ),
             ConfigurationPush => await LoadConfigurationAsync(),
@@ -39,7 +41,8 @@ internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvid
     /// Serialises a push of scan events. The <c>cursor</c> property is left empty on purpose: pushes can be lost, so a
     /// page that advanced its cursor from a push could miss events.
     /// </summary>
-    private static SerializedHubMessage SerializeEvents(EventsPush push) => HubRecords.Invocation("Events", json =>
+    private static SerializedHubMessage SerializeEvents(EventsPush push) =>
+        HubMessages.CreateObjectInvocation("Events", json =>
         {
             json.WriteString("cursor", "");
             json.WriteBoolean("more", push.More);
@@ -63,12 +66,15 @@ internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvid
             var seen = Volatile.Read(ref _pendingChanges);
             try
             {
-                var (opened, _) = await grains.OpenReaderAsync(reader.ToString(), time);
+                var (opened, _) = await grains.FindValidReaderAsync(reader.ToString(), time);
                 // If the reader is no longer valid, tell the page to sync. The API then rejects the sync, which is how
                 // the page finds out.
                 var configuration = opened is null
-                    ? s_missed
-                    : HubRecords.Call("Configuration", await ReaderConfiguration.CreateAsync(opened, grains, time));
+                    ? s_syncRequiredMessage
+                    : HubMessages.CreateInvocation(
+                        "Configuration",
+                        await ReaderConfiguration.CreateAsync(opened, grains, time)
+                    );
                 if (Interlocked.CompareExchange(ref _pendingChanges, 0, seen) == seen)
                 {
                     return configuration;

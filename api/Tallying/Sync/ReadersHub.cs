@@ -39,10 +39,10 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
         }
 
         var outcome = await RunAsync(request);
-        return Write(json =>
+        return BuildJsonObject(json =>
         {
             SyncResponseWriter.WriteOutcome(json, outcome.Results[0]);
-            SyncResponseWriter.WriteFirst(json, outcome.Results[0].First, Reader);
+            SyncResponseWriter.WriteFirstScan(json, outcome.Results[0].First, Reader);
         });
     }
 
@@ -58,7 +58,9 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
         }
 
         var outcome = await RunAsync(request);
-        return Write(json => SyncResponseWriter.WriteProperties(json, outcome, Reader, "cursor", numericCursor: false));
+        return BuildJsonObject(json =>
+            SyncResponseWriter.WriteProperties(json, outcome, Reader, "cursor", numericCursor: false)
+        );
     }
 
     private async Task<SyncOutcome> RunAsync(SyncRequest request)
@@ -72,7 +74,7 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
         return outcome;
     }
 
-    private static JsonElement Write(Action<Utf8JsonWriter> members)
+    private static JsonElement BuildJsonObject(Action<Utf8JsonWriter> members)
     {
         using var buffer = JsonBuffer.Rent();
         buffer.Json.WriteStartObject();
@@ -91,7 +93,7 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
         {
             var grainFactory = http.RequestServices.GetRequiredService<IGrainFactory>();
             var timeProvider = http.RequestServices.GetRequiredService<TimeProvider>();
-            var (reader, problem) = await grainFactory.OpenReaderAsync(http.Request.Query["reader"], timeProvider);
+            var (reader, problem) = await grainFactory.FindValidReaderAsync(http.Request.Query["reader"], timeProvider);
             if (problem is null)
             {
                 BodyLease.ChargeToReader(http, reader!.Id);

@@ -47,7 +47,7 @@ internal static class SyncResponseWriter
             result.EventId.TryFormat(name, out _);
             json.WriteStartObject(name);
             WriteOutcome(json, result);
-            WriteFirst(json, result.First, self, "reader_name", "timestamp");
+            WriteFirstScan(json, result.First, self, "reader_name", "timestamp");
             json.WriteEndObject();
         }
 
@@ -91,7 +91,7 @@ internal static class SyncResponseWriter
             json.WriteNumber("received", Times.ToSeconds(tallied.ReceivedAt));
             json.WriteString("type", WireNames.Format(tallied.Type));
             json.WriteString("outcome", WireNames.Format(tallied.Outcome));
-            if (DirectionRules.IsRefusal(tallied.Type, tallied.Outcome))
+            if (DirectionRules.IsWrongDirection(tallied.Type, tallied.Outcome))
             {
                 json.WriteString("reason", WrongDirection);
             }
@@ -126,7 +126,7 @@ internal static class SyncResponseWriter
     /// Writes a certificate's first scan, if any, as the <c>first</c> property. The last two parameters are JSON
     /// property names, which differ between hub messages (the default) and sync responses.
     /// </summary>
-    public static void WriteFirst(
+    public static void WriteFirstScan(
         Utf8JsonWriter json,
         FirstScan? first,
         Guid self,

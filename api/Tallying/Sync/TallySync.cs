@@ -19,7 +19,7 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
     /// </summary>
     private static readonly TimeSpan s_syncTimeout = TimeSpan.FromSeconds(10);
 
-    private static readonly MemoryCacheEntryOptions s_authorization = new()
+    private static readonly MemoryCacheEntryOptions s_authorizationCacheOptions = new()
     {
         AbsoluteExpirationRelativeToNow = TimeSpan.FromSeconds(5),
         Size = 1,
@@ -42,10 +42,10 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
 
         var grain = grains.GetReaderGrain(readerId);
         var reader = await Retry.ExecuteAsync(_ => grain.GetAsync(), s_syncTimeout, time, cancellationToken);
-        var problem = TallyProblems.FromStatus(ReaderRules.GetTallyStatus(reader, time.GetUtcNow()));
+        var problem = TallyProblems.FromStatus(ReaderRules.CheckCanRecordScans(reader, time.GetUtcNow()));
         if (problem is null)
         {
-            _authorized.Set(readerId, true, s_authorization);
+            _authorized.Set(readerId, true, s_authorizationCacheOptions);
         }
 
         return problem;

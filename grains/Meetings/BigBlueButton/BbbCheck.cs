@@ -32,13 +32,15 @@ public sealed class BbbCheck(BbbHttp http, BbbServers servers, IOptions<MeetingO
             check = check with
             {
                 Milliseconds = Math.Round(time.GetElapsedTime(started).TotalMilliseconds, 1),
-                Version = GetValue(root, "bbbVersion") is { Length: > 0 } own ? own : GetValue(root, "version"),
+                Version = GetValue(root, "bbbVersion") is { Length: > 0 } bbbVersion
+                    ? bbbVersion
+                    : GetValue(root, "version"),
                 ClockSkewSeconds = skew is { } known ? Math.Round(known.TotalSeconds) : null,
             };
             check = await CheckSecretAsync(check, server, cancellationToken);
             if (check.Good && skew?.Duration() > s_maxClockSkew)
             {
-                return check.Failed(
+                return check.WithFailure(
                     $"The BigBlueButton server's clock differs from this host's by {check.ClockSkewSeconds} s.",
                     "Synchronize both clocks with NTP.",
                     $"Son horloge diffère de la nôtre de {check.ClockSkewSeconds} s. Réglez les deux machines par NTP."
@@ -49,11 +51,11 @@ public sealed class BbbCheck(BbbHttp http, BbbServers servers, IOptions<MeetingO
         }
         catch (IOException exception)
         {
-            return check.Failed(
+            return check.WithFailure(
                 exception.Message,
-                $"Check {DescribeSetting(check, "Url", "the URL")} (the part before /api, usually ending with "
+                $"Check {GetSettingName(check, "Url", "the URL")} (the part before /api, usually ending with "
                     + "/bigbluebutton/) and the network, and run bbb-conf --status on the BigBlueButton server.",
-                $"BigBlueButton ne répond pas. Vérifiez {DescribeSetting(check, "Url", "son adresse")} "
+                $"BigBlueButton ne répond pas. Vérifiez {GetSettingName(check, "Url", "son adresse")} "
                     + "(elle finit en général par /bigbluebutton/), le réseau, et le serveur avec bbb-conf --status."
             );
         }
@@ -71,18 +73,18 @@ public sealed class BbbCheck(BbbHttp http, BbbServers servers, IOptions<MeetingO
             return WithCounts(check, response) with { Secret = "current" };
         }
 
-        if (response.MessageKey == BbbResponse.Redirected)
+        if (response.MessageKey == BbbResponse.RedirectedKey)
         {
-            return check.Failed(
+            return check.WithFailure(
                 response.Message,
-                $"Set {DescribeSetting(check, "Url", "the URL")} to the part of that address before /api.",
-                $"Il redirige ailleurs. Corrigez {DescribeSetting(check, "Url", "son adresse")}. ({response.Message})"
+                $"Set {GetSettingName(check, "Url", "the URL")} to the part of that address before /api.",
+                $"Il redirige ailleurs. Corrigez {GetSettingName(check, "Url", "son adresse")}. ({response.Message})"
             );
         }
 
-        if (response.MessageKey != BbbResponse.ChecksumError)
+        if (response.MessageKey != BbbResponse.ChecksumErrorKey)
         {
-            return check.Failed(
+            return check.WithFailure(
                 $"The BigBlueButton server rejected the request: {response.MessageKey}.",
                 "Check the BigBlueButton server's log.",
                 $"Il refuse la demande : {response.MessageKey}. Consultez son journal."
@@ -104,20 +106,20 @@ public sealed class BbbCheck(BbbHttp http, BbbServers servers, IOptions<MeetingO
             {
                 var configured = GetName(server.Algorithm);
                 var supported = GetName(algorithm);
-                return check.Failed(
+                return check.WithFailure(
                     $"The BigBlueButton server does not support {configured}.",
-                    $"Set {DescribeSetting(check, "Algorithm", "the algorithm")} to {supported}.",
+                    $"Set {GetSettingName(check, "Algorithm", "the algorithm")} to {supported}.",
                     $"Il n’accepte pas {configured}. "
-                        + $"Réglez {DescribeSetting(check, "Algorithm", "son algorithme")} sur {supported}."
+                        + $"Réglez {GetSettingName(check, "Algorithm", "son algorithme")} sur {supported}."
                 );
             }
         }
 
-        return check.Failed(
+        return check.WithFailure(
             "The secret is wrong.",
-            $"Set {DescribeSetting(check, "Secret", "it")} to the value that bbb-conf --secret prints "
+            $"Set {GetSettingName(check, "Secret", "it")} to the value that bbb-conf --secret prints "
                 + "on the BigBlueButton server.",
-            $"Le secret est incorrect. Remplacez {DescribeSetting(check, "Secret", "sa valeur")} "
+            $"Le secret est incorrect. Remplacez {GetSettingName(check, "Secret", "sa valeur")} "
                 + "par ce qu’affiche bbb-conf --secret sur le serveur."
         );
     }
@@ -126,7 +128,7 @@ public sealed class BbbCheck(BbbHttp http, BbbServers servers, IOptions<MeetingO
     /// Returns the full name of a server's setting, such as <c>Bbb:Servers:main:Url</c>, for use in a suggested fix.
     /// Returns <paramref name="fallback"/> for a server that is stored in the database instead of the settings.
     /// </summary>
-    private string DescribeSetting(ServerCheck check, string key, string fallback) =>
+    private string GetSettingName(ServerCheck check, string key, string fallback) =>
         options.Value.Servers.ContainsKey(check.Name) ? $"Bbb:Servers:{check.Name}:{key}" : fallback;
 
     private async Task<BbbResponse> GetMeetingsAsync(

@@ -97,7 +97,7 @@ public sealed class BbbClient(BbbHttp http, BbbServers servers) : IBbbApi
         foreach (var secret in GetSecrets(name))
         {
             (response, _) = await http.GetAsync(BuildUrl(server, call, query, secret), cancellationToken);
-            if (response.IsSuccess || response.MessageKey != BbbResponse.ChecksumError)
+            if (response.IsSuccess || response.MessageKey != BbbResponse.ChecksumErrorKey)
             {
                 _acceptedSecrets[name] = secret;
                 break;

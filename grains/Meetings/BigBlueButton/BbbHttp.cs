@@ -39,7 +39,7 @@ public sealed class BbbHttp(IOptions<MeetingOptions> options, TimeProvider time)
             {
                 >= 300 and < 400 when Uri.TryCreate(address, response.Headers.Location, out var target) =>
                     HandleRedirect(response.StatusCode, address, target),
-                413 or 414 or 431 => BbbResponse.Failed(
+                413 or 414 or 431 => BbbResponse.CreateFailure(
                     "requestTooLong",
                     "The request is too long for the BigBlueButton server. Shorten long parameters such as welcome."
                 ),
@@ -76,7 +76,7 @@ public sealed class BbbHttp(IOptions<MeetingOptions> options, TimeProvider time)
         var isPermanent = status is HttpStatusCode.MovedPermanently or HttpStatusCode.PermanentRedirect;
         if (isPermanent || target.Scheme != address.Scheme)
         {
-            return BbbResponse.Failed(BbbResponse.Redirected, message);
+            return BbbResponse.CreateFailure(BbbResponse.RedirectedKey, message);
         }
 
         throw new IOException(message);

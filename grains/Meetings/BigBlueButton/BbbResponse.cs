@@ -15,8 +15,8 @@ internal sealed record BbbResponse(
     ImmutableArray<BbbMeeting> Meetings
 )
 {
-    public const string ChecksumError = "checksumError";
-    public const string Redirected = "redirected";
+    public const string ChecksumErrorKey = "checksumError";
+    public const string RedirectedKey = "redirected";
 
     private const int MaxValues = 200;
     private const int MaxDepth = 32;
@@ -31,7 +31,7 @@ internal sealed record BbbResponse(
         MaxCharactersInDocument = 32 << 20,
     };
 
-    public static BbbResponse Failed(string key, string message) => new(IsSuccess: false, key, message, [], []);
+    public static BbbResponse CreateFailure(string key, string message) => new(IsSuccess: false, key, message, [], []);
 
     /// <summary>Parses a response from a seekable stream.</summary>
     /// <exception cref="IOException">The body is not a valid BigBlueButton response.</exception>

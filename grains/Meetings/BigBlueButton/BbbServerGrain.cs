@@ -16,49 +16,49 @@ internal sealed partial class BbbServerGrain(
     /// How long the grain keeps polling at the fast rate (<c>Bbb:PollInterval</c>) after a caller asks about a meeting
     /// or creates a conference.
     /// </summary>
-    private static readonly TimeSpan s_activePollingDuration = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan s_fastPollingDuration = TimeSpan.FromMinutes(2);
 
     /// <summary>How long a new conference counts as extra load while its participants arrive.</summary>
-    private static readonly TimeSpan s_placementWindow = TimeSpan.FromMinutes(15);
+    private static readonly TimeSpan s_newConferenceLoadDuration = TimeSpan.FromMinutes(15);
 
     private static readonly TimeSpan s_minProbeInterval = TimeSpan.FromMilliseconds(300);
     private static readonly TimeSpan s_notifyTimeout = TimeSpan.FromSeconds(2);
 
     private readonly MeetingOptions _options = options.Value;
-    private readonly List<DateTimeOffset> _placements = [];
+    private readonly List<DateTimeOffset> _conferenceCreationTimes = [];
 
     /// <summary>
     /// The participant counts last sent successfully to each meeting grain. If a call fails, its entry stays out of
     /// date, so the counts are sent again after the next poll.
     /// </summary>
-    private readonly Dictionary<Guid, MeetingPresence> _notified = [];
+    private readonly Dictionary<Guid, MeetingPresence> _lastSentPresence = [];
 
     private Dictionary<Guid, MeetingPresence> _presenceByMeeting = [];
     private ImmutableArray<BbbMeeting> _meetings = [];
     private BbbServerStatus _status = new(Answers: true, 0, SilentSince: null, Problem: null, 0, 0, 0, AskedAt: null);
-    private DateTimeOffset _activeUntil;
+    private DateTimeOffset _fastPollingUntil;
     private DateTimeOffset _nextPoll;
     private DateTimeOffset _polledAt;
-    private Task _polling = Task.CompletedTask;
+    private Task _currentPoll = Task.CompletedTask;
 
     private string Name => this.GetId();
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
-        _activeUntil = time.GetUtcNow() + s_activePollingDuration;
-        this.RegisterGrainTimer(TickAsync, TimeSpan.Zero, _options.PollInterval);
+        _fastPollingUntil = time.GetUtcNow() + s_fastPollingDuration;
+        this.RegisterGrainTimer(PollIfDueAsync, TimeSpan.Zero, _options.PollInterval);
         return Task.CompletedTask;
     }
 
     public Task<BbbServerStatus> GetStatusAsync()
     {
-        _placements.RemoveAll(at => time.GetUtcNow() - at > s_placementWindow);
-        return Task.FromResult(_status with { Placed = _placements.Count });
+        _conferenceCreationTimes.RemoveAll(at => time.GetUtcNow() - at > s_newConferenceLoadDuration);
+        return Task.FromResult(_status with { Placed = _conferenceCreationTimes.Count });
     }
 
     public Task<MeetingPresence?> GetPresenceAsync(Guid meeting)
     {
-        _activeUntil = time.GetUtcNow() + s_activePollingDuration;
+        _fastPollingUntil = time.GetUtcNow() + s_fastPollingDuration;
         if (_presenceByMeeting.TryGetValue(meeting, out var presence))
         {
             return Task.FromResult<MeetingPresence?>(presence);
@@ -69,7 +69,7 @@ internal sealed partial class BbbServerGrain(
         );
     }
 
-    public Task<ImmutableArray<RunningConference>> GetRunningAsync() =>
+    public Task<ImmutableArray<RunningConference>> GetRunningConferencesAsync() =>
         Task.FromResult<ImmutableArray<RunningConference>>([
             .. _presenceByMeeting
                 .Where(meeting => meeting.Value.Running)
@@ -78,7 +78,7 @@ internal sealed partial class BbbServerGrain(
 
     public Task<ImmutableArray<MeetingAttendee>> GetAttendeesAsync(Guid meeting)
     {
-        _activeUntil = time.GetUtcNow() + s_activePollingDuration;
+        _fastPollingUntil = time.GetUtcNow() + s_fastPollingDuration;
         var id = $"{meeting:D}";
         return Task.FromResult(
             _meetings
@@ -91,7 +91,7 @@ internal sealed partial class BbbServerGrain(
     public async Task<bool> HasEndedAsync(Guid meeting)
     {
         // A poll in progress may have started before the conference was created, so wait for it and poll again.
-        for (var polls = _polling.IsCompleted ? 1 : 2; polls > 0 && _status.Answers; polls--)
+        for (var polls = _currentPoll.IsCompleted ? 1 : 2; polls > 0 && _status.Answers; polls--)
         {
             await PollAsync();
         }
@@ -99,17 +99,17 @@ internal sealed partial class BbbServerGrain(
         return _status.Answers && !_presenceByMeeting.ContainsKey(meeting);
     }
 
-    public Task RecordPlacementAsync()
+    public Task RecordNewConferenceAsync()
     {
-        _activeUntil = time.GetUtcNow() + s_activePollingDuration;
-        _placements.Add(time.GetUtcNow());
+        _fastPollingUntil = time.GetUtcNow() + s_fastPollingDuration;
+        _conferenceCreationTimes.Add(time.GetUtcNow());
         return Task.CompletedTask;
     }
 
     public async Task<BbbServerStatus> ProbeAsync()
     {
-        _activeUntil = time.GetUtcNow() + s_activePollingDuration;
-        if (!_polling.IsCompleted || time.GetUtcNow() - _polledAt >= s_minProbeInterval)
+        _fastPollingUntil = time.GetUtcNow() + s_fastPollingDuration;
+        if (!_currentPoll.IsCompleted || time.GetUtcNow() - _polledAt >= s_minProbeInterval)
         {
             await PollAsync();
         }
@@ -119,8 +119,8 @@ internal sealed partial class BbbServerGrain(
 
     public async Task RefreshAsync()
     {
-        _activeUntil = time.GetUtcNow() + s_activePollingDuration;
-        if (!_polling.IsCompleted)
+        _fastPollingUntil = time.GetUtcNow() + s_fastPollingDuration;
+        if (!_currentPoll.IsCompleted)
         {
             // A poll is in progress and may be using the old URL or secret. Wait for it to finish, then poll again.
             await PollAsync();
@@ -129,10 +129,10 @@ internal sealed partial class BbbServerGrain(
         await PollAsync();
     }
 
-    private async Task TickAsync(CancellationToken cancellationToken)
+    private async Task PollIfDueAsync(CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
-        if (now < _activeUntil || now >= _nextPoll || _presenceByMeeting.Values.Any(presence => presence.Running))
+        if (now < _fastPollingUntil || now >= _nextPoll || _presenceByMeeting.Values.Any(presence => presence.Running))
         {
             await PollAsync();
             _nextPoll = time.GetUtcNow() + _options.IdlePollInterval;
@@ -142,12 +142,12 @@ internal sealed partial class BbbServerGrain(
     /// <summary>Starts a poll, or returns the one in progress so that concurrent callers share it.</summary>
     private Task PollAsync()
     {
-        if (_polling.IsCompleted)
+        if (_currentPoll.IsCompleted)
         {
-            _polling = PollNowAsync();
+            _currentPoll = PollNowAsync();
         }
 
-        return _polling;
+        return _currentPoll;
     }
 
     private async Task PollNowAsync()
@@ -160,11 +160,11 @@ internal sealed partial class BbbServerGrain(
             meetings = (await servers.ReadOrCachedAsync()).All.ContainsKey(Name)
                 ? await bbb.GetMeetingsAsync(Name, CancellationToken.None)
                 : [];
-            instruments.Polls.Count("Done");
+            instruments.Polls.Increment("Done");
         }
         catch (IOException exception)
         {
-            instruments.Polls.Count("Failed");
+            instruments.Polls.Increment("Failed");
             if (_status.Answers)
             {
                 LogUnreachable(Name, exception.Message);
@@ -213,29 +213,29 @@ internal sealed partial class BbbServerGrain(
             0,
             polledAt
         );
-        await NotifyAsync(polledAt);
+        await SendPresenceAsync(polledAt);
     }
 
     /// <summary>
     /// Sends the new participant counts to each meeting grain whose counts changed or whose conference ended.
     /// </summary>
-    private async Task NotifyAsync(DateTimeOffset polledAt)
+    private async Task SendPresenceAsync(DateTimeOffset polledAt)
     {
         var changed = _presenceByMeeting.Where(current =>
-            !_notified.TryGetValue(current.Key, out var previous)
+            !_lastSentPresence.TryGetValue(current.Key, out var previous)
             || previous with { At = current.Value.At } != current.Value
         );
-        var ended = _notified
+        var ended = _lastSentPresence
             .Keys.Where(meeting => !_presenceByMeeting.ContainsKey(meeting))
             .Select(meeting => KeyValuePair.Create(meeting, MeetingPresence.Empty(polledAt)));
         var changes = changed.Concat(ended).ToList();
         foreach (var batch in changes.Chunk(NotifyBatchSize))
         {
-            await Task.WhenAll(batch.Select(change => NotifyAsync(change.Key, change.Value)));
+            await Task.WhenAll(batch.Select(change => SendPresenceAsync(change.Key, change.Value)));
         }
     }
 
-    private async Task NotifyAsync(Guid meeting, MeetingPresence presence)
+    private async Task SendPresenceAsync(Guid meeting, MeetingPresence presence)
     {
         try
         {
@@ -252,11 +252,11 @@ internal sealed partial class BbbServerGrain(
 
         if (_presenceByMeeting.ContainsKey(meeting))
         {
-            _notified[meeting] = presence;
+            _lastSentPresence[meeting] = presence;
         }
         else
         {
-            _notified.Remove(meeting);
+            _lastSentPresence.Remove(meeting);
         }
     }
 

@@ -7,7 +7,7 @@ public sealed class BbbServerStore(Tables tables)
         tables.ListAsync(
             "SELECT name, pool, settings FROM bbb_server ORDER BY name",
             parameters: null,
-            row => new AddedBbbServer(row.GetString(0), row.TextOrNull(1), row.Json<BbbServerOptions>(2)),
+            row => new AddedBbbServer(row.GetString(0), row.GetStringOrNull(1), row.Json<BbbServerOptions>(2)),
             cancellationToken
         );
 

@@ -35,7 +35,7 @@ public sealed record ServerCheck(
     [JsonIgnore]
     public string? French { get; private init; }
 
-    internal ServerCheck Failed(string problem, string remedy, string french) =>
+    internal ServerCheck WithFailure(string problem, string remedy, string french) =>
         this with
         {
             Problem = problem,

@@ -1,18 +1,18 @@
 namespace Actors.Meetings;
 
 /// <summary>The data for one invitation or cancellation email.</summary>
-/// <param name="Link">The link's number within the meeting.</param>
+/// <param name="LinkNumber">The link's number within the meeting.</param>
 /// <param name="Sequence">The revision number of the calendar event (RFC 5545, section 3.8.7.4).</param>
-/// <param name="Created">When the link was created.</param>
+/// <param name="LinkCreatedAt">When the link was created.</param>
 /// <param name="At">When the invitation was requested or the link was revoked.</param>
 internal sealed record Invitation(
     Guid Meeting,
-    int Link,
+    int LinkNumber,
     int Sequence,
     bool IsCancelled,
     MeetingContent Content,
     LinkContent Person,
-    DateTimeOffset Created,
+    DateTimeOffset LinkCreatedAt,
     DateTimeOffset At,
     string Url
 );

@@ -16,15 +16,15 @@ public sealed class InvitationTexts
     public TimeZoneInfo Zone { get; }
 
     /// <summary>Gets the location shown in the calendar event when the meeting has no physical place.</summary>
-    public string Video => _isFrench ? "Visioconférence" : "Video conference";
+    public string DefaultLocation => _isFrench ? "Visioconférence" : "Video conference";
 
     /// <summary>
     /// Returns the texts for a locale. Times are shown in <paramref name="zone"/>, because the recipient's time zone is
     /// unknown.
     /// </summary>
-    public static InvitationTexts For(string locale, TimeZoneInfo zone) => new(locale != "en", zone);
+    public static InvitationTexts ForLocale(string locale, TimeZoneInfo zone) => new(locale != "en", zone);
 
-    internal string Subject(Invitation invitation)
+    internal string GetSubject(Invitation invitation)
     {
         if (invitation.IsCancelled)
         {
@@ -34,13 +34,15 @@ public sealed class InvitationTexts
         return (_isFrench ? "Rendez-vous : " : "Meeting: ") + invitation.Content.Name;
     }
 
-    internal string Text(Invitation invitation)
+    internal string GetTextBody(Invitation invitation)
     {
         var lines = string.Concat(GetParagraphs(invitation).Select(line => line + "\n\n"));
-        return invitation.IsCancelled ? lines : $"{lines}{Link}\n{invitation.Url}\n\n{GetPrivacyNotice(invitation)}\n";
+        return invitation.IsCancelled
+            ? lines
+            : $"{lines}{LinkLabel}\n{invitation.Url}\n\n{GetDoNotShareWarning(invitation)}\n";
     }
 
-    internal string Html(Invitation invitation)
+    internal string GetHtmlBody(Invitation invitation)
     {
         var lines = string.Concat(GetParagraphs(invitation).Select(line => $"<p>{WebUtility.HtmlEncode(line)}</p>"));
         const string button =
@@ -49,17 +51,18 @@ public sealed class InvitationTexts
         const string page = "font-family:sans-serif;font-size:16px;line-height:1.5";
         var label = _isFrench ? "Entrer dans la salle" : "Enter the room";
         var link = $"<p><a href=\"{WebUtility.HtmlEncode(invitation.Url)}\" style=\"{button}\">{label}</a></p>";
-        var notice = WebUtility.HtmlEncode(GetPrivacyNotice(invitation));
+        var notice = WebUtility.HtmlEncode(GetDoNotShareWarning(invitation));
         var body = invitation.IsCancelled ? lines : $"{lines}{link}<p>{notice}</p>";
         var language = _isFrench ? "fr" : "en";
         return $"<!doctype html><html lang=\"{language}\"><body style=\"{page}\">{body}</body></html>";
     }
 
-    internal string Description(Invitation invitation) => $"{Link} {invitation.Url}\n{GetPrivacyNotice(invitation)}";
+    internal string GetCalendarDescription(Invitation invitation) =>
+        $"{LinkLabel} {invitation.Url}\n{GetDoNotShareWarning(invitation)}";
 
     /// <summary>Returns the title and body of the push reminder that is sent shortly before the meeting.</summary>
     /// <param name="locale"><c>en</c> for English. Any other value selects French.</param>
-    internal static (string Summary, string Body) Reminder(
+    internal static (string Summary, string Body) GetPushReminder(
         string name,
         DateTimeOffset start,
         string locale,
@@ -73,7 +76,7 @@ public sealed class InvitationTexts
             : ($"Bientôt : {line}", $"Votre rendez-vous commence à {clock} ({zone.Id}). Un clic vous y mène.");
     }
 
-    private string Link => _isFrench ? "Votre lien personnel :" : "Your personal link:";
+    private string LinkLabel => _isFrench ? "Votre lien personnel :" : "Your personal link:";
 
     private IEnumerable<string> GetParagraphs(Invitation invitation)
     {
@@ -92,7 +95,7 @@ public sealed class InvitationTexts
         yield return _isFrench
             ? $"vous êtes invité(e) au rendez-vous « {invitation.Content.Name} »."
             : $"you are invited to the meeting “{invitation.Content.Name}”.";
-        if (Appointment.GetTimeRange(invitation, Zone) is { } time)
+        if (CalendarAttachment.GetTimeRange(invitation, Zone) is { } time)
         {
             yield return FormatTime(time.Start);
         }
@@ -108,7 +111,7 @@ public sealed class InvitationTexts
         }
     }
 
-    private string GetPrivacyNotice(Invitation invitation)
+    private string GetDoNotShareWarning(Invitation invitation)
     {
         if (invitation.Person.IsSingle)
         {
@@ -129,7 +132,7 @@ public sealed class InvitationTexts
         var day = local.Day.ToString(CultureInfo.InvariantCulture);
         var year = local.Year.ToString(CultureInfo.InvariantCulture);
         return _isFrench
-            ? $"{FrenchDates.Day(local.DayOfWeek)} {day} {FrenchDates.Month(local.Month)} {year} à {clock} ({Zone.Id})"
+            ? $"{FrenchDates.GetDayName(local.DayOfWeek)} {day} {FrenchDates.GetMonthName(local.Month)} {year} à {clock} ({Zone.Id})"
             : local.ToString("dddd d MMMM yyyy 'at' HH:mm", CultureInfo.InvariantCulture) + $" ({Zone.Id})";
     }
 }

@@ -14,13 +14,13 @@ internal sealed class ConferenceEndPoller(
 {
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        await FanOut.ForEachAsync(
+        await FanOut.ForEachSequentiallyAsync(
             await events.ListAsync(cancellationToken),
             async conference =>
             {
                 var server = grains.GetBbbServerGrain(conference.Server);
                 var presence = await server.GetPresenceAsync(conference.Meeting).WaitAsync(cancellationToken);
-                await events.EndIfOverAsync(conference, presence);
+                await events.QueueEventIfEndedAsync(conference, presence);
             },
             cancellationToken
         );

@@ -10,10 +10,10 @@ namespace Actors.Meetings;
 /// </summary>
 internal sealed class MeetingEvents(Tables tables)
 {
-    private const string Select = "SELECT meeting, server, data FROM webhook_conference";
+    private const string SelectSql = "SELECT meeting, server, data FROM webhook_conference";
 
     public ValueTask<ImmutableArray<StartedConference>> ListAsync(CancellationToken cancellationToken) =>
-        tables.ListAsync(Select, parameters: null, Read, cancellationToken);
+        tables.ListAsync(SelectSql, parameters: null, Read, cancellationToken);
 
     /// <summary>
     /// Records the status that a BigBlueButton server reports for a meeting. Writes only when the conference starts,
@@ -22,7 +22,7 @@ internal sealed class MeetingEvents(Tables tables)
     public async Task RecordStatusAsync(Guid meeting, string server, MeetingContent content, MeetingPresence presence)
     {
         var known = await tables.FindAsync(
-            $"{Select} WHERE meeting = @meeting",
+            $"{SelectSql} WHERE meeting = @meeting",
             new { meeting },
             Read,
             CancellationToken.None
@@ -48,13 +48,13 @@ internal sealed class MeetingEvents(Tables tables)
         }
         else if (known is not null)
         {
-            await EndIfOverAsync(known, presence);
+            await QueueEventIfEndedAsync(known, presence);
         }
     }
 
     /// <summary>If the conference has ended, queues its <c>meeting.ended</c> event and deletes its row.</summary>
     /// <param name="presence">The conference's status, or null if the BigBlueButton server has not responded.</param>
-    public async Task EndIfOverAsync(StartedConference conference, MeetingPresence? presence)
+    public async Task QueueEventIfEndedAsync(StartedConference conference, MeetingPresence? presence)
     {
         var (meeting, _, data) = conference;
         if (presence is { Running: false } && presence.At >= data.StartedAt)
@@ -77,7 +77,7 @@ internal sealed class MeetingEvents(Tables tables)
     }
 
     private static StartedConference Read(DbDataReader row) =>
-        new(row.Uuid(0), row.GetString(1), row.Json<ConferenceData>(2));
+        new(row.GetUuid(0), row.GetString(1), row.Json<ConferenceData>(2));
 }
 
 /// <summary>A conference that has started and has no <c>meeting.ended</c> event yet.</summary>

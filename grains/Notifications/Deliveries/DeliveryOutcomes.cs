@@ -11,19 +11,21 @@ internal static class DeliveryOutcomes
     /// The devices that the user had when notified. Null if the notification was stored by an older version of Actors.
     /// </param>
     /// <param name="readAt">When the user acknowledged or dismissed the notification, or null.</param>
-    public static IReadOnlyList<DeviceFate> Explain(
+    public static IReadOnlyList<DevicePushOutcome> GetDeviceOutcomes(
         IReadOnlyList<NotifiedDevice>? devices,
-        IEnumerable<TracedDelivery> deliveries,
+        IEnumerable<DeliveryDetails> deliveries,
         DateTimeOffset? readAt
     )
     {
         var knownDevices = devices
             ?? deliveries.Select(delivery => new NotifiedDevice(delivery.Info.Device, delivery.Service));
-        var outcomes = new List<DeviceFate>();
+        var outcomes = new List<DevicePushOutcome>();
         foreach (var device in knownDevices)
         {
             var delivery = deliveries.FirstOrDefault(candidate => candidate.Info.Device == device.Id);
-            outcomes.Add(delivery is null ? ExplainMissingDelivery(device) : ExplainDelivery(device, delivery, readAt));
+            outcomes.Add(
+                delivery is null ? GetOutcomeWithoutDelivery(device) : GetDeliveryOutcome(device, delivery, readAt)
+            );
         }
 
         if (outcomes.Count == 0)
@@ -34,13 +36,17 @@ internal static class DeliveryOutcomes
         return outcomes;
     }
 
-    private static DeviceFate ExplainMissingDelivery(NotifiedDevice device) =>
+    private static DevicePushOutcome GetOutcomeWithoutDelivery(NotifiedDevice device) =>
         new(device.Name, device.Hold is PushFate.DeviceOff or PushFate.Muted ? device.Hold.Value : PushFate.Unknown);
 
-    private static DeviceFate ExplainDelivery(NotifiedDevice device, TracedDelivery delivery, DateTimeOffset? readAt)
+    private static DevicePushOutcome GetDeliveryOutcome(
+        NotifiedDevice device,
+        DeliveryDetails delivery,
+        DateTimeOffset? readAt
+    )
     {
         var info = delivery.Info;
-        var isHeld = device.Hold is PushFate.QuietHours && info.Attempts == 0;
+        var isDeferredByQuietHours = device.Hold is PushFate.QuietHours && info.Attempts == 0;
         (PushFate Fate, DateTimeOffset? At) result = info.State switch
         {
             _ when info.Shown is not null => (PushFate.Shown, info.Shown),
@@ -49,10 +55,13 @@ internal static class DeliveryOutcomes
             DeliveryState.Failed => (PushFate.Refused, info.LastAttempt),
             _ when info.LastStatus is 401 or 403 => (PushFate.KeysRefused, info.LastAttempt),
             DeliveryState.Expired when readAt < delivery.Expires => (PushFate.AlreadyRead, readAt),
-            _ when isHeld && delivery.Due >= delivery.Expires => (PushFate.ExpiredInQuietHours, delivery.Expires),
+            _ when isDeferredByQuietHours && delivery.Due >= delivery.Expires => (
+                PushFate.ExpiredInQuietHours,
+                delivery.Expires
+            ),
             DeliveryState.Expired => (PushFate.Expired, info.LastAttempt ?? delivery.Expires),
             DeliveryState.Retrying => (PushFate.Retrying, delivery.Due),
-            _ => (isHeld ? PushFate.QuietHours : PushFate.Waiting, delivery.Due),
+            _ => (isDeferredByQuietHours ? PushFate.QuietHours : PushFate.Waiting, delivery.Due),
         };
         return new(device.Name, result.Fate, result.At, info.LastStatus is 0 ? null : info.LastStatus);
     }

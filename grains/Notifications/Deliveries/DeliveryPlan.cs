@@ -48,7 +48,10 @@ internal static class DeliveryPlan
     /// Records for each device whether its delivery was skipped or deferred, and why. Staff see this in the message
     /// history. It must be recorded now, because the user's preferences may change later.
     /// </summary>
-    public static List<NotifiedDevice> Explain(List<StoredDevice> devices, ImmutableArray<NewDelivery> plan) =>
+    public static List<NotifiedDevice> CreateDeviceSnapshots(
+        List<StoredDevice> devices,
+        ImmutableArray<NewDelivery> plan
+    ) =>
         devices.ConvertAll(device => new NotifiedDevice(
             device.Id,
             device.Name ?? device.Label,

@@ -10,13 +10,13 @@ internal static class DeliveryRows
 
     /// <summary>Returns the INSERT statement. Pass the result of <see cref="ToJson"/> as <c>@deliveries</c>.</summary>
     /// <param name="condition">A SQL condition. If it is false, no rows are inserted.</param>
-    public static string Insert(Tables tables, string condition) =>
+    public static string BuildInsertSql(Tables tables, string condition) =>
         $"""
             INSERT INTO push_delivery (notification, device, kind, user_id, message, priority, origin, part,
                 endpoint, p256dh, auth, queued, due, expires)
               SELECT notification, device, kind, user_id, message, priority, origin, part,
                 endpoint, p256dh, auth, queued, due, expires
-              FROM {tables.JsonRows("@deliveries", Columns)} WHERE {condition} ON CONFLICT DO NOTHING
+              FROM {tables.JsonRowsSql("@deliveries", Columns)} WHERE {condition} ON CONFLICT DO NOTHING
             """;
 
     public static string ToJson(ImmutableArray<NewDelivery> deliveries) =>

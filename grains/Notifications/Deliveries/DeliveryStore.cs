@@ -11,11 +11,11 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
     public const string InfoColumns =
         "notification, user_id, device, state, attempts, last_status, last_attempt, shown_at";
 
-    private const string Waiting = "state < 2";
+    private const string IsWaitingSql = "state < 2";
 
-    private const string InQueue = "d.state < 2 AND d.origin = @origin AND d.part = @part AND d.priority = ";
+    private const string InQueueSql = "d.state < 2 AND d.origin = @origin AND d.part = @part AND d.priority = ";
 
-    private const string DeleteSubscriber = "DELETE FROM push_subscriber WHERE user_id = @user AND device = @device";
+    private const string DeleteSubscriberSql = "DELETE FROM push_subscriber WHERE user_id = @user AND device = @device";
 
     /// <summary>Returns a queue's due deliveries, ordered by priority and then by due time.</summary>
     /// <param name="limit">The batch size, 1 to 1,000.</param>
@@ -36,7 +36,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
                     SELECT d.notification, d.user_id, d.device, d.kind, d.message, d.priority, d.origin, d.part,
                       d.endpoint, d.p256dh, d.auth, d.queued, d.due, d.expires, m.content, d.attempts
                     FROM push_delivery d JOIN push_message m ON m.id = d.message
-                    WHERE {InQueue} @priority AND d.due <= @now ORDER BY d.due LIMIT @limit
+                    WHERE {InQueueSql} @priority AND d.due <= @now ORDER BY d.due LIMIT @limit
                     """,
                     new
                     {
@@ -59,11 +59,11 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         tables.FindAsync(
             $"""
             SELECT min(due) FROM (
-              SELECT min(d.due) AS due FROM push_delivery d WHERE {InQueue} 0
-              UNION ALL SELECT min(d.due) FROM push_delivery d WHERE {InQueue} 1) AS priority
+              SELECT min(d.due) AS due FROM push_delivery d WHERE {InQueueSql} 0
+              UNION ALL SELECT min(d.due) FROM push_delivery d WHERE {InQueueSql} 1) AS priority
             """,
             new { origin = queue.Origin, part = queue.Part },
-            row => row.TimeOrNull(0),
+            row => row.GetTimeOrNull(0),
             cancellationToken
         );
 
@@ -80,7 +80,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
             $"""
             WITH RECURSIVE queue (origin, part) AS (
               SELECT origin, part FROM (
-                SELECT origin, part FROM push_delivery WHERE {Waiting} ORDER BY origin, part LIMIT 1) AS first
+                SELECT origin, part FROM push_delivery WHERE {IsWaitingSql} ORDER BY origin, part LIMIT 1) AS first
               UNION ALL
               SELECT d.origin, d.part FROM queue JOIN push_delivery d ON d.place = (
                 SELECT n.place FROM push_delivery n
@@ -104,7 +104,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
     /// Stores a batch of results and their webhook events in one transaction. Only pending and retrying deliveries are
     /// updated. The attempt count is incremented if <see cref="DeliveryResult.IsAttempt"/> is true.
     /// </summary>
-    internal async ValueTask RecordAsync(
+    internal async ValueTask StoreResultsAsync(
         ImmutableArray<DeliveryResult> results,
         CancellationToken cancellationToken,
         WebhookEvent[]? events = null
@@ -119,8 +119,8 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
             UPDATE push_delivery SET state = item.new_state, attempts = attempts + item.attempt, due = item.next,
               last_status = CASE WHEN item.attempt = 1 THEN item.status ELSE last_status END,
               last_attempt = CASE WHEN item.attempt = 1 THEN item.at ELSE last_attempt END
-            FROM {tables.JsonRows("@results", ResultColumns)}
-            WHERE notification = item.id AND device = item.to_device AND kind = item.what AND {Waiting}
+            FROM {tables.JsonRowsSql("@results", ResultColumns)}
+            WHERE notification = item.id AND device = item.to_device AND kind = item.what AND {IsWaitingSql}
             """,
             new
             {
@@ -168,9 +168,9 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
             row.GetString(2),
             (DeliveryState)row.GetInt32(3),
             row.GetInt32(4),
-            (int?)row.NumberOrNull(5),
-            row.TimeOrNull(6),
-            row.TimeOrNull(7)
+            (int?)row.GetInt64OrNull(5),
+            row.GetTimeOrNull(6),
+            row.GetTimeOrNull(7)
         );
 
     /// <summary>
@@ -198,12 +198,12 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
             WHERE user_id = @user AND state = 2 GROUP BY device ORDER BY device
             """,
             new { user },
-            row => new DeviceSuccess(row.GetString(0), row.Time(1)),
+            row => new DeviceSuccess(row.GetString(0), row.GetTime(1)),
             cancellationToken
         );
 
     /// <summary>Redirects a device's pending deliveries to its new subscription.</summary>
-    internal async ValueTask RedirectAsync(
+    internal async ValueTask UpdatePendingTargetAsync(
         string user,
         string device,
         PushTarget target,
@@ -213,7 +213,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
             $"""
             UPDATE push_delivery SET origin = @Origin, part = @Part, endpoint = @Endpoint, p256dh = @p256dh,
               auth = @auth
-            WHERE user_id = @user AND device = @device AND {Waiting}
+            WHERE user_id = @user AND device = @device AND {IsWaitingSql}
             """,
             new
             {
@@ -237,7 +237,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
     ) =>
         await tables.WriteAsync(
             $"""
-            {DeleteSubscriber};
+            {DeleteSubscriberSql};
             INSERT INTO push_subscriber (endpoint, user_id, device) VALUES (@endpoint, @user, @device)
             """,
             new
@@ -250,14 +250,14 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         );
 
     internal async ValueTask ReleaseEndpointAsync(string user, string device, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(DeleteSubscriber, new { user, device }, cancellationToken);
+        await tables.WriteAsync(DeleteSubscriberSql, new { user, device }, cancellationToken);
 
     /// <summary>Returns the user who most recently registered a push endpoint URL, or null.</summary>
     public ValueTask<string?> FindOwnerAsync(string endpoint, CancellationToken cancellationToken) =>
         tables.FindAsync(
             "SELECT user_id FROM push_subscriber WHERE endpoint = @endpoint ORDER BY place DESC LIMIT 1",
             new { endpoint },
-            row => row.TextOrNull(0),
+            row => row.GetStringOrNull(0),
             cancellationToken
         );
 
@@ -300,7 +300,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
     /// <summary>Cancels a device's pending deliveries by marking them <see cref="DeliveryState.Gone"/>.</summary>
     internal async ValueTask CancelAsync(string user, string device, CancellationToken cancellationToken)
     {
-        const string Unsent = $"user_id = @user AND device = @device AND {Waiting}";
+        const string Unsent = $"user_id = @user AND device = @device AND {IsWaitingSql}";
         WebhookEvent[] events =
         [
             .. await tables.ListAsync(
@@ -364,10 +364,10 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
             $"""
             SELECT origin, count(*), min(CASE WHEN state = 0 AND due > queued THEN due ELSE queued END)
             FROM push_delivery
-            WHERE {Waiting} AND (state = 1 OR due <= @now) GROUP BY origin ORDER BY origin LIMIT @limit
+            WHERE {IsWaitingSql} AND (state = 1 OR due <= @now) GROUP BY origin ORDER BY origin LIMIT @limit
             """,
             new { now, limit },
-            row => new QueueLength(row.GetString(0), row.GetInt64(1), row.Time(2)),
+            row => new QueueLength(row.GetString(0), row.GetInt64(1), row.GetTime(2)),
             cancellationToken
         );
 
@@ -401,14 +401,14 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
                 new PushTarget(
                     new PushQueueKey(row.GetString(6), row.GetInt32(7)),
                     row.GetString(8),
-                    row.Bytes(9),
-                    row.Bytes(10)
+                    row.GetByteArray(9),
+                    row.GetByteArray(10)
                 ),
-                row.Time(11),
-                row.Time(12),
-                row.Time(13)
+                row.GetTime(11),
+                row.GetTime(12),
+                row.GetTime(13)
             ),
-            row.Bytes(14),
+            row.GetByteArray(14),
             row.GetInt32(15)
         );
 }

@@ -36,7 +36,7 @@ internal sealed partial class PushQueueGrain
         {
             // Count an unexpected exception as a failed attempt. The delivery then backs off and eventually expires,
             // instead of blocking the queue.
-            LogFault(exception, due.Delivery.Notification);
+            LogUnexpectedError(exception, due.Delivery.Notification);
             HandleResponse(due, new PushResponse(PushAnswerKind.Retry, Status: 0, Detail: exception.GetType().Name));
         }
         finally
@@ -56,8 +56,8 @@ internal sealed partial class PushQueueGrain
             delivery.Target.P256dh.ToArray(),
             delivery.Target.Auth.ToArray(),
             isRemoval
-                ? PushPayload.CreateRemove(delivery.Notification)
-                : PushPayload.CreateShow(delivery.Notification, content),
+                ? PushPayload.CreateRemovePayload(delivery.Notification)
+                : PushPayload.CreateShowPayload(delivery.Notification, content),
             DeliveryRules.GetTtlSeconds(content, delivery, now),
             isRemoval ? null : content.Urgency.ToText(),
             Topics.Create(delivery, content)
@@ -70,20 +70,20 @@ internal sealed partial class PushQueueGrain
         _results.Add(
             (due, DeliveryRules.GetResult(due, response, _options, now, Random.Shared.NextDouble()), response)
         );
-        var pausedBefore = _health.PausedUntil;
-        var wasDown = _health.IsDown;
-        if (_health.Record(response, now))
+        var pausedBefore = _circuitBreaker.PausedUntil;
+        var wasDown = _circuitBreaker.IsDown;
+        if (_circuitBreaker.RecordResponse(response, now))
         {
-            LogDown(Key.Origin, response.Detail);
+            LogServiceDown(Key.Origin, response.Detail);
         }
 
-        if (response.RetryAfter is not null && _health.PausedUntil > pausedBefore)
+        if (response.RetryAfter is not null && _circuitBreaker.PausedUntil > pausedBefore)
         {
-            NotifyOtherPartitions(queue => queue.PauseAsync(_health.PausedUntil));
+            NotifyOtherPartitions(queue => queue.PauseAsync(_circuitBreaker.PausedUntil));
         }
-        else if (wasDown && !_health.IsDown)
+        else if (wasDown && !_circuitBreaker.IsDown)
         {
-            LogUp(Key.Origin);
+            LogServiceRecovered(Key.Origin);
             NotifyOtherPartitions(static queue => queue.RecoverAsync());
         }
 
@@ -99,13 +99,13 @@ internal sealed partial class PushQueueGrain
                 LogPermanentFailure(Key.Origin, response.Status, response.Detail);
                 break;
             case PushAnswerKind.Retry when response.Status >= 400:
-                LogBusy(Key.Origin, response.Status);
+                LogRetryableStatus(Key.Origin, response.Status);
                 break;
         }
     }
 
     /// <summary>Stores all results received since the last call, in one transaction.</summary>
-    private async Task RecordAsync()
+    private async Task StoreResultsAsync()
     {
         if (_results.Count == 0)
         {
@@ -119,7 +119,11 @@ internal sealed partial class PushQueueGrain
             var events = DeliveryWebhookEvents.FromDeliveries(
                 results.Select(result => (result.Due.Delivery.User, result.Result))
             );
-            await deliveries.RecordAsync([.. results.Select(result => result.Result)], CancellationToken.None, events);
+            await deliveries.StoreResultsAsync(
+                [.. results.Select(result => result.Result)],
+                CancellationToken.None,
+                events
+            );
         }
         catch
         {
@@ -129,7 +133,7 @@ internal sealed partial class PushQueueGrain
 
         foreach (var (due, _, response) in results)
         {
-            _tracked.Remove(GetDeliveryKey(due));
+            _unfinishedKeys.Remove(GetDeliveryKey(due));
             NotifyUserGrain(due.Delivery, response);
         }
     }
@@ -165,10 +169,10 @@ internal sealed partial class PushQueueGrain
         Level = LogLevel.Warning,
         Message = "Push service {Origin} is unavailable ({Detail}). Retrying with backoff."
     )]
-    private partial void LogDown(string origin, string? detail);
+    private partial void LogServiceDown(string origin, string? detail);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Push service {Origin} is available again.")]
-    private partial void LogUp(string origin);
+    private partial void LogServiceRecovered(string origin);
 
     [LoggerMessage(
         Level = LogLevel.Error,
@@ -184,8 +188,8 @@ internal sealed partial class PushQueueGrain
     private partial void LogPermanentFailure(string origin, int status, string? detail);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Push service {Origin} returned retryable status {Status}.")]
-    private partial void LogBusy(string origin, int status);
+    private partial void LogRetryableStatus(string origin, int status);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "Notification {Notification} could not be sent.")]
-    private partial void LogFault(Exception exception, string notification);
+    private partial void LogUnexpectedError(Exception exception, string notification);
 }

@@ -15,7 +15,7 @@ internal sealed partial class PushQueueGrain(
     ILogger<PushQueueGrain> logger
 ) : Grain, IPushQueueGrain
 {
-    private const int ReadAhead = 256;
+    private const int ReadAheadCount = 256;
 
     /// <summary>
     /// How many concurrent requests, on top of <c>Push:Window</c>, are reserved for messages that have a single
@@ -26,15 +26,15 @@ internal sealed partial class PushQueueGrain(
     private static readonly TimeSpan s_maxTimerDelay = TimeSpan.FromHours(1);
 
     private readonly PushOptions _options = options.Value;
-    private readonly ServiceHealth _health = new();
-    private readonly List<DueDelivery> _ready = [];
-    private readonly HashSet<(string Notification, string Device, DeliveryKind Kind)> _tracked = [];
+    private readonly PushServiceCircuitBreaker _circuitBreaker = new();
+    private readonly List<DueDelivery> _buffer = [];
+    private readonly HashSet<(string Notification, string Device, DeliveryKind Kind)> _unfinishedKeys = [];
     private TaskCompletionSource _signal = NewSignal();
     private IGrainTimer? _timer;
-    private Task _pump = Task.CompletedTask;
+    private Task _sendLoop = Task.CompletedTask;
     private int _inFlight;
-    private bool _isWoken;
-    private bool _isEmpty;
+    private bool _shouldCheckDatabase;
+    private bool _hasLoadedAllDue;
     private bool _isStopping;
 
     private PushQueueKey Key => PushQueueKey.Parse(this.GetId());
@@ -42,7 +42,7 @@ internal sealed partial class PushQueueGrain(
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
         _timer = this.RegisterGrainTimer(
-            _ => PumpAsync(),
+            _ => RunSendLoopAsync(),
             new GrainTimerCreationOptions(TimeSpan.Zero, Timeout.InfiniteTimeSpan)
             {
                 Interleave = true,
@@ -60,26 +60,26 @@ internal sealed partial class PushQueueGrain(
     {
         _isStopping = true;
         _signal.TrySetResult();
-        await _pump.WaitAsync(cancellationToken);
+        await _sendLoop.WaitAsync(cancellationToken);
     }
 
     public Task WakeAsync()
     {
-        _isWoken = true;
+        _shouldCheckDatabase = true;
         _signal.TrySetResult();
-        SchedulePump(TimeSpan.Zero);
+        ScheduleSendLoop(TimeSpan.Zero);
         return Task.CompletedTask;
     }
 
     public Task PauseAsync(DateTimeOffset until)
     {
-        _health.Pause(until);
+        _circuitBreaker.Pause(until);
         return Task.CompletedTask;
     }
 
     public Task RecoverAsync()
     {
-        _health.Recover();
+        _circuitBreaker.Recover();
         return WakeAsync();
     }
 
@@ -88,29 +88,29 @@ internal sealed partial class PushQueueGrain(
     private static (string Notification, string Device, DeliveryKind Kind) GetDeliveryKey(DueDelivery due) =>
         (due.Delivery.Notification, due.Delivery.Device, due.Delivery.Kind);
 
-    private async Task PumpAsync()
+    private async Task RunSendLoopAsync()
     {
-        if (_pump.IsCompleted && !_isStopping)
+        if (_sendLoop.IsCompleted && !_isStopping)
         {
-            var pump = PumpUntilIdleAsync();
-            _pump = pump;
+            var pump = SendUntilIdleAsync();
+            _sendLoop = pump;
             await pump;
         }
     }
 
-    private async Task PumpUntilIdleAsync()
+    private async Task SendUntilIdleAsync()
     {
         try
         {
-            _isWoken = true;
-            while (await PumpOnceAsync()) { }
+            _shouldCheckDatabase = true;
+            while (await RunSendIterationAsync()) { }
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
             // The database is unavailable, so retry later. A delivery whose result was not stored may be sent twice.
             LogInterrupted(exception, Key.Origin, Key.Part);
             ClearBuffer();
-            SchedulePump(_options.SweepInterval);
+            ScheduleSendLoop(_options.SweepInterval);
         }
     }
 
@@ -119,40 +119,40 @@ internal sealed partial class PushQueueGrain(
     /// as allowed, and waits for a response or a <see cref="WakeAsync"/> call.
     /// </summary>
     /// <returns>False if the queue is idle, paused or stopping.</returns>
-    private async Task<bool> PumpOnceAsync()
+    private async Task<bool> RunSendIterationAsync()
     {
-        await RecordAsync();
-        var pause = _health.PausedUntil - time.GetUtcNow();
+        await StoreResultsAsync();
+        var pause = _circuitBreaker.PausedUntil - time.GetUtcNow();
         if (_isStopping || pause > TimeSpan.Zero)
         {
             ClearBuffer();
         }
         else
         {
-            await FillAsync();
-            SendReady();
+            await FillBufferAsync();
+            SendBufferedDeliveries();
         }
 
         if (_inFlight == 0 && _results.Count == 0)
         {
             if (_isStopping || pause > TimeSpan.Zero)
             {
-                SchedulePump(pause);
+                ScheduleSendLoop(pause);
                 return false;
             }
 
-            if (_ready.Count == 0 && !_isWoken)
+            if (_buffer.Count == 0 && !_shouldCheckDatabase)
             {
                 if (await deliveries.GetNextDueAsync(Key, CancellationToken.None) is { } next)
                 {
-                    SchedulePump(next - time.GetUtcNow());
+                    ScheduleSendLoop(next - time.GetUtcNow());
                 }
 
-                return _isWoken;
+                return _shouldCheckDatabase;
             }
         }
 
-        var canReadMore = _isWoken && !_isStopping && _health.PausedUntil <= time.GetUtcNow();
+        var canReadMore = _shouldCheckDatabase && !_isStopping && _circuitBreaker.PausedUntil <= time.GetUtcNow();
         if (_results.Count == 0 && !canReadMore && _inFlight > 0)
         {
             await _signal.Task;
@@ -166,18 +166,18 @@ internal sealed partial class PushQueueGrain(
     /// Loads due deliveries from the database into the buffer. Messages with a single recipient are placed before bulk
     /// messages.
     /// </summary>
-    private async Task FillAsync()
+    private async Task FillBufferAsync()
     {
-        if (_isWoken)
+        if (_shouldCheckDatabase)
         {
-            _isWoken = false;
-            _isEmpty = false;
-            await ReadAsync(DeliveryPriority.Direct, atFront: true);
+            _shouldCheckDatabase = false;
+            _hasLoadedAllDue = false;
+            await LoadDueDeliveriesAsync(DeliveryPriority.Direct, atFront: true);
         }
 
-        if (_ready.Count == 0 && !_isEmpty)
+        if (_buffer.Count == 0 && !_hasLoadedAllDue)
         {
-            _isEmpty = await ReadAsync(DeliveryPriority.Bulk, atFront: false) < ReadAhead;
+            _hasLoadedAllDue = await LoadDueDeliveriesAsync(DeliveryPriority.Bulk, atFront: false) < ReadAheadCount;
         }
     }
 
@@ -186,25 +186,25 @@ internal sealed partial class PushQueueGrain(
     /// or being sent.
     /// </summary>
     /// <returns>The number of deliveries added.</returns>
-    private async Task<int> ReadAsync(DeliveryPriority priority, bool atFront)
+    private async Task<int> LoadDueDeliveriesAsync(DeliveryPriority priority, bool atFront)
     {
         var due = await deliveries.ReadDueAsync(
             Key,
             priority,
             time.GetUtcNow(),
-            ReadAhead + _tracked.Count,
+            ReadAheadCount + _unfinishedKeys.Count,
             CancellationToken.None
         );
-        var added = due.Where(delivery => _tracked.Add(GetDeliveryKey(delivery))).ToList();
-        _ready.InsertRange(atFront ? 0 : _ready.Count, added);
+        var added = due.Where(delivery => _unfinishedKeys.Add(GetDeliveryKey(delivery))).ToList();
+        _buffer.InsertRange(atFront ? 0 : _buffer.Count, added);
         return added.Count;
     }
 
-    private void SendReady()
+    private void SendBufferedDeliveries()
     {
-        while (_ready is [var due, ..] && _inFlight < GetMaxInFlight(due.Delivery.Priority))
+        while (_buffer is [var due, ..] && _inFlight < GetMaxInFlight(due.Delivery.Priority))
         {
-            _ready.RemoveAt(0);
+            _buffer.RemoveAt(0);
             _inFlight++;
             _ = SendAsync(due);
         }
@@ -212,7 +212,7 @@ internal sealed partial class PushQueueGrain(
 
     private int GetMaxInFlight(DeliveryPriority priority)
     {
-        if (_health.IsDown)
+        if (_circuitBreaker.IsDown)
         {
             // While the push service is down, send one delivery at a time to find out when it is back.
             return 1;
@@ -223,13 +223,13 @@ internal sealed partial class PushQueueGrain(
 
     private void ClearBuffer()
     {
-        _tracked.ExceptWith(_ready.Select(GetDeliveryKey));
-        _ready.Clear();
-        _isEmpty = false;
-        _isWoken = true;
+        _unfinishedKeys.ExceptWith(_buffer.Select(GetDeliveryKey));
+        _buffer.Clear();
+        _hasLoadedAllDue = false;
+        _shouldCheckDatabase = true;
     }
 
-    private void SchedulePump(TimeSpan wait)
+    private void ScheduleSendLoop(TimeSpan wait)
     {
         if (!_isStopping)
         {

@@ -6,7 +6,7 @@ internal sealed class GroupStore(Tables tables)
     private string InsertMembersSql =>
         $"""
             INSERT INTO push_group_member (group_id, user_id, added)
-            SELECT @group, value, @at FROM {tables.JsonValues("@users")} AS item WHERE true ON CONFLICT DO NOTHING
+            SELECT @group, value, @at FROM {tables.JsonValuesSql("@users")} AS item WHERE true ON CONFLICT DO NOTHING
             """;
 
     /// <summary>
@@ -19,7 +19,7 @@ internal sealed class GroupStore(Tables tables)
         CancellationToken cancellationToken
     ) =>
         await tables.WriteAsync(
-            $"DELETE FROM push_group_member WHERE group_id = @group AND user_id NOT IN {tables.JsonValues("@users")}; {InsertMembersSql}",
+            $"DELETE FROM push_group_member WHERE group_id = @group AND user_id NOT IN {tables.JsonValuesSql("@users")}; {InsertMembersSql}",
             new
             {
                 group,
@@ -52,7 +52,7 @@ internal sealed class GroupStore(Tables tables)
         CancellationToken cancellationToken
     ) =>
         tables.WriteAsync(
-            $"DELETE FROM push_group_member WHERE group_id = @group AND user_id IN {tables.JsonValues("@users")}",
+            $"DELETE FROM push_group_member WHERE group_id = @group AND user_id IN {tables.JsonValuesSql("@users")}",
             new { group, users = JsonSerializer.Serialize(users) },
             cancellationToken
         );

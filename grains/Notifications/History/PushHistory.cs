@@ -69,7 +69,7 @@ public sealed class PushHistory(Tables tables)
         return ListReceiptsAsync(list, query, new { reference }, cancellationToken);
     }
 
-    public Task<ListPage<PushReceipt>> ListReceivedAsync(
+    public Task<ListPage<PushReceipt>> ListUserMessagesAsync(
         string user,
         ListQuery query,
         CancellationToken cancellationToken
@@ -183,18 +183,18 @@ public sealed class PushHistory(Tables tables)
                     Message: ReadMessage(row),
                     Id: row.GetString(9),
                     User: row.GetString(10),
-                    Read: row.TimeOrNull(11),
-                    Devices: row.JsonOrNull<NotifiedDevice[]>(12)
+                    Read: row.GetTimeOrNull(11),
+                    Devices: row.GetJsonOrNull<NotifiedDevice[]>(12)
                 ),
             cancellationToken
         );
         var deliveries = await tables.ListAsync(
             $"""
             SELECT {DeliveryStore.InfoColumns}, origin, due, expires FROM push_delivery
-            WHERE notification IN {tables.JsonValues("@ids")} AND kind = 0
+            WHERE notification IN {tables.JsonValuesSql("@ids")} AND kind = 0
             """,
             new { ids = ColumnTypes.Json(page.Items.Select(row => row.Id)) },
-            row => new TracedDelivery(DeliveryStore.ReadInfo(row), row.GetString(8), row.Time(9), row.Time(10)),
+            row => new DeliveryDetails(DeliveryStore.ReadInfo(row), row.GetString(8), row.GetTime(9), row.GetTime(10)),
             cancellationToken
         );
         var byNotification = deliveries.ToLookup(delivery => delivery.Info.Notification);
@@ -202,7 +202,7 @@ public sealed class PushHistory(Tables tables)
             row.User,
             row.Message,
             row.Read,
-            DeliveryOutcomes.Explain(row.Devices, byNotification[row.Id], row.Read)
+            DeliveryOutcomes.GetDeviceOutcomes(row.Devices, byNotification[row.Id], row.Read)
         ));
     }
 
@@ -221,7 +221,7 @@ public sealed class PushHistory(Tables tables)
                 {
                     message = row.GetString(0),
                     hash = GetReference(row.GetString(0)),
-                    words = GetSearchKey(ContentCodec.Decode(row.Bytes(1))),
+                    words = GetSearchKey(ContentCodec.Decode(row.GetByteArray(1))),
                 },
                 cancellationToken
             );
@@ -233,7 +233,7 @@ public sealed class PushHistory(Tables tables)
             await tables.WriteAsync(
                 $"""
                 UPDATE push_message SET reference = item.hash, search_key = item.words
-                FROM {tables.JsonRows(
+                FROM {tables.JsonRowsSql(
                     "@rows",
                     "message text, hash text, words text"
                 )} WHERE push_message.id = item.message
@@ -244,23 +244,24 @@ public sealed class PushHistory(Tables tables)
         }
     }
 
-    private static GroupMembership ReadMember(DbDataReader row) => new(row.GetString(0), row.GetString(1), row.Time(2));
+    private static GroupMembership ReadMember(DbDataReader row) =>
+        new(row.GetString(0), row.GetString(1), row.GetTime(2));
 
     private static ListedMessage ReadMessage(DbDataReader row)
     {
-        var content = ContentCodec.Decode(row.Bytes(1));
+        var content = ContentCodec.Decode(row.GetByteArray(1));
         // Hide the body of a message that delivers a print PIN. Anyone who sees the PIN could print the file.
-        var body = PrivateUsers.IsPrivate(row.TextOrNull(4)) ? "" : content.Body;
+        var body = PrivateUsers.IsPrivate(row.GetStringOrNull(4)) ? "" : content.Body;
         return new(
             GetReference(row.GetString(0)),
             content.Origin,
             content.Summary,
             body,
             content.Urgency is Urgency.High,
-            row.Time(2),
-            row.Time(3),
-            row.TextOrNull(4),
-            row.TextOrNull(5),
+            row.GetTime(2),
+            row.GetTime(3),
+            row.GetStringOrNull(4),
+            row.GetStringOrNull(5),
             row.GetInt32(6),
             row.GetInt32(7),
             row.GetBoolean(8)

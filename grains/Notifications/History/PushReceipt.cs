@@ -6,5 +6,5 @@ public sealed record PushReceipt(
     string User,
     ListedMessage Message,
     DateTimeOffset? Read,
-    IReadOnlyList<DeviceFate> Devices
+    IReadOnlyList<DevicePushOutcome> Devices
 );

@@ -98,7 +98,7 @@ internal sealed partial class MessageGrain(
         _isFanningOut = true;
         _timer?.Dispose();
         _timer = this.RegisterGrainTimer(
-            token => NotifyAsync(message, token),
+            token => NotifyRecipientsAsync(message, token),
             new GrainTimerCreationOptions(TimeSpan.Zero, Timeout.InfiniteTimeSpan)
             {
                 Interleave = true,
@@ -107,13 +107,13 @@ internal sealed partial class MessageGrain(
         );
     }
 
-    private async Task NotifyAsync(StoredMessage message, CancellationToken cancellationToken)
+    private async Task NotifyRecipientsAsync(StoredMessage message, CancellationToken cancellationToken)
     {
         try
         {
             if (DecodeOrSkip(message) is not { } content)
             {
-                await messages.AdvanceAsync(Id, message.Progress with { IsDone = true }, CancellationToken.None);
+                await messages.SaveProgressAsync(Id, message.Progress with { IsDone = true }, CancellationToken.None);
                 return;
             }
 
@@ -160,7 +160,7 @@ internal sealed partial class MessageGrain(
             var isBulk = message.User is null;
             var created = message.Due > message.Created ? message.Due : message.Created;
             var queues = new HashSet<string>(StringComparer.Ordinal);
-            await FanOut.CountAsync(
+            await FanOut.RunAndCountAsync(
                 users,
                 _options.FanOut,
                 async user =>
@@ -187,7 +187,7 @@ internal sealed partial class MessageGrain(
             users.IsEmpty ? progress.Last : users[^1],
             isLast
         );
-        await messages.AdvanceAsync(Id, next, CancellationToken.None);
+        await messages.SaveProgressAsync(Id, next, CancellationToken.None);
         return next;
     }
 

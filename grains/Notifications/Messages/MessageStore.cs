@@ -25,7 +25,7 @@ internal sealed class MessageStore(Tables tables)
         var chunks = users
             .Chunk(ChunkSize)
             .Select((chunk, number) => new { chunk = number, users = JsonSerializer.Serialize(chunk) });
-        var chunkRows = tables.JsonRows("@chunks", "chunk integer, users text");
+        var chunkRows = tables.JsonRowsSql("@chunks", "chunk integer, users text");
         var stored = await tables.WriteAsync(
             $"""
             INSERT INTO push_message ({Columns}, reference, search_key)
@@ -95,7 +95,11 @@ internal sealed class MessageStore(Tables tables)
     /// <summary>
     /// Stores how many recipients have been notified. Does nothing if the message is already finished.
     /// </summary>
-    public async ValueTask AdvanceAsync(string id, MessageProgress progress, CancellationToken cancellationToken) =>
+    public async ValueTask SaveProgressAsync(
+        string id,
+        MessageProgress progress,
+        CancellationToken cancellationToken
+    ) =>
         await tables.WriteAsync(
             "UPDATE push_message SET told = @Notified, last = @Last, done = @IsDone WHERE id = @id AND NOT done",
             new
@@ -136,8 +140,8 @@ internal sealed class MessageStore(Tables tables)
         );
         await tables.WriteAsync(
             $"""
-            DELETE FROM push_message_users WHERE message IN {tables.JsonValues("@ids")};
-            DELETE FROM push_message WHERE id IN {tables.JsonValues("@ids")}
+            DELETE FROM push_message_users WHERE message IN {tables.JsonValuesSql("@ids")};
+            DELETE FROM push_message WHERE id IN {tables.JsonValuesSql("@ids")}
             """,
             new { ids = JsonSerializer.Serialize(ids) },
             cancellationToken
@@ -148,13 +152,13 @@ internal sealed class MessageStore(Tables tables)
     private static StoredMessage Read(DbDataReader row) =>
         new(
             row.GetString(0),
-            ImmutableCollectionsMarshal.AsImmutableArray(row.Bytes(1)),
-            row.Bytes(2),
-            row.Time(3),
-            row.Time(4),
-            row.TextOrNull(5),
-            row.TextOrNull(6),
+            ImmutableCollectionsMarshal.AsImmutableArray(row.GetByteArray(1)),
+            row.GetByteArray(2),
+            row.GetTime(3),
+            row.GetTime(4),
+            row.GetStringOrNull(5),
+            row.GetStringOrNull(6),
             row.GetInt32(7),
-            new MessageProgress(row.GetInt32(8), row.TextOrNull(9), row.GetBoolean(10))
+            new MessageProgress(row.GetInt32(8), row.GetStringOrNull(9), row.GetBoolean(10))
         );
 }

@@ -76,7 +76,7 @@ internal static class Devices
         };
 
     /// <param name="lastSuccess">When the push service last accepted a message for the device, or null.</param>
-    public static DeviceInfo Describe(StoredDevice device, DateTimeOffset? lastSuccess)
+    public static DeviceInfo ToInfo(StoredDevice device, DateTimeOffset? lastSuccess)
     {
         var isHealthy = device.LastStrike is null || lastSuccess >= device.LastStrike;
         return new(

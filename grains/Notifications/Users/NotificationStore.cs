@@ -20,7 +20,7 @@ internal sealed class NotificationStore(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        var insertDeliveries = DeliveryRows.Insert(tables, $"NOT EXISTS ({SelectMark})");
+        var insertDeliveries = DeliveryRows.BuildInsertSql(tables, $"NOT EXISTS ({SelectMark})");
         var inserted = await tables.WriteAsync(
             $"""
             {insertDeliveries};
@@ -120,7 +120,7 @@ internal sealed class NotificationStore(Tables tables)
     {
         var before = await tables.WriteAsync(
             $"""
-            {DeliveryRows.Insert(tables, $"EXISTS ({SelectMark} AND mark < @mark)")};
+            {DeliveryRows.BuildInsertSql(tables, $"EXISTS ({SelectMark} AND mark < @mark)")};
             UPDATE push_delivery SET state = 4
               WHERE notification = @id AND kind = 0 AND user_id = @user AND state < 2
                 AND EXISTS ({SelectMark} AND mark < @mark);
@@ -166,11 +166,11 @@ internal sealed class NotificationStore(Tables tables)
                 row.GetString(0),
                 row.GetString(1),
                 row.GetString(2),
-                row.Time(3),
-                row.TimeOrNull(4)
+                row.GetTime(3),
+                row.GetTimeOrNull(4)
             ),
-            row.Bytes(5),
+            row.GetByteArray(5),
             (NotificationMark)row.GetInt32(6),
-            row.TimeOrNull(7)
+            row.GetTimeOrNull(7)
         );
 }

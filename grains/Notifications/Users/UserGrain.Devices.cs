@@ -5,7 +5,7 @@ internal sealed partial class UserGrain
 {
     private const int TestsPerMinute = 5;
 
-    private readonly List<DateTimeOffset> _tests = [];
+    private readonly List<DateTimeOffset> _recentTestTimes = [];
 
     public async Task<DeviceInfo> SubscribeDeviceAsync(SubscribeDevice command)
     {
@@ -18,7 +18,7 @@ internal sealed partial class UserGrain
 
         // Point pending deliveries at the new subscription before saving the device. If the device were saved first, a
         // crash could leave its deliveries addressed to the old subscription.
-        await deliveries.RedirectAsync(
+        await deliveries.UpdatePendingTargetAsync(
             User,
             subscribed.Id,
             DeliveryPlan.GetTarget(User, subscribed),
@@ -28,10 +28,10 @@ internal sealed partial class UserGrain
         await StoreDevicesAsync(devices);
         foreach (var device in gone)
         {
-            await CleanUpAsync(device.Id);
+            await CleanUpRemovedDeviceAsync(device.Id);
         }
 
-        return Devices.Describe(subscribed, lastSuccess: null);
+        return Devices.ToInfo(subscribed, lastSuccess: null);
     }
 
     public async Task<ImmutableArray<DeviceInfo>> GetDevicesAsync()
@@ -45,16 +45,16 @@ internal sealed partial class UserGrain
         return
         [
             .. state.State.Devices.Select(device =>
-                Devices.Describe(device, successes.FirstOrDefault(success => success.Device == device.Id)?.At)
+                Devices.ToInfo(device, successes.FirstOrDefault(success => success.Device == device.Id)?.At)
             ),
         ];
     }
 
-    public Task<bool> HasDeviceAsync(string device) => Task.FromResult(Find(device) is not null);
+    public Task<bool> HasDeviceAsync(string device) => Task.FromResult(FindDevice(device) is not null);
 
     public async Task<DeviceOutcome> ChangeDeviceAsync(ChangeDevice command)
     {
-        if (Find(command.Id) is not { } device)
+        if (FindDevice(command.Id) is not { } device)
         {
             return new(NotificationStatus.Unknown);
         }
@@ -83,7 +83,7 @@ internal sealed partial class UserGrain
 
         foreach (var known in gone)
         {
-            await CleanUpAsync(known.Id);
+            await CleanUpRemovedDeviceAsync(known.Id);
         }
 
         return gone.Count;
@@ -91,10 +91,10 @@ internal sealed partial class UserGrain
 
     public async Task RemoveStaleDeviceAsync(string device, string endpoint)
     {
-        if (Find(device) is not { } known)
+        if (FindDevice(device) is not { } known)
         {
             // The device is already removed, but a crash may have interrupted its cleanup.
-            await CleanUpAsync(device);
+            await CleanUpRemovedDeviceAsync(device);
         }
         else if (known.Subscription.Endpoint == endpoint)
         {
@@ -104,7 +104,7 @@ internal sealed partial class UserGrain
 
     public async Task ExpireDeviceAsync(string device, string endpoint)
     {
-        if (Find(device)?.Subscription.Endpoint == endpoint)
+        if (FindDevice(device)?.Subscription.Endpoint == endpoint)
         {
             var expired = (state.State.Expired ?? []).Append(device).TakeLast(_options.MaxDevices);
             await this.StoreAsync(state, state.State with { Expired = [.. expired] });
@@ -116,7 +116,7 @@ internal sealed partial class UserGrain
     public Task<ImmutableArray<string>> GetExpiredDevicesAsync() =>
         Task.FromResult<ImmutableArray<string>>([.. state.State.Expired ?? []]);
 
-    public Task<bool> HasOtherSecretAsync(PushSubscription subscription) =>
+    public Task<bool> HasEndpointWithDifferentSecretAsync(PushSubscription subscription) =>
         Task.FromResult(
             state.State.Devices.Exists(device =>
                 device.Subscription.Endpoint == subscription.Endpoint
@@ -129,7 +129,7 @@ internal sealed partial class UserGrain
 
     public async Task RecordRejectionAsync(string device, int status)
     {
-        if (Find(device) is { } known)
+        if (FindDevice(device) is { } known)
         {
             await StoreDeviceAsync(
                 known with
@@ -145,8 +145,8 @@ internal sealed partial class UserGrain
     public async Task<TestOutcome> TestDeviceAsync(string device, NotificationContent content)
     {
         var now = time.GetUtcNow();
-        _tests.RemoveAll(earlier => now - earlier >= TimeSpan.FromMinutes(1));
-        var known = Find(device);
+        _recentTestTimes.RemoveAll(earlier => now - earlier >= TimeSpan.FromMinutes(1));
+        var known = FindDevice(device);
         if (known is null)
         {
             return new(NotificationStatus.Unknown);
@@ -157,12 +157,12 @@ internal sealed partial class UserGrain
             return new(NotificationStatus.Off);
         }
 
-        if (_tests.Count >= TestsPerMinute)
+        if (_recentTestTimes.Count >= TestsPerMinute)
         {
             return new(NotificationStatus.TooOften);
         }
 
-        _tests.Add(now);
+        _recentTestTimes.Add(now);
         var id = "test-" + Guid.NewGuid().ToString("n");
         var done = new MessageProgress(Notified: 1, Last: null, IsDone: true);
         var message = new StoredMessage(
@@ -185,23 +185,23 @@ internal sealed partial class UserGrain
             id,
             now,
             content.ValidTo,
-            DeliveryPlan.Explain([known], [delivery])
+            DeliveryPlan.CreateDeviceSnapshots([known], [delivery])
         );
         await notifications.AddAsync(notification, [delivery], CancellationToken.None);
-        await NotifyConnectionsAsync(
+        await NotifyOpenPagesAsync(
             new NotificationPush(new NotificationInfo(id, content, now, NotificationMark.None, MarkedAt: null))
         );
         GrainFactory.WakeQueues(GetQueueKeys([delivery]));
         return new(NotificationStatus.Done, id);
     }
 
-    private async Task CleanUpAsync(string removedDevice)
+    private async Task CleanUpRemovedDeviceAsync(string removedDevice)
     {
         await deliveries.CancelAsync(User, removedDevice, CancellationToken.None);
         await deliveries.ReleaseEndpointAsync(User, removedDevice, CancellationToken.None);
     }
 
-    private StoredDevice? Find(string device) => state.State.Devices.Find(known => known.Id == device);
+    private StoredDevice? FindDevice(string device) => state.State.Devices.Find(known => known.Id == device);
 
     private Task StoreDeviceAsync(StoredDevice device) =>
         StoreDevicesAsync(state.State.Devices.Select(known => known.Id == device.Id ? device : known));

@@ -33,11 +33,11 @@ internal sealed partial class UserGrain(
             command.Message,
             command.Created,
             command.Content.ValidTo,
-            DeliveryPlan.Explain(state.State.Devices, plan)
+            DeliveryPlan.CreateDeviceSnapshots(state.State.Devices, plan)
         );
         if (await notifications.AddAsync(notification, plan, CancellationToken.None))
         {
-            await NotifyConnectionsAsync(
+            await NotifyOpenPagesAsync(
                 new NotificationPush(
                     new NotificationInfo(
                         command.Id,
@@ -66,7 +66,7 @@ internal sealed partial class UserGrain(
             command.Limit + 1,
             CancellationToken.None
         );
-        ImmutableArray<NotificationInfo> page = [.. listed.Take(command.Limit).Select(Describe)];
+        ImmutableArray<NotificationInfo> page = [.. listed.Take(command.Limit).Select(ToInfo)];
         var next = listed.Length > command.Limit ? new NotificationCursor(page[^1].Created, page[^1].Id) : null;
         return new(page, await CountUnreadAsync(), next);
     }
@@ -101,7 +101,7 @@ internal sealed partial class UserGrain(
         if (mark > previousMark)
         {
             GrainFactory.WakeQueues(GetQueueKeys(removals));
-            await NotifyConnectionsAsync(new RemovedPush(notification));
+            await NotifyOpenPagesAsync(new RemovedPush(notification));
         }
 
         return NotificationStatus.Done;
@@ -129,7 +129,7 @@ internal sealed partial class UserGrain(
         return Task.CompletedTask;
     }
 
-    private static NotificationInfo Describe(ListedNotification listed) =>
+    private static NotificationInfo ToInfo(ListedNotification listed) =>
         new(
             listed.Notification.Id,
             ContentCodec.Decode(listed.Content),
@@ -145,9 +145,9 @@ internal sealed partial class UserGrain(
         notifications.CountUnreadAsync(User, time.GetUtcNow(), MaxUnreadCount, CancellationToken.None);
 
     /// <summary>Sends an update and the new unread count to the user's open pages, if there are any.</summary>
-    private async Task NotifyConnectionsAsync(Push push)
+    private async Task NotifyOpenPagesAsync(Push push)
     {
-        if (_watchers.Any)
+        if (_watchers.HasObservers)
         {
             await _watchers.NotifyAsync(push);
             await _watchers.NotifyAsync(new UnreadPush(await CountUnreadAsync()));

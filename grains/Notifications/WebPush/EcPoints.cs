@@ -4,10 +4,10 @@ namespace Actors.Notifications;
 public static class EcPoints
 {
     public const int EncodedLength = 1 + 2 * CoordinateBytes;
-    public const byte Uncompressed = 4;
+    public const byte UncompressedPrefix = 4;
     private const int CoordinateBytes = 32;
 
-    public static byte[] Encode(ECPoint point) => [Uncompressed, .. point.X!, .. point.Y!];
+    public static byte[] Encode(ECPoint point) => [UncompressedPrefix, .. point.X!, .. point.Y!];
 
     internal static ECPoint Decode(ReadOnlySpan<byte> bytes) =>
         new()
@@ -16,9 +16,9 @@ public static class EcPoints
             Y = bytes.Slice(1 + CoordinateBytes, CoordinateBytes).ToArray(),
         };
 
-    public static bool IsPoint(ReadOnlySpan<byte> bytes)
+    public static bool IsValidPoint(ReadOnlySpan<byte> bytes)
     {
-        if (bytes.Length != EncodedLength || bytes[0] != Uncompressed)
+        if (bytes.Length != EncodedLength || bytes[0] != UncompressedPrefix)
         {
             return false;
         }

@@ -27,12 +27,12 @@ internal static class PushPayload
     };
 
     /// <summary>Creates the payload that displays a notification, truncating the content if it is too large.</summary>
-    public static byte[] CreateShow(string id, NotificationContent content) => Pad(SerializeToFit(id, content));
+    public static byte[] CreateShowPayload(string id, NotificationContent content) => Pad(SerializeToFit(id, content));
 
     /// <summary>Creates the payload that removes a displayed notification.</summary>
-    public static byte[] CreateRemove(string id) =>
+    public static byte[] CreateRemovePayload(string id) =>
         Pad(
-            Write(
+            Serialize(
                 new
                 {
                     id,
@@ -54,19 +54,19 @@ internal static class PushPayload
 
     private static byte[] SerializeToFit(string id, NotificationContent content)
     {
-        var bytes = Write(id, content);
+        var bytes = Serialize(id, content);
         if (bytes.Length > MaxBytes)
         {
             // Drop the images first, because they are only decorative.
             content = content with { Image = null, Icon = null };
-            bytes = Write(id, content);
+            bytes = Serialize(id, content);
         }
 
         var body = content.Body;
         while (bytes.Length > MaxBytes && body.Length > 0)
         {
             body = Truncate(body, bytes.Length - MaxBytes);
-            bytes = Write(id, content with { Body = body.Length > 0 ? body + Ellipsis : "" });
+            bytes = Serialize(id, content with { Body = body.Length > 0 ? body + Ellipsis : "" });
         }
 
         if (bytes.Length > MaxBytes)
@@ -76,14 +76,14 @@ internal static class PushPayload
                 Body = "",
                 Actions = [.. content.Actions.Select(action => action with { Url = null })],
             };
-            bytes = Write(id, content);
+            bytes = Serialize(id, content);
         }
 
-        return bytes.Length > MaxBytes ? Write(id, content with { Url = null }) : bytes;
+        return bytes.Length > MaxBytes ? Serialize(id, content with { Url = null }) : bytes;
     }
 
-    private static byte[] Write(string id, NotificationContent content) =>
-        Write(
+    private static byte[] Serialize(string id, NotificationContent content) =>
+        Serialize(
             new
             {
                 id,
@@ -100,7 +100,7 @@ internal static class PushPayload
             }
         );
 
-    private static byte[] Write(object payload) => JsonSerializer.SerializeToUtf8Bytes(payload, s_options);
+    private static byte[] Serialize(object payload) => JsonSerializer.SerializeToUtf8Bytes(payload, s_options);
 
     /// <summary>
     /// Removes one character from the end of a text for every six excess bytes, because a character takes up to six

@@ -16,7 +16,7 @@ public sealed class PushSender : IPushSender, IDisposable
     /// The maximum plaintext size in bytes. A request body is limited to 4,096 bytes, and encryption adds 103 (RFC
     /// 8291, section 4).
     /// </summary>
-    private const int MaxPayload = 3_993;
+    private const int MaxPayloadBytes = 3_993;
 
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_maxRetryAfter = TimeSpan.FromHours(24);
@@ -89,12 +89,12 @@ public sealed class PushSender : IPushSender, IDisposable
             return CreateFailure(PushAnswerKind.Forbidden, "the settings do not allow the endpoint");
         }
 
-        if (message.Payload.Length > MaxPayload)
+        if (message.Payload.Length > MaxPayloadBytes)
         {
             return CreateFailure(PushAnswerKind.Wrong, "the message is too long");
         }
 
-        if (message.Auth.Length != 16 || !EcPoints.IsPoint(message.P256dh))
+        if (message.Auth.Length != 16 || !EcPoints.IsValidPoint(message.P256dh))
         {
             return CreateFailure(PushAnswerKind.Wrong, "the device's keys are invalid");
         }

@@ -35,7 +35,10 @@ public sealed class VapidKeyPair(string publicKey, string privateKey)
             return false;
         }
 
-        if (Decode(publicKey) is not { Length: EcPoints.EncodedLength } point || point[0] != EcPoints.Uncompressed)
+        if (
+            Decode(publicKey) is not { Length: EcPoints.EncodedLength } point
+            || point[0] != EcPoints.UncompressedPrefix
+        )
         {
             error =
                 "Push:PublicKey must be 65 bytes as base64url (an uncompressed P-256 point). "

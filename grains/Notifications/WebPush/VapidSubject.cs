@@ -24,7 +24,7 @@ internal static class VapidSubject
     ];
 
     /// <summary>Returns whether the subject names a public domain. Does not perform a DNS lookup.</summary>
-    public static bool LooksReachable(string? subject)
+    public static bool HasPublicDomain(string? subject)
     {
         if (
             !Uri.TryCreate(subject, UriKind.Absolute, out var uri)

@@ -13,7 +13,7 @@ internal sealed partial class VapidSubjectCheck(IOptions<PushOptions> settings, 
         {
             LogNoSubject(logger);
         }
-        else if (!VapidSubject.LooksReachable(settings.Value.Subject))
+        else if (!VapidSubject.HasPublicDomain(settings.Value.Subject))
         {
             LogUnreachable(logger, settings.Value.Subject);
         }

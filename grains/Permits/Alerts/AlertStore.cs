@@ -40,7 +40,7 @@ public sealed class AlertStore(Tables tables)
                 filter.Code,
                 filter.Mail,
             },
-            row => DossierCodec.Decode<PermitAlert>(row.Bytes(3)),
+            row => DossierCodec.Decode<PermitAlert>(row.GetByteArray(3)),
             cancellationToken
         );
     }
@@ -64,9 +64,9 @@ public sealed class AlertStore(Tables tables)
                 Where =
                     (search.Group is null ? "1 = 1" : "group_id = @group")
                     + (search.Code is null ? "" : " AND code = @Code")
-                    + And(!search.Open, "closed")
-                    + And(search.Handled, "coalesce(handled, false)")
-                    + And(search.Snoozed, "(NOT closed AND coalesce(snoozed_until, 0) > @now)"),
+                    + BuildConditionSql(!search.Open, "closed")
+                    + BuildConditionSql(search.Handled, "coalesce(handled, false)")
+                    + BuildConditionSql(search.Snoozed, "(NOT closed AND coalesce(snoozed_until, 0) > @now)"),
                 SearchText = "key",
                 Sorts =
                 {
@@ -111,7 +111,7 @@ public sealed class AlertStore(Tables tables)
             await tables.WriteAsync(
                 $"""
                 UPDATE permit_alert SET handled = item.done, snoozed_until = item.wakes
-                FROM {tables.JsonRows("@rows", "key text, code smallint, done boolean, wakes bigint")}
+                FROM {tables.JsonRowsSql("@rows", "key text, code smallint, done boolean, wakes bigint")}
                 WHERE permit_alert.key = item.key AND permit_alert.code = item.code AND handled IS NULL
                 """,
                 new { rows = ColumnTypes.Json(rows) },
@@ -133,9 +133,9 @@ public sealed class AlertStore(Tables tables)
         return counts.ToDictionary();
     }
 
-    private static PermitAlert Read(DbDataReader row) => DossierCodec.Decode<PermitAlert>(row.Bytes(0));
+    private static PermitAlert Read(DbDataReader row) => DossierCodec.Decode<PermitAlert>(row.GetByteArray(0));
 
-    private static string And(bool? expected, string condition) =>
+    private static string BuildConditionSql(bool? expected, string condition) =>
         expected switch
         {
             true => $" AND {condition}",

@@ -3,7 +3,7 @@ namespace Actors.Permits;
 /// <summary>The French descriptions of the alert codes.</summary>
 public static class AlertTexts
 {
-    public static string French(AlertCode code) =>
+    public static string GetFrenchDescription(AlertCode code) =>
         code switch
         {
             AlertCode.StartMissing => "dossier accepté, date de début APT manquante",

@@ -20,7 +20,7 @@ internal static class AlertWebhookEvents
         {
             dossier = alert.Key,
             code = (int)alert.Code,
-            text = AlertTexts.French(alert.Code),
+            text = AlertTexts.GetFrenchDescription(alert.Code),
             alert.Group,
         };
         var uniqueKey = $"{data.dossier} {data.code} {alert.OpenedAt.UtcTicks}";

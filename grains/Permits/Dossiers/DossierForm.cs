@@ -14,11 +14,11 @@ internal sealed class DossierForm
     public DossierForm(SourceValue fields, DossierFaults faults)
     {
         _faults = faults;
-        foreach (var field in fields.Items())
+        foreach (var field in fields.GetItems())
         {
             if (
-                field["type_de_champ"]["libelle"].Text() is { } label
-                && field["value"].Text()?.Trim() is { Length: > 0 } value
+                field["type_de_champ"]["libelle"].GetText() is { } label
+                && field["value"].GetText()?.Trim() is { Length: > 0 } value
                 && !_values.TryAdd(NameKey.From(label), value)
             )
             {

@@ -41,7 +41,7 @@ internal sealed partial class DossierGrain(
             }
 
             var staleCertificate = old?.Certificate is { } certificate ? certificate with { IsStale = true } : null;
-            return ApplyRules(
+            return ApplyAlertRules(
                 new StoredDossier(
                     record,
                     Version: 0,
@@ -53,7 +53,7 @@ internal sealed partial class DossierGrain(
                 )
             );
         });
-        instruments.Dossiers.Count(status.ToString());
+        instruments.Dossiers.Increment(status.ToString());
         if (status is SaveDossierStatus.Saved)
         {
             await SyncCertificateAsync();
@@ -75,7 +75,7 @@ internal sealed partial class DossierGrain(
         {
             if (old.Certificate is { } certificate)
             {
-                await RevokeAsync(certificate);
+                await RevokeCertificateAsync(certificate);
             }
 
             // Delete the dossier only if it still has the certificate that was just revoked. A second activation of
@@ -97,7 +97,7 @@ internal sealed partial class DossierGrain(
     public async Task<bool> EvaluateAsync()
     {
         var before = _dossier;
-        await ChangeAsync(ApplyRules);
+        await ChangeAsync(ApplyAlertRules);
         var isChanged = !ReferenceEquals(before, _dossier);
         await SyncCertificateAsync();
 
@@ -161,7 +161,7 @@ internal sealed partial class DossierGrain(
 
             if (certificate is not null)
             {
-                await RevokeAsync(certificate);
+                await RevokeCertificateAsync(certificate);
             }
 
             // Store the certificate's ID before creating the certificate. Otherwise a crash between the two steps would
@@ -239,14 +239,14 @@ internal sealed partial class DossierGrain(
             DossierCertificate? updated = null;
             if (GetValidPermit(stored) is not { } permit)
             {
-                await RevokeAsync(certificate);
+                await RevokeCertificateAsync(certificate);
             }
             else if (await SaveCertificateAsync(certificate, permit) is SaveCertificateStatus.Saved)
             {
                 updated = certificate with { IsStale = false };
             }
 
-            await ChangeAsync(old => ApplyRules(old with { Certificate = updated, NextLook = null }));
+            await ChangeAsync(old => ApplyAlertRules(old with { Certificate = updated, NextLook = null }));
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
@@ -279,11 +279,11 @@ internal sealed partial class DossierGrain(
         return (await GrainFactory.GetCertificateGrain(certificate.Id).SaveAsync(command)).Status;
     }
 
-    private Task<CertificateInfo?> RevokeAsync(DossierCertificate certificate) =>
+    private Task<CertificateInfo?> RevokeCertificateAsync(DossierCertificate certificate) =>
         GrainFactory.GetCertificateGrain(certificate.Id).RevokeAsync(certificate.Campaign);
 
     /// <summary>Applies the alert rules at the current time. Returns the same instance if nothing changed.</summary>
-    private StoredDossier ApplyRules(StoredDossier stored)
+    private StoredDossier ApplyAlertRules(StoredDossier stored)
     {
         var now = time.GetUtcNow();
         var findings = rules.Evaluate(stored.Record, now);

@@ -35,7 +35,7 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
 
     private readonly TimeZoneInfo _zone = organisation.Value.Zone;
 
-    public static bool IsKey(string text) =>
+    public static bool IsValidKey(string text) =>
         text.Length is > 2 and <= MaxKeyLength
         && text.IndexOf('-', StringComparison.Ordinal) is > 0 and var dash
         && dash < text.Length - 1
@@ -51,7 +51,7 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
 
         var faults = new DossierFaults();
         var source = new SourceValue(record, "", faults);
-        if (source["ds_key"].Text(MaxKeyLength) is not { } key || !IsKey(key))
+        if (source["ds_key"].GetText(MaxKeyLength) is not { } key || !IsValidKey(key))
         {
             return (null, "ds_key is missing or invalid. Use a key such as 123-456789.");
         }
@@ -59,26 +59,26 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
         var metadata = source["metadata"];
         var data = source["ds_data"];
         var group = metadata["group"];
-        var isIntroduction = NameKey.AreSame(group["type"].Text(MaxShortTextLength) ?? "", "introduction");
+        var isIntroduction = NameKey.AreSame(group["type"].GetText(MaxShortTextLength) ?? "", "introduction");
         var form = new DossierForm(data["champs"], faults);
         var decision = new DossierForm(data["champs_private"], faults);
         var dossier = new Dossier
         {
             Key = key,
-            SourceId = source["id"].Text(MaxKeyLength),
-            Number = data["id"].Number() ?? ParseNumberFromKey(key),
-            State = ParseState(metadata["state"].Text(MaxShortTextLength), faults),
+            SourceId = source["id"].GetText(MaxKeyLength),
+            Number = data["id"].GetNumber() ?? ParseNumberFromKey(key),
+            State = ParseState(metadata["state"].GetText(MaxShortTextLength), faults),
             Group = new DossierGroup(
-                group["id"].Text(MaxShortTextLength) is { } id && id.All(IsIdCharacter) ? id : "",
-                group["label"].Text() ?? ""
+                group["id"].GetText(MaxShortTextLength) is { } id && id.All(IsIdCharacter) ? id : "",
+                group["label"].GetText() ?? ""
             ),
             IsIntroduction = isIntroduction,
-            CreatedAt = metadata["created_at"].Time(_zone),
-            InitiatedAt = metadata["initiated_at"].Time(_zone),
-            ReceivedAt = metadata["received_at"].Time(_zone),
-            ProcessedAt = metadata["processed_at"].Time(_zone),
-            UpdatedAt = metadata["updated_at"].Time(_zone),
-            Siret = data["etablissement"]["siret"].Text(MaxShortTextLength),
+            CreatedAt = metadata["created_at"].GetTime(_zone),
+            InitiatedAt = metadata["initiated_at"].GetTime(_zone),
+            ReceivedAt = metadata["received_at"].GetTime(_zone),
+            ProcessedAt = metadata["processed_at"].GetTime(_zone),
+            UpdatedAt = metadata["updated_at"].GetTime(_zone),
+            Siret = data["etablissement"]["siret"].GetText(MaxShortTextLength),
             FirstName = form.GetText("Prénom"),
             LastName = form.GetText("Nom"),
             BirthDate = form.GetDate("Date de naissance", _zone),
@@ -92,9 +92,9 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
                     .Select(label => new DossierField(label, form.GetText(label)!)),
             ],
             Messages = ReadMessages(data["commentaires"]),
-            Email = data["email"].Text(),
-            Instructors = ReadAddresses(data["instructeurs"]),
-            InstructorsHistory = ReadAddresses(metadata["instructors_history"]),
+            Email = data["email"].GetText(),
+            Instructors = ReadEmailAddresses(data["instructeurs"]),
+            InstructorsHistory = ReadEmailAddresses(metadata["instructors_history"]),
         };
         foreach (var fault in FindMissingValues(dossier))
         {
@@ -117,10 +117,10 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
             ? number
             : null;
 
-    private static ImmutableArray<string> ReadAddresses(SourceValue list) =>
+    private static ImmutableArray<string> ReadEmailAddresses(SourceValue list) =>
         [
-            .. list.Items()
-                .Select(item => item.Text())
+            .. list.GetItems()
+                .Select(item => item.GetText())
                 .OfType<string>()
                 .Where(text => text.Length > 0)
                 .Distinct()
@@ -174,12 +174,12 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
     private ImmutableArray<DossierMessages> ReadMessages(SourceValue comments)
     {
         var messages = new List<(DateTimeOffset At, bool IsFromStaff)>();
-        foreach (var comment in comments.Items())
+        foreach (var comment in comments.GetItems())
         {
-            var sender = comment["email"].Text()?.Trim() ?? "";
+            var sender = comment["email"].GetText()?.Trim() ?? "";
             if (
                 !options.Value.SystemSenders.Contains(sender, StringComparer.OrdinalIgnoreCase)
-                && comment["created_at"].Time(_zone) is { } at
+                && comment["created_at"].GetTime(_zone) is { } at
             )
             {
                 var isStaffAddress = options.Value.StaffDomains.Any(domain =>

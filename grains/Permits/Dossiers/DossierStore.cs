@@ -13,27 +13,27 @@ public sealed class DossierStore(Tables tables)
     private const string Columns =
         "version, etag, saved_at, next_look, source_id, group_id, group_label, state, initiated_at, received_at, "
         + "processed_at, starts, ends, nationality, faults, record";
-    private const string Values =
+    private const string ValuesSql =
         "@Version, @etag, @SavedAt, @NextLook, @sourceId, @group, @label, @State, @InitiatedAt, @ReceivedAt, "
         + "@ProcessedAt, @starts, @ends, @nationality, @faults, @record";
     private const string InsertSql =
-        $"INSERT INTO permit_case (key, {Columns}) VALUES (@key, {Values}) ON CONFLICT DO NOTHING";
+        $"INSERT INTO permit_case (key, {Columns}) VALUES (@key, {ValuesSql}) ON CONFLICT DO NOTHING";
     private const string UpdateSql =
-        $"UPDATE permit_case SET ({Columns}) = ({Values}) WHERE key = @key AND version = @Version - 1";
+        $"UPDATE permit_case SET ({Columns}) = ({ValuesSql}) WHERE key = @key AND version = @Version - 1";
 
     /// <summary>
     /// A SQL condition that is true if this transaction has written the dossier row. The other statements in the
     /// transaction include this condition, so that they do nothing if that write failed with a version conflict.
     /// </summary>
-    private const string WasWritten = "EXISTS (SELECT 1 FROM permit_case WHERE key = @key AND etag = @etag)";
+    private const string WasWrittenSql = "EXISTS (SELECT 1 FROM permit_case WHERE key = @key AND etag = @etag)";
     private const string InsertPermitSql = $"""
-        INSERT INTO permit (key, number, ends, record) SELECT @key, @number, @permitEnds, @permit WHERE {WasWritten};
+        INSERT INTO permit (key, number, ends, record) SELECT @key, @number, @permitEnds, @permit WHERE {WasWrittenSql};
         """;
     private const string FaultyColumns = "key, group_id, group_label, saved_at, faults";
-    private const string AlertTypes =
+    private const string AlertColumnDefinitions =
         "code smallint, group_id text, opened_at bigint, closed boolean, mail smallint, handled boolean, "
         + "snoozed_until bigint, record bytea";
-    private static readonly string s_alertColumns = Tables.GetColumnNames(AlertTypes);
+    private static readonly string s_alertColumns = Tables.GetColumnNames(AlertColumnDefinitions);
 
     internal async ValueTask<StoredDossier?> ReadAsync(string key, CancellationToken cancellationToken)
     {
@@ -48,10 +48,10 @@ public sealed class DossierStore(Tables tables)
             row =>
                 (
                     Part: row.GetInt32(0),
-                    Record: row.Bytes(2),
+                    Record: row.GetByteArray(2),
                     Version: row.GetInt64(3),
-                    SavedAt: row.Time(4),
-                    NextLook: row.TimeOrNull(5)
+                    SavedAt: row.GetTime(4),
+                    NextLook: row.GetTimeOrNull(5)
                 ),
             cancellationToken
         );
@@ -98,13 +98,16 @@ public sealed class DossierStore(Tables tables)
         var rows = await tables.WriteAsync(
             $"""
             {(changed.Version == 1 ? InsertSql : UpdateSql)};
-            DELETE FROM permit_alert WHERE key = @key AND {WasWritten};
+            DELETE FROM permit_alert WHERE key = @key AND {WasWrittenSql};
             INSERT INTO permit_alert (key, {s_alertColumns})
-              SELECT @key, {s_alertColumns} FROM {tables.JsonRows("@alerts", AlertTypes)} WHERE {WasWritten};
-            DELETE FROM permit WHERE key = @key AND {WasWritten};
+              SELECT @key, {s_alertColumns} FROM {tables.JsonRowsSql(
+                "@alerts",
+                AlertColumnDefinitions
+            )} WHERE {WasWrittenSql};
+            DELETE FROM permit WHERE key = @key AND {WasWrittenSql};
             {(permit is null ? "" : InsertPermitSql)}
-            {WebhookOutbox.BuildInsertSql(tables, events, WasWritten)}
-            SELECT 1 WHERE {WasWritten}
+            {WebhookOutbox.BuildInsertSql(tables, events, WasWrittenSql)}
+            SELECT 1 WHERE {WasWrittenSql}
             """,
             new
             {
@@ -225,12 +228,12 @@ public sealed class DossierStore(Tables tables)
                 row.GetString(0),
                 new DossierGroup(row.GetString(1), row.GetString(2)),
                 (DossierState)row.GetInt32(3),
-                row.TimeOrNull(4),
-                row.TimeOrNull(5),
-                row.Time(6),
-                row.DayOrNull(7),
-                row.DayOrNull(8),
-                row.TextOrNull(9)
+                row.GetTimeOrNull(4),
+                row.GetTimeOrNull(5),
+                row.GetTime(6),
+                row.GetDateOrNull(7),
+                row.GetDateOrNull(8),
+                row.GetStringOrNull(9)
             ),
             cancellationToken
         );
@@ -239,7 +242,7 @@ public sealed class DossierStore(Tables tables)
         tables.FindAsync(
             "SELECT min(processed_at) FROM permit_case WHERE processed_at IS NOT NULL",
             parameters: null,
-            row => row.TimeOrNull(0),
+            row => row.GetTimeOrNull(0),
             cancellationToken
         );
 
@@ -304,8 +307,8 @@ public sealed class DossierStore(Tables tables)
         new(
             row.GetString(0),
             new DossierGroup(row.GetString(1), row.GetString(2)),
-            row.Time(3),
-            DossierCodec.Decode<ImmutableArray<string>>(row.Bytes(4))
+            row.GetTime(3),
+            DossierCodec.Decode<ImmutableArray<string>>(row.GetByteArray(4))
         );
 
     private static string? Truncate(string? text) => text is null ? null : ColumnText.Truncate(text);

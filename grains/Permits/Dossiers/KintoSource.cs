@@ -27,7 +27,7 @@ internal sealed partial class KintoSource(
     /// Each run also refetches the changes made this long before the previous run. Changes can become visible in Kinto
     /// late, and would otherwise be missed.
     /// </summary>
-    private static readonly TimeSpan s_overlap = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan s_syncOverlap = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan s_baseRetryDelay = TimeSpan.FromSeconds(1);
 
     /// <summary>
@@ -65,7 +65,7 @@ internal sealed partial class KintoSource(
             return 0;
         }
 
-        var from = since is { } last ? $"&_since={(last - s_overlap).ToUnixTimeMilliseconds()}" : "";
+        var from = since is { } last ? $"&_since={(last - s_syncOverlap).ToUnixTimeMilliseconds()}" : "";
         var list = $"{source.AbsoluteUri.TrimEnd('/')}/dossiers/records?_sort=last_modified&_limit={PageSize}";
         var run = new SyncRun([], []);
         var (changed, etag) = await ImportPagesAsync(
@@ -111,7 +111,11 @@ internal sealed partial class KintoSource(
         string? etag = null;
         while (true)
         {
-            using var page = await GetAsync(address, etag is null ? previousEtag : null, cancellationToken);
+            using var page = await GetPageWithRetriesAsync(
+                address,
+                etag is null ? previousEtag : null,
+                cancellationToken
+            );
             if (page.StatusCode is HttpStatusCode.NotModified)
             {
                 return (0, previousEtag);
@@ -147,7 +151,7 @@ internal sealed partial class KintoSource(
             {
                 // If the record's encoding is invalid, parse the raw bytes anyway. The unreadable values are then
                 // reported to staff as faults of the dossier.
-                if (Read(charset.TryToUtf8(element, out var text) ? text : element, run) is { } record)
+                if (ParseRecord(charset.TryToUtf8(element, out var text) ? text : element, run) is { } record)
                 {
                     records.Add(record);
                 }
@@ -165,7 +169,7 @@ internal sealed partial class KintoSource(
                 .GroupBy(record => record.Key)
                 .Select(versions => versions.OrderBy(record => record.UpdatedAt).Last()),
         ];
-        return await FanOut.CountAsync(
+        return await FanOut.RunAndCountAsync(
             latest,
             options.Value.FanOut,
             record => SaveAsync(record, run),
@@ -192,7 +196,7 @@ internal sealed partial class KintoSource(
     /// Otherwise a dossier that was deleted and recreated in Kinto would lose its alerts.
     /// </summary>
     private Task<long> DeleteAsync(SyncRun run, CancellationToken cancellationToken) =>
-        FanOut.CountAsync(
+        FanOut.RunAndCountAsync(
             run.Deleted,
             options.Value.FanOut,
             async id =>
@@ -229,7 +233,7 @@ internal sealed partial class KintoSource(
     /// Parses a Kinto record. Returns null if the record is invalid or is a deletion marker (tombstone). Invalid
     /// records are logged. Deletions are added to <paramref name="run"/> and applied at the end.
     /// </summary>
-    private Dossier? Read(ReadOnlyMemory<byte> element, SyncRun run)
+    private Dossier? ParseRecord(ReadOnlyMemory<byte> element, SyncRun run)
     {
         try
         {
@@ -270,7 +274,11 @@ internal sealed partial class KintoSource(
     /// <summary>
     /// Requests a page and returns a 200 or 304 response. Retries transient failures with exponential backoff.
     /// </summary>
-    private async Task<HttpResponseMessage> GetAsync(Uri address, string? etag, CancellationToken cancellationToken)
+    private async Task<HttpResponseMessage> GetPageWithRetriesAsync(
+        Uri address,
+        string? etag,
+        CancellationToken cancellationToken
+    )
     {
         for (var attempt = 1; ; attempt++)
         {

@@ -29,7 +29,7 @@ internal readonly record struct SourceValue(JsonElement Json, string Name, Dossi
     }
 
     /// <summary>Returns the elements of this JSON array.</summary>
-    public IEnumerable<SourceValue> Items()
+    public IEnumerable<SourceValue> GetItems()
     {
         if (Json.ValueKind is not JsonValueKind.Array)
         {
@@ -42,7 +42,7 @@ internal readonly record struct SourceValue(JsonElement Json, string Name, Dossi
     }
 
     /// <summary>Returns the value as text, truncated to a maximum length. Numbers and Booleans are converted.</summary>
-    public string? Text(int max = MaxTextLength)
+    public string? GetText(int max = MaxTextLength)
     {
         try
         {
@@ -52,27 +52,27 @@ internal readonly record struct SourceValue(JsonElement Json, string Name, Dossi
                 JsonValueKind.Number => Json.GetRawText(),
                 JsonValueKind.True => "oui",
                 JsonValueKind.False => "non",
-                _ => Fault<string>("n'est pas un texte"),
+                _ => AddFaultAndReturnDefault<string>("n'est pas un texte"),
             };
             return text?[..Math.Min(text.Length, max)];
         }
         catch (InvalidOperationException)
         {
             // GetString throws if the string contains an unpaired surrogate.
-            return Fault<string>("n'est pas de l'Unicode");
+            return AddFaultAndReturnDefault<string>("n'est pas de l'Unicode");
         }
     }
 
     /// <summary>Parses a non-negative integer from a JSON number or a string of digits.</summary>
-    public long? Number() =>
-        long.TryParse(Text(), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+    public long? GetNumber() =>
+        long.TryParse(GetText(), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             ? number
-            : Fault<long?>("n'est pas un nombre entier");
+            : AddFaultAndReturnDefault<long?>("n'est pas un nombre entier");
 
     /// <summary>Parses a timestamp given in Unix milliseconds, in ISO 8601 or as day/month/year.</summary>
-    public DateTimeOffset? Time(TimeZoneInfo zone)
+    public DateTimeOffset? GetTime(TimeZoneInfo zone)
     {
-        var text = Text();
+        var text = GetText();
         if (
             long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var milliseconds)
             && milliseconds is > 0 and < MaxUnixMilliseconds
@@ -94,11 +94,11 @@ internal readonly record struct SourceValue(JsonElement Json, string Name, Dossi
             )
             && time?.Year is > 1970 and < 2200
             ? time
-            : Fault<DateTimeOffset?>($"est « {text} », qui n'est pas une date");
+            : AddFaultAndReturnDefault<DateTimeOffset?>($"est « {text} », qui n'est pas une date");
     }
 
     /// <summary>Reports the value as invalid (see <see cref="AddFault"/>) and returns <c>default</c>.</summary>
-    private T? Fault<T>(string description)
+    private T? AddFaultAndReturnDefault<T>(string description)
     {
         AddFault(description);
         return default;

@@ -3,9 +3,9 @@ namespace Actors.Permits;
 /// <summary>Renders emails from Liquid templates. Files in Mail:Templates override the built-in ones.</summary>
 public sealed class MailTemplates(MailOptions options)
 {
-    private const string Frame = "frame";
+    private const string LayoutName = "frame";
     private static readonly string s_builtInFolder = Path.Combine(AppContext.BaseDirectory, "templates", "mail");
-    private readonly Lazy<Dictionary<string, Template>> _templates = new(() => Read(options.Templates));
+    private readonly Lazy<Dictionary<string, Template>> _templates = new(() => LoadTemplates(options.Templates));
 
     public static IReadOnlyList<TemplateKind> Kinds { get; } = PermitMails.Kinds;
 
@@ -21,7 +21,7 @@ public sealed class MailTemplates(MailOptions options)
 
         var names = Kinds
             .Select(kind => kind.Name)
-            .Append(Frame)
+            .Append(LayoutName)
             .SelectMany(name => new[] { $"{name}.txt", $"{name}.html" })
             .ToArray();
         var files = Directory.EnumerateFiles(folder).Where(file => Path.GetExtension(file) is ".txt" or ".html");
@@ -36,7 +36,7 @@ public sealed class MailTemplates(MailOptions options)
             var templates = new MailTemplates(new MailOptions { Templates = folder });
             foreach (var kind in Kinds)
             {
-                templates.Render(kind.Name, kind.Example());
+                templates.Render(kind.Name, kind.CreateExampleValues());
             }
         }
         catch (TemplateException exception)
@@ -55,7 +55,7 @@ public sealed class MailTemplates(MailOptions options)
     public RenderedMail Render(string name, IReadOnlyDictionary<string, object> values)
     {
         var template = _templates.Value[name];
-        var frame = _templates.Value[Frame];
+        var frame = _templates.Value[LayoutName];
         var subject = MailMessages.ToSingleLine(template.Subject!.Render(values, isHtml: false));
         var all = new Dictionary<string, object>(values) { ["subject"] = subject };
         return new RenderedMail(
@@ -65,7 +65,7 @@ public sealed class MailTemplates(MailOptions options)
         );
     }
 
-    private static Dictionary<string, Template> Read(string? folder)
+    private static Dictionary<string, Template> LoadTemplates(string? folder)
     {
         var templates = Kinds.ToDictionary(
             kind => kind.Name,
@@ -75,10 +75,10 @@ public sealed class MailTemplates(MailOptions options)
                 return new Template(subject, text, TemplateFile.Read(ResolvePath(folder, $"{kind.Name}.html")));
             }
         );
-        templates[Frame] = new Template(
+        templates[LayoutName] = new Template(
             Subject: null,
-            TemplateFile.Read(ResolvePath(folder, $"{Frame}.txt")),
-            TemplateFile.Read(ResolvePath(folder, $"{Frame}.html"))
+            TemplateFile.Read(ResolvePath(folder, $"{LayoutName}.txt")),
+            TemplateFile.Read(ResolvePath(folder, $"{LayoutName}.html"))
         );
         return templates;
     }

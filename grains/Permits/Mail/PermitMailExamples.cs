@@ -4,14 +4,22 @@ namespace Actors.Permits;
 internal static class PermitMailExamples
 {
     private static readonly DossierGroup s_paris = new("75", "75 - Paris");
-    private static readonly DateOnly s_first = new(2026, 3, 1);
+    private static readonly DateOnly s_startDate = new(2026, 3, 1);
 
-    public static MonthlyReport Report { get; } = new(s_paris, s_first, Count(174), Count(83), Count(12), Count(9));
+    public static MonthlyReport Report { get; } =
+        new(
+            s_paris,
+            s_startDate,
+            CreateReportCount(174),
+            CreateReportCount(83),
+            CreateReportCount(12),
+            CreateReportCount(9)
+        );
 
     public static Dashboard Dashboard { get; } =
         new(
-            s_first,
-            s_first.AddDays(6),
+            s_startDate,
+            s_startDate.AddDays(6),
             [
                 new(s_paris, 41, 28, 63, 4.5, 11, 7),
                 new(new DossierGroup("2A", "2A - Corse-du-Sud"), 1, 0, 0, MedianDays: null, NinetiethDays: null, 0),
@@ -25,15 +33,15 @@ internal static class PermitMailExamples
             Key = "1234-567890",
             Group = s_paris,
             State = DossierState.Closed,
-            Starts = code is AlertCode.StartMissing ? null : s_first,
+            Starts = code is AlertCode.StartMissing ? null : s_startDate,
             Ends = code switch
             {
                 AlertCode.EndMissing => null,
-                AlertCode.EndBeforeStart => s_first.AddMonths(-1),
-                _ => s_first.AddMonths(14),
+                AlertCode.EndBeforeStart => s_startDate.AddMonths(-1),
+                _ => s_startDate.AddMonths(14),
             },
         };
 
-    private static ReportCount Count(int dossiers) =>
+    private static ReportCount CreateReportCount(int dossiers) =>
         new([.. Enumerable.Range(567_001, dossiers).Select(number => $"1234-{number}")], []);
 }

@@ -25,7 +25,7 @@ internal static class PermitMailValues
         {
             ["department"] = report.Group.Id,
             ["department_name"] = report.Group.Label,
-            ["month"] = $"{FrenchDates.Month(report.Month.Month)} {report.Month.Year}",
+            ["month"] = $"{FrenchDates.GetMonthName(report.Month.Month)} {report.Month.Year}",
             ["accepted"] = report.AcceptedLong.Keys.Length + report.AcceptedShort.Keys.Length,
             ["refused"] = report.Refused.Keys.Length,
             ["filed"] = report.Filed.Keys.Length,

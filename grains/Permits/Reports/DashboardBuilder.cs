@@ -3,7 +3,7 @@ namespace Actors.Permits;
 /// <summary>Computes the weekly statistics of each department.</summary>
 public sealed class DashboardBuilder(DossierStore dossiers, AlertStore alerts, WorkCalendar calendar)
 {
-    private const int Days = 7;
+    private const int PeriodDays = 7;
 
     /// <summary>
     /// Builds the dashboard. It covers the dossiers decided in the seven days before <paramref name="day"/>, and those
@@ -11,7 +11,7 @@ public sealed class DashboardBuilder(DossierStore dossiers, AlertStore alerts, W
     /// </summary>
     public async Task<Dashboard> BuildForWeekBeforeAsync(DateOnly day, CancellationToken cancellationToken)
     {
-        var from = day.AddDays(-Days);
+        var from = day.AddDays(-PeriodDays);
         var decided = await dossiers.ListProcessedAsync(
             group: null,
             calendar.GetStartOfDay(from),
@@ -36,11 +36,11 @@ public sealed class DashboardBuilder(DossierStore dossiers, AlertStore alerts, W
                         double[] days = [.. durations[group.Key].Order()];
                         return new GroupDashboard(
                             group.First().Group,
-                            Count(group, DossierState.Initiated),
-                            Count(group, DossierState.Received),
+                            CountInState(group, DossierState.Initiated),
+                            CountInState(group, DossierState.Received),
                             days.Length,
-                            Percentile(days, 0.5),
-                            Percentile(days, 0.9),
+                            GetPercentile(days, 0.5),
+                            GetPercentile(days, 0.9),
                             open.GetValueOrDefault(group.Key)
                         );
                     }),
@@ -48,10 +48,10 @@ public sealed class DashboardBuilder(DossierStore dossiers, AlertStore alerts, W
         );
     }
 
-    private static long Count(IEnumerable<DossierCount> counts, DossierState state) =>
+    private static long CountInState(IEnumerable<DossierCount> counts, DossierState state) =>
         counts.Where(count => count.State == state).Sum(count => count.Count);
 
     /// <summary>Returns the nearest-rank percentile, rounded to one decimal, or null if there are no values.</summary>
-    private static double? Percentile(double[] sorted, double fraction) =>
+    private static double? GetPercentile(double[] sorted, double fraction) =>
         sorted.Length == 0 ? null : Math.Round(sorted[(int)Math.Ceiling(fraction * sorted.Length) - 1], 1);
 }

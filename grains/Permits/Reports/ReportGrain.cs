@@ -27,14 +27,14 @@ internal sealed class ReportGrain(
         var from = calendar.GetStartOfDay(Key.Month);
         var until = calendar.GetStartOfDay(Key.Month.AddMonths(1));
         var processed = await dossiers.ListProcessedAsync(Key.Group, from, until, CancellationToken.None);
-        var decided = processed.ToLookup(dossier => (dossier.State, IsLong(dossier)));
+        var decided = processed.ToLookup(dossier => (dossier.State, IsLongPermit(dossier)));
         var report = new MonthlyReport(
             new DossierGroup(Key.Group, groupLabel),
             Key.Month,
-            Count(decided[(DossierState.Closed, true)]),
-            Count(decided[(DossierState.Closed, false)]),
-            Count(decided[(DossierState.Refused, false)]),
-            Count(decided[(DossierState.WithoutContinuation, false)])
+            CreateReportCount(decided[(DossierState.Closed, true)]),
+            CreateReportCount(decided[(DossierState.Closed, false)]),
+            CreateReportCount(decided[(DossierState.Refused, false)]),
+            CreateReportCount(decided[(DossierState.WithoutContinuation, false)])
         );
         var stored = await reports.ReadAsync(Key.Group, Key.Month, CancellationToken.None);
         if (
@@ -80,11 +80,11 @@ internal sealed class ReportGrain(
         return ToInfo(stored);
     }
 
-    private static bool IsLong(ProcessedDossier dossier) =>
+    private static bool IsLongPermit(ProcessedDossier dossier) =>
         dossier is { State: DossierState.Closed, Starts: { } starts, Ends: { } ends }
         && ends.DayNumber - starts.DayNumber + 1 >= MinLongPermitDays;
 
-    private static ReportCount Count(IEnumerable<ProcessedDossier> dossiers) =>
+    private static ReportCount CreateReportCount(IEnumerable<ProcessedDossier> dossiers) =>
         new(
             [.. dossiers.Select(dossier => dossier.Key)],
             [

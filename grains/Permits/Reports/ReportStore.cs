@@ -5,12 +5,12 @@ namespace Actors.Permits;
 /// <summary>Stores the latest revision of each monthly report.</summary>
 public sealed class ReportStore(Tables tables)
 {
-    private const string Columns = "SELECT report, revision, computed_at, mailed_at FROM permit_report";
+    private const string SelectSql = "SELECT report, revision, computed_at, mailed_at FROM permit_report";
     private const string KeyFilter = "month = @month AND group_id = @group";
 
     public ValueTask<StoredReport?> ReadAsync(string group, DateOnly month, CancellationToken cancellationToken) =>
         tables.FindAsync(
-            $"{Columns} WHERE {KeyFilter}",
+            $"{SelectSql} WHERE {KeyFilter}",
             new { group, month = month.DayNumber },
             Read,
             cancellationToken
@@ -71,12 +71,17 @@ public sealed class ReportStore(Tables tables)
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync(
-            $"{Columns} WHERE month >= @from AND month <= @until ORDER BY month, group_id",
+            $"{SelectSql} WHERE month >= @from AND month <= @until ORDER BY month, group_id",
             new { from = from.DayNumber, until = until.DayNumber },
             Read,
             cancellationToken
         );
 
     private static StoredReport Read(DbDataReader row) =>
-        new(DossierCodec.Decode<MonthlyReport>(row.Bytes(0)), row.GetInt32(1), row.Time(2), row.TimeOrNull(3));
+        new(
+            DossierCodec.Decode<MonthlyReport>(row.GetByteArray(0)),
+            row.GetInt32(1),
+            row.GetTime(2),
+            row.GetTimeOrNull(3)
+        );
 }

@@ -18,55 +18,63 @@ public sealed class PermitJobs(
 )
 {
     /// <summary>The job that fetches changed dossiers, which keeps the public validity check up to date.</summary>
-    public const string Checks = "validity-checks";
+    public const string FetchDossiersJob = "validity-checks";
 
     /// <summary>
     /// The job that deletes expired permits, and old entries in the logs of validity checks and job runs.
     /// </summary>
-    public const string Cleaning = "validity-cleaning";
+    public const string CleanupJob = "validity-cleaning";
 
     /// <summary>The job that fetches changed dossiers and then re-evaluates the alerts of all dossiers.</summary>
-    public const string Alerts = "alerts";
+    public const string EvaluateAlertsJob = "alerts";
 
     /// <summary>The job that sends pending alert emails.</summary>
-    public const string AlertMails = "alert-mails";
+    public const string MailAlertsJob = "alert-mails";
 
     /// <summary>
     /// The job that computes and emails the monthly reports. It covers the previous month, and any earlier months that
     /// ended since its last successful run.
     /// </summary>
-    public const string Reports = "monthly-reports";
+    public const string MonthlyReportsJob = "monthly-reports";
 
     /// <summary>
     /// The job that recomputes the reports of all past months without emailing them. It only runs on demand.
     /// </summary>
-    public const string AllReports = "all-reports";
+    public const string RecomputeReportsJob = "all-reports";
 
     /// <summary>The job that emails the department statistics of the previous seven days.</summary>
-    public const string Dashboard = "dashboard";
+    public const string MailDashboardJob = "dashboard";
 
     /// <summary>The cron value that disables scheduled runs.</summary>
-    public const string Never = "-";
+    public const string NeverCron = "-";
 
     private const int MaxCatchUpMonths = 12;
     private static readonly TimeSpan s_runRetention = TimeSpan.FromDays(365);
 
     private readonly PermitOptions _options = options.Value;
 
-    public static ImmutableArray<string> All { get; } =
-    [Checks, Cleaning, Alerts, AlertMails, Reports, AllReports, Dashboard];
+    public static ImmutableArray<string> AllJobNames { get; } =
+    [
+        FetchDossiersJob,
+        CleanupJob,
+        EvaluateAlertsJob,
+        MailAlertsJob,
+        MonthlyReportsJob,
+        RecomputeReportsJob,
+        MailDashboardJob,
+    ];
 
-    /// <summary>Returns a job's six-field cron expression, or <see cref="Never"/> if it is not scheduled.</summary>
+    /// <summary>Returns a job's six-field cron expression, or <see cref="NeverCron"/> if it is not scheduled.</summary>
     internal string GetCron(string job) =>
         job switch
         {
-            Checks when _options is { ChecksEnabled: true, Source: not null } => _options.ChecksCron,
-            Cleaning => _options.CleaningCron,
-            Alerts => _options.AlertsCron,
-            AlertMails => _options.AlertMailsCron,
-            Reports => _options.ReportsCron,
-            Dashboard => _options.DashboardCron,
-            _ => Never,
+            FetchDossiersJob when _options is { ChecksEnabled: true, Source: not null } => _options.ChecksCron,
+            CleanupJob => _options.CleaningCron,
+            EvaluateAlertsJob => _options.AlertsCron,
+            MailAlertsJob => _options.AlertMailsCron,
+            MonthlyReportsJob => _options.ReportsCron,
+            MailDashboardJob => _options.DashboardCron,
+            _ => NeverCron,
         };
 
     /// <summary>Runs a job once.</summary>
@@ -81,17 +89,17 @@ public sealed class PermitJobs(
     ) =>
         job switch
         {
-            Checks => source.SyncAsync(since, cancellationToken),
-            Cleaning => CleanAsync(now, cancellationToken),
-            Alerts => EvaluateAlertsAsync(since, cancellationToken),
-            AlertMails => MailAlertsAsync(cancellationToken),
-            Reports => ReportAsync(since, calendar.GetMonth(now), cancellationToken),
-            AllReports => ReportAllAsync(calendar.GetMonth(now), cancellationToken),
-            Dashboard => MailDashboardAsync(calendar.GetDate(now), cancellationToken),
+            FetchDossiersJob => source.SyncAsync(since, cancellationToken),
+            CleanupJob => DeleteOldDataAsync(now, cancellationToken),
+            EvaluateAlertsJob => EvaluateAlertsAsync(since, cancellationToken),
+            MailAlertsJob => MailAlertsAsync(cancellationToken),
+            MonthlyReportsJob => MailMonthlyReportsAsync(since, calendar.GetMonth(now), cancellationToken),
+            RecomputeReportsJob => RecomputeAllReportsAsync(calendar.GetMonth(now), cancellationToken),
+            MailDashboardJob => MailDashboardAsync(calendar.GetDate(now), cancellationToken),
             _ => throw new ArgumentOutOfRangeException(nameof(job), job, "There is no such job."),
         };
 
-    private async Task<long> CleanAsync(DateTimeOffset now, CancellationToken cancellationToken)
+    private async Task<long> DeleteOldDataAsync(DateTimeOffset now, CancellationToken cancellationToken)
     {
         var today = calendar.GetDate(now);
         var count = await Tables.DeleteInBatchesAsync(limit =>
@@ -121,7 +129,11 @@ public sealed class PermitJobs(
             cancellationToken
         );
 
-    private async Task<long> ReportAsync(DateTimeOffset? since, DateOnly current, CancellationToken cancellationToken)
+    private async Task<long> MailMonthlyReportsAsync(
+        DateTimeOffset? since,
+        DateOnly current,
+        CancellationToken cancellationToken
+    )
     {
         await source.SyncAsync(since, cancellationToken);
 
@@ -139,12 +151,12 @@ public sealed class PermitJobs(
             from = previous;
         }
 
-        return await ComputeReportsAsync(from, current, isMailed: true, cancellationToken);
+        return await ComputeReportsAsync(from, current, sendEmails: true, cancellationToken);
     }
 
-    private async Task<long> ReportAllAsync(DateOnly current, CancellationToken cancellationToken) =>
+    private async Task<long> RecomputeAllReportsAsync(DateOnly current, CancellationToken cancellationToken) =>
         await dossiers.GetFirstProcessedAtAsync(cancellationToken) is { } first
-            ? await ComputeReportsAsync(calendar.GetMonth(first), current, isMailed: false, cancellationToken)
+            ? await ComputeReportsAsync(calendar.GetMonth(first), current, sendEmails: false, cancellationToken)
             : 0;
 
     /// <summary>
@@ -155,7 +167,7 @@ public sealed class PermitJobs(
     private async Task<long> ComputeReportsAsync(
         DateOnly from,
         DateOnly until,
-        bool isMailed,
+        bool sendEmails,
         CancellationToken cancellationToken
     )
     {
@@ -175,7 +187,7 @@ public sealed class PermitJobs(
                 {
                     var report = grains.GetReportGrain(new ReportKey(group.Id, reportMonth));
                     await report.ComputeAsync(group.Label);
-                    return !isMailed || await report.MailAsync() is { MailedAt: not null };
+                    return !sendEmails || await report.MailAsync() is { MailedAt: not null };
                 },
                 cancellationToken
             );

@@ -24,8 +24,8 @@ internal sealed class PermitScheduler(
         );
 
     private Task WakeSchedulesAsync(CancellationToken cancellationToken) =>
-        FanOut.ForEachAsync(
-            PermitJobs.All,
+        FanOut.ForEachSequentiallyAsync(
+            PermitJobs.AllJobNames,
             job => grains.GetScheduleGrain(job).WakeAsync().WaitAsync(cancellationToken),
             cancellationToken
         );
@@ -38,7 +38,7 @@ internal sealed class PermitScheduler(
         do
         {
             var due = await dossiers.ListDueKeysAsync(Time.GetUtcNow(), BatchSize, cancellationToken);
-            done = await FanOut.CountAsync(
+            done = await FanOut.RunAndCountAsync(
                 due,
                 options.Value.FanOut,
                 key => grains.GetDossierGrain(key).EvaluateAsync().WaitAsync(cancellationToken),

@@ -29,12 +29,12 @@ public sealed class RunStore(Tables tables)
             """,
             new { schedule, limit },
             row => new ScheduleRun(
-                row.Uuid(0),
+                row.GetUuid(0),
                 row.GetString(1),
-                row.Time(2),
-                row.TimeOrNull(3),
+                row.GetTime(2),
+                row.GetTimeOrNull(3),
                 row.GetInt64(4),
-                row.TextOrNull(5)
+                row.GetStringOrNull(5)
             ),
             cancellationToken
         );

@@ -49,18 +49,18 @@ internal sealed partial class ScheduleGrain(
                 "Le processus s'est arrêté ; la tâche recommence."
             );
             await runs.WriteAsync(interrupted, CancellationToken.None);
-            await BeginAsync(now);
+            await StartRunAsync(now);
         }
         else if (state.State.Cron != Cron)
         {
             // The cron expression has changed. Recompute the next run, and skip any that were missed under the old
             // expression.
-            await StoreAsync(state.State with { Cron = Cron, Next = NextAfter(now) });
+            await StoreAsync(state.State with { Cron = Cron, Next = GetNextOccurrence(now) });
         }
 
         if (state.State.Next <= now)
         {
-            await BeginAsync(now);
+            await StartRunAsync(now);
         }
     }
 
@@ -71,7 +71,7 @@ internal sealed partial class ScheduleGrain(
             return runId;
         }
 
-        return await BeginAsync(time.GetUtcNow());
+        return await StartRunAsync(time.GetUtcNow());
     }
 
     public Task<ScheduleInfo> GetAsync() =>
@@ -80,20 +80,20 @@ internal sealed partial class ScheduleGrain(
                 Name,
                 Cron,
                 IsRunning: _currentRun is not null,
-                state.State.Cron == Cron ? state.State.Next : NextAfter(time.GetUtcNow()),
+                state.State.Cron == Cron ? state.State.Next : GetNextOccurrence(time.GetUtcNow()),
                 state.State.LastSuccess
             )
         );
 
-    private async Task<Guid> BeginAsync(DateTimeOffset now)
+    private async Task<Guid> StartRunAsync(DateTimeOffset now)
     {
         var run = new ScheduleRun(Guid.NewGuid(), Name, now, Ended: null, Done: 0, Error: null);
-        await StoreAsync(state.State with { Run = run.Id, Started = now, Cron = Cron, Next = NextAfter(now) });
+        await StoreAsync(state.State with { Run = run.Id, Started = now, Cron = Cron, Next = GetNextOccurrence(now) });
         _currentRun = run.Id;
 
         // Run the job on an interleaving timer, so that this call returns immediately and other calls are not blocked.
         this.RegisterGrainTimer(
-            token => WorkAsync(run, token),
+            token => ExecuteAndRecordRunAsync(run, token),
             new GrainTimerCreationOptions(TimeSpan.Zero, Timeout.InfiniteTimeSpan)
             {
                 Interleave = true,
@@ -103,7 +103,7 @@ internal sealed partial class ScheduleGrain(
         return run.Id;
     }
 
-    private async Task WorkAsync(ScheduleRun run, CancellationToken cancellationToken)
+    private async Task ExecuteAndRecordRunAsync(ScheduleRun run, CancellationToken cancellationToken)
     {
         try
         {
@@ -170,8 +170,8 @@ internal sealed partial class ScheduleGrain(
     /// Returns the next scheduled time in UTC, or null if there is none. The cron expression is evaluated in the
     /// organisation's time zone.
     /// </summary>
-    private DateTimeOffset? NextAfter(DateTimeOffset now) =>
-        Cron == PermitJobs.Never
+    private DateTimeOffset? GetNextOccurrence(DateTimeOffset now) =>
+        Cron == PermitJobs.NeverCron
             ? null
             : CronExpression
                 .Parse(Cron, CronFormat.IncludeSeconds)

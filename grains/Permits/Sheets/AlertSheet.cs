@@ -10,7 +10,7 @@ public static class AlertSheet
 {
     public const string FileName = "WIF_dossiers-en-souffrance.xlsx";
 
-    private const string Name = "Dossiers en souffrance";
+    private const string SheetName = "Dossiers en souffrance";
     private static readonly (string Title, int Width)[] s_columns =
     [
         ("Identifiant", 20),
@@ -55,7 +55,7 @@ public static class AlertSheet
                 [
                     Workbook.CreateTextCell(alert.Key, text),
                     Workbook.CreateTextCell(alert.Group.Label, text),
-                    Workbook.CreateTextCell(AlertTexts.French(alert.Code), text),
+                    Workbook.CreateTextCell(AlertTexts.GetFrenchDescription(alert.Code), text),
                     Workbook.CreateTextCell(alert.Instructors, text),
                     Workbook.CreateLinkCell(DossierLinks.GetUrl(alert.Key), link),
                 ],
@@ -76,7 +76,7 @@ public static class AlertSheet
             }
 
             sheetCount++;
-            var sheetName = sheetCount == 1 ? Name : $"{Name} ({sheetCount})";
+            var sheetName = sheetCount == 1 ? SheetName : $"{SheetName} ({sheetCount})";
             await book.StartWorksheetAsync(sheetName, sheet, cancellationToken);
             await book.AddHeaderRowAsync(
                 Array.ConvertAll(s_columns, column => column.Title),

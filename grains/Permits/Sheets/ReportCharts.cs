@@ -10,7 +10,7 @@ namespace Actors.Permits;
 /// <summary>Adds bar charts to the first sheet of a finished workbook.</summary>
 internal static class ReportCharts
 {
-    private const string Green = "0B3F46";
+    private const string BarColor = "0B3F46";
     private const uint PaperSizeA4 = 9;
 
     public static void Add(Stream file, IEnumerable<BarChart> charts)
@@ -94,7 +94,7 @@ internal static class ReportCharts
         var bars = new BarChartSeries(
             new DocumentFormat.OpenXml.Drawing.Charts.Index { Val = 0 },
             new Order { Val = 0 },
-            new ChartShapeProperties(new A.SolidFill(new A.RgbColorModelHex { Val = Green })),
+            new ChartShapeProperties(new A.SolidFill(new A.RgbColorModelHex { Val = BarColor })),
             new InvertIfNegative { Val = false },
             new DataLabels(
                 new ShowLegendKey { Val = false },

@@ -12,10 +12,10 @@ internal sealed class ReportSummary(MonthlyReport report)
 {
     public const int TitleHeight = 24;
 
-    private const int TopNationalities = 10;
+    private const int MaxNationalities = 10;
     private const int FirstNationalityRow = 17;
     private const int RowHeight = 20;
-    private static readonly int[] s_widths = [4, 15, 18, 9, 9, 4, 15, 18, 9, 9];
+    private static readonly int[] s_columnWidths = [4, 15, 18, 9, 9, 4, 15, 18, 9, 9];
 
     private readonly Block[] _blocks =
     [
@@ -42,7 +42,7 @@ internal sealed class ReportSummary(MonthlyReport report)
                 Values: "$H$4:$H$6",
                 _decisions
             ),
-            .. _blocks.Where(block => block.Top.Length > 0).Select(block => block.Chart),
+            .. _blocks.Where(block => block.TopNationalityCounts.Length > 0).Select(block => block.Chart),
         ];
 
     public async Task WriteAsync(
@@ -53,17 +53,17 @@ internal sealed class ReportSummary(MonthlyReport report)
     )
     {
         var sheet = new WorksheetOptions();
-        foreach (var (column, width) in s_widths.Index())
+        foreach (var (column, width) in s_columnWidths.Index())
         {
             sheet.Column(column + 1).Width = width;
         }
 
         await book.StartWorksheetAsync(name, sheet, cancellationToken);
-        var lastRow = FirstNationalityRow - 1 + _blocks.Max(block => block.Top.Length);
-        var rows = Enumerable.Range(1, lastRow).ToDictionary(row => row, _ => new Cell[s_widths.Length]);
+        var lastRow = FirstNationalityRow - 1 + _blocks.Max(block => block.TopNationalityCounts.Length);
+        var rows = Enumerable.Range(1, lastRow).ToDictionary(row => row, _ => new Cell[s_columnWidths.Length]);
         SetMerged(2, 'B', 'J', "Rapport Mensuel - synthèse", styles.Title);
         SetPair(4, 'B', "Année", Workbook.CreateTextCell($"{report.Month.Year}", styles.Text));
-        SetPair(5, 'B', "Mois", Workbook.CreateTextCell(FrenchDates.Month(report.Month.Month), styles.Text));
+        SetPair(5, 'B', "Mois", Workbook.CreateTextCell(FrenchDates.GetMonthName(report.Month.Month), styles.Text));
         SetPair(6, 'B', "Département", Workbook.CreateTextCell(report.Group.Label, styles.Text));
         SetPairs(4, 'G', _decisions);
         foreach (var block in _blocks)
@@ -79,7 +79,7 @@ internal sealed class ReportSummary(MonthlyReport report)
             );
             rows[16][block.LabelColumn - 'A'] = new Cell("Nationalité", styles.Header);
             rows[16][block.ValueColumn - 'A'] = new Cell("Nombre", styles.Header);
-            SetPairs(FirstNationalityRow, block.LabelColumn, block.Top);
+            SetPairs(FirstNationalityRow, block.LabelColumn, block.TopNationalityCounts);
         }
 
         foreach (var (row, cells) in rows)
@@ -128,10 +128,10 @@ internal sealed class ReportSummary(MonthlyReport report)
 
         public char LastColumn => (char)(LabelColumn + 3);
 
-        public ImmutableArray<(string Label, long Value)> Top { get; } =
+        public ImmutableArray<(string Label, long Value)> TopNationalityCounts { get; } =
         [
             .. Accepted
-                .Nationalities.Take(TopNationalities)
+                .Nationalities.Take(MaxNationalities)
                 .Select(item =>
                     (
                         item.Nationality.Length == 0
@@ -149,12 +149,12 @@ internal sealed class ReportSummary(MonthlyReport report)
                 Top: 39,
                 Right: LastColumn - 'A' + 1,
                 Bottom: 58,
-                Range(LabelColumn),
-                Range(ValueColumn),
-                Top
+                GetCellRange(LabelColumn),
+                GetCellRange(ValueColumn),
+                TopNationalityCounts
             );
 
-        private string Range(char column) =>
-            $"${column}${FirstNationalityRow}:${column}${FirstNationalityRow + Top.Length - 1}";
+        private string GetCellRange(char column) =>
+            $"${column}${FirstNationalityRow}:${column}${FirstNationalityRow + TopNationalityCounts.Length - 1}";
     }
 }

@@ -44,7 +44,7 @@ internal sealed partial class FileCleanUp(
         async Task<long> DeleteAsync() => await files.DeleteOldAsync(Time.GetUtcNow() - age, cancellationToken);
 
         async Task<long> ExpireAsync() =>
-            await FanOut.CountAsync(
+            await FanOut.RunAndCountAsync(
                 await expiries.ListExpiredAsync(cancellationToken),
                 MaxConcurrency,
                 pin => grains.GetPrintFileGrain(pin).ExpireAsync().WaitAsync(cancellationToken),

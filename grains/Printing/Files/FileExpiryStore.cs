@@ -20,7 +20,7 @@ internal sealed class FileExpiryStore(Tables tables, TimeProvider time)
         await tables.WriteAsync(
             $"""
             INSERT INTO print_file_expiry (pin, expires_at)
-            SELECT * FROM {tables.JsonRows("@rows", Columns)} WHERE true
+            SELECT * FROM {tables.JsonRowsSql("@rows", Columns)} WHERE true
             ON CONFLICT (pin, expires_at) DO NOTHING
             """,
             new { rows = ColumnTypes.Json(rows) },
@@ -44,7 +44,7 @@ internal sealed class FileExpiryStore(Tables tables, TimeProvider time)
     /// Returns the unexpired PINs that are missing from the help desk's file list. The result includes the PINs of
     /// files that were deleted or never uploaded.
     /// </summary>
-    public ValueTask<ImmutableArray<string>> ListUnlistedAsync(CancellationToken cancellationToken) =>
+    public ValueTask<ImmutableArray<string>> ListMissingFromFileListAsync(CancellationToken cancellationToken) =>
         ListPinsAsync(
             """
             SELECT pin FROM print_file_expiry WHERE expires_at > @now

@@ -15,6 +15,6 @@ internal sealed record FileProgress(
     public static FileProgress From(Guid file, string terminal, PrintJobInfo job) =>
         new(file, terminal, job.Id, job.QueuedAt, job.Progress.State, job.Progress.Reason);
 
-    public static FileProgress From(PrintFact print) =>
+    public static FileProgress From(PrintLogEntry print) =>
         new(print.File, print.Terminal, Job: null, print.At, PrintState.Taken);
 }

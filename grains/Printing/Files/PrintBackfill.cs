@@ -23,11 +23,11 @@ internal sealed class PrintBackfill(
 
     private async Task AddFilesAsync(CancellationToken cancellationToken)
     {
-        var pins = await expiries.ListUnlistedAsync(cancellationToken);
-        await FanOut.CountAsync(
+        var pins = await expiries.ListMissingFromFileListAsync(cancellationToken);
+        await FanOut.RunAndCountAsync(
             pins,
             MaxConcurrency,
-            pin => grains.GetPrintFileGrain(pin).AddToListAsync().WaitAsync(cancellationToken),
+            pin => grains.GetPrintFileGrain(pin).AddToHelpDeskListAsync().WaitAsync(cancellationToken),
             cancellationToken
         );
     }

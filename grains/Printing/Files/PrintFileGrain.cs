@@ -4,7 +4,7 @@ namespace Actors.Printing;
 internal sealed class PrintFileGrain(
     [PersistentState(PrintFileState.Name)] IPersistentState<PrintFileState> state,
     IFileStore files,
-    PrintFacts facts,
+    PrintLog facts,
     PrintFileList list,
     FileExpiryStore expiries,
     PrintingInstruments instruments,
@@ -28,7 +28,7 @@ internal sealed class PrintFileGrain(
 
     private string Pin => this.GetId();
 
-    private StoredPrintFile? Unexpired => _file is { } file && file.ExpiresAt > time.GetUtcNow() ? file : null;
+    private StoredPrintFile? UnexpiredFile => _file is { } file && file.ExpiresAt > time.GetUtcNow() ? file : null;
 
     bool IMayBeEmpty.IsEmpty => _file is null;
 
@@ -40,9 +40,9 @@ internal sealed class PrintFileGrain(
 
     public async Task<PrintFileInfo?> ReserveAsync(ReservePrintFile command)
     {
-        if (Unexpired is { } existing)
+        if (UnexpiredFile is { } existing)
         {
-            return existing.Id == command.Id ? existing.Describe(Pin) : null;
+            return existing.Id == command.Id ? existing.ToFileInfo(Pin) : null;
         }
 
         await ClearAsync();
@@ -66,12 +66,12 @@ internal sealed class PrintFileGrain(
                 Job: null
             )
         );
-        return _file!.Describe(Pin);
+        return _file!.ToFileInfo(Pin);
     }
 
-    public Task<PrintFileInfo?> GetAsync() => Task.FromResult(Unexpired?.Describe(Pin));
+    public Task<PrintFileInfo?> GetAsync() => Task.FromResult(UnexpiredFile?.ToFileInfo(Pin));
 
-    public async Task<PrintFileOutcome> AcceptAsync(AcceptPrintContent command)
+    public async Task<PrintFileOutcome> AttachContentAsync(AcceptPrintContent command)
     {
         var wasEmpty = _file?.StoredName is null;
         var outcome = await ChangeAsync(file =>
@@ -91,23 +91,23 @@ internal sealed class PrintFileGrain(
     public Task<PrintFileOutcome> ChangeAsync(PrintOptionsChange change) =>
         ChangeAsync(file => file with { Options = file.Options.With(change) });
 
-    public async Task<TakeOutcome> TakeAsync(string terminal)
+    public async Task<TakeOutcome> FetchForPrintingAsync(string terminal)
     {
-        if (Unexpired is not { StoredName: not null } file)
+        if (UnexpiredFile is not { StoredName: not null } file)
         {
-            return new(IsInQuota: true, Unexpired?.Describe(Pin));
+            return new(IsInQuota: true, UnexpiredFile?.ToFileInfo(Pin));
         }
 
         var now = time.GetUtcNow();
         if (file.Terminal != terminal || now - file.TakenAt >= s_deduplicationWindow)
         {
-            var print = new PrintFact(
+            var print = new PrintLogEntry(
                 Guid.NewGuid(),
                 file.Id,
                 file.Owner?.Id,
                 terminal,
                 now,
-                file.Describe(Pin).Sheets
+                file.ToFileInfo(Pin).Sheets
             );
             var quota = print.Member is { } member ? GrainFactory.GetPrintQuotaGrain(member) : null;
             if (quota is not null)
@@ -117,7 +117,7 @@ internal sealed class PrintFileGrain(
                 ]);
                 if (!reservation.IsReserved)
                 {
-                    return new(IsInQuota: false, file.Describe(Pin), reservation.Limit);
+                    return new(IsInQuota: false, file.ToFileInfo(Pin), reservation.Limit);
                 }
             }
 
@@ -140,12 +140,12 @@ internal sealed class PrintFileGrain(
             await list.SetProgressAsync([FileProgress.From(print)], CancellationToken.None);
         }
 
-        return new(IsInQuota: true, _file!.Describe(Pin));
+        return new(IsInQuota: true, _file!.ToFileInfo(Pin));
     }
 
     public async Task<bool> BindJobAsync(Guid file, PrintJobLocation job)
     {
-        if (Unexpired is not { StoredName: not null } existing || existing.Id != file)
+        if (UnexpiredFile is not { StoredName: not null } existing || existing.Id != file)
         {
             return false;
         }
@@ -154,9 +154,9 @@ internal sealed class PrintFileGrain(
         return true;
     }
 
-    public async Task<bool> AddToListAsync()
+    public async Task<bool> AddToHelpDeskListAsync()
     {
-        if (Unexpired is not { StoredName: not null } file)
+        if (UnexpiredFile is not { StoredName: not null } file)
         {
             return false;
         }
@@ -178,14 +178,18 @@ internal sealed class PrintFileGrain(
             prints = [FileProgress.From(file.Id, file.Job!.Terminal, job)];
         }
 
-        await list.PutAsync(file.Describe(Pin), file.ExpiresAt.AddHours(-_options.StorageTime), CancellationToken.None);
+        await list.UpsertAsync(
+            file.ToFileInfo(Pin),
+            file.ExpiresAt.AddHours(-_options.StorageTime),
+            CancellationToken.None
+        );
         await list.SetProgressAsync(prints, CancellationToken.None);
         return true;
     }
 
     public async Task<bool> DeleteAsync()
     {
-        var existed = Unexpired is not null;
+        var existed = UnexpiredFile is not null;
         await ClearAsync();
         return existed;
     }
@@ -210,14 +214,14 @@ internal sealed class PrintFileGrain(
     /// <param name="change">Returns the updated file, or null if the file already has different content.</param>
     private async Task<PrintFileOutcome> ChangeAsync(Func<StoredPrintFile, StoredPrintFile?> change)
     {
-        if (Unexpired is not { } file)
+        if (UnexpiredFile is not { } file)
         {
             return new(PrintFileStatus.Unknown, File: null);
         }
 
         if (change(file) is not { } next)
         {
-            return new(PrintFileStatus.AlreadyUploaded, file.Describe(Pin));
+            return new(PrintFileStatus.AlreadyUploaded, file.ToFileInfo(Pin));
         }
 
         var status = PageRanges.Validate(next.Pages, next.Options, _options.MaxPageCount);
@@ -229,10 +233,10 @@ internal sealed class PrintFileGrain(
         // Update the help desk's list even if nothing changed. This call may be a retry after a failed list update.
         if (status is PrintFileStatus.Done && next.StoredName is not null)
         {
-            await list.PutAsync(next.Describe(Pin), time.GetUtcNow(), CancellationToken.None);
+            await list.UpsertAsync(next.ToFileInfo(Pin), time.GetUtcNow(), CancellationToken.None);
         }
 
-        return new(status, _file!.Describe(Pin));
+        return new(status, _file!.ToFileInfo(Pin));
     }
 
     private async Task StoreAsync(StoredPrintFile next)

@@ -13,7 +13,7 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
     private const string Columns = "id, pin, name, owner, sheets, expires_at, at, stage, state, reason, terminal, job";
 
     /// <summary>Inserts a file's row. If the row exists, updates only its sheet count.</summary>
-    internal async Task PutAsync(PrintFileInfo file, DateTimeOffset at, CancellationToken cancellationToken)
+    internal async Task UpsertAsync(PrintFileInfo file, DateTimeOffset at, CancellationToken cancellationToken)
     {
         var name = ColumnText.Truncate(file.Name);
         var owner = file.Owner is null ? null : MemberDirectory.GetLabel(file.Owner);
@@ -60,7 +60,7 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
             .ToList();
         if (rows.Count > 0)
         {
-            var items = tables.JsonRows(
+            var items = tables.JsonRowsSql(
                 "@rows",
                 "file uuid, terminal text, job uuid, at bigint, stage text, state integer, reason text"
             );
@@ -109,7 +109,7 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
         );
 
     /// <summary>Returns the number of unexpired files at each stage: waiting, printed and failed.</summary>
-    public async Task<Dictionary<string, long>> CountAsync(CancellationToken cancellationToken)
+    public async Task<Dictionary<string, long>> CountByStageAsync(CancellationToken cancellationToken)
     {
         var counts = await tables.ListAsync(
             "SELECT stage, count(*) FROM print_file WHERE expires_at > @now GROUP BY stage",
@@ -121,7 +121,7 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
     }
 
     /// <summary>Returns the print log entries of these files, oldest first, and whether each was refunded.</summary>
-    public ValueTask<ImmutableArray<(PrintFact Print, bool IsRefunded)>> ListPrintsAsync(
+    public ValueTask<ImmutableArray<(PrintLogEntry Print, bool IsRefunded)>> ListPrintsAsync(
         IEnumerable<Guid> files,
         CancellationToken cancellationToken
     ) =>
@@ -129,17 +129,17 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
             $"""
             SELECT fact.id, fact.file, fact.member, fact.terminal, fact.at, fact.sheets, refund.id
             FROM print_fact fact LEFT JOIN print_grant refund ON refund.member = fact.member AND refund.id = fact.id
-            WHERE fact.file IN (SELECT id FROM {tables.JsonRows("@rows", "id uuid")}) ORDER BY fact.place
+            WHERE fact.file IN (SELECT id FROM {tables.JsonRowsSql("@rows", "id uuid")}) ORDER BY fact.place
             """,
             new { rows = ColumnTypes.Json(files.Select(id => new { id })) },
             row =>
                 (
-                    new PrintFact(
-                        row.Uuid(0),
-                        row.Uuid(1),
-                        row.NumberOrNull(2),
+                    new PrintLogEntry(
+                        row.GetUuid(0),
+                        row.GetUuid(1),
+                        row.GetInt64OrNull(2),
                         row.GetString(3),
-                        row.Time(4),
+                        row.GetTime(4),
                         row.GetInt32(5)
                     ),
                     !row.IsDBNull(6)
@@ -161,17 +161,17 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
 
     private static ListedFile Read(DbDataReader row) =>
         new(
-            row.Uuid(0),
+            row.GetUuid(0),
             row.GetString(1),
             row.GetString(2),
-            row.TextOrNull(3),
+            row.GetStringOrNull(3),
             row.GetInt32(4),
-            row.Time(5),
-            row.Time(6),
+            row.GetTime(5),
+            row.GetTime(6),
             row.GetString(7),
             row.IsDBNull(8) ? null : (PrintState)row.GetInt32(8),
-            row.TextOrNull(9),
-            row.TextOrNull(10),
-            row.UuidOrNull(11)
+            row.GetStringOrNull(9),
+            row.GetStringOrNull(10),
+            row.GetUuidOrNull(11)
         );
 }

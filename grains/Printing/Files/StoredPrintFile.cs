@@ -18,7 +18,7 @@ internal sealed record StoredPrintFile(
     PrintJobLocation? Job
 )
 {
-    public PrintFileInfo Describe(string pin) =>
+    public PrintFileInfo ToFileInfo(string pin) =>
         new(
             Id,
             pin,

@@ -9,8 +9,8 @@ public sealed class MemberDirectory(Tables tables)
     private const string SelectSql = "SELECT id, surname, union_number, student_number FROM print_member";
     private const int ReplaceLockId = 2;
 
-    private string AnyNumberSql =>
-        $"union_number IN {tables.JsonValues("@numbers")} OR student_number IN {tables.JsonValues("@numbers")}";
+    private string ExactNumberMatchSql =>
+        $"union_number IN {tables.JsonValuesSql("@numbers")} OR student_number IN {tables.JsonValuesSql("@numbers")}";
 
     /// <summary>
     /// Returns a display name for a member: the surname and the last two characters of the member's number.
@@ -34,7 +34,7 @@ public sealed class MemberDirectory(Tables tables)
     {
         foreach (var number in new[] { member.UnionNumber, member.StudentNumber }.OfType<string>())
         {
-            if (await FindAsync(member.Surname, number, students: true, cancellationToken) is not null)
+            if (await FindAsync(member.Surname, number, includeStudents: true, cancellationToken) is not null)
             {
                 return null;
             }
@@ -53,7 +53,7 @@ public sealed class MemberDirectory(Tables tables)
                 member.StudentNumber,
                 key = GetSearchKey(member),
             },
-            row => row.NumberOrNull(0),
+            row => row.GetInt64OrNull(0),
             cancellationToken
         );
         return ids.FirstOrDefault();
@@ -105,11 +105,11 @@ public sealed class MemberDirectory(Tables tables)
                             .Select(old => old.Id);
             })
             .ToList();
-        var items = tables.JsonRows(
+        var items = tables.JsonRowsSql(
             "@rows",
             "id bigint, surname text, union_number text, student_number text, search_key text"
         );
-        var replacedRows = tables.JsonRows("@replaced", "id bigint");
+        var replacedRows = tables.JsonRowsSql("@replaced", "id bigint");
         await tables.WriteAsync(
             $"""
             {tables.AdvisoryLockSql(ReplaceLockId)} DELETE FROM print_member WHERE id IN (SELECT id FROM {replacedRows})
@@ -131,17 +131,19 @@ public sealed class MemberDirectory(Tables tables)
 
     /// <summary>Returns the member with this surname and number, or null.</summary>
     /// <param name="number">A union or student number in uppercase. A union number match takes precedence.</param>
-    /// <param name="students">Whether to include members who have no union number.</param>
+    /// <param name="includeStudents">Whether to include members who have no union number.</param>
     public async ValueTask<PrintOwner?> FindAsync(
         string surname,
         string number,
-        bool students,
+        bool includeStudents,
         CancellationToken cancellationToken
     )
     {
         var candidates = await FindByNumberAsync(number, cancellationToken);
         return candidates
-            .Where(member => NameKey.AreSame(member.Surname, surname) && (students || member.UnionNumber is not null))
+            .Where(member =>
+                NameKey.AreSame(member.Surname, surname) && (includeStudents || member.UnionNumber is not null)
+            )
             .MinBy(Rank);
 
         int Rank(PrintOwner member)
@@ -176,7 +178,7 @@ public sealed class MemberDirectory(Tables tables)
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync(
-            $"{SelectSql} WHERE id IN (SELECT id FROM {tables.JsonRows("@rows", "id bigint")})",
+            $"{SelectSql} WHERE id IN (SELECT id FROM {tables.JsonRowsSql("@rows", "id bigint")})",
             new { rows = JsonSerializer.Serialize(ids.Select(id => new { id })) },
             Read,
             cancellationToken
@@ -232,7 +234,7 @@ public sealed class MemberDirectory(Tables tables)
             // index and scan every row with an empty key, instead of looking up rows by ID.
             await tables.WriteAsync(
                 $"""
-                UPDATE print_member SET search_key = item.filled FROM {tables.JsonRows(
+                UPDATE print_member SET search_key = item.filled FROM {tables.JsonRowsSql(
                     "@rows",
                     "id bigint, filled text"
                 )}
@@ -296,8 +298,8 @@ public sealed class MemberDirectory(Tables tables)
     ) =>
         tables.ListAsync(
             $"""
-            {SelectSql} WHERE {NormalizeSql("union_number")} IN {tables.JsonValues("@keys")}
-              OR {NormalizeSql("student_number")} IN {tables.JsonValues("@keys")} OR {AnyNumberSql}
+            {SelectSql} WHERE {NormalizeSql("union_number")} IN {tables.JsonValuesSql("@keys")}
+              OR {NormalizeSql("student_number")} IN {tables.JsonValuesSql("@keys")} OR {ExactNumberMatchSql}
             """,
             new
             {
@@ -338,5 +340,5 @@ public sealed class MemberDirectory(Tables tables)
     private static string NormalizeSql(string column) => $"ltrim(replace(replace({column}, ' ', ''), '-', ''), '0')";
 
     private static PrintOwner Read(DbDataReader row) =>
-        new(row.GetInt64(0), row.GetString(1), row.TextOrNull(2), row.TextOrNull(3));
+        new(row.GetInt64(0), row.GetString(1), row.GetStringOrNull(2), row.GetStringOrNull(3));
 }

@@ -9,7 +9,7 @@ internal sealed class PrintQuotaGrain(
     TimeProvider time
 ) : Grain, IPrintQuotaGrain
 {
-    private const int MaxPrints = 1_000;
+    private const int MaxReservations = 1_000;
 
     private readonly PrintingOptions _options = options.Value;
 
@@ -21,10 +21,10 @@ internal sealed class PrintQuotaGrain(
 
     private long Member => long.Parse(this.GetId(), CultureInfo.InvariantCulture);
 
-    private long Held => GetActiveReservations(time.GetUtcNow()).Sum(reservation => (long)reservation.Sheets);
+    private long ReservedSheets => GetActiveReservations(time.GetUtcNow()).Sum(reservation => (long)reservation.Sheets);
 
     public override async Task OnActivateAsync(CancellationToken cancellationToken) =>
-        _limit = (await ReadMonthAsync()).GetLimit(_options);
+        _limit = (await ReadMonthlyUsageAsync()).GetLimit(_options);
 
     public async Task<QuotaOutcome> ReserveAsync(ImmutableArray<SheetReservation> prints)
     {
@@ -33,8 +33,8 @@ internal sealed class PrintQuotaGrain(
             return new(IsReserved: true, long.MaxValue);
         }
 
-        var month = await ReadMonthAsync();
-        if (month.GetRemaining(_options, Held) is not { } left)
+        var month = await ReadMonthlyUsageAsync();
+        if (month.GetRemaining(_options, ReservedSheets) is not { } left)
         {
             return new(IsReserved: true, long.MaxValue);
         }
@@ -43,7 +43,7 @@ internal sealed class PrintQuotaGrain(
         var held = GetActiveReservations(now);
         var added = prints.RemoveAll(print => held.Any(reservation => reservation.Print == print.Print));
         var requested = added.Sum(print => (long)print.Sheets);
-        if (requested > left || held.Length + added.Length > MaxPrints)
+        if (requested > left || held.Length + added.Length > MaxReservations)
         {
             return new(IsReserved: false, Math.Max(0, left), _limit);
         }
@@ -73,7 +73,7 @@ internal sealed class PrintQuotaGrain(
         }
     }
 
-    public Task<long> GetHeldAsync() => Task.FromResult(Held);
+    public Task<long> GetReservedSheetsAsync() => Task.FromResult(ReservedSheets);
 
     public async Task SetLimitAsync(int? sheets)
     {
@@ -83,7 +83,7 @@ internal sealed class PrintQuotaGrain(
 
     public async Task<bool> GrantAsync(Guid id, int sheets)
     {
-        if (sheets < 0 && (await ReadMonthAsync()).GetRemaining(_options, Held) < -sheets)
+        if (sheets < 0 && (await ReadMonthlyUsageAsync()).GetRemaining(_options, ReservedSheets) < -sheets)
         {
             return await store.HasGrantAsync(id, Member, CancellationToken.None);
         }
@@ -92,7 +92,7 @@ internal sealed class PrintQuotaGrain(
         return true;
     }
 
-    private async Task<MemberMonth> ReadMonthAsync() =>
+    private async Task<MemberMonthlyUsage> ReadMonthlyUsageAsync() =>
         (await store.ListAsync([Member], organisation.Value.Zone, CancellationToken.None))[0];
 
     private ImmutableArray<HeldSheets> GetActiveReservations(DateTimeOffset now) =>

@@ -7,7 +7,7 @@ namespace Actors.Printing;
 public sealed class QuotaStore(Tables tables, TimeProvider time)
 {
     /// <summary>Returns each member's limit, grants and usage for the current month.</summary>
-    public ValueTask<ImmutableArray<MemberMonth>> ListAsync(
+    public ValueTask<ImmutableArray<MemberMonthlyUsage>> ListAsync(
         IEnumerable<long> members,
         TimeZoneInfo zone,
         CancellationToken cancellationToken
@@ -19,7 +19,7 @@ public sealed class QuotaStore(Tables tables, TimeProvider time)
             $"""
             SELECT item.id, (SELECT sheets FROM print_limit WHERE member = item.id),
               {SumSql("print_grant")}, {SumSql("print_fact")}
-            FROM {tables.JsonRows("@rows", "id bigint")}
+            FROM {tables.JsonRowsSql("@rows", "id bigint")}
             """,
             new
             {
@@ -27,7 +27,7 @@ public sealed class QuotaStore(Tables tables, TimeProvider time)
                 since = zone.ToInstant(first),
                 until = zone.ToInstant(first.AddMonths(1)),
             },
-            row => new MemberMonth(
+            row => new MemberMonthlyUsage(
                 row.GetInt64(0),
                 row.IsDBNull(1) ? null : row.GetInt32(1),
                 row.GetInt64(2),

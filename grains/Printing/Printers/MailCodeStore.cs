@@ -8,12 +8,12 @@ public sealed class MailCodeStore(Tables tables, TimeProvider time)
     public const int MaxAttempts = 5;
     public const int MaxPerRecipient = 5;
     public const int MaxPerMember = 10;
-    public const int MaxPerCaller = 100;
+    public const int MaxPerIpAddress = 100;
 
     public static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(15);
 
     /// <summary>The sliding window of the rate limits per recipient, per member and per IP address.</summary>
-    public static readonly TimeSpan Window = TimeSpan.FromDays(1);
+    public static readonly TimeSpan RateLimitWindow = TimeSpan.FromDays(1);
 
     private const int LockId = 36;
 
@@ -44,7 +44,7 @@ public sealed class MailCodeStore(Tables tables, TimeProvider time)
             SELECT @Id, @Member, @address, @recipient, @caller, @code, 0, @now
             WHERE {CountSql("recipient = @recipient")} < {MaxPerRecipient}
               AND {CountSql("member = @Member")} < {MaxPerMember}
-              AND {CountSql("caller = @caller")} < {MaxPerCaller}
+              AND {CountSql("caller = @caller")} < {MaxPerIpAddress}
             RETURNING 1
             """,
             new
@@ -56,7 +56,7 @@ public sealed class MailCodeStore(Tables tables, TimeProvider time)
                 caller,
                 code,
                 now,
-                since = now - Window,
+                since = now - RateLimitWindow,
             },
             static _ => true,
             cancellationToken
@@ -97,7 +97,7 @@ public sealed class MailCodeStore(Tables tables, TimeProvider time)
                 MaxAttempts,
                 since = time.GetUtcNow() - Lifetime,
             },
-            row => row.TextOrNull(0),
+            row => row.GetStringOrNull(0),
             cancellationToken
         );
         return addresses.FirstOrDefault();

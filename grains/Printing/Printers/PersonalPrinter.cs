@@ -13,5 +13,5 @@ namespace Actors.Printing;
 public sealed record PersonalPrinter(string Id, long Member, string Surname, string Language, string? Mail)
 {
     /// <summary>The user ID that receives this printer's notifications, which contain the PINs.</summary>
-    public string User => PrivateUsers.Prefix + Id[..24];
+    public string NotificationUserId => PrivateUsers.Prefix + Id[..24];
 }

@@ -5,8 +5,8 @@ namespace Actors.Printing;
 /// <summary>Stores personal printers and their jobs. Every job query is scoped to one printer.</summary>
 public sealed class PrinterStore(Tables tables, TimeProvider time)
 {
-    public const int MaxPrinters = 10;
-    public const int MaxJobs = 200;
+    public const int MaxPrintersPerMember = 10;
+    public const int MaxJobsPerPrinter = 200;
 
     /// <summary>
     /// An unfinished job counts as aborted this long after it was created. Its client or API process has probably
@@ -24,7 +24,7 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
         WHERE j.printer = @printer
         """;
 
-    /// <summary>Adds a printer. Returns false if the member already has <see cref="MaxPrinters"/>.</summary>
+    /// <summary>Adds a printer. Returns false if the member already has <see cref="MaxPrintersPerMember"/>.</summary>
     /// <remarks>
     /// Only printers created under the member's current surname count towards the limit. A new printer never replaces
     /// an old one. Otherwise, anyone who knows the member's surname and number could revoke the member's printers by
@@ -37,7 +37,7 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
             {tables.AdvisoryLockSql(AddLockId)}
             INSERT INTO print_printer (id, member, surname, language, mail_code, created_at)
             SELECT @Id, @Member, @Surname, @Language, 'unused ' || @Id, @now
-            WHERE (SELECT count(*) FROM print_printer WHERE member = @Member AND surname = @Surname) < {MaxPrinters}
+            WHERE (SELECT count(*) FROM print_printer WHERE member = @Member AND surname = @Surname) < {MaxPrintersPerMember}
             RETURNING 1
             """,
             new
@@ -87,7 +87,7 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
         await tables.WriteAsync("DELETE FROM print_printer WHERE member = @member", new { member }, cancellationToken);
 
     /// <summary>
-    /// Adds a pending job. Idempotent by file ID. Only the printer's newest <see cref="MaxJobs"/> jobs are kept.
+    /// Adds a pending job. Idempotent by file ID. Only the printer's newest <see cref="MaxJobsPerPrinter"/> jobs are kept.
     /// </summary>
     public async Task<PrinterJob> AddJobAsync(
         string printer,
@@ -104,7 +104,7 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
             INSERT INTO print_printer_job (printer, file, name, user_name, ticket, state, created_at)
             VALUES (@printer, @file, @name, @user, @ticket, {pending}, @now) ON CONFLICT (file) DO NOTHING;
             DELETE FROM print_printer_job WHERE printer = @printer AND id <= (
-              SELECT id FROM print_printer_job WHERE printer = @printer ORDER BY id DESC LIMIT 1 OFFSET {MaxJobs});
+              SELECT id FROM print_printer_job WHERE printer = @printer ORDER BY id DESC LIMIT 1 OFFSET {MaxJobsPerPrinter});
             UPDATE print_printer SET used_at = @now WHERE id = @printer
             """,
             new
@@ -149,7 +149,7 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
     /// <summary>Returns a printer's jobs, newest first.</summary>
     public ValueTask<ImmutableArray<PrinterJob>> ListJobsAsync(string printer, CancellationToken cancellationToken) =>
         tables.ListAsync(
-            $"{SelectJobsSql} ORDER BY j.id DESC LIMIT {MaxJobs}",
+            $"{SelectJobsSql} ORDER BY j.id DESC LIMIT {MaxJobsPerPrinter}",
             new { printer, now = time.GetUtcNow() },
             ReadJob,
             cancellationToken
@@ -158,7 +158,7 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
     /// <summary>
     /// Moves a job to a later state. Returns false if the job has already ended or reached that state.
     /// </summary>
-    public async Task<bool> AdvanceAsync(PrinterJob job, PrinterJobState state, string? problem = null)
+    public async Task<bool> TryAdvanceJobAsync(PrinterJob job, PrinterJobState state, string? problem = null)
     {
         var setEndedAt = state >= PrinterJobState.Canceled ? ", ended_at = @now" : "";
         var updated = await tables.WriteAsync(
@@ -184,7 +184,7 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
     {
         await tables.WriteAsync(
             "DELETE FROM print_mail_code WHERE created_at < @since",
-            new { since = time.GetUtcNow() - MailCodeStore.Window },
+            new { since = time.GetUtcNow() - MailCodeStore.RateLimitWindow },
             cancellationToken
         );
         await Tables.DeleteInBatchesAsync(limit =>
@@ -211,21 +211,21 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
     }
 
     private static PersonalPrinter Read(DbDataReader row) =>
-        new(row.GetString(0), row.GetInt64(1), row.GetString(2), row.GetString(3), row.TextOrNull(4));
+        new(row.GetString(0), row.GetInt64(1), row.GetString(2), row.GetString(3), row.GetStringOrNull(4));
 
     private PrinterJob ReadJob(DbDataReader row)
     {
         var job = new PrinterJob(
             (int)row.GetInt64(0),
-            row.Uuid(1),
+            row.GetUuid(1),
             row.GetString(2),
             row.GetString(3),
             row.Json<PrintTicket>(4),
             (PrinterJobState)row.GetInt32(5),
-            row.TextOrNull(6),
-            row.Time(7),
-            row.TimeOrNull(8),
-            row.TextOrNull(9)
+            row.GetStringOrNull(6),
+            row.GetTime(7),
+            row.GetTimeOrNull(8),
+            row.GetStringOrNull(9)
         );
         var deadline = job.CreatedAt + JobTimeout;
         if (job.HasEnded || deadline > time.GetUtcNow())

@@ -17,7 +17,7 @@ internal sealed partial class PrintSubmissionGrain(
     /// The maximum number of unfinished submissions to remember. Beyond that, the oldest is forgotten, and its quota
     /// reservations eventually expire.
     /// </summary>
-    private const int MaxPending = 50;
+    private const int MaxPendingSubmissions = 50;
 
     private static readonly TimeSpan s_recoveryInterval = TimeSpan.FromMinutes(1);
 
@@ -45,11 +45,11 @@ internal sealed partial class PrintSubmissionGrain(
         {
             // This is a retry of a job that was already queued. Do not reserve its sheets again: if the job has ended,
             // nothing would remove the new reservation.
-            await TrySettleAsync(command, RecoverAsync);
+            await TryFinishSubmissionAsync(command, RecoverAsync);
             return new(QueueStatus.Queued, ExceededQuota: null);
         }
 
-        await StoreIntentAsync(command);
+        await StorePendingSubmissionAsync(command);
         PrintSubmissionOutcome outcome;
         try
         {
@@ -57,17 +57,17 @@ internal sealed partial class PrintSubmissionGrain(
         }
         catch
         {
-            await TrySettleAsync(command, RecoverAsync);
+            await TryFinishSubmissionAsync(command, RecoverAsync);
             throw;
         }
 
         if (outcome.Status is QueueStatus.Queued)
         {
-            await TrySettleAsync(command, BindFilesAsync);
+            await TryFinishSubmissionAsync(command, BindFilesAsync);
         }
         else
         {
-            await TrySettleAsync(command, ReleaseSheetsAsync);
+            await TryFinishSubmissionAsync(command, ReleaseReservationsAsync);
         }
 
         return outcome;
@@ -77,7 +77,7 @@ internal sealed partial class PrintSubmissionGrain(
     {
         foreach (var command in _pending)
         {
-            await TrySettleAsync(command, RecoverAsync);
+            await TryFinishSubmissionAsync(command, RecoverAsync);
         }
 
         if (!_pending.IsEmpty)
@@ -97,7 +97,7 @@ internal sealed partial class PrintSubmissionGrain(
         }
     }
 
-    private async Task StoreIntentAsync(QueuePrint command)
+    private async Task StorePendingSubmissionAsync(QueuePrint command)
     {
         // Register the reminder before saving the submission, so that recovery runs even after a crash in between.
         if (!_isReminderRegistered)
@@ -106,7 +106,7 @@ internal sealed partial class PrintSubmissionGrain(
             _isReminderRegistered = true;
         }
 
-        var others = _pending.Where(other => other.Id != command.Id).TakeLast(MaxPending - 1);
+        var others = _pending.Where(other => other.Id != command.Id).TakeLast(MaxPendingSubmissions - 1);
         ImmutableArray<QueuePrint> next = [.. others, command];
         await this.StoreAsync(state, new PrintSubmissionState { Pending = next });
         _pending = next;
@@ -132,7 +132,7 @@ internal sealed partial class PrintSubmissionGrain(
     /// Runs the step that completes or undoes a submission. If the step fails, the submission stays pending, and the
     /// reminder retries it.
     /// </summary>
-    private async Task TrySettleAsync(QueuePrint command, Func<QueuePrint, Task> settle)
+    private async Task TryFinishSubmissionAsync(QueuePrint command, Func<QueuePrint, Task> settle)
     {
         try
         {
@@ -152,15 +152,15 @@ internal sealed partial class PrintSubmissionGrain(
         // quota reservations can be removed.
         if (await Terminal.GetJobAsync(command.Id) is not { } job)
         {
-            await ReleaseSheetsAsync(command);
+            await ReleaseReservationsAsync(command);
             return;
         }
 
-        await Task.WhenAll(command.Files.Select(file => BindUnlessSupersededAsync(file, job)));
+        await Task.WhenAll(command.Files.Select(file => BindFileUnlessNewerJobAsync(file, job)));
     }
 
     /// <summary>Records a job as a file's latest job, unless the file already has that job or a newer one.</summary>
-    private async Task BindUnlessSupersededAsync(QueuedFile file, PrintJobInfo job)
+    private async Task BindFileUnlessNewerJobAsync(QueuedFile file, PrintJobInfo job)
     {
         var current = await GrainFactory.GetPrintFileGrain(file.Pin).GetAsync();
         if (current is { Job: { } bound } && current.Id == file.File)
@@ -188,7 +188,7 @@ internal sealed partial class PrintSubmissionGrain(
         }
     }
 
-    private Task ReleaseSheetsAsync(QueuePrint command)
+    private Task ReleaseReservationsAsync(QueuePrint command)
     {
         var owners = command.Files.Where(file => file.Owner is not null).GroupBy(file => file.Owner!.Value);
         return Task.WhenAll(

@@ -10,13 +10,14 @@ internal sealed class PairingGrain([PersistentState("pairing")] IPersistentState
     private const string ExpiryReminder = "expiry";
     private static readonly TimeSpan s_expiryRetryInterval = TimeSpan.FromHours(1);
 
-    private PairedKiosk? Unexpired => state.RecordExists && state.State.Until > time.GetUtcNow() ? state.State : null;
+    private PairedKiosk? UnexpiredPairing =>
+        state.RecordExists && state.State.Until > time.GetUtcNow() ? state.State : null;
 
     bool IMayBeEmpty.IsEmpty => !state.RecordExists;
 
     public async Task<bool> OpenAsync(string kiosk, DateTimeOffset until)
     {
-        if (Unexpired is { } existing && existing.Kiosk != kiosk)
+        if (UnexpiredPairing is { } existing && existing.Kiosk != kiosk)
         {
             return false;
         }
@@ -31,7 +32,7 @@ internal sealed class PairingGrain([PersistentState("pairing")] IPersistentState
 
     public async Task<bool> ConfirmByAsync(string name, string? confirmedBy, DateTimeOffset? tokenExpiresAt)
     {
-        if (Unexpired is not { } kiosk)
+        if (UnexpiredPairing is not { } kiosk)
         {
             return false;
         }
@@ -52,7 +53,7 @@ internal sealed class PairingGrain([PersistentState("pairing")] IPersistentState
 
     public async Task<PairingState> ClaimAsync(string kiosk)
     {
-        if (Unexpired is not { } existing || existing.Kiosk != kiosk)
+        if (UnexpiredPairing is not { } existing || existing.Kiosk != kiosk)
         {
             return new(IsKnown: false, Name: null);
         }
@@ -69,7 +70,7 @@ internal sealed class PairingGrain([PersistentState("pairing")] IPersistentState
 
     public async Task ReceiveReminder(string reminderName, TickStatus status)
     {
-        if (Unexpired is not null)
+        if (UnexpiredPairing is not null)
         {
             // The pairing code was reserved again after this reminder was set, and has not expired yet.
             return;

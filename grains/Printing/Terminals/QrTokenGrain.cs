@@ -6,13 +6,14 @@ internal sealed class QrTokenGrain(
     TimeProvider time
 ) : Grain, IQrTokenGrain, IMayBeEmpty
 {
-    private QrTokenState? Unexpired => state.RecordExists && state.State.Until > time.GetUtcNow() ? state.State : null;
+    private QrTokenState? UnexpiredReservation =>
+        state.RecordExists && state.State.Until > time.GetUtcNow() ? state.State : null;
 
     bool IMayBeEmpty.IsEmpty => !state.RecordExists;
 
     public async Task<bool> BindAsync(string terminal, DateTimeOffset until)
     {
-        if (Unexpired is { } existing && existing.Terminal != terminal)
+        if (UnexpiredReservation is { } existing && existing.Terminal != terminal)
         {
             return false;
         }
@@ -24,7 +25,7 @@ internal sealed class QrTokenGrain(
         return true;
     }
 
-    public Task<string?> FindAsync() => Task.FromResult(Unexpired?.Terminal);
+    public Task<string?> FindAsync() => Task.FromResult(UnexpiredReservation?.Terminal);
 
     public async Task ReleaseAsync(string terminal)
     {

@@ -19,10 +19,10 @@ internal sealed record StoredItem(
     public bool IsTaken => TakenAt is not null;
 
     /// <summary>The job or command, without the files that the terminal has already downloaded.</summary>
-    public TerminalItem Rest =>
+    public TerminalItem WithoutFetchedFiles =>
         Fetched.IsEmpty ? Item : Item with { Files = Item.Files.RemoveAll(file => Fetched.Contains(file.Print)) };
 
-    public PrintJobInfo Describe() =>
+    public PrintJobInfo ToJobInfo() =>
         new(
             Item.Id,
             Item.Files.Length,

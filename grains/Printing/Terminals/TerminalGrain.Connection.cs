@@ -3,13 +3,13 @@ namespace Actors.Printing;
 // Manages the terminal's connection and the rotation of its QR tokens.
 internal sealed partial class TerminalGrain
 {
-    private const int MaxTokenAttempts = 16;
+    private const int MaxQrTokenGenerationAttempts = 16;
 
     /// <summary>
     /// Expired QR tokens are normally freed by a timer. Once the terminal holds this many QR tokens, the expired ones
     /// are freed immediately.
     /// </summary>
-    private const int MaxTokens = 50;
+    private const int QrTokenCleanupThreshold = 50;
 
     /// <summary>
     /// The maximum number of unused claims per terminal. At this limit, a new claim invalidates the oldest.
@@ -45,15 +45,15 @@ internal sealed partial class TerminalGrain
     {
         if (IsConnected && _connection!.Id != command.Connection)
         {
-            if (!command.IsRepeated || _connection.Challenger != command.Connection)
+            if (!command.IsRepeated || _connection.PendingReplacement != command.Connection)
             {
-                _connection.Challenger = command.Connection;
-                _connection.IsSeen = false;
+                _connection.PendingReplacement = command.Connection;
+                _connection.HasAnsweredProbe = false;
                 await _connection.Observer.OnPushAsync(new ChallengePush());
                 return new(ConnectStatus.Asked, Token: null);
             }
 
-            if (_connection.IsSeen)
+            if (_connection.HasAnsweredProbe)
             {
                 return new(ConnectStatus.Taken, Token: null);
             }
@@ -62,11 +62,11 @@ internal sealed partial class TerminalGrain
             await _connection.Observer.OnPushAsync(new ReplacedPush());
         }
 
-        var next = await WithNextTokenAsync(_state.Disconnect(time.GetUtcNow()));
+        var next = await WithNextQrTokenAsync(_state.Disconnect(time.GetUtcNow()));
         await StoreAsync(next with { SeenAt = time.GetUtcNow() });
         SetConnection(command.Connection, observer, command.Abilities);
         await PushItemsAsync();
-        return new(ConnectStatus.Connected, GetDisplayedToken());
+        return new(ConnectStatus.Connected, GetDisplayedQrToken());
     }
 
     public async Task<bool> RenewAsync(RenewTerminal command, IPushObserver observer)
@@ -84,13 +84,13 @@ internal sealed partial class TerminalGrain
         {
             // The connection is held only in memory, so restore it after a reactivation or an expired lease.
             SetConnection(command.Connection, observer, command.Abilities);
-            if (GetDisplayedToken() is not { } token || token.ShownUntil <= time.GetUtcNow())
+            if (GetDisplayedQrToken() is not { } token || token.ShownUntil <= time.GetUtcNow())
             {
-                await RotateAsync();
+                await RotateQrTokenAsync();
             }
         }
 
-        if (time.GetUtcNow() - _connection!.OfferedAt >= s_redeliveryInterval)
+        if (time.GetUtcNow() - _connection!.ItemsSentAt >= s_redeliveryInterval)
         {
             await PushItemsAsync();
         }
@@ -98,17 +98,17 @@ internal sealed partial class TerminalGrain
         return true;
     }
 
-    public Task MarkSeenAsync(Guid connection)
+    public Task MarkProbeAnsweredAsync(Guid connection)
     {
         if (_connection?.Id == connection)
         {
-            _connection.IsSeen = true;
+            _connection.HasAnsweredProbe = true;
         }
 
         return Task.CompletedTask;
     }
 
-    public async Task HelloAsync(Guid connection, TerminalAbilities abilities)
+    public async Task SetAbilitiesAsync(Guid connection, TerminalAbilities abilities)
     {
         if (_connection?.Id == connection)
         {
@@ -144,15 +144,15 @@ internal sealed partial class TerminalGrain
         var next = _state with { Tokens = [new StoredQrToken(claim, now, now + lifetime, IsClaim: true), .. others] };
         if (IsConnected)
         {
-            next = await WithNextTokenAsync(next);
+            next = await WithNextQrTokenAsync(next);
         }
 
         await StoreAsync(next);
-        await PushTokenAsync();
+        await PushQrTokenAsync();
         return true;
     }
 
-    private QrToken? GetDisplayedToken() =>
+    private QrToken? GetDisplayedQrToken() =>
         _state.Tokens is [.., var last] ? new QrToken(last.Text, last.ShownUntil) : null;
 
     private void SetConnection(Guid connection, IPushObserver observer, TerminalAbilities abilities)
@@ -163,7 +163,7 @@ internal sealed partial class TerminalGrain
             RenewedAt = time.GetUtcNow(),
         };
         StopTimers();
-        _rotationTimer = this.RegisterGrainTimer(RotateAsync, DisplayDuration, DisplayDuration);
+        _rotationTimer = this.RegisterGrainTimer(RotateQrTokenAsync, DisplayDuration, DisplayDuration);
         ScheduleCleanup();
     }
 
@@ -172,7 +172,7 @@ internal sealed partial class TerminalGrain
     /// forever on a busy terminal.
     /// </summary>
     private void ScheduleCleanup() =>
-        _cleanupTimer ??= this.RegisterGrainTimer(CleanUpTokensAsync, s_cleanupDelay, Timeout.InfiniteTimeSpan);
+        _cleanupTimer ??= this.RegisterGrainTimer(CleanUpQrTokensAsync, s_cleanupDelay, Timeout.InfiniteTimeSpan);
 
     private void StopTimers()
     {
@@ -182,12 +182,12 @@ internal sealed partial class TerminalGrain
         _cleanupTimer = null;
     }
 
-    private async Task RotateAsync()
+    private async Task RotateQrTokenAsync()
     {
         if (IsConnected)
         {
-            await StoreAsync(await WithNextTokenAsync(_state with { SeenAt = _connection!.RenewedAt }));
-            await PushTokenAsync();
+            await StoreAsync(await WithNextQrTokenAsync(_state with { SeenAt = _connection!.RenewedAt }));
+            await PushQrTokenAsync();
         }
         else
         {
@@ -199,11 +199,11 @@ internal sealed partial class TerminalGrain
     /// Returns the state with a new QR token to display. The previous QR token stays valid for another
     /// <c>Print:QR_TOKEN_DELAY</c> seconds.
     /// </summary>
-    private async Task<TerminalState> WithNextTokenAsync(TerminalState before)
+    private async Task<TerminalState> WithNextQrTokenAsync(TerminalState before)
     {
-        if (before.Tokens.Length >= MaxTokens)
+        if (before.Tokens.Length >= QrTokenCleanupThreshold)
         {
-            before = await ReleaseExpiredTokensAsync(before);
+            before = await ReleaseExpiredQrTokensAsync(before);
         }
 
         var now = time.GetUtcNow();
@@ -212,7 +212,7 @@ internal sealed partial class TerminalGrain
         var spare = before.Spare;
         if (spare is null || spare.GoodUntil < validUntil)
         {
-            spare = new StoredQrToken(await ReserveTokenAsync(validUntil), shownUntil, validUntil);
+            spare = new StoredQrToken(await ReserveQrTokenAsync(validUntil), shownUntil, validUntil);
         }
 
         var graceEnd = now + GracePeriod;
@@ -241,25 +241,25 @@ internal sealed partial class TerminalGrain
     /// Frees used and expired QR tokens, and reserves the next QR token to display. Runs on a timer, so that no request
     /// waits for this work.
     /// </summary>
-    private async Task CleanUpTokensAsync()
+    private async Task CleanUpQrTokensAsync()
     {
         _cleanupTimer?.Dispose();
         _cleanupTimer = null;
 
         // Do not save the state now. If the change is lost, a QR token is freed twice or expires unused, and both are
         // harmless.
-        _state = await ReleaseExpiredTokensAsync(_state);
+        _state = await ReleaseExpiredQrTokensAsync(_state);
         if (_state.Spare is null && IsConnected)
         {
             // Reserve the next QR token for long enough: it waits while the current one is displayed, is then displayed
             // itself, and finally stays valid for the grace period.
             var until = time.GetUtcNow() + DisplayDuration + DisplayDuration + GracePeriod;
-            _state = _state with { Spare = new StoredQrToken(await ReserveTokenAsync(until), until, until) };
+            _state = _state with { Spare = new StoredQrToken(await ReserveQrTokenAsync(until), until, until) };
         }
     }
 
     /// <summary>Frees the expired QR tokens for reuse, and returns the state without them.</summary>
-    private async Task<TerminalState> ReleaseExpiredTokensAsync(TerminalState before)
+    private async Task<TerminalState> ReleaseExpiredQrTokensAsync(TerminalState before)
     {
         var now = time.GetUtcNow();
         var expired = before.Tokens.RemoveAll(token => token.GoodUntil > now);
@@ -268,9 +268,9 @@ internal sealed partial class TerminalGrain
     }
 
     /// <summary>Generates a random QR token and reserves it for this terminal, retrying on a collision.</summary>
-    private async Task<string> ReserveTokenAsync(DateTimeOffset until)
+    private async Task<string> ReserveQrTokenAsync(DateTimeOffset until)
     {
-        for (var attempt = 0; attempt < MaxTokenAttempts; attempt++)
+        for (var attempt = 0; attempt < MaxQrTokenGenerationAttempts; attempt++)
         {
             var text = RandomNumberGenerator.GetString(_options.QrTokenSymbols, _options.QrTokenLength);
             if (
@@ -284,13 +284,13 @@ internal sealed partial class TerminalGrain
         }
 
         throw new InvalidOperationException(
-            $"No free QR token was found in {MaxTokenAttempts} attempts. Increase Print:QR_TOKEN_LENGTH."
+            $"No free QR token was found in {MaxQrTokenGenerationAttempts} attempts. Increase Print:QR_TOKEN_LENGTH."
         );
     }
 
-    private async Task PushTokenAsync()
+    private async Task PushQrTokenAsync()
     {
-        if (IsConnected && GetDisplayedToken() is { } token)
+        if (IsConnected && GetDisplayedQrToken() is { } token)
         {
             await _connection!.Observer.OnPushAsync(new TokenPush(token));
         }
@@ -300,9 +300,12 @@ internal sealed partial class TerminalGrain
     {
         if (IsConnected && _state.Items.Any(item => !item.IsTaken))
         {
-            _connection!.OfferedAt = time.GetUtcNow();
+            _connection!.ItemsSentAt = time.GetUtcNow();
             await _connection.Observer.OnPushAsync(
-                new ItemsPush([.. _state.Items.Where(item => !item.IsTaken).Select(item => item.Rest)], token)
+                new ItemsPush(
+                    [.. _state.Items.Where(item => !item.IsTaken).Select(item => item.WithoutFetchedFiles)],
+                    token
+                )
             );
         }
     }
@@ -324,13 +327,13 @@ internal sealed record TerminalConnection(Guid Id, IPushObserver Observer)
     public required DateTimeOffset RenewedAt { get; set; }
 
     /// <summary>When the pending jobs and commands were last sent to the terminal.</summary>
-    public DateTimeOffset OfferedAt { get; set; }
+    public DateTimeOffset ItemsSentAt { get; set; }
 
     /// <summary>
     /// The ID of a newer connection, which replaces this one unless the terminal answers a ping here.
     /// </summary>
-    public Guid? Challenger { get; set; }
+    public Guid? PendingReplacement { get; set; }
 
     /// <summary>Whether the terminal has answered the latest ping on this connection.</summary>
-    public bool IsSeen { get; set; }
+    public bool HasAnsweredProbe { get; set; }
 }

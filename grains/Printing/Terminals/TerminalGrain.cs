@@ -3,7 +3,7 @@ namespace Actors.Printing;
 /// <inheritdoc cref="ITerminalGrain"/>
 internal sealed partial class TerminalGrain(
     [PersistentState("terminal")] IPersistentState<TerminalState> state,
-    PrintFacts facts,
+    PrintLog facts,
     PrintingInstruments instruments,
     PrintFileList list,
     IOptions<PrintingOptions> options,
@@ -20,7 +20,7 @@ internal sealed partial class TerminalGrain(
     /// The terminal's state when the help desk's file list was last updated. Comparing it with the current state shows
     /// which jobs have changed since.
     /// </summary>
-    private TerminalState _listed = TerminalState.None;
+    private TerminalState _lastListedState = TerminalState.None;
 
     private string Id => this.GetId();
 
@@ -37,7 +37,7 @@ internal sealed partial class TerminalGrain(
         QueueAsync(new TerminalItem(id, Files: [], command), token: null);
 
     public Task<PrintJobInfo?> GetJobAsync(Guid job) =>
-        Task.FromResult(_state.Find(job)?.Describe() ?? _state.Ended.FirstOrDefault(ended => ended.Id == job));
+        Task.FromResult(_state.Find(job)?.ToJobInfo() ?? _state.Ended.FirstOrDefault(ended => ended.Id == job));
 
     public async Task<CancelStatus> CancelAsync(Guid job)
     {
@@ -63,20 +63,20 @@ internal sealed partial class TerminalGrain(
             return CancelStatus.Taken;
         }
 
-        await AbandonAsync(job);
+        await ForceCancelAsync(job);
         return CancelStatus.Cancelled;
     }
 
-    public async Task<bool> AbandonAsync(Guid job)
+    public async Task<bool> ForceCancelAsync(Guid job)
     {
         if (_state.Find(job) is not { } found)
         {
-            await UpdateListAsync();
+            await UpdateFileListAsync();
             return await GetJobAsync(job) is { Progress.State: PrintState.Cancelled };
         }
 
         await StoreAsync(
-            _state.End(found with { Progress = found.Progress with { State = PrintState.Cancelled, Reason = null } })
+            _state.Finish(found with { Progress = found.Progress with { State = PrintState.Cancelled, Reason = null } })
         );
         if (IsConnected)
         {
@@ -90,7 +90,7 @@ internal sealed partial class TerminalGrain(
     {
         foreach (var item in _state.Items)
         {
-            await AbandonAsync(item.Item.Id);
+            await ForceCancelAsync(item.Item.Id);
         }
 
         await StoreAsync(_state with { IsRemoved = true });
@@ -101,7 +101,7 @@ internal sealed partial class TerminalGrain(
         if (_connection?.Id == connection && _state.Items.Any(item => items.Contains(item.Item.Id)))
         {
             // Save the state now. Otherwise, a reboot command could be sent again when the terminal reconnects.
-            await StoreAsync(_state.MarkSentWithoutId(items));
+            await StoreAsync(_state.MarkSentInLegacyFormat(items));
         }
     }
 
@@ -132,7 +132,7 @@ internal sealed partial class TerminalGrain(
         return true;
     }
 
-    public async Task ReportAsync(Guid connection, Guid item, PrintProgress progress)
+    public async Task ReportProgressAsync(Guid connection, Guid item, PrintProgress progress)
     {
         if (_connection?.Id != connection || progress.State < PrintState.Printing)
         {
@@ -141,7 +141,7 @@ internal sealed partial class TerminalGrain(
 
         // The job may no longer be in the queue, for example if staff cancelled it. The report still updates the
         // printer's status.
-        var reported = _state.WithPrinter(progress, time.GetUtcNow());
+        var reported = _state.WithPrinterStatus(progress, time.GetUtcNow());
         var hasPrinterChanged = reported.Printer?.Problem != _state.Printer?.Problem;
         if (_state.Find(item) is not { IsTaken: true } found)
         {
@@ -164,7 +164,7 @@ internal sealed partial class TerminalGrain(
 
         if (progress.State is PrintState.Done or PrintState.Failed)
         {
-            await StoreAsync(reported.End(next));
+            await StoreAsync(reported.Finish(next));
         }
         else if (progress.State != found.Progress.State || hasPrinterChanged)
         {
@@ -219,7 +219,7 @@ internal sealed partial class TerminalGrain(
         };
         if (IsConnected)
         {
-            next = await WithNextTokenAsync(next);
+            next = await WithNextQrTokenAsync(next);
         }
 
         await StoreStateAsync(next);
@@ -232,15 +232,15 @@ internal sealed partial class TerminalGrain(
             LogQueued(Id, item.Files.Length);
         }
 
-        await PushItemsAsync(GetDisplayedToken());
-        await UpdateListAsync();
+        await PushItemsAsync(GetDisplayedQrToken());
+        await UpdateFileListAsync();
         return QueueStatus.Queued;
     }
 
     private async Task RecordPrintAsync(QueuedFile file)
     {
         await facts.AddAsync(
-            new PrintFact(file.Print, file.File, file.Owner, Id, time.GetUtcNow(), file.Sheets),
+            new PrintLogEntry(file.Print, file.File, file.Owner, Id, time.GetUtcNow(), file.Sheets),
             CancellationToken.None
         );
         instruments.Sheets.Add(file.Sheets);
@@ -249,8 +249,8 @@ internal sealed partial class TerminalGrain(
     private async Task StoreAsync(TerminalState next)
     {
         await StoreStateAsync(next);
-        await ReleaseSheetsAsync();
-        await UpdateListAsync();
+        await ReleaseReservationsAsync();
+        await UpdateFileListAsync();
     }
 
     private async Task StoreStateAsync(TerminalState next)
@@ -260,7 +260,7 @@ internal sealed partial class TerminalGrain(
         {
             foreach (var (_, reached) in GetJobStates(next).Except(GetJobStates(_state)))
             {
-                instruments.Jobs.Count(reached.ToString());
+                instruments.Jobs.Increment(reached.ToString());
             }
         }
 
@@ -270,7 +270,7 @@ internal sealed partial class TerminalGrain(
             terminal.GetJobs().Select(job => (job.Id, job.Progress.State));
     }
 
-    private async Task ReleaseSheetsAsync()
+    private async Task ReleaseReservationsAsync()
     {
         var releases = _state.Releases ?? [];
         foreach (var member in releases.GroupBy(release => release.Member))
@@ -283,7 +283,7 @@ internal sealed partial class TerminalGrain(
 
                 // Do not save the state now. If this change is lost, the reservations are removed twice, which is
                 // harmless.
-                _state = _state.RemoveReleases(member.Key);
+                _state = _state.RemovePendingReleases(member.Key);
             }
             catch (Exception exception) when (exception is not OutOfMemoryException)
             {
@@ -293,12 +293,15 @@ internal sealed partial class TerminalGrain(
         }
     }
 
-    private async Task UpdateListAsync()
+    private async Task UpdateFileListAsync()
     {
         try
         {
-            await list.SetProgressAsync(GetProgress(_state).Except(GetProgress(_listed)), CancellationToken.None);
-            _listed = _state;
+            await list.SetProgressAsync(
+                GetProgress(_state).Except(GetProgress(_lastListedState)),
+                CancellationToken.None
+            );
+            _lastListedState = _state;
         }
         catch (IOException exception)
         {

@@ -8,7 +8,12 @@ internal sealed record TerminalState
 
     /// <summary>How long to wait for a job's final progress report after the terminal acknowledged the job.</summary>
     private static readonly TimeSpan s_reportTimeout = TimeSpan.FromDays(1);
-    private static readonly PrintProgress s_waiting = new(PrintState.Queued, Sheet: null, Of: null, Reason: null);
+    private static readonly PrintProgress s_queuedProgress = new(
+        PrintState.Queued,
+        Sheet: null,
+        Of: null,
+        Reason: null
+    );
 
     /// <summary>The state of a terminal that has never been used.</summary>
     public static TerminalState None { get; } =
@@ -67,13 +72,13 @@ internal sealed record TerminalState
 
     /// <summary>Returns the unfinished jobs, then the finished jobs. Each group is newest first.</summary>
     public IEnumerable<PrintJobInfo> GetJobs() =>
-        Items.Where(item => item.Item.Command is null).Reverse().Select(item => item.Describe()).Concat(Ended);
+        Items.Where(item => item.Item.Command is null).Reverse().Select(item => item.ToJobInfo()).Concat(Ended);
 
     /// <summary>
     /// Updates the printer's status from a job's progress report. A failure caused by the file, such as an unreadable
     /// PDF, leaves the status unchanged.
     /// </summary>
-    public TerminalState WithPrinter(PrintProgress report, DateTimeOffset now) =>
+    public TerminalState WithPrinterStatus(PrintProgress report, DateTimeOffset now) =>
         report switch
         {
             { State: PrintState.Failed, Reason: null or "file-missing" or "file-unreadable" or "pages-missing" } =>
@@ -97,7 +102,7 @@ internal sealed record TerminalState
     {
         foreach (var item in Items.Where(item => !item.IsTaken))
         {
-            if (item.Rest.Files.FirstOrDefault(queued => queued.StoredName == storedName) is { } file)
+            if (item.WithoutFetchedFiles.Files.FirstOrDefault(queued => queued.StoredName == storedName) is { } file)
             {
                 return (item, file);
             }
@@ -109,7 +114,7 @@ internal sealed record TerminalState
     public TerminalState Add(TerminalItem item, DateTimeOffset now) =>
         this with
         {
-            Items = Items.Add(new StoredItem(item, now, TakenAt: null, Fetched: [], s_waiting)),
+            Items = Items.Add(new StoredItem(item, now, TakenAt: null, Fetched: [], s_queuedProgress)),
         };
 
     public TerminalState Replace(StoredItem item) =>
@@ -126,7 +131,7 @@ internal sealed record TerminalState
             Fetched = item.Fetched.Add(file.Print),
             Progress = item.Progress with { State = PrintState.Taken },
         };
-        return next.Rest.Files.IsEmpty ? End(next) : Replace(next).AddReleases([file]);
+        return next.WithoutFetchedFiles.Files.IsEmpty ? Finish(next) : Replace(next).AddPendingReleases([file]);
     }
 
     /// <summary>
@@ -135,28 +140,28 @@ internal sealed record TerminalState
     public TerminalState Acknowledge(StoredItem item, DateTimeOffset now) =>
         item.Item.Command is null
             ? Replace(item with { TakenAt = now, Progress = item.Progress with { State = PrintState.Taken } })
-            : End(item);
+            : Finish(item);
 
     /// <summary>
     /// Removes a job or command from the queue. A job is added to <see cref="Ended"/>, and its quota reservations are
     /// marked for removal.
     /// </summary>
-    public TerminalState End(StoredItem item) =>
-        AddReleases(item.Item.Files) with
+    public TerminalState Finish(StoredItem item) =>
+        AddPendingReleases(item.Item.Files) with
         {
             Items = Items.RemoveAll(existing => existing.Item.Id == item.Item.Id),
-            Ended = item.Item.Command is null ? [item.Describe(), .. Ended.Take(MaxEndedJobs - 1)] : Ended,
+            Ended = item.Item.Command is null ? [item.ToJobInfo(), .. Ended.Take(MaxEndedJobs - 1)] : Ended,
         };
 
     /// <summary>
     /// Marks jobs as sent in the legacy format, so that no acknowledgement is expected. Commands sent in that format
     /// are removed from the queue.
     /// </summary>
-    public TerminalState MarkSentWithoutId(ImmutableArray<Guid> items) =>
+    public TerminalState MarkSentInLegacyFormat(ImmutableArray<Guid> items) =>
         Items
             .Where(item => items.Contains(item.Item.Id))
             .Aggregate(this, (next, item) =>
-                item.Item.Command is null ? next.Replace(item with { IsPlain = true }) : next.End(item)
+                item.Item.Command is null ? next.Replace(item with { IsPlain = true }) : next.Finish(item)
             );
 
     /// <summary>Returns the state after the terminal has disconnected.</summary>
@@ -180,17 +185,17 @@ internal sealed record TerminalState
         var lost = this with { Items = [.. items] };
         return lost
             .Items.Where(item => item.TakenAt + s_reportTimeout < now)
-            .Aggregate(lost, static (next, item) => next.End(item));
+            .Aggregate(lost, static (next, item) => next.Finish(item));
     }
 
     /// <summary>Returns a copy without this member's entries in <see cref="Releases"/>.</summary>
-    public TerminalState RemoveReleases(long member) =>
+    public TerminalState RemovePendingReleases(long member) =>
         this with
         {
             Releases = Releases?.RemoveAll(release => release.Member == member),
         };
 
-    private TerminalState AddReleases(ImmutableArray<QueuedFile> files)
+    private TerminalState AddPendingReleases(ImmutableArray<QueuedFile> files)
     {
         var existing = Releases ?? [];
         var added = files

@@ -12,7 +12,7 @@ internal static class Conflicts
     /// <param name="byRelated">
     /// The log rows that undo a scan or resolve its conflict, grouped by that scan's ID.
     /// </param>
-    public static ConflictInfo? Describe(TallyRow duplicate, ILookup<Guid?, TallyRow> byRelated)
+    public static ConflictInfo? FromDuplicate(TallyRow duplicate, ILookup<Guid?, TallyRow> byRelated)
     {
         var scan = duplicate.Scan;
         var first = duplicate.Decision.First!;

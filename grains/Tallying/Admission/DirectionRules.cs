@@ -10,13 +10,13 @@ public static class DirectionRules
     /// An existing value is reused because older API processes and pages could not read a new one during an upgrade.
     /// The event type <see cref="TallyEventType.Refused"/> tells this use apart from the value's usual meaning.
     /// </remarks>
-    public const ScanOutcome Refusal = ScanOutcome.Absent;
+    public const ScanOutcome WrongDirectionOutcome = ScanOutcome.Absent;
 
     private const int MaxPastDirections = 32;
 
     /// <summary>Returns whether a log row is a scan that was rejected because of the reader's direction.</summary>
-    public static bool IsRefusal(TallyEventType type, ScanOutcome outcome) =>
-        type == TallyEventType.Refused && outcome == Refusal;
+    public static bool IsWrongDirection(TallyEventType type, ScanOutcome outcome) =>
+        type == TallyEventType.Refused && outcome == WrongDirectionOutcome;
 
     /// <summary>
     /// Returns whether the reader was set to accept this type of scan (entry or exit) at the given time.

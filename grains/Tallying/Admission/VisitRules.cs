@@ -97,7 +97,7 @@ internal static class VisitRules
                     OpenedBy = Guid.Empty,
                     Closed =
                     [
-                        .. visit.Closed.TakeLast(VisitState.MaxPast - 1),
+                        .. visit.Closed.TakeLast(VisitState.MaxHistoryEntries - 1),
                         new ClosedVisit(visit.OpenedBy, first, scan.EventId, scan.Time),
                     ],
                 }
@@ -143,7 +143,11 @@ internal static class VisitRules
                 new ScanDecision(outcome, next.First, Displaced: null),
                 next with
                 {
-                    Undone = [.. next.Undone.TakeLast(VisitState.MaxPast - 1), new UndoAnswer(undo.EventId, outcome)],
+                    Undone =
+                    [
+                        .. next.Undone.TakeLast(VisitState.MaxHistoryEntries - 1),
+                        new UndoResult(undo.EventId, outcome),
+                    ],
                     EntryReaderUndos = next.EntryReaderUndos + (undo.EntryOnly ? 1 : 0),
                 }
             );

@@ -15,7 +15,7 @@ public sealed record VisitState
     /// The maximum length of <see cref="Closed"/> and of <see cref="Undone"/>. These lists let a retried scan get its
     /// original outcome. Retries arrive within seconds, so a few items are enough.
     /// </summary>
-    public const int MaxPast = 8;
+    public const int MaxHistoryEntries = 8;
 
     /// <summary>
     /// The ID of the scan that started the current visit, or an empty GUID if the attendee is not inside. Unlike
@@ -43,7 +43,7 @@ public sealed record VisitState
     public List<ClosedVisit> Closed { get; init; } = [];
 
     /// <summary>The most recent undos that changed this state, with their outcomes. Oldest first.</summary>
-    public List<UndoAnswer> Undone { get; init; } = [];
+    public List<UndoResult> Undone { get; init; } = [];
 
     /// <summary>
     /// How many undos entry-only readers have applied to this certificate. The number is limited, because each undo

@@ -40,7 +40,7 @@ public sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skippe
               (SELECT max(id) FROM tally_event WHERE campaign = @campaign)
             """,
             new { campaign },
-            row => new Cursor(row.NumberOrNull(0) ?? 0, row.NumberOrNull(1) ?? 0),
+            row => new Cursor(row.GetInt64OrNull(0) ?? 0, row.GetInt64OrNull(1) ?? 0),
             cancellationToken
         );
         var campaignLock = _campaignLocks.GetOrAdd(campaign, static _ => new SemaphoreSlim(1));
@@ -75,7 +75,7 @@ public sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skippe
                     end.Position,
                     cancellationToken
                 );
-                var people = await FindReadableAsync(
+                var people = await LoadAttendeesAsync(
                     campaign,
                     [.. changed.Certificates.Union(scanned.Certificates)],
                     cancellationToken
@@ -97,7 +97,7 @@ public sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skippe
     }
 
     /// <summary>Loads a batch of attendees, skipping any whose stored JSON is corrupt.</summary>
-    private async Task<List<Attendee>> FindReadableAsync(
+    private async Task<List<Attendee>> LoadAttendeesAsync(
         string campaign,
         Guid[] certificates,
         CancellationToken cancellationToken
@@ -150,7 +150,7 @@ public sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skippe
             WHERE campaign = @campaign AND {positionColumn} > @after ORDER BY {positionColumn} LIMIT {size}
             """,
             new { campaign, after },
-            row => (Certificate: row.Uuid(0), Place: row.GetInt64(1)),
+            row => (Certificate: row.GetUuid(0), Place: row.GetInt64(1)),
             cancellationToken
         );
         return (rows.Select(row => row.Certificate), rows is [.., var last] ? last.Place : Math.Max(after, end));
@@ -172,10 +172,10 @@ public sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skippe
         const string CursorUnchanged = "campaign = @campaign AND change = @change AND place = @place";
         const string IsCurrent = $"EXISTS (SELECT 1 FROM tally_person_cursor WHERE {CursorUnchanged})";
         var columns = Tables.GetColumnNames(PersonColumnDefinitions);
-        var ids = $"SELECT certificate FROM {tables.JsonRows("@ids", "certificate uuid")}";
+        var ids = $"SELECT certificate FROM {tables.JsonRowsSql("@ids", "certificate uuid")}";
         var replaced = $"SELECT certificate FROM tally_replacement WHERE replacement IN ({ids})";
-        var personRows = tables.JsonRows("@people", PersonColumnDefinitions);
-        var conflictRows = tables.JsonRows("@conflicts", "certificate uuid, event_id uuid, first_event uuid");
+        var personRows = tables.JsonRowsSql("@people", PersonColumnDefinitions);
+        var conflictRows = tables.JsonRowsSql("@conflicts", "certificate uuid, event_id uuid, first_event uuid");
         var assignments = string.Join(", ", columns.Split(", ").Skip(1).Select(name => $"{name} = excluded.{name}"));
         await tables.WriteAsync(
             $"""
@@ -229,7 +229,7 @@ public sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skippe
             person.SearchKey,
             person.Status,
             FirstEntry = ColumnTypes.ToTicks(person.FirstEntry?.Time),
-            Gate = person.FirstGate,
+            Gate = person.FirstEntryGate,
         };
 
     [StructLayout(LayoutKind.Auto)]

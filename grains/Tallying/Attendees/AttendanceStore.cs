@@ -10,10 +10,11 @@ namespace Actors.Tallying;
 public sealed class AttendanceStore(Tables tables)
 {
     /// <summary>A value for the status filter that matches every attendee who has checked in at least once.</summary>
-    public const string Came = "came";
+    public const string CameFilter = "came";
 
-    private const string LineColumns = "p.certificate, p.name, p.email, p.reference, p.status, p.first_entry, p.gate";
-    private const long QuarterTicks = 15 * TimeSpan.TicksPerMinute;
+    private const string ListItemColumns =
+        "p.certificate, p.name, p.email, p.reference, p.status, p.first_entry, p.gate";
+    private const long TicksPerQuarterHour = 15 * TimeSpan.TicksPerMinute;
     private const int PageSize = 1_000;
 
     /// <summary>
@@ -26,7 +27,7 @@ public sealed class AttendanceStore(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        var items = tables.JsonRows("@ids", "wanted uuid");
+        var items = tables.JsonRowsSql("@ids", "wanted uuid");
         var found = await tables.ListAsync(
             $"""
             SELECT certificate, campaign, version, revoked, validity_start, validity_end, data, metadata, qr_text
@@ -50,7 +51,7 @@ public sealed class AttendanceStore(Tables tables)
             CROSS JOIN tally_event WHERE certificate = held
             """,
             Ids(found.Select(certificate => certificate.Id)),
-            row => (Holder: row.Uuid(row.FieldCount - 1), Row: TallyLog.Read(row)),
+            row => (Holder: row.GetUuid(row.FieldCount - 1), Row: TallyLog.Read(row)),
             cancellationToken
         );
         var byHolder = rows.OrderBy(row => row.Row.Position).ToLookup(row => row.Holder, row => row.Row);
@@ -76,7 +77,7 @@ public sealed class AttendanceStore(Tables tables)
         );
 
     /// <summary>Returns a page of a campaign's attendees.</summary>
-    /// <param name="status">The status to filter by, <see cref="Came"/>, or null for all.</param>
+    /// <param name="status">The status to filter by, <see cref="CameFilter"/>, or null for all.</param>
     /// <param name="certificate">The certificate to filter by, or null for all.</param>
     public Task<ListPage<AttendeeLine>> ListAsync(
         string campaign,
@@ -91,14 +92,14 @@ public sealed class AttendanceStore(Tables tables)
         var statusFilter = status switch
         {
             null => "",
-            Came => "AND coalesce(first_entry, 0) <> 0",
+            CameFilter => "AND coalesce(first_entry, 0) <> 0",
             _ => "AND status = @status",
         };
         var certificateFilter = certificate is null
             ? ""
             : "AND certificate = "
                 + "coalesce((SELECT replacement FROM tally_replacement r WHERE r.certificate = @id), @id)";
-        var list = new ListSql(LineColumns, "tally_person p", "name_key, certificate")
+        var list = new ListSql(ListItemColumns, "tally_person p", "name_key, certificate")
         {
             Where = $"campaign = @campaign {statusFilter} {certificateFilter}",
             SearchKey = "search_key",
@@ -118,7 +119,7 @@ public sealed class AttendanceStore(Tables tables)
                 status,
                 id = certificate ?? Guid.Empty,
             },
-            ReadLine,
+            ReadListItem,
             cancellationToken
         );
     }
@@ -137,7 +138,7 @@ public sealed class AttendanceStore(Tables tables)
         {
             var rows = await tables.ListAsync(
                 $"""
-                SELECT {LineColumns}, c.data, c.metadata, name_key
+                SELECT {ListItemColumns}, c.data, c.metadata, name_key
                 FROM tally_person p JOIN tally_certificate c ON c.certificate = p.certificate
                 WHERE p.campaign = @campaign AND coalesce(first_entry, 0) <> 0
                   AND (name_key, p.certificate) > (@key, @id)
@@ -151,7 +152,7 @@ public sealed class AttendanceStore(Tables tables)
                 },
                 row =>
                     (
-                        ReadLine(row),
+                        ReadListItem(row),
                         row.Json<ImmutableArray<TextPair>>(7),
                         row.Json<ImmutableArray<TextPair>>(8),
                         row.GetString(9)
@@ -176,7 +177,7 @@ public sealed class AttendanceStore(Tables tables)
             WHERE campaign = @campaign AND (status <> 'revoked' OR first_entry IS NOT NULL)
             """,
             new { campaign },
-            row => (row.GetInt64(0), row.GetInt64(1), row.NumberOrNull(2) ?? 0),
+            row => (row.GetInt64(0), row.GetInt64(1), row.GetInt64OrNull(2) ?? 0),
             cancellationToken
         );
         return new Attendance(
@@ -184,11 +185,11 @@ public sealed class AttendanceStore(Tables tables)
             came,
             await tables.ListAsync(
                 $"""
-                SELECT first_entry / {QuarterTicks} * {QuarterTicks}, count(*) FROM tally_person
+                SELECT first_entry / {TicksPerQuarterHour} * {TicksPerQuarterHour}, count(*) FROM tally_person
                 WHERE campaign = @campaign AND first_entry >= @since GROUP BY 1 ORDER BY 1
                 """,
-                new { campaign, since = (last / QuarterTicks + 1) * QuarterTicks - TimeSpan.TicksPerDay },
-                row => new FirstEntryCount(row.Time(0), row.GetInt64(1)),
+                new { campaign, since = (last / TicksPerQuarterHour + 1) * TicksPerQuarterHour - TimeSpan.TicksPerDay },
+                row => new FirstEntryCount(row.GetTime(0), row.GetInt64(1)),
                 cancellationToken
             )
         );
@@ -219,13 +220,13 @@ public sealed class AttendanceStore(Tables tables)
             query,
             new { campaign },
             row => new OpenConflict(
-                row.Uuid(0),
-                row.Uuid(1),
+                row.GetUuid(0),
+                row.GetUuid(1),
                 row.GetString(2),
                 row.GetString(3),
-                row.Time(4),
+                row.GetTime(4),
                 row.GetString(5),
-                row.Time(6)
+                row.GetTime(6)
             ),
             cancellationToken
         );
@@ -243,14 +244,14 @@ public sealed class AttendanceStore(Tables tables)
         return keysPerCertificate.SelectMany(keys => keys).Distinct();
     }
 
-    private static AttendeeLine ReadLine(DbDataReader row) =>
+    private static AttendeeLine ReadListItem(DbDataReader row) =>
         new(
-            row.Uuid(0),
+            row.GetUuid(0),
             row.GetString(1),
-            row.TextOrNull(2),
-            row.TextOrNull(3),
+            row.GetStringOrNull(2),
+            row.GetStringOrNull(3),
             row.GetString(4),
-            row.TimeOrNull(5),
-            row.TextOrNull(6)
+            row.GetTimeOrNull(5),
+            row.GetStringOrNull(6)
         );
 }

@@ -15,7 +15,7 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
     private const int MaxSearchLength = 600;
 
     // The data keys that can hold a name. Keep both lists in sync with splitData in web/src/reader/answer-view.ts.
-    private static readonly string[] s_names =
+    private static readonly string[] s_nameKeys =
     [
         NameField,
         "nom complet",
@@ -27,7 +27,7 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
         "title",
         "titre",
     ];
-    private static readonly string[] s_givenNames =
+    private static readonly string[] s_givenNameKeys =
     [
         "prénom",
         "prenom",
@@ -39,9 +39,9 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
 
     public string Name => GetDisplayName(Certificate.Id, Certificate.Data);
 
-    public string? Email => Find(Certificate.Metadata, EmailField);
+    public string? Email => FindField(Certificate.Metadata, EmailField);
 
-    public string? Reference => Find(Certificate.Metadata, ReferenceField);
+    public string? Reference => FindField(Certificate.Metadata, ReferenceField);
 
     /// <summary>
     /// The text that attendee searches match against: the normalized data and metadata values, as many as fit in
@@ -82,11 +82,13 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
     public FirstScan? FirstEntry =>
         Rows.Where(row => row.Visit is not null)
             .GroupBy(row => row.Certificate, row => row.Visit!)
-            .Select(visits => visits.FirstOrDefault(visit => visit.Closed.Count == VisitState.MaxPast) ?? visits.Last())
+            .Select(visits =>
+                visits.FirstOrDefault(visit => visit.Closed.Count == VisitState.MaxHistoryEntries) ?? visits.Last()
+            )
             .Select(visit => visit.Closed.FirstOrDefault()?.First ?? visit.First)
             .MinBy(first => first?.Time);
 
-    public string? FirstGate => FindRow(FirstEntry?.EventId)?.Scan.Gate;
+    public string? FirstEntryGate => FindRow(FirstEntry?.EventId)?.Scan.Gate;
 
     /// <summary>
     /// The only scan that can be undone: the check-in if the attendee is inside, otherwise the last check-out.
@@ -139,7 +141,7 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
                 || row.Scan.Offline
                 || row.Scan.ReceivedAt - row.Scan.Time > lateAfter
             )
-            .Select(row => Conflicts.Describe(row, byRelated))
+            .Select(row => Conflicts.FromDuplicate(row, byRelated))
             .OfType<ConflictInfo>()
             .Where(conflict => conflict.ResolvedAt is null)
             .DistinctBy(conflict => conflict.Later.EventId);
@@ -152,8 +154,8 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
     internal static string GetDisplayName(Guid certificate, ImmutableArray<TextPair> data)
     {
         data = data.RemoveAll(pair => string.IsNullOrWhiteSpace(pair.Value));
-        var given = Find(data, s_givenNames);
-        var family = Find(data, s_names);
+        var given = FindField(data, s_givenNameKeys);
+        var family = FindField(data, s_nameKeys);
         if (given is null && family is null)
         {
             return data.FirstOrDefault()?.Value ?? new MaskedUuid(certificate).ToString();
@@ -162,7 +164,7 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
         return $"{given} {family}".Trim();
     }
 
-    private static string? Find(ImmutableArray<TextPair> pairs, params string[] keys) =>
+    private static string? FindField(ImmutableArray<TextPair> pairs, params string[] keys) =>
         keys.Select(key =>
                 pairs.FirstOrDefault(pair => key.Equals(pair.Key.Trim(), StringComparison.OrdinalIgnoreCase))?.Value
             )

@@ -25,16 +25,16 @@ public sealed record Holder(
 
     public string Name => Attendee.GetDisplayName(Id, Data);
 
-    public string Category => Get(Data, CategoryField);
+    public string Category => GetField(Data, CategoryField);
 
-    public string Email => Get(Metadata, Attendee.EmailField);
+    public string Email => GetField(Metadata, Attendee.EmailField);
 
-    public string Reference => Get(Metadata, Attendee.ReferenceField);
+    public string Reference => GetField(Metadata, Attendee.ReferenceField);
 
     /// <summary>
     /// Returns a copy of the fields in which one field is added or updated. An empty value removes the field.
     /// </summary>
-    public static ImmutableArray<TextPair> Set(ImmutableArray<TextPair> entries, string key, string value)
+    public static ImmutableArray<TextPair> SetField(ImmutableArray<TextPair> entries, string key, string value)
     {
         if (value.Length == 0)
         {
@@ -46,6 +46,6 @@ public sealed record Holder(
         return existing is null ? entries.Add(updated) : entries.Replace(existing, updated);
     }
 
-    private static string Get(ImmutableArray<TextPair> entries, string key) =>
+    private static string GetField(ImmutableArray<TextPair> entries, string key) =>
         entries.FirstOrDefault(entry => entry.Key == key)?.Value ?? "";
 }

@@ -15,11 +15,11 @@ public sealed class HolderStore(Tables tables)
 
     internal static Holder Read(DbDataReader row) =>
         new(
-            row.Uuid(0),
+            row.GetUuid(0),
             row.Json<ImmutableArray<TextPair>>(1),
             row.Json<ImmutableArray<TextPair>>(2),
-            row.TimeOrNull(3),
-            row.TimeOrNull(4),
+            row.GetTimeOrNull(3),
+            row.GetTimeOrNull(4),
             row.GetBoolean(5),
             ShortCode.Format(row.GetString(6)),
             row.GetString(7),

@@ -23,7 +23,7 @@ internal sealed partial class CampaignGrain(
     private ECDsa? _signer;
 
     private CampaignTally _tally = null!;
-    private Task? _catchUp;
+    private Task? _countsUpdate;
     private IGrainTimer? _storeCountsTimer;
     private bool _wasFull;
 
@@ -39,7 +39,7 @@ internal sealed partial class CampaignGrain(
         {
             // The campaign's row in the campaign list may be stale: its last write may have failed, or an older silo
             // may have changed the campaign during an upgrade.
-            await UpdateListAsync();
+            await UpdateCampaignListAsync();
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
@@ -53,7 +53,7 @@ internal sealed partial class CampaignGrain(
         return Task.CompletedTask;
     }
 
-    public Task<CampaignInfo?> GetAsync() => Task.FromResult(_current?.Describe(Slug));
+    public Task<CampaignInfo?> GetAsync() => Task.FromResult(_current?.ToInfo(Slug));
 
     public async Task<CampaignInfo?> CreateAsync(Guid requestId, CampaignChange change)
     {
@@ -89,12 +89,12 @@ internal sealed partial class CampaignGrain(
 
         if (_current.Keys.Count >= CampaignState.MaxKeys)
         {
-            return new(RotateKeyStatus.TooManyKeys, _current.Describe(Slug));
+            return new(RotateKeyStatus.TooManyKeys, _current.ToInfo(Slug));
         }
 
         await StoreAsync(_current with { Keys = [.. _current.Keys, CreateKey()] });
         LogRotated(Slug, _current.Keys[^1].KeyId);
-        return new(RotateKeyStatus.Rotated, _current.Describe(Slug));
+        return new(RotateKeyStatus.Rotated, _current.ToInfo(Slug));
     }
 
     public Task<string?> SignAsync(ImmutableArray<byte> payload) =>
@@ -132,7 +132,7 @@ internal sealed partial class CampaignGrain(
         }
 
         // Do not notify the readers. Their silos poll the scan log every few seconds and will find the new row.
-        var now = TimeCorrection.ToMicroseconds(time.GetUtcNow());
+        var now = TimeCorrection.TruncateToMicroseconds(time.GetUtcNow());
         await GrainFactory
             .GetCertificateGrain(row.Certificate)
             .ScanAsync(
@@ -190,18 +190,18 @@ internal sealed partial class CampaignGrain(
     /// <summary>Adds new scans from the scan log to the counts. Concurrent callers share one update.</summary>
     private async Task UpdateCountsAsync()
     {
-        if (_catchUp is { IsCompleted: false } running)
+        if (_countsUpdate is { IsCompleted: false } running)
         {
             // The update in progress may miss the newest scans, so wait for it and then start another.
             await running;
         }
 
-        if (_catchUp is null or { IsCompleted: true })
+        if (_countsUpdate is null or { IsCompleted: true })
         {
-            _catchUp = _tally.CatchUpAsync(tallyLog, Slug);
+            _countsUpdate = _tally.CatchUpAsync(tallyLog, Slug);
         }
 
-        await _catchUp;
+        await _countsUpdate;
         if (_tally.Cursor != counts.State.Cursor)
         {
             _storeCountsTimer ??= this.RegisterGrainTimer(
@@ -233,10 +233,10 @@ internal sealed partial class CampaignGrain(
         else
         {
             // The state is unchanged, but an earlier attempt may have failed before it updated the campaign list.
-            await UpdateListAsync();
+            await UpdateCampaignListAsync();
         }
 
-        return next.Describe(Slug);
+        return next.ToInfo(Slug);
     }
 
     private async Task StoreAsync(CampaignState next)
@@ -244,10 +244,10 @@ internal sealed partial class CampaignGrain(
         await this.StoreAsync(state, next);
         ApplyState(next);
         GrainFactory.GetReaderDirectoryGrain(Slug).NotifyConfigurationAsync().Ignore();
-        await this.WriteOrDeactivateAsync(UpdateListAsync);
+        await this.WriteOrDeactivateAsync(UpdateCampaignListAsync);
     }
 
-    private async Task UpdateListAsync()
+    private async Task UpdateCampaignListAsync()
     {
         if (_current is { } campaign)
         {
@@ -270,7 +270,7 @@ internal sealed partial class CampaignGrain(
     private StoredKey CreateKey()
     {
         using var key = SigningKeys.Create();
-        var info = SigningKeys.Describe(key, time.GetUtcNow());
+        var info = SigningKeys.GetPublicKeyInfo(key, time.GetUtcNow());
         return new StoredKey(key.ExportPkcs8PrivateKey(), info.KeyId, info.X, info.Y, info.CreatedAt);
     }
 

@@ -51,7 +51,7 @@ internal sealed record CampaignState(
         return next;
     }
 
-    public CampaignInfo Describe(string slug) =>
+    public CampaignInfo ToInfo(string slug) =>
         new(
             slug,
             Name,

@@ -18,8 +18,8 @@ public sealed class CampaignStore(Tables tables)
             row => new CampaignLine(
                 row.GetString(row.GetOrdinal("slug")),
                 row.GetString(row.GetOrdinal("name")),
-                (int?)row.NumberOrNull(row.GetOrdinal("capacity")),
-                row.Time(row.GetOrdinal("created_at"))
+                (int?)row.GetInt64OrNull(row.GetOrdinal("capacity")),
+                row.GetTime(row.GetOrdinal("created_at"))
             ),
             cancellationToken
         );
@@ -32,7 +32,10 @@ public sealed class CampaignStore(Tables tables)
             row =>
             {
                 var settings = BinaryData.FromString(row.GetString(row.GetOrdinal("settings")));
-                return s_serializer.Deserialize<ReaderInfo>(settings) with { Id = row.Uuid(row.GetOrdinal("reader")) };
+                return s_serializer.Deserialize<ReaderInfo>(settings) with
+                {
+                    Id = row.GetUuid(row.GetOrdinal("reader")),
+                };
             },
             cancellationToken
         );
@@ -137,7 +140,7 @@ public sealed class CampaignStore(Tables tables)
         var withExits = await tables.ListAsync(
             "SELECT reader FROM tally_exit_reader WHERE campaign = @campaign",
             new { campaign },
-            row => row.Uuid(0),
+            row => row.GetUuid(0),
             cancellationToken
         );
         return readers.ConvertAll(reader =>
@@ -155,7 +158,7 @@ public sealed class CampaignStore(Tables tables)
         await tables.WriteAsync(
             $"""
             INSERT INTO tally_contact (campaign, reader, seen_at, unsent)
-            SELECT @campaign, item.* FROM {tables.JsonRows("@contacts", ContactColumns)} WHERE true
+            SELECT @campaign, item.* FROM {tables.JsonRowsSql("@contacts", ContactColumns)} WHERE true
             ON CONFLICT (campaign, reader) DO UPDATE SET seen_at = excluded.seen_at, unsent = excluded.unsent
             WHERE tally_contact.seen_at <= excluded.seen_at
             """,
@@ -182,7 +185,7 @@ public sealed class CampaignStore(Tables tables)
         tables.ListAsync(
             "SELECT reader, seen_at, unsent FROM tally_contact WHERE campaign = @campaign",
             new { campaign },
-            row => new ReaderContact(row.Uuid(0), "", row.Time(1), (int?)row.NumberOrNull(2)),
+            row => new ReaderContact(row.GetUuid(0), "", row.GetTime(1), (int?)row.GetInt64OrNull(2)),
             cancellationToken
         );
 }

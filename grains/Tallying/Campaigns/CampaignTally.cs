@@ -8,7 +8,7 @@ internal sealed class CampaignTally
     private const int PageSize = 1_000;
     private const int MaxReaders = 1_000;
     private const int MaxHours = 168;
-    private const int MaxQuarters = 672;
+    private const int MaxQuarterHours = 672;
     private const int MaxGates = 256;
 
     private readonly Dictionary<ScanOutcome, long> _outcomes = [];
@@ -74,7 +74,7 @@ internal sealed class CampaignTally
         _entries += entries;
         _exits += exits;
         CountGate(tallyEvent.Gate, entries, exits);
-        CountQuarter(tallyEvent, entries, exits);
+        CountQuarterHour(tallyEvent, entries, exits);
         if (tallyEvent is { Type: TallyEventType.Seen, RelatedEventId: not null })
         {
             // This check-in was only copied from a lost certificate to its replacement. Nothing was scanned.
@@ -153,7 +153,7 @@ internal sealed class CampaignTally
         }
     }
 
-    private void CountQuarter(TallyEvent tallyEvent, int entries, int exits)
+    private void CountQuarterHour(TallyEvent tallyEvent, int entries, int exits)
     {
         var start = RoundDown(tallyEvent.Time, 15 * TimeSpan.TicksPerMinute);
         var count = _quarters.GetValueOrDefault(start) ?? new QuarterCount(start, 0, 0, 0, 0);
@@ -166,7 +166,7 @@ internal sealed class CampaignTally
                     or ScanOutcome.Early
                     or ScanOutcome.Revoked
                     or ScanOutcome.Forged;
-        refused |= DirectionRules.IsRefusal(tallyEvent.Type, tallyEvent.Outcome);
+        refused |= DirectionRules.IsWrongDirection(tallyEvent.Type, tallyEvent.Outcome);
         var seen = tallyEvent is { Type: TallyEventType.Seen, RelatedEventId: null } ? 1 : 0;
         _quarters[start] = new QuarterCount(
             start,
@@ -175,7 +175,7 @@ internal sealed class CampaignTally
             count.Exits + exits,
             count.Refused + (refused ? 1 : 0)
         );
-        DropOldest(_quarters, MaxQuarters);
+        DropOldest(_quarters, MaxQuarterHours);
     }
 
     private static DateTimeOffset RoundDown(DateTimeOffset time, long span) =>

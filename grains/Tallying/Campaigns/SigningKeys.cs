@@ -8,13 +8,13 @@ internal static class SigningKeys
     public static ECDsa Create() => ECDsa.Create(ECCurve.NamedCurves.nistP256);
 
     /// <summary>Computes a key's ID: the first 8 bytes of the SHA-256 hash of its SubjectPublicKeyInfo.</summary>
-    public static byte[] KeyId(ECDsa key) => SHA256.HashData(key.ExportSubjectPublicKeyInfo())[..8];
+    public static byte[] ComputeKeyId(ECDsa key) => SHA256.HashData(key.ExportSubjectPublicKeyInfo())[..8];
 
-    public static SigningKeyInfo Describe(ECDsa key, DateTimeOffset createdAt)
+    public static SigningKeyInfo GetPublicKeyInfo(ECDsa key, DateTimeOffset createdAt)
     {
         var point = key.ExportParameters(includePrivateParameters: false).Q;
         return new(
-            Base64Url.EncodeToString(KeyId(key)),
+            Base64Url.EncodeToString(ComputeKeyId(key)),
             Base64Url.EncodeToString(point.X),
             Base64Url.EncodeToString(point.Y),
             createdAt

@@ -41,8 +41,8 @@ internal sealed partial class CertificateGrain(
         // The QR code stores whole seconds. Truncate, so that this grain and offline readers agree on validity.
         command = command with
         {
-            ValidityStart = ToSeconds(command.ValidityStart),
-            ValidityEnd = ToSeconds(command.ValidityEnd),
+            ValidityStart = TruncateToSeconds(command.ValidityStart),
+            ValidityEnd = TruncateToSeconds(command.ValidityEnd),
         };
         if (command.Expected is not null && !HasContent(command.Expected))
         {
@@ -131,10 +131,10 @@ internal sealed partial class CertificateGrain(
             }
 
             var decision = await DecideAsync(scan);
-            if (await AppendAsync(scan, decision.Answer, decision.Next ?? _cached.Visit) is { } position)
+            if (await AppendAsync(scan, decision.Result, decision.Next ?? _cached.Visit) is { } position)
             {
-                LogDecided(new MaskedUuid(Id), scan.EventId, decision.Answer.Outcome);
-                return new ScanResponse(decision.Answer, position, VisitRules.IsReturn(decision.Answer, _cached.Visit));
+                LogDecided(new MaskedUuid(Id), scan.EventId, decision.Result.Outcome);
+                return new ScanResponse(decision.Result, position, VisitRules.IsReturn(decision.Result, _cached.Visit));
             }
 
             if (await tallyLog.FindAsync(scan.EventId) is { } stored)
@@ -145,11 +145,7 @@ internal sealed partial class CertificateGrain(
                     stored.Certificate == Id
                         ? stored.Decision
                         : new ScanDecision(ScanOutcome.Unknown, First: null, Displaced: null);
-                return new ScanResponse(
-                    storedDecision,
-                    Place: null,
-                    VisitRules.IsReturn(storedDecision, stored.Visit)
-                );
+                return new ScanResponse(storedDecision, Place: null, VisitRules.IsReturn(storedDecision, stored.Visit));
             }
 
             _cached = await store.FindAsync(Id);
@@ -167,7 +163,7 @@ internal sealed partial class CertificateGrain(
     {
         var decision = VisitRules.Decide(_cached.State, _cached.Visit, scan);
         if (
-            decision.Answer.Outcome
+            decision.Result.Outcome
             is ScanOutcome.Unknown
                 or ScanOutcome.Foreign
                 or ScanOutcome.Early
@@ -220,7 +216,7 @@ internal sealed partial class CertificateGrain(
     private SaveCertificateStatus? Validate(SaveCertificate command) =>
         _cached.State switch
         {
-            _ when !CertificateLimits.Allow(command.Data, command.Metadata) => SaveCertificateStatus.TooLarge,
+            _ when !CertificateLimits.AreSatisfiedBy(command.Data, command.Metadata) => SaveCertificateStatus.TooLarge,
             { } stored when stored.Campaign != command.Campaign => SaveCertificateStatus.OtherCampaign,
             { Revoked: true } => SaveCertificateStatus.Revoked,
             _ => null,
@@ -279,7 +275,7 @@ internal sealed partial class CertificateGrain(
         _cached = _cached with { State = next };
     }
 
-    private static DateTimeOffset? ToSeconds(DateTimeOffset? time) =>
+    private static DateTimeOffset? TruncateToSeconds(DateTimeOffset? time) =>
         time is { } value ? DateTimeOffset.FromUnixTimeSeconds(Math.Max(0, value.ToUnixTimeSeconds())) : null;
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Certificate {Certificate} was revoked.")]

@@ -9,14 +9,14 @@ public static class CertificateLimits
     /// </summary>
     public const int MaxDataBytes = 1_400;
 
-    private const int MaxEntries = 64;
+    private const int MaxFields = 64;
     private const int MaxKeyLength = 100;
     private const int MaxMetadataBytes = 32_768;
 
     /// <summary>
     /// Returns whether a certificate's fields are within the count and size limits and have unique keys.
     /// </summary>
-    public static bool Allow(ImmutableArray<TextPair> data, ImmutableArray<TextPair> metadata) =>
+    public static bool AreSatisfiedBy(ImmutableArray<TextPair> data, ImmutableArray<TextPair> metadata) =>
         HaveValidKeys(data)
         && HaveValidKeys(metadata)
         && ClaimsCodec.GetDataLength(data) <= MaxDataBytes
@@ -24,7 +24,7 @@ public static class CertificateLimits
             <= MaxMetadataBytes;
 
     private static bool HaveValidKeys(ImmutableArray<TextPair> pairs) =>
-        pairs.Length <= MaxEntries
+        pairs.Length <= MaxFields
         && pairs.All(pair => pair.Key.Length is >= 1 and <= MaxKeyLength)
         && pairs.DistinctBy(pair => pair.Key).Count() == pairs.Length;
 }

@@ -42,7 +42,7 @@ public sealed class CertificateSecret(ImmutableArray<byte> secret)
     /// Derives the key that signs peer passes, the credentials with which phones authenticate to each other. It is
     /// separate from the keys that sign certificates, and does not change when those are rotated.
     /// </summary>
-    public ECDsa CreatePassKey()
+    public ECDsa CreatePeerPassSigningKey()
     {
         var scalar = Hash("pass", Guid.Empty);
         // Clear the top bit to keep the scalar below the order of the curve.

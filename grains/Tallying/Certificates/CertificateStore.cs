@@ -19,23 +19,24 @@ public class CertificateStore : IDisposable
 
     private readonly Tables _tables;
     private readonly TimeProvider _time;
-    private readonly Batcher<Guid, StoredCertificate> _finds;
-    private readonly Batcher<(CertificateInfo Certificate, string Code), bool> _saves;
+    private readonly Batcher<Guid, StoredCertificate> _readBatcher;
+    private readonly Batcher<(CertificateInfo Certificate, string Code), bool> _writeBatcher;
 
     public CertificateStore(Tables tables, TimeProvider time)
     {
         _tables = tables;
         _time = time;
-        _finds = new Batcher<Guid, StoredCertificate>(ReadAsync);
-        _saves = new Batcher<(CertificateInfo Certificate, string Code), bool>(WriteAsync);
+        _readBatcher = new Batcher<Guid, StoredCertificate>(ReadAsync);
+        _writeBatcher = new Batcher<(CertificateInfo Certificate, string Code), bool>(WriteAsync);
     }
 
-    public virtual Task<StoredCertificate> FindAsync(Guid certificate) => _finds.AddAsync(certificate);
+    public virtual Task<StoredCertificate> FindAsync(Guid certificate) => _readBatcher.AddAsync(certificate);
 
     /// <summary>Inserts or updates a certificate.</summary>
     /// <returns>False if another activation has revoked the certificate or stored a newer version.</returns>
     /// <exception cref="DependencyUnavailableException">The certificate may or may not be stored.</exception>
-    internal Task<bool> SaveAsync(CertificateInfo certificate, string code) => _saves.AddAsync((certificate, code));
+    internal Task<bool> SaveAsync(CertificateInfo certificate, string code) =>
+        _writeBatcher.AddAsync((certificate, code));
 
     /// <summary>Returns the certificates that changed after a cursor, in order of change. Pass 0 to get all.</summary>
     internal async Task<CertificateChanges> ReadChangesAsync(
@@ -60,11 +61,11 @@ public class CertificateStore : IDisposable
                 (
                     Change: row.GetInt64(0),
                     Certificate: new CertificateChange(
-                        row.Uuid(1),
+                        row.GetUuid(1),
                         row.GetInt64(2),
                         row.GetBoolean(3),
-                        row.TimeOrNull(4),
-                        row.TimeOrNull(5),
+                        row.GetTimeOrNull(4),
+                        row.GetTimeOrNull(5),
                         row.Json<ImmutableArray<TextPair>>(6)
                     )
                 ),
@@ -94,7 +95,7 @@ public class CertificateStore : IDisposable
             WHERE campaign = @campaign AND code = @code ORDER BY certificate LIMIT 10
             """,
             new { campaign, code },
-            row => row.Uuid(0),
+            row => row.GetUuid(0),
             cancellationToken
         );
 
@@ -102,8 +103,8 @@ public class CertificateStore : IDisposable
     public void Dispose()
     {
         GC.SuppressFinalize(this);
-        _saves.Dispose();
-        _finds.Dispose();
+        _writeBatcher.Dispose();
+        _readBatcher.Dispose();
     }
 
     private async Task<StoredCertificate[]> ReadAsync(List<Guid> certificates)
@@ -113,7 +114,7 @@ public class CertificateStore : IDisposable
                 $"""
                 SELECT item.certificate, c.campaign, c.version, c.revoked, c.validity_start, c.validity_end, c.data,
                   c.metadata, c.qr_text, newest.number, newest.visit
-                FROM {_tables.JsonRows("@certificates", "certificate uuid")}
+                FROM {_tables.JsonRowsSql("@certificates", "certificate uuid")}
                 LEFT JOIN tally_certificate c ON c.certificate = item.certificate
                 LEFT JOIN tally_event newest ON newest.certificate = item.certificate
                   AND newest.number = (SELECT max(number) FROM tally_event e WHERE e.certificate = item.certificate)
@@ -121,11 +122,11 @@ public class CertificateStore : IDisposable
                 new { certificates = ColumnTypes.Json(certificates.Select(certificate => new { certificate })) },
                 row =>
                     KeyValuePair.Create(
-                        row.Uuid(0),
+                        row.GetUuid(0),
                         new StoredCertificate(
                             row.IsDBNull(1) ? null : Read(row),
-                            (int?)row.NumberOrNull(9) ?? 0,
-                            row.JsonOrNull<VisitState>(10) ?? new VisitState()
+                            (int?)row.GetInt64OrNull(9) ?? 0,
+                            row.GetJsonOrNull<VisitState>(10) ?? new VisitState()
                         )
                     ),
                 CancellationToken.None
@@ -173,12 +174,12 @@ public class CertificateStore : IDisposable
 
     internal static CertificateInfo Read(DbDataReader row) =>
         new(
-            row.Uuid(0),
+            row.GetUuid(0),
             row.GetString(1),
             row.Json<ImmutableArray<TextPair>>(6),
             row.Json<ImmutableArray<TextPair>>(7),
-            row.TimeOrNull(4),
-            row.TimeOrNull(5),
+            row.GetTimeOrNull(4),
+            row.GetTimeOrNull(5),
             row.GetInt64(2),
             row.GetBoolean(3),
             row.GetString(8)

@@ -13,7 +13,7 @@ internal static class CertificateText
     public static string Sign(ReadOnlySpan<byte> claims, ECDsa key)
     {
         var header = new CoseHeaderMap();
-        header.Add(CoseHeaderLabel.KeyIdentifier, SigningKeys.KeyId(key));
+        header.Add(CoseHeaderLabel.KeyIdentifier, SigningKeys.ComputeKeyId(key));
         var message = CoseSign1Message.SignEmbedded(claims, new CoseSigner(key, HashAlgorithmName.SHA256, header));
         return Prefix + Base45.Encode(message);
     }

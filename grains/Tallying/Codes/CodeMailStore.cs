@@ -27,13 +27,13 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
 
     private readonly ConcurrentDictionary<string, (string? Version, CodeMailCounts Counts)> _countsCache = new();
 
-    public async Task SaveTemplateAsync(CodeMailTemplate letter, CancellationToken cancellationToken) =>
+    public async Task SaveTemplateAsync(CodeMailTemplate template, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             """
             INSERT INTO tally_letter (campaign, subject, body, site) VALUES (@Campaign, @Subject, @Text, @Site)
             ON CONFLICT (campaign) DO UPDATE SET subject = excluded.subject, body = excluded.body, site = excluded.site
             """,
-            letter,
+            template,
             cancellationToken
         );
 
@@ -62,7 +62,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
     {
         const string Types =
             "certificate uuid, mail text, name_key text, address text, entry text, state smallint, error text";
-        var rowSource = tables.JsonRows("@rows", Types);
+        var rowSource = tables.JsonRowsSql("@rows", Types);
         var resendStates = string.Join(", ", statesToResend.Select(state => (int)state).Append(Stopped));
         var count = 0;
         foreach (var batch in people.Where(holder => !holder.Revoked && holder.Email.Length > 0).Chunk(RowsPerWrite))
@@ -104,10 +104,10 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
             WHERE campaign = @campaign AND state IN (0, 1) ORDER BY state DESC
             """,
             new { campaign },
-            row => new { Certificate = row.Uuid(0) },
+            row => new { Certificate = row.GetUuid(0) },
             cancellationToken
         );
-        var batchFilter = $"certificate IN (SELECT certificate FROM {tables.JsonRows("@rows", "certificate uuid")})";
+        var batchFilter = $"certificate IN (SELECT certificate FROM {tables.JsonRowsSql("@rows", "certificate uuid")})";
         var count = 0;
         foreach (var batch in waiting.Chunk(RowsPerWrite))
         {
@@ -138,11 +138,14 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
     /// Returns the next QR code emails that were requested but are not queued yet. Skips an email if the attendee's
     /// address changed after it was requested.
     /// </summary>
-    /// <param name="window">
+    /// <param name="maxUnattempted">
     /// How many QR code emails may wait in the mail queue for their first attempt. The method returns only enough
     /// emails to reach this number.
     /// </param>
-    public async Task<ImmutableArray<RequestedMail>> ListRequestedAsync(int window, CancellationToken cancellationToken)
+    public async Task<ImmutableArray<RequestedMail>> ListRequestedAsync(
+        int maxUnattempted,
+        CancellationToken cancellationToken
+    )
     {
         var untried = await tables.FindAsync(
             "SELECT count(*) FROM tally_code_mail m JOIN mail q ON q.id = m.mail WHERE m.state = 1 AND q.tries = 0",
@@ -156,7 +159,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
             FROM {MailWithCertificateSql} JOIN tally_letter l ON l.campaign = m.campaign
             WHERE {RequestedCondition} LIMIT @limit
             """,
-            new { limit = Math.Max(0, window - untried) },
+            new { limit = Math.Max(0, maxUnattempted - untried) },
             row => new RequestedMail(
                 HolderStore.Read(row),
                 row.GetString(9),
@@ -199,10 +202,11 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
             WHERE m.state = 1 AND (q.state <> 1 OR q.last_error <> coalesce(m.error, ''))
             """,
             parameters: null,
-            row => row.Uuid(0),
+            row => row.GetUuid(0),
             cancellationToken
         );
-        var batchFilter = $"m.certificate IN (SELECT certificate FROM {tables.JsonRows("@rows", "certificate uuid")})";
+        var batchFilter =
+            $"m.certificate IN (SELECT certificate FROM {tables.JsonRowsSql("@rows", "certificate uuid")})";
         foreach (var batch in changed.Union(added).Chunk(RowsPerWrite))
         {
             await tables.WriteAsync(
@@ -231,7 +235,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
               (SELECT revision FROM tally_letter WHERE campaign = @campaign)
             """,
             new { campaign },
-            row => $"{row.NumberOrNull(0)} {row.NumberOrNull(1)}",
+            row => $"{row.GetInt64OrNull(0)} {row.GetInt64OrNull(1)}",
             cancellationToken
         );
         if (_countsCache.TryGetValue(campaign, out var known) && known.Version == version)
@@ -253,8 +257,8 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
             new
             {
                 campaign,
-                any = SerializeEmailEntry("")[..^2],
-                empty = SerializeEmailEntry(""),
+                any = SerializeEmailField("")[..^2],
+                empty = SerializeEmailField(""),
             },
             row => (State: row.GetInt32(0), Count: (int)row.GetInt64(1)),
             cancellationToken
@@ -299,16 +303,16 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
             query,
             new { campaign },
             row => new CodeMail(
-                row.Uuid(0),
+                row.GetUuid(0),
                 HolderStore.Read(row).Name,
                 row.GetString(9),
                 (MailState)Math.Max((int)MailState.Queued, row.GetInt32(10)),
-                row.TextOrNull(11)
+                row.GetStringOrNull(11)
             ),
             cancellationToken
         );
 
-    private static string SerializeEmailEntry(string email) =>
+    private static string SerializeEmailField(string email) =>
         ColumnTypes.Json(new TextPair(Attendee.EmailField, email));
 
     private static object ToRow(Holder holder)
@@ -320,7 +324,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
             Mail = $"code-{Guid.NewGuid():N}>{address?.ToLowerInvariant()}",
             NameKey = ColumnText.Truncate(NameKey.From(holder.Name)),
             Address = address is null ? ColumnText.Truncate(holder.Email) : holder.Email,
-            Entry = SerializeEmailEntry(holder.Email),
+            Entry = SerializeEmailField(holder.Email),
             State = address is null ? (int)MailState.Failed : Requested,
             Error = address is null ? "No valid mail address." : null,
         };

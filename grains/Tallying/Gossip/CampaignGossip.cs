@@ -13,7 +13,7 @@ namespace Actors.Tallying;
 /// </remarks>
 internal sealed partial class CampaignGossip
 {
-    private const int RandomPeers = 3;
+    private const int RandomSiloCount = 3;
     private const int PageSize = 1_000;
     private const int MaxContacts = 1_000;
 
@@ -26,7 +26,7 @@ internal sealed partial class CampaignGossip
     /// How many of its reader grains this silo advertises to other silos, which forward scan events by calling one of
     /// them. One would not be enough, because a grain can move to another silo.
     /// </summary>
-    private const int MaxAddresses = 4;
+    private const int MaxGossipRecipients = 4;
 
     /// <summary>Events older than this are cached but not pushed to pages.</summary>
     private static readonly TimeSpan s_maxPushAge = TimeSpan.FromMinutes(1);
@@ -43,13 +43,13 @@ internal sealed partial class CampaignGossip
     // The event cache, indexed by event ID and by certificate. The queue gives the order of eviction.
     private readonly Dictionary<Guid, TallyEvent> _events = [];
     private readonly Dictionary<Guid, ImmutableArray<TallyEvent>> _eventsByCertificate = [];
-    private readonly Queue<Guid> _arrivals = new();
+    private readonly Queue<Guid> _evictionQueue = new();
 
     /// <summary>New events that are waiting to be pushed to pages and forwarded to other silos.</summary>
     private readonly Channel<(ImmutableArray<TallyEvent> ToPush, ImmutableArray<TallyEvent> ToPassOn)> _outgoing =
         Channel.CreateUnbounded<(ImmutableArray<TallyEvent> ToPush, ImmutableArray<TallyEvent> ToPassOn)>();
 
-    private ImmutableArray<ReaderNode> _peers = [];
+    private ImmutableArray<ReaderNode> _otherSilos = [];
     private bool _isCursorInitialized;
     private bool _hasCaughtUp;
     private int _isCatchingUp;
@@ -111,7 +111,7 @@ internal sealed partial class CampaignGossip
             {
                 _events.Clear();
                 _eventsByCertificate.Clear();
-                _arrivals.Clear();
+                _evictionQueue.Clear();
                 _start = _cursor;
                 _isCursorInitialized = false;
                 _hasCaughtUp = false;
@@ -140,7 +140,7 @@ internal sealed partial class CampaignGossip
     /// <summary>
     /// Adds scan events to the cache. Those that are new are pushed to reader pages and forwarded to other silos.
     /// </summary>
-    public void Notify(ImmutableArray<TallyEvent> events) => AddEvents(events, isFromLog: false);
+    public void Publish(ImmutableArray<TallyEvent> events) => AddEvents(events, isFromLog: false);
 
     public void Push(Push push)
     {
@@ -190,7 +190,7 @@ internal sealed partial class CampaignGossip
     /// Returns the scan that checked the attendee in, according to the cache. The cache may be incomplete, so null does
     /// not prove that the attendee is outside.
     /// </summary>
-    public FirstScan? FindFirst(Guid certificate)
+    public FirstScan? FindFirstScan(Guid certificate)
     {
         lock (_lock)
         {
@@ -231,7 +231,7 @@ internal sealed partial class CampaignGossip
         try
         {
             var nodes = await _services.Grains.GetReaderDirectoryGrain(_campaign).ReportAsync(CreateReport());
-            _peers = [.. nodes.Where(node => node.Node != _services.Node).OrderBy(node => node.Node)];
+            _otherSilos = [.. nodes.Where(node => node.Node != _services.Node).OrderBy(node => node.Node)];
             if (Interlocked.Exchange(ref _isCatchingUp, 1) == 0)
             {
                 try
@@ -254,7 +254,7 @@ internal sealed partial class CampaignGossip
     {
         lock (_lock)
         {
-            return new ReaderReport(_services.Node, [.. _readers.Take(MaxAddresses)], [.. _contacts.Values]);
+            return new ReaderReport(_services.Node, [.. _readers.Take(MaxGossipRecipients)], [.. _contacts.Values]);
         }
     }
 
@@ -288,7 +288,11 @@ internal sealed partial class CampaignGossip
     {
         try
         {
-            _cursor = await _services.TallyLog.FindStartAsync(_campaign, _cursor, _services.Options.RecentEvents);
+            _cursor = await _services.TallyLog.FindCursorBeforeNewestAsync(
+                _campaign,
+                _cursor,
+                _services.Options.RecentEvents
+            );
             _start = _cursor;
         }
         catch (DependencyUnavailableException)
@@ -307,7 +311,7 @@ internal sealed partial class CampaignGossip
         {
             return await _services.TallyLog.ReadAsync(_campaign, _cursor, PageSize, CancellationToken.None);
         }
-        catch (DependencyUnavailableException) when (_peers is { IsEmpty: false } others)
+        catch (DependencyUnavailableException) when (_otherSilos is { IsEmpty: false } others)
         {
             return await PickReaderGrain(others[Random.Shared.Next(others.Length)])
                 .ReadCachedEventsAsync(_cursor, PageSize);
@@ -321,7 +325,7 @@ internal sealed partial class CampaignGossip
             events = [.. events.Where(tallyEvent => _events.TryAdd(tallyEvent.EventId, tallyEvent))];
             foreach (var tallyEvent in events)
             {
-                _arrivals.Enqueue(tallyEvent.EventId);
+                _evictionQueue.Enqueue(tallyEvent.EventId);
                 if (tallyEvent.Type != TallyEventType.Refused)
                 {
                     _eventsByCertificate[tallyEvent.CertificateId] = _eventsByCertificate
@@ -345,9 +349,9 @@ internal sealed partial class CampaignGossip
     /// <summary>Shrinks the cache to its configured size. The caller must hold the lock.</summary>
     private void EvictOldest()
     {
-        while (_arrivals.Count > _services.Options.RecentEvents)
+        while (_evictionQueue.Count > _services.Options.RecentEvents)
         {
-            if (!_events.Remove(_arrivals.Dequeue(), out var oldest))
+            if (!_events.Remove(_evictionQueue.Dequeue(), out var oldest))
             {
                 return;
             }
@@ -394,7 +398,7 @@ internal sealed partial class CampaignGossip
             );
             if (toPassOn.Count > 0)
             {
-                foreach (var peer in ChoosePeers())
+                foreach (var peer in ChooseTargetSilos())
                 {
                     PickReaderGrain(peer).OnGossipAsync([.. toPassOn]).Ignore();
                 }
@@ -405,16 +409,16 @@ internal sealed partial class CampaignGossip
         }
     }
 
-    private IEnumerable<ReaderNode> ChoosePeers()
+    private IEnumerable<ReaderNode> ChooseTargetSilos()
     {
-        var others = _peers;
+        var others = _otherSilos;
         if (others.IsEmpty)
         {
             return [];
         }
 
         var next = others.FirstOrDefault(node => node.Node.CompareTo(_services.Node) > 0) ?? others[0];
-        return others.Remove(next).Shuffle().Take(RandomPeers).Prepend(next);
+        return others.Remove(next).Shuffle().Take(RandomSiloCount).Prepend(next);
     }
 
     private IReaderGrain PickReaderGrain(ReaderNode node) =>

@@ -51,7 +51,7 @@ internal interface ITallyLog
         if (after > 0)
         {
             var page = await ReadAsync(campaign, after, limit, CancellationToken.None);
-            if (!page.Events.IsEmpty || after <= await FindEndAsync(CancellationToken.None))
+            if (!page.Events.IsEmpty || after <= await GetLastPositionAsync(CancellationToken.None))
             {
                 return page;
             }
@@ -80,10 +80,10 @@ internal interface ITallyLog
     /// <param name="campaign">The campaign's slug.</param>
     /// <param name="after">The lowest cursor to return.</param>
     /// <param name="newest">How many recent rows to include at most.</param>
-    Task<long> FindStartAsync(string campaign, long after, int newest);
+    Task<long> FindCursorBeforeNewestAsync(string campaign, long after, int newest);
 
     /// <summary>Returns the position of the newest row across all campaigns.</summary>
-    Task<long> FindEndAsync(CancellationToken cancellationToken);
+    Task<long> GetLastPositionAsync(CancellationToken cancellationToken);
 
     /// <summary>
     /// Deletes the rows stored before a given time, in small batches. Each certificate's newest row is kept, because it

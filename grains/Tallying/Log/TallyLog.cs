@@ -5,7 +5,7 @@ namespace Actors.Tallying;
 /// <inheritdoc cref="ITallyLog"/>
 internal sealed class TallyLog : ITallyLog, IDisposable
 {
-    private const int MaxLimit = 1_000;
+    private const int MaxPageSize = 1_000;
     private const int RowsPerCommit = 1_000;
     private const int DeleteBatchSize = 1_000;
 
@@ -13,7 +13,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     /// The event type of a revocation, as an integer for SQL. Lists of scan events omit revocations. They are logged
     /// only so that a duplicate activation of the certificate grain cannot overlook them.
     /// </summary>
-    private const int Revoked = (int)TallyEventType.Revoked;
+    private const int RevokedType = (int)TallyEventType.Revoked;
 
     private const string ColumnDefinitions =
         "certificate uuid, number int, event_id uuid, campaign text, type int, related_event uuid, reader uuid, "
@@ -26,15 +26,15 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     private readonly Tables _tables;
     private readonly TimeProvider _time;
     private readonly LogTail _tail = new();
-    private readonly Batcher<(TallyRow Row, object?[] Values), long?> _appends;
-    private long _lookedUpAt;
-    private volatile bool _isCurrent;
+    private readonly Batcher<(TallyRow Row, object?[] Values), long?> _appendBatcher;
+    private long _tailCheckedAt;
+    private volatile bool _isTailCurrent;
 
     public TallyLog(Tables tables, TimeProvider time)
     {
         _tables = tables;
         _time = time;
-        _appends = new(WriteAsync, RowsPerCommit);
+        _appendBatcher = new(WriteAsync, RowsPerCommit);
     }
 
     /// <inheritdoc/>
@@ -42,7 +42,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     /// Rows are written in batches by a single writer, which is the bottleneck. To spare it work, the row is serialized
     /// here, before it is queued.
     /// </remarks>
-    public Task<long?> AppendAsync(TallyRow row) => _appends.AddAsync((row, ToColumnValues(row)));
+    public Task<long?> AppendAsync(TallyRow row) => _appendBatcher.AddAsync((row, ToColumnValues(row)));
 
     public async Task<TallyRow?> FindAsync(Guid eventId) =>
         await _tables.FindAsync(
@@ -67,14 +67,14 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         await _tables.FindAsync(
             "SELECT synced_at FROM tally_reader WHERE reader = @reader",
             new { reader },
-            row => row.TimeOrNull(0),
+            row => row.GetTimeOrNull(0),
             CancellationToken.None
         );
 
     public async Task<EventPage> ReadAsync(string campaign, long after, int limit, CancellationToken cancellationToken)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(limit, 1);
-        limit = Math.Min(limit, MaxLimit);
+        limit = Math.Min(limit, MaxPageSize);
         if (await IsTailCurrentAsync(cancellationToken) && _tail.Read(campaign, after, limit) is { } page)
         {
             return page;
@@ -83,7 +83,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         var rows = await _tables.ListAsync(
             $"""
             SELECT {Columns}, id FROM tally_event
-            WHERE campaign = @campaign AND id > @after AND type <> {Revoked} ORDER BY id LIMIT @limit
+            WHERE campaign = @campaign AND id > @after AND type <> {RevokedType} ORDER BY id LIMIT @limit
             """,
             new
             {
@@ -145,11 +145,11 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         return new ConflictPage(
             page is [.., var last] ? last.Position : after,
             byRelated[null].Count() > limit,
-            [.. page.Select(row => Conflicts.Describe(row, byRelated)).OfType<ConflictInfo>()]
+            [.. page.Select(row => Conflicts.FromDuplicate(row, byRelated)).OfType<ConflictInfo>()]
         );
     }
 
-    public async Task<long> FindStartAsync(string campaign, long after, int newest) =>
+    public async Task<long> FindCursorBeforeNewestAsync(string campaign, long after, int newest) =>
         await _tables.FindAsync(
             """
             SELECT id FROM tally_event
@@ -161,11 +161,11 @@ internal sealed class TallyLog : ITallyLog, IDisposable
                 after,
                 newest,
             },
-            row => row.NumberOrNull(0),
+            row => row.GetInt64OrNull(0),
             CancellationToken.None
         ) ?? after;
 
-    public async Task<long> FindEndAsync(CancellationToken cancellationToken) =>
+    public async Task<long> GetLastPositionAsync(CancellationToken cancellationToken) =>
         !_tables.IsShared && _tail.IsInitialized
             ? _tail.End
             : await _tables.FindAsync(
@@ -214,10 +214,10 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     {
         if (
             _tail.IsInitialized
-            && (!_tables.IsShared || _time.GetElapsedTime(Volatile.Read(ref _lookedUpAt)) < s_maxTailStaleness)
+            && (!_tables.IsShared || _time.GetElapsedTime(Volatile.Read(ref _tailCheckedAt)) < s_maxTailStaleness)
         )
         {
-            return _isCurrent;
+            return _isTailCurrent;
         }
 
         var startedAt = _time.GetTimestamp();
@@ -229,17 +229,17 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         );
         _tail.Initialize(end);
         SetTailCurrent(end <= _tail.End, startedAt);
-        return _isCurrent;
+        return _isTailCurrent;
     }
 
     private void SetTailCurrent(bool isCurrent, long at)
     {
-        _isCurrent = isCurrent;
-        Volatile.Write(ref _lookedUpAt, at);
+        _isTailCurrent = isCurrent;
+        Volatile.Write(ref _tailCheckedAt, at);
     }
 
     /// <summary>Flushes the pending appends.</summary>
-    public void Dispose() => _appends.Dispose();
+    public void Dispose() => _appendBatcher.Dispose();
 
     private async Task<long?[]> WriteAsync(List<(TallyRow Row, object?[] Values)> rows)
     {
@@ -257,7 +257,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         );
         if (written.Previous < known)
         {
-            _tables.FailAsReplaced("its log ends before a position that this process has already written");
+            _tables.ThrowDatabaseReplaced("its log ends before a position that this process has already written");
         }
 
         long?[] positions = [.. written.Positions];
@@ -302,29 +302,29 @@ internal sealed class TallyLog : ITallyLog, IDisposable
 
     public static TallyRow Read(DbDataReader row) =>
         new(
-            row.Uuid(0),
-            (int?)row.NumberOrNull(1),
+            row.GetUuid(0),
+            (int?)row.GetInt64OrNull(1),
             new Scan(
-                row.Uuid(2),
-                row.Uuid(6),
+                row.GetUuid(2),
+                row.GetUuid(6),
                 row.GetString(7),
                 row.GetString(3),
-                row.Time(14),
+                row.GetTime(14),
                 (TallyEventType)row.GetInt32(4),
-                row.UuidOrNull(5),
-                row.Time(10),
+                row.GetUuidOrNull(5),
+                row.GetTime(10),
                 TimeSpan.FromTicks(row.GetInt64(11)),
-                row.Time(13),
-                row.TimeOrNull(12),
+                row.GetTime(13),
+                row.GetTimeOrNull(12),
                 row.GetBoolean(9),
-                row.TextOrNull(8)
+                row.GetStringOrNull(8)
             ),
             new ScanDecision(
                 (ScanOutcome)row.GetInt32(15),
-                row.JsonOrNull<FirstScan>(16),
-                row.JsonOrNull<FirstScan>(17)
+                row.GetJsonOrNull<FirstScan>(16),
+                row.GetJsonOrNull<FirstScan>(17)
             ),
-            row.JsonOrNull<VisitState>(18),
+            row.GetJsonOrNull<VisitState>(18),
             row.GetInt64(19)
         );
 
@@ -364,7 +364,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
                 from,
                 before,
             },
-            row => row.NumberOrNull(0),
+            row => row.GetInt64OrNull(0),
             cancellationToken
         );
 }

@@ -15,16 +15,16 @@ internal sealed class LastSyncTracker(TimeSpan maxSpan)
     private bool _isComplete = true;
 
     /// <summary>
-    /// Whether <see cref="Last"/> has been set. If not, load it from storage and call <see cref="SetLast"/>.
+    /// Whether <see cref="LastSyncAt"/> has been set. If not, load it from storage and call <see cref="SetLastSync"/>.
     /// </summary>
     public bool IsInitialized { get; private set; }
 
     /// <summary>The time of the last complete sync, or null if there has been none.</summary>
-    public DateTimeOffset? Last { get; private set; }
+    public DateTimeOffset? LastSyncAt { get; private set; }
 
-    public void SetLast(DateTimeOffset? last)
+    public void SetLastSync(DateTimeOffset? last)
     {
-        Last = last;
+        LastSyncAt = last;
         IsInitialized = true;
     }
 
@@ -40,7 +40,7 @@ internal sealed class LastSyncTracker(TimeSpan maxSpan)
         }
 
         _firstBatchAt ??= received;
-        return Last;
+        return LastSyncAt;
     }
 
     public void EndBatch(DateTimeOffset received, bool more, bool isComplete)
@@ -53,7 +53,7 @@ internal sealed class LastSyncTracker(TimeSpan maxSpan)
 
         if (_isComplete)
         {
-            SetLast(received);
+            SetLastSync(received);
         }
 
         _firstBatchAt = null;

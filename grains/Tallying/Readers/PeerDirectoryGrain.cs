@@ -5,28 +5,28 @@ internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time)
 {
     private const int MaxPhones = 2_000;
     private const int MaxPhonesPerReader = 50;
-    private const int MaxProposed = 16;
-    private const int MaxWaitingCalls = 32;
+    private const int MaxProposedPeers = 16;
+    private const int MaxQueuedSignals = 32;
 
     /// <summary>
     /// How many phones of the same reader can be suggested as peers. Anyone with a reader's URL can register fake
     /// phones, which must not crowd out the real ones.
     /// </summary>
-    private const int MaxProposedPerReader = 3;
-    private const int MaxWaitingCallsPerReader = 4;
+    private const int MaxProposedPeersPerReader = 3;
+    private const int MaxQueuedSignalsPerReader = 4;
 
     /// <summary>
     /// The maximum length of the list of revoked readers. The list must fit in one message, because phones forward it
     /// to each other.
     /// </summary>
-    private const int MaxRevoked = 2_000;
+    private const int MaxRevokedReaders = 2_000;
 
     /// <summary>How long a phone stays listed after its last report. Phones report every 10 seconds.</summary>
     private static readonly TimeSpan s_lease = TimeSpan.FromSeconds(45);
     private static readonly TimeSpan s_refreshInterval = TimeSpan.FromSeconds(5);
 
     private readonly Dictionary<Guid, OnlinePhone> _phones = [];
-    private ImmutableArray<Guid> _revoked = [];
+    private ImmutableArray<Guid> _revokedReaders = [];
     private DateTimeOffset _refreshedAt;
 
     public async Task<PeerReportResult> ReportAsync(PeerReport report)
@@ -39,23 +39,23 @@ internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time)
 
         foreach (var call in report.Calls)
         {
-            if (_phones.TryGetValue(call.Phone, out var called) && HasRoomForCall(called, report))
+            if (_phones.TryGetValue(call.Phone, out var called) && CanQueueSignal(called, report))
             {
                 called.Calls[report.Phone] = call with { Phone = report.Phone, Reader = report.Reader };
             }
         }
 
         _phones.Remove(report.Phone, out var before);
-        var proposed = Propose(report);
+        var proposed = ProposePeers(report);
         if (HasRoomForPhone(report.Reader))
         {
             _phones[report.Phone] = new OnlinePhone(report.Reader, report.Network, now + s_lease, []);
         }
 
-        return new(proposed, before is null ? [] : [.. before.Calls.Values], _revoked);
+        return new(proposed, before is null ? [] : [.. before.Calls.Values], _revokedReaders);
     }
 
-    private static bool HasRoomForCall(OnlinePhone called, PeerReport caller)
+    private static bool CanQueueSignal(OnlinePhone called, PeerReport caller)
     {
         if (called.Calls.ContainsKey(caller.Phone))
         {
@@ -63,7 +63,7 @@ internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time)
         }
 
         var countForReader = called.Calls.Values.Count(call => call.Reader == caller.Reader);
-        return called.Calls.Count < MaxWaitingCalls && countForReader < MaxWaitingCallsPerReader;
+        return called.Calls.Count < MaxQueuedSignals && countForReader < MaxQueuedSignalsPerReader;
     }
 
     /// <summary>
@@ -81,28 +81,28 @@ internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time)
     /// Phones on the caller's network come first. Next, readers take turns, so that one reader's phones cannot fill the
     /// list. Finally, the caller gets the phones that follow it in ID order, which links all phones in a ring.
     /// </remarks>
-    private ImmutableArray<Guid> Propose(PeerReport caller)
+    private ImmutableArray<Guid> ProposePeers(PeerReport caller)
     {
         var ring = _phones
             .Select(other => (Id: other.Key, other.Value.Reader, IsRemote: other.Value.Network != caller.Network))
             .OrderBy(other => (other.IsRemote, other.Id < caller.Phone, other.Id));
         var shares = ring.GroupBy(other => other.Reader)
-            .SelectMany(phones => phones.Take(MaxProposedPerReader).Index());
+            .SelectMany(phones => phones.Take(MaxProposedPeersPerReader).Index());
         var roundRobin = shares.OrderBy(share =>
             (share.Item.IsRemote, share.Index, share.Item.Id < caller.Phone, share.Item.Id)
         );
-        return [.. roundRobin.Take(MaxProposed).Select(share => share.Item.Id)];
+        return [.. roundRobin.Take(MaxProposedPeers).Select(share => share.Item.Id)];
     }
 
     private async Task RefreshAsync(DateTimeOffset now)
     {
         var readers = await store.ListReadersAsync(this.GetId(), CancellationToken.None);
-        _revoked =
+        _revokedReaders =
         [
             .. readers
-                .Where(reader => !reader.Tally || ReaderRules.GetOpenStatus(reader, now) == ReaderStatus.Expired)
+                .Where(reader => !reader.Tally || ReaderRules.GetValidityStatus(reader, now) == ReaderStatus.Expired)
                 .OrderByDescending(reader => reader.ValidityEnd ?? DateTimeOffset.MaxValue)
-                .Take(MaxRevoked)
+                .Take(MaxRevokedReaders)
                 .Select(reader => ReaderRules.GetPublicId(reader.Id))
                 .Order(),
         ];

@@ -13,7 +13,7 @@ internal sealed class ReaderDirectoryGrain(CampaignStore store, TimeProvider tim
 
     private readonly Dictionary<Guid, (ReaderNode Node, DateTimeOffset Until)> _nodes = [];
     private readonly Dictionary<Guid, ReaderContact> _contacts = [];
-    private readonly HashSet<Guid> _unsaved = [];
+    private readonly HashSet<Guid> _readersWithUnsavedContact = [];
     private DateTimeOffset _savedAt;
 
     public Task<ImmutableArray<ReaderNode>> ReportAsync(ReaderReport report)
@@ -28,16 +28,18 @@ internal sealed class ReaderDirectoryGrain(CampaignStore store, TimeProvider tim
             if (shouldUpdate)
             {
                 _contacts[contact.Reader] = contact;
-                _unsaved.Add(contact.Reader);
+                _readersWithUnsavedContact.Add(contact.Reader);
             }
         }
 
-        if (_unsaved.Count > 0 && now - _savedAt >= s_saveInterval)
+        if (_readersWithUnsavedContact.Count > 0 && now - _savedAt >= s_saveInterval)
         {
             // Do not await the write, because silos must be able to register while the database is down. If it fails,
             // only the readers' "last seen" times are out of date.
-            store.SaveContactsAsync(this.GetId(), [.. _unsaved.Select(reader => _contacts[reader])]).Ignore();
-            _unsaved.Clear();
+            store
+                .SaveContactsAsync(this.GetId(), [.. _readersWithUnsavedContact.Select(reader => _contacts[reader])])
+                .Ignore();
+            _readersWithUnsavedContact.Clear();
             _savedAt = now;
         }
 

@@ -8,7 +8,7 @@ internal sealed partial class ReaderGrain
         if (_reader?.Campaign == reader.Campaign)
         {
             // The reader exists, but an earlier attempt may have failed before it updated the reader list.
-            await UpdateListAsync();
+            await UpdateReaderListAsync();
             return SaveReaderStatus.Saved;
         }
 
@@ -18,9 +18,9 @@ internal sealed partial class ReaderGrain
     public Task<ReaderInfo?> UpdateAsync(string name, string? gate, ReaderDirection direction) =>
         ChangeAsync(reader => reader with { Name = name, Gate = gate, Direction = direction });
 
-    public Task<ReaderInfo?> EndAsync() => ChangeAsync(AsEnded);
+    public Task<ReaderInfo?> EndAsync() => ChangeAsync(WithValidityEnded);
 
-    public Task<ReaderInfo?> ReopenAsync() => ChangeAsync(AsReopened);
+    public Task<ReaderInfo?> ReopenAsync() => ChangeAsync(WithPastExpiryCleared);
 
     public async Task<ReaderInfo?> ReplaceAsync()
     {
@@ -30,14 +30,14 @@ internal sealed partial class ReaderGrain
         }
 
         var id = secret.GetReplacementId(Id);
-        while (await GrainFactory.GetReaderGrain(id).GetAsync() is { } earlier && HasEnded(earlier))
+        while (await GrainFactory.GetReaderGrain(id).GetAsync() is { } earlier && HasExpired(earlier))
         {
             id = secret.GetReplacementId(id);
         }
 
         // A crash between the next two steps needs no recovery. It leaves only an unused new reader, which a retry
         // finds again because its ID is deterministic.
-        var status = await GrainFactory.GetReaderAdminGrain(id).CreateAsync(AsReopened(reader));
+        var status = await GrainFactory.GetReaderAdminGrain(id).CreateAsync(WithPastExpiryCleared(reader));
         if (status != SaveReaderStatus.Saved)
         {
             throw new InvalidOperationException($"The replacement reader was rejected: {status}.");
@@ -57,7 +57,7 @@ internal sealed partial class ReaderGrain
         return _reader;
     }
 
-    private async Task UpdateListAsync()
+    private async Task UpdateReaderListAsync()
     {
         if (_reader is { } reader)
         {
@@ -69,11 +69,11 @@ internal sealed partial class ReaderGrain
     /// Rewrites this reader's row in the reader list if it is stale. That happens after a failed write, or if an older
     /// silo changed the reader during an upgrade. Errors are only logged, because they must not prevent scans.
     /// </summary>
-    private async Task RepairListAsync()
+    private async Task RepairReaderListAsync()
     {
         try
         {
-            await UpdateListAsync();
+            await UpdateReaderListAsync();
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
@@ -81,11 +81,12 @@ internal sealed partial class ReaderGrain
         }
     }
 
-    private bool HasEnded(ReaderInfo reader) =>
-        ReaderRules.GetOpenStatus(reader, time.GetUtcNow()) == ReaderStatus.Expired;
+    private bool HasExpired(ReaderInfo reader) =>
+        ReaderRules.GetValidityStatus(reader, time.GetUtcNow()) == ReaderStatus.Expired;
 
-    private ReaderInfo AsEnded(ReaderInfo reader) =>
-        HasEnded(reader) ? reader : reader with { ValidityEnd = time.GetUtcNow() };
+    private ReaderInfo WithValidityEnded(ReaderInfo reader) =>
+        HasExpired(reader) ? reader : reader with { ValidityEnd = time.GetUtcNow() };
 
-    private ReaderInfo AsReopened(ReaderInfo reader) => HasEnded(reader) ? reader with { ValidityEnd = null } : reader;
+    private ReaderInfo WithPastExpiryCleared(ReaderInfo reader) =>
+        HasExpired(reader) ? reader with { ValidityEnd = null } : reader;
 }

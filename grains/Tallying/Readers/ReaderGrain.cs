@@ -42,7 +42,7 @@ internal sealed partial class ReaderGrain(
     private ReaderInfo? _reader;
     private CampaignGossip? _gossip;
     private DateTimeOffset _savedLastSync;
-    private int? _unsent;
+    private int? _unsentScanCount;
 
     private Guid Id => Guid.ParseExact(this.GetId(), "N");
 
@@ -55,7 +55,7 @@ internal sealed partial class ReaderGrain(
             var stored = state.State with { Id = Id };
             var upgraded = await campaigns.UpgradeReadersAsync(stored.Campaign, [stored], cancellationToken);
             ApplyState(upgraded[0]);
-            await RepairListAsync();
+            await RepairReaderListAsync();
         }
     }
 
@@ -79,7 +79,7 @@ internal sealed partial class ReaderGrain(
             return SaveReaderStatus.UnknownCampaign;
         }
 
-        var now = TimeCorrection.ToMicroseconds(time.GetUtcNow());
+        var now = TimeCorrection.TruncateToMicroseconds(time.GetUtcNow());
         reader = reader with
         {
             PastDirections = DirectionRules.GetHistoryAfterSave(_reader, reader.Direction, now),
@@ -88,7 +88,7 @@ internal sealed partial class ReaderGrain(
         await this.StoreAsync(state, reader);
         ApplyState(reader);
         await _watchers.NotifyAsync(new ConfigurationPush());
-        await this.WriteOrDeactivateAsync(UpdateListAsync);
+        await this.WriteOrDeactivateAsync(UpdateReaderListAsync);
         return SaveReaderStatus.Saved;
     }
 
@@ -99,8 +99,8 @@ internal sealed partial class ReaderGrain(
             throw new ArgumentException($"A batch must not contain more than {MaxScans} scans.", nameof(command));
         }
 
-        var now = TimeCorrection.ToMicroseconds(time.GetUtcNow());
-        var status = ReaderRules.GetTallyStatus(_reader, now);
+        var now = TimeCorrection.TruncateToMicroseconds(time.GetUtcNow());
+        var status = ReaderRules.CheckCanRecordScans(_reader, now);
         if (status != ReaderStatus.Usable)
         {
             return new(status, []);
@@ -109,7 +109,7 @@ internal sealed partial class ReaderGrain(
         instruments.SyncSize.Record(command.Events.Length);
         if (!command.Relayed)
         {
-            _gossip!.RecordContact(new ReaderContact(Id, _reader!.Name, now, _unsent));
+            _gossip!.RecordContact(new ReaderContact(Id, _reader!.Name, now, _unsentScanCount));
         }
 
         var responses = await DecideAsync(_reader!, command, now);
@@ -119,8 +119,8 @@ internal sealed partial class ReaderGrain(
             var unconfirmed = command.Events.Count(report =>
                 !responses.ContainsKey((report.EventId, report.CertificateId))
             );
-            _unsent = notInBatch + unconfirmed;
-            _gossip!.RecordContact(new ReaderContact(Id, _reader!.Name, time.GetUtcNow(), _unsent));
+            _unsentScanCount = notInBatch + unconfirmed;
+            _gossip!.RecordContact(new ReaderContact(Id, _reader!.Name, time.GetUtcNow(), _unsentScanCount));
         }
 
         var results = command
@@ -138,7 +138,7 @@ internal sealed partial class ReaderGrain(
         if (_reader is { } reader)
         {
             _watchers.Add(observer);
-            if (ReaderRules.GetOpenStatus(reader, time.GetUtcNow()) == ReaderStatus.Expired)
+            if (ReaderRules.GetValidityStatus(reader, time.GetUtcNow()) == ReaderStatus.Expired)
             {
                 // Stop pushing events to an expired reader. Its phone may have been lost and still be connected.
                 _gossip!.Unwatch(observer);
@@ -146,7 +146,7 @@ internal sealed partial class ReaderGrain(
             }
 
             _gossip!.Watch(observer, time.GetUtcNow() + Watchers.Lifetime);
-            _gossip.RecordContact(new ReaderContact(Id, reader.Name, time.GetUtcNow(), _unsent));
+            _gossip.RecordContact(new ReaderContact(Id, reader.Name, time.GetUtcNow(), _unsentScanCount));
             if (known != _watchers.ActivationId && _gossip.Counters is { } counters)
             {
                 await observer.OnPushAsync(new CountersPush(counters));
@@ -165,7 +165,7 @@ internal sealed partial class ReaderGrain(
 
     public Task OnGossipAsync(ImmutableArray<TallyEvent> events)
     {
-        _gossip?.Notify(events);
+        _gossip?.Publish(events);
         return Task.CompletedTask;
     }
 
@@ -190,7 +190,7 @@ internal sealed partial class ReaderGrain(
     {
         _reader = stored with { Id = Id };
         _gossip = gossip.GetOrCreate(_reader.Campaign);
-        if (ReaderRules.GetOpenStatus(_reader, time.GetUtcNow()) != ReaderStatus.Expired)
+        if (ReaderRules.GetValidityStatus(_reader, time.GetUtcNow()) != ReaderStatus.Expired)
         {
             _gossip.Join(Id);
         }
@@ -220,11 +220,11 @@ internal sealed partial class ReaderGrain(
     {
         if (!_syncTracker.IsInitialized && !command.Events.IsEmpty)
         {
-            _syncTracker.SetLast(await tallyLog.FindLastSyncAsync(Id));
+            _syncTracker.SetLastSync(await tallyLog.FindLastSyncAsync(Id));
         }
 
         var offset = TimeCorrection.GetOffset(now, command.ReaderNow);
-        var notBefore = command.Relayed ? _syncTracker.Last : _syncTracker.BeginBatch(now);
+        var notBefore = command.Relayed ? _syncTracker.LastSyncAt : _syncTracker.BeginBatch(now);
         if (notBefore is null || notBefore < reader.CreatedAt)
         {
             notBefore = reader.CreatedAt;
@@ -242,10 +242,10 @@ internal sealed partial class ReaderGrain(
             _syncTracker.EndBatch(now, command.More, isComplete: responses.Count == scans.Count);
         }
 
-        if (scans.Count > 0 && _syncTracker.Last - _savedLastSync >= s_lastSyncSaveInterval)
+        if (scans.Count > 0 && _syncTracker.LastSyncAt - _savedLastSync >= s_lastSyncSaveInterval)
         {
             // Save the last sync time, at most every 10 seconds, so that it survives this grain's deactivation.
-            _savedLastSync = _syncTracker.Last!.Value;
+            _savedLastSync = _syncTracker.LastSyncAt!.Value;
             tallyLog.SaveLastSyncAsync(Id, _savedLastSync).Ignore();
         }
 
@@ -261,7 +261,7 @@ internal sealed partial class ReaderGrain(
             ))
             .OrderBy(row => row.Position)
             .ToList();
-        _gossip!.Notify([.. decided.SelectMany(row => row.ToEvents())]);
+        _gossip!.Publish([.. decided.SelectMany(row => row.ToEvents())]);
         NotifyConflicts(decided);
         return responses;
     }
@@ -273,8 +273,8 @@ internal sealed partial class ReaderGrain(
     private ScanResult CreateResult(ScanReport report, ScanResponse? response)
     {
         var outcome = response?.Decision.Outcome ?? ScanOutcome.Unconfirmed;
-        instruments.Scans.Count(outcome.ToString());
-        var first = response is null ? _gossip!.FindFirst(report.CertificateId) : response.Decision.First;
+        instruments.Scans.Increment(outcome.ToString());
+        var first = response is null ? _gossip!.FindFirstScan(report.CertificateId) : response.Decision.First;
         var returning = response?.Returning ?? false;
         return new ScanResult(report.EventId, outcome, first, returning, response?.WrongDirection ?? false);
     }

@@ -29,7 +29,7 @@ public static class ReaderRules
     /// Returns a copy of the reader with its effective permissions. A reader that follows its campaign gets the
     /// campaign's permissions. Any other reader keeps only those of its own permissions that the campaign allows.
     /// </summary>
-    public static ReaderInfo Restrict(ReaderInfo reader, DoorSettings? doors) =>
+    public static ReaderInfo ApplyCampaignPermissions(ReaderInfo reader, DoorSettings? doors) =>
         reader with
         {
             ReadableMetadata = doors?.ReadableMetadata is { } allowed
@@ -41,7 +41,7 @@ public static class ReaderRules
         };
 
     /// <summary>Returns whether the reader exists and is within its validity period.</summary>
-    public static ReaderStatus GetOpenStatus(ReaderInfo? reader, DateTimeOffset now) =>
+    public static ReaderStatus GetValidityStatus(ReaderInfo? reader, DateTimeOffset now) =>
         reader switch
         {
             null => ReaderStatus.Unknown,
@@ -51,8 +51,8 @@ public static class ReaderRules
         };
 
     /// <summary>Checks whether the reader may record scans.</summary>
-    public static ReaderStatus GetTallyStatus(ReaderInfo? reader, DateTimeOffset now) =>
-        GetOpenStatus(reader, now) switch
+    public static ReaderStatus CheckCanRecordScans(ReaderInfo? reader, DateTimeOffset now) =>
+        GetValidityStatus(reader, now) switch
         {
             ReaderStatus.Usable when !reader!.Tally => ReaderStatus.NotTallying,
             var status => status,

@@ -24,10 +24,10 @@ internal sealed record ReceivedScan(Guid Certificate, Scan Scan, ScanOutcome Pro
             reader.Id,
             reader.Name,
             reader.Campaign,
-            TimeCorrection.ToMicroseconds(TimeCorrection.Correct(report.ReaderTime, offset, now, notBefore)),
+            TimeCorrection.TruncateToMicroseconds(TimeCorrection.Correct(report.ReaderTime, offset, now, notBefore)),
             report.Type,
             report.RelatedEventId,
-            TimeCorrection.ToMicroseconds(report.ReaderTime),
+            TimeCorrection.TruncateToMicroseconds(report.ReaderTime),
             offset,
             now,
             notBefore,
@@ -37,6 +37,13 @@ internal sealed record ReceivedScan(Guid Certificate, Scan Scan, ScanOutcome Pro
         );
         return DirectionRules.Allows(reader, scan.Type, scan.Time)
             ? new(report.CertificateId, scan, report.Problem)
-            : new(report.CertificateId, scan with { Type = TallyEventType.Refused }, DirectionRules.Refusal);
+            : new(
+                report.CertificateId,
+                scan with
+                {
+                    Type = TallyEventType.Refused,
+                },
+                DirectionRules.WrongDirectionOutcome
+            );
     }
 }

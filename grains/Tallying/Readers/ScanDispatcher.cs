@@ -110,7 +110,7 @@ internal sealed partial class ScanDispatcher(
         var decision = new ScanDecision(received.Problem, First: null, Displaced: null);
         var row = new TallyRow(received.Certificate, Number: null, received.Scan, decision, Visit: null);
         var position = await tallyLog.AppendAsync(row);
-        var wrongDirection = DirectionRules.IsRefusal(received.Scan.Type, received.Problem);
+        var wrongDirection = DirectionRules.IsWrongDirection(received.Scan.Type, received.Problem);
         if (wrongDirection && position is null)
         {
             // This scan is already stored, so this is a retry. The first attempt may have passed the direction check,

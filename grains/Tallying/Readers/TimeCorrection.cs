@@ -24,6 +24,6 @@ internal static class TimeCorrection
     }
 
     /// <summary>Truncates a time to microseconds, so that it is unchanged after being stored and read back.</summary>
-    public static DateTimeOffset ToMicroseconds(DateTimeOffset time) =>
+    public static DateTimeOffset TruncateToMicroseconds(DateTimeOffset time) =>
         new(time.UtcTicks - time.UtcTicks % TimeSpan.TicksPerMicrosecond, TimeSpan.Zero);
 }

@@ -26,7 +26,7 @@ internal static partial class BackupArchive
     /// The cost of deriving the key from the passphrase. 0xff is the maximum in the one-byte encoding of RFC 4880,
     /// 3.7.1.3. It makes an attacker hash 62 MiB for each guess.
     /// </summary>
-    private const int PassphraseRounds = 0xff;
+    private const int KeyDerivationCost = 0xff;
 
     private static readonly JsonSerializerOptions s_json = new(JsonSerializerDefaults.Web)
     {
@@ -40,7 +40,7 @@ internal static partial class BackupArchive
         RegexOptions.ExplicitCapture,
         matchTimeoutMilliseconds: 10_000
     )]
-    private static partial Regex KnownPath { get; }
+    private static partial Regex AllowedPathRegex { get; }
 
     public static string Hash(string file)
     {
@@ -60,14 +60,14 @@ internal static partial class BackupArchive
         var paths = Directory
             .EnumerateFiles(folder, "*", SearchOption.AllDirectories)
             .Select(file => Path.GetRelativePath(folder, file).Replace('\\', '/'))
-            .Where(path => KnownPath.IsMatch(path))
+            .Where(path => AllowedPathRegex.IsMatch(path))
             .Order(StringComparer.Ordinal)
             .ToList();
         var manifest = new BackupManifest(
             createdAt,
             paths.ToDictionary(path => path, path => Hash(Path.Combine(folder, path)), StringComparer.Ordinal)
         );
-        OwnerFile.Write(Path.Combine(folder, ManifestName), JsonSerializer.SerializeToUtf8Bytes(manifest, s_json));
+        OwnerOnlyFile.Write(Path.Combine(folder, ManifestName), JsonSerializer.SerializeToUtf8Bytes(manifest, s_json));
 
         using var encrypted = passphrase is null ? null : Encrypt(output, passphrase);
         using var literal = encrypted is null
@@ -163,7 +163,7 @@ internal static partial class BackupArchive
         && manifest.Files.ContainsKey(SqliteDatabase.StateFileName)
         && manifest.Files.All(file =>
         {
-            if (!KnownPath.IsMatch(file.Key))
+            if (!AllowedPathRegex.IsMatch(file.Key))
             {
                 return false;
             }
@@ -186,15 +186,15 @@ internal static partial class BackupArchive
         while (tar.GetNextEntry() is { } entry)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            if (!KnownPath.IsMatch(entry.Name) || !manifest.Files.ContainsKey(entry.Name))
+            if (!AllowedPathRegex.IsMatch(entry.Name) || !manifest.Files.ContainsKey(entry.Name))
             {
                 throw new InvalidDataException("The archive contains an unexpected file.");
             }
 
             // Always create a regular file, even if the entry describes a link or a device.
             var path = Path.Combine(folder, entry.Name);
-            OwnerFile.CreateFolder(Path.GetDirectoryName(path)!);
-            using (var file = OwnerFile.Open(path, FileShare.None))
+            OwnerOnlyFile.CreateFolder(Path.GetDirectoryName(path)!);
+            using (var file = OwnerOnlyFile.Open(path, FileShare.None))
             {
                 entry.DataStream?.CopyTo(file);
             }
@@ -213,7 +213,7 @@ internal static partial class BackupArchive
             withIntegrityPacket: true,
             new SecureRandom()
         );
-        generator.AddMethodUtf8(passphrase.ToCharArray(), HashAlgorithmTag.Sha256, PassphraseRounds);
+        generator.AddMethodUtf8(passphrase.ToCharArray(), HashAlgorithmTag.Sha256, KeyDerivationCost);
         return generator.Open(output, new byte[BufferBytes]);
     }
 

@@ -20,21 +20,21 @@ public sealed class Backups(
     TimeProvider time
 )
 {
-    private const string Https = "https";
-    private const string NotEmpty = "already contains data. Restore into an empty one, or add --replace.";
+    private const string HttpsFolderName = "https";
+    private const string NotEmptyMessage = "already contains data. Restore into an empty one, or add --replace.";
     private const int StatementTimeoutSeconds = 3_600;
     private const int MaxSnapshotAttempts = 100_000;
 
     private readonly string _workFolder = Path.Combine(dataPath, "backup.work");
 
     /// <summary>The upload folder, or null if uploads are stored in the database.</summary>
-    private readonly string? _uploads = uploadFolder
+    private readonly string? _uploadFolder = uploadFolder
         ?? (connectionString is null ? Path.Combine(dataPath, FolderFileStore.DefaultName) : null);
 
     /// <summary>Whether to accept an unencrypted backup even though a passphrase is configured.</summary>
     public bool AllowUnencrypted { get; init; }
 
-    private string WorkUploads => Path.Combine(_workFolder, FolderFileStore.DefaultName);
+    private string WorkUploadFolder => Path.Combine(_workFolder, FolderFileStore.DefaultName);
 
     /// <summary>Writes a consistent snapshot of all data without blocking writers.</summary>
     /// <exception cref="InvalidDataException">
@@ -55,8 +55,8 @@ public sealed class Backups(
 
             // Copy the uploads after the database. An upload is stored before the row that refers to it, so every
             // copied row will have its file.
-            CopyFiles(_uploads, WorkUploads);
-            CopyFiles(Path.Combine(dataPath, Https), Path.Combine(_workFolder, Https));
+            CopyFiles(_uploadFolder, WorkUploadFolder);
+            CopyFiles(Path.Combine(dataPath, HttpsFolderName), Path.Combine(_workFolder, HttpsFolderName));
             BackupContents contents;
             using (var copy = OpenWorkDatabase())
             {
@@ -95,7 +95,7 @@ public sealed class Backups(
                 && SqliteDatabase.FileNames.Any(name => File.Exists(Path.Combine(dataPath, name)))
             )
             {
-                throw new InvalidDataException($"The data folder {dataPath} {NotEmpty}");
+                throw new InvalidDataException($"The data folder {dataPath} {NotEmptyMessage}");
             }
 
             var manifest = BackupArchive.Read(input, passphrase, AllowUnencrypted, _workFolder, cancellationToken);
@@ -109,11 +109,11 @@ public sealed class Backups(
             using (var copy = OpenWorkDatabase())
             {
                 contents = CountContents(copy, manifest.MadeAt);
-                if (_uploads is not null)
+                if (_uploadFolder is not null)
                 {
                     // Move the uploads first, because that step fails if their disk is full. If a later step fails,
                     // uploads without database rows are harmless.
-                    await MoveAsync(WorkUploads, _uploads, ListFileNames(WorkUploads));
+                    await MoveAsync(WorkUploadFolder, _uploadFolder, ListFileNames(WorkUploadFolder));
                 }
 
                 if (connectionString is not null)
@@ -127,15 +127,19 @@ public sealed class Backups(
             {
                 // The two database files cannot be renamed atomically, so a marker file blocks startup until both are
                 // in place.
-                OwnerFile.Write(marker, "");
+                OwnerOnlyFile.Write(marker, "");
                 FileFlush.FlushFolder(dataPath);
                 await MoveAsync(dataPath, replacedFolder, SqliteDatabase.FileNames);
                 await MoveAsync(_workFolder, dataPath, SqliteDatabase.FileNames);
             }
 
-            var keys = ListFileNames(Path.Combine(_workFolder, Https));
-            await MoveAsync(Path.Combine(dataPath, Https), Path.Combine(replacedFolder, Https), keys);
-            await MoveAsync(Path.Combine(_workFolder, Https), Path.Combine(dataPath, Https), keys);
+            var keys = ListFileNames(Path.Combine(_workFolder, HttpsFolderName));
+            await MoveAsync(
+                Path.Combine(dataPath, HttpsFolderName),
+                Path.Combine(replacedFolder, HttpsFolderName),
+                keys
+            );
+            await MoveAsync(Path.Combine(_workFolder, HttpsFolderName), Path.Combine(dataPath, HttpsFolderName), keys);
             File.Delete(marker);
             FileFlush.FlushFolder(dataPath);
             return contents;
@@ -158,7 +162,7 @@ public sealed class Backups(
         {
             try
             {
-                File.Copy(Path.Combine(from!, name), Path.Combine(OwnerFile.CreateFolder(to), name));
+                File.Copy(Path.Combine(from!, name), Path.Combine(OwnerOnlyFile.CreateFolder(to), name));
             }
             catch (FileNotFoundException)
             {
@@ -176,7 +180,7 @@ public sealed class Backups(
         foreach (var name in names.Where(name => File.Exists(Path.Combine(from, name))))
         {
             var source = Path.Combine(from, name);
-            var target = Path.Combine(OwnerFile.CreateFolder(to), name);
+            var target = Path.Combine(OwnerOnlyFile.CreateFolder(to), name);
             var hash = BackupArchive.Hash(source);
             if (File.Exists(target) && BackupArchive.Hash(target) == hash)
             {
@@ -215,7 +219,7 @@ public sealed class Backups(
     /// Throws if the database schema belongs to another program version. A backup must not migrate the schema, because
     /// running processes are still using it.
     /// </summary>
-    private static void CheckVersion(DbConnection connection)
+    private static void ThrowIfSchemaDiffers(DbConnection connection)
     {
         if (!Schema.IsCurrent(connection))
         {
@@ -231,10 +235,10 @@ public sealed class Backups(
     /// </summary>
     private async Task<BackupContents> RunInWorkFolderAsync(Func<Task<BackupContents>> work)
     {
-        using var backupLock = OwnerFile.TryLock(Path.Combine(OwnerFile.CreateFolder(dataPath), "backup.lock"))
+        using var backupLock = OwnerOnlyFile.TryLock(Path.Combine(OwnerOnlyFile.CreateFolder(dataPath), "backup.lock"))
             ?? throw new IOException($"Another backup or restore is running in {dataPath}.");
-        Directory.Delete(OwnerFile.CreateFolder(_workFolder), recursive: true);
-        OwnerFile.CreateFolder(_workFolder);
+        Directory.Delete(OwnerOnlyFile.CreateFolder(_workFolder), recursive: true);
+        OwnerOnlyFile.CreateFolder(_workFolder);
         try
         {
             return await work();
@@ -274,7 +278,8 @@ public sealed class Backups(
             .GetTableNames(copy)
             .Where(table => table is not ("print_content" or "print_chunk"))
             .Sum(table => copy.ExecuteScalar<long>($"SELECT count(*) FROM {table}"));
-        var uploads = copy.ExecuteScalar<long>("SELECT count(*) FROM print_content") + ListFileNames(WorkUploads).Count;
+        var uploads =
+            copy.ExecuteScalar<long>("SELECT count(*) FROM print_content") + ListFileNames(WorkUploadFolder).Count;
         var waiting = copy.ExecuteScalar<long>(
             "SELECT count(*) FROM print_file WHERE expires_at > @at",
             new { at = ColumnTypes.ToTicks(createdAt) }
@@ -296,7 +301,7 @@ public sealed class Backups(
         using var tables = Open(dataPath, SqliteDatabase.TablesFileName);
         using var state = Open(dataPath, SqliteDatabase.StateFileName);
         using var watcher = Open(dataPath, SqliteDatabase.StateFileName);
-        CheckVersion(tables);
+        ThrowIfSchemaDiffers(tables);
         // A file truncated to zero bytes passes SQLite's integrity checks, so check that a known table exists.
         state.ExecuteScalar("SELECT 1 FROM grain_state LIMIT 1");
 
@@ -352,7 +357,7 @@ public sealed class Backups(
             throw new InvalidDataException("The database in ConnectionStrings:Actors contains no Actors data.");
         }
 
-        CheckVersion(postgres);
+        ThrowIfSchemaDiffers(postgres);
         SqliteDatabase.Open(_workFolder, exclusive: false).Dispose();
         using var copy = OpenWorkDatabase();
         new TableCopy(copy, postgres).CopyToSqlite(cancellationToken);
@@ -391,7 +396,7 @@ public sealed class Backups(
         var tables = new TableCopy(copy, postgres);
         if (!replace && !tables.IsPostgresEmpty())
         {
-            throw new InvalidDataException($"The database {NotEmpty}");
+            throw new InvalidDataException($"The database {NotEmptyMessage}");
         }
 
         tables.CopyToPostgres(cancellationToken);
@@ -410,10 +415,12 @@ public sealed class Backups(
         var uploads = await ListUploadsToConvertAsync(tables, cancellationToken);
         foreach (var (name, savedAt) in uploads.Where(upload => FolderFileStore.IsSafeName(upload.Name)))
         {
-            var path = Path.Combine(OwnerFile.CreateFolder(WorkUploads), name);
-            await using (var file = OwnerFile.Open(path, FileShare.None))
+            var path = Path.Combine(OwnerOnlyFile.CreateFolder(WorkUploadFolder), name);
+            await using (var file = OwnerOnlyFile.Open(path, FileShare.None))
             {
-                await using var content = _uploads is null ? null : await tableStore.OpenAsync(name, cancellationToken);
+                await using var content = _uploadFolder is null
+                    ? null
+                    : await tableStore.OpenAsync(name, cancellationToken);
                 if (content is null)
                 {
                     await tableStore.SaveAsync(name, file, savedAt, cancellationToken);
@@ -433,7 +440,7 @@ public sealed class Backups(
                 );
             }
 
-            if (_uploads is null)
+            if (_uploadFolder is null)
             {
                 File.Delete(path);
             }
@@ -443,7 +450,7 @@ public sealed class Backups(
             }
         }
 
-        if (_uploads is not null)
+        if (_uploadFolder is not null)
         {
             await tables.WriteAsync(
                 "DELETE FROM print_content; DELETE FROM print_chunk",
@@ -458,18 +465,19 @@ public sealed class Backups(
         CancellationToken cancellationToken
     )
     {
-        if (_uploads is null)
+        if (_uploadFolder is null)
         {
-            return [.. ListFileNames(WorkUploads).Select(name => (name, GetLastWriteTime(name)))];
+            return [.. ListFileNames(WorkUploadFolder).Select(name => (name, GetLastWriteTime(name)))];
         }
 
         return await tables.ListAsync(
             "SELECT name, saved_at FROM print_content",
             parameters: null,
-            row => (Name: row.GetString(0), SavedAt: row.Time(1)),
+            row => (Name: row.GetString(0), SavedAt: row.GetTime(1)),
             cancellationToken
         );
 
-        DateTimeOffset GetLastWriteTime(string name) => new(File.GetLastWriteTimeUtc(Path.Combine(WorkUploads, name)));
+        DateTimeOffset GetLastWriteTime(string name) =>
+            new(File.GetLastWriteTimeUtc(Path.Combine(WorkUploadFolder, name)));
     }
 }

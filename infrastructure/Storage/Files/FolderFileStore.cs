@@ -10,16 +10,18 @@ public sealed class FolderFileStore(string folder) : IFileStore
     private const int MaxNameLength = 200;
     private const string UnavailableMessage = "The upload folder is unavailable.";
 
-    private static readonly SearchValues<char> s_allowed = SearchValues.Create(
+    private static readonly SearchValues<char> s_allowedNameCharacters = SearchValues.Create(
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_."
     );
 
-    public string Spool { get; } =
-        OwnerFile.CreateFolder(Path.Combine(OwnerFile.CreateFolder(Path.GetFullPath(folder)), ".spool"));
+    public string SpoolFolder { get; } =
+        OwnerOnlyFile.CreateFolder(Path.Combine(OwnerOnlyFile.CreateFolder(Path.GetFullPath(folder)), ".spool"));
 
     /// <summary>Returns whether a name is a plain file name that cannot escape the folder.</summary>
     public static bool IsSafeName(string name) =>
-        name.Length is > 0 and <= MaxNameLength && name[0] != '.' && !name.AsSpan().ContainsAnyExcept(s_allowed);
+        name.Length is > 0 and <= MaxNameLength
+        && name[0] != '.'
+        && !name.AsSpan().ContainsAnyExcept(s_allowedNameCharacters);
 
     /// <summary>Deletes the files last written before a given time and returns how many were deleted.</summary>
     public static int DeleteOld(string folder, DateTimeOffset before, CancellationToken cancellationToken)

@@ -7,7 +7,7 @@ public interface IFileStore
     /// The folder for the temporary (spool) files of uploads in progress. If uploads are stored in a folder, both
     /// folders are on the same disk.
     /// </summary>
-    string Spool { get; }
+    string SpoolFolder { get; }
 
     /// <summary>Moves a spooled file into the store under a new, unique name.</summary>
     /// <remarks>The content is durable when the task completes, and must not be opened before then.</remarks>

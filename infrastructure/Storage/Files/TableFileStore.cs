@@ -9,7 +9,7 @@ internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvide
     private const int ChunkBytes = 256 << 10;
     private const int DeleteBatchSize = 64;
 
-    public string Spool { get; } = OwnerFile.CreateFolder(Path.Combine(Path.GetFullPath(dataPath), "spool"));
+    public string SpoolFolder { get; } = OwnerOnlyFile.CreateFolder(Path.Combine(Path.GetFullPath(dataPath), "spool"));
 
     public async ValueTask SaveAsync(string name, string path, CancellationToken cancellationToken)
     {
@@ -117,7 +117,7 @@ internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvide
         await tables.FindAsync(
             "SELECT content FROM print_chunk WHERE name = @name AND ordinal = @ordinal",
             new { name, ordinal },
-            row => row.Bytes(0),
+            row => row.GetByteArray(0),
             cancellationToken
         ) ?? throw new IOException("The file was deleted while it was being read.");
 

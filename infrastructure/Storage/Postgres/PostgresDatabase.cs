@@ -73,7 +73,7 @@ public sealed partial class PostgresDatabase : IDisposable
     /// Blocks all further reads and writes, starts shutting down the process, and throws <paramref name="exception"/>.
     /// Call it on discovering that the database was replaced or rolled back.
     /// </summary>
-    public void FailAsReplaced(DatabaseRestoredException exception)
+    public void ThrowDatabaseReplaced(DatabaseRestoredException exception)
     {
         _guard.MarkReplaced(exception);
         throw exception;

@@ -18,7 +18,7 @@ internal sealed class PostgresTables : Tables, IDisposable
 
     private readonly PostgresDatabase _database;
     private readonly NpgsqlDataSource _source;
-    private readonly SemaphoreSlim _connections;
+    private readonly SemaphoreSlim _connectionSlots;
     private readonly PostgresTables? _forBatches;
 
     public PostgresTables(PostgresDatabase database)
@@ -30,7 +30,7 @@ internal sealed class PostgresTables : Tables, IDisposable
     {
         _database = database;
         _source = source;
-        _connections = new SemaphoreSlim(connections);
+        _connectionSlots = new SemaphoreSlim(connections);
     }
 
     public override bool IsShared => true;
@@ -47,10 +47,10 @@ internal sealed class PostgresTables : Tables, IDisposable
 
     protected override string ProbeSql => "UPDATE storage_generation SET counter = counter";
 
-    public override string JsonValues(string parameter) =>
+    public override string JsonValuesSql(string parameter) =>
         $"(SELECT value FROM jsonb_array_elements_text(CAST({parameter} AS jsonb)) AS value)";
 
-    public override string JsonRows(string parameter, string columns) =>
+    public override string JsonRowsSql(string parameter, string columns) =>
         $"json_to_recordset(CAST({parameter} AS json)) AS item ({columns})";
 
     public override string AdvisoryLockSql(int lockId) =>
@@ -81,7 +81,7 @@ internal sealed class PostgresTables : Tables, IDisposable
             {rows.Head.SelectRangeSql}
             """,
             parameters,
-            row => (Position: row.GetInt64(0), Previous: row.NumberOrNull(1)),
+            row => (Position: row.GetInt64(0), Previous: row.GetInt64OrNull(1)),
             CancellationToken.None
         );
 
@@ -98,13 +98,13 @@ internal sealed class PostgresTables : Tables, IDisposable
         return new AppendResult(previous!.Value, end, stored);
     }
 
-    public override void FailAsReplaced(string reason) =>
-        _database.FailAsReplaced(new DatabaseRestoredException(reason));
+    public override void ThrowDatabaseReplaced(string reason) =>
+        _database.ThrowDatabaseReplaced(new DatabaseRestoredException(reason));
 
     public void Dispose()
     {
         _forBatches?.Dispose();
-        _connections.Dispose();
+        _connectionSlots.Dispose();
     }
 
     /// <summary>
@@ -175,7 +175,7 @@ internal sealed class PostgresTables : Tables, IDisposable
     {
         cancellationToken.ThrowIfCancellationRequested();
         _database.ThrowIfReplaced();
-        await _connections.WaitAsync(cancellationToken);
+        await _connectionSlots.WaitAsync(cancellationToken);
         try
         {
             return await use();
@@ -193,7 +193,7 @@ internal sealed class PostgresTables : Tables, IDisposable
         }
         finally
         {
-            _connections.Release();
+            _connectionSlots.Release();
         }
     }
 }

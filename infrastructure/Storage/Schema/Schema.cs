@@ -16,7 +16,7 @@ namespace Actors.Storage;
 internal static class Schema
 {
     /// <summary>The script folder for the tables that SQLite and PostgreSQL have in common.</summary>
-    public const string Tables = "tables";
+    public const string TablesFolder = "tables";
 
     /// <summary>
     /// The name of a DbUp variable that a migration script uses before it reads a large table. On PostgreSQL, the
@@ -47,7 +47,7 @@ internal static class Schema
         if (!File.Exists(file))
         {
             // Create the file with owner-only permissions. SQLite copies them to the -wal and -shm files.
-            OwnerFile.Open(file, FileShare.ReadWrite).Dispose();
+            OwnerOnlyFile.Open(file, FileShare.ReadWrite).Dispose();
         }
 
         var connection = new SqliteConnectionStringBuilder { DataSource = file, Pooling = false }.ToString();
@@ -90,7 +90,7 @@ internal static class Schema
                 "uuid",
                 "bytea",
                 "postgres",
-                Tables
+                TablesFolder
             );
         }
         finally
@@ -106,9 +106,9 @@ internal static class Schema
     /// </summary>
     public static bool IsCurrent(DbConnection connection) =>
         connection
-            .Query<string>($"SELECT scriptname FROM schemaversions WHERE scriptname LIKE '{Tables}/%'")
+            .Query<string>($"SELECT scriptname FROM schemaversions WHERE scriptname LIKE '{TablesFolder}/%'")
             .ToHashSet(StringComparer.Ordinal)
-            .SetEquals(LoadScripts(Tables).Select(script => script.Name));
+            .SetEquals(LoadScripts(TablesFolder).Select(script => script.Name));
 
     private static void InitializeOrValidate(string connectionString, string file)
     {
@@ -139,7 +139,7 @@ internal static class Schema
         {
             try
             {
-                return OwnerFile.Open(file, FileShare.None);
+                return OwnerOnlyFile.Open(file, FileShare.None);
             }
             catch (IOException exception)
                 when (exception.GetType() == typeof(IOException)

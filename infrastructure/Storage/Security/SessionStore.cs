@@ -9,7 +9,7 @@ namespace Actors.Storage;
 public sealed class SessionStore(Tables tables, TimeProvider time)
 {
     private const string Columns = "id, subject, name, scopes, expires_at, idle_expires_at";
-    private const string Valid = """
+    private const string IsValidSql = """
         expires_at > @now
         AND (idle_expires_at IS NULL OR idle_expires_at > @now)
         AND NOT EXISTS (
@@ -75,7 +75,7 @@ public sealed class SessionStore(Tables tables, TimeProvider time)
     /// <summary>Postpones the session's idle timeout. Does nothing if the session has already ended.</summary>
     public async Task ExtendAsync(string id, DateTimeOffset idleExpiresAt, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            $"UPDATE console_session SET idle_expires_at = @idleExpiresAt WHERE id = @id AND {Valid}",
+            $"UPDATE console_session SET idle_expires_at = @idleExpiresAt WHERE id = @id AND {IsValidSql}",
             new
             {
                 id,
@@ -87,7 +87,7 @@ public sealed class SessionStore(Tables tables, TimeProvider time)
 
     public ValueTask<StaffSession?> FindAsync(byte[] hash, CancellationToken cancellationToken) =>
         tables.FindAsync(
-            $"SELECT {Columns} FROM console_session WHERE hash = @hash AND {Valid}",
+            $"SELECT {Columns} FROM console_session WHERE hash = @hash AND {IsValidSql}",
             new { hash, now = time.GetUtcNow() },
             Read,
             cancellationToken
@@ -98,7 +98,7 @@ public sealed class SessionStore(Tables tables, TimeProvider time)
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync(
-            $"SELECT id FROM console_session WHERE id IN {tables.JsonValues("@ids")} AND {Valid}",
+            $"SELECT id FROM console_session WHERE id IN {tables.JsonValuesSql("@ids")} AND {IsValidSql}",
             new { ids = JsonSerializer.Serialize(ids), now = time.GetUtcNow() },
             row => row.GetString(0),
             cancellationToken
@@ -106,7 +106,7 @@ public sealed class SessionStore(Tables tables, TimeProvider time)
 
     public Task<ListPage<StaffSession>> ListAsync(ListQuery query, CancellationToken cancellationToken) =>
         tables.PageAsync(
-            new(Columns, "console_session", "expires_at DESC, id") { Where = Valid, SearchText = "name" },
+            new(Columns, "console_session", "expires_at DESC, id") { Where = IsValidSql, SearchText = "name" },
             query,
             new { now = time.GetUtcNow() },
             Read,
@@ -126,7 +126,7 @@ public sealed class SessionStore(Tables tables, TimeProvider time)
         var tokens = await tables.WriteAsync(
             "DELETE FROM console_session WHERE id = @id RETURNING id_token",
             new { id },
-            row => row.TextOrNull(0),
+            row => row.GetStringOrNull(0),
             cancellationToken
         );
         return tokens.FirstOrDefault();
@@ -170,7 +170,7 @@ public sealed class SessionStore(Tables tables, TimeProvider time)
             row.GetString(1),
             row.GetString(2),
             row.GetString(3).Split(' '),
-            row.Time(4),
-            row.TimeOrNull(5)
+            row.GetTime(4),
+            row.GetTimeOrNull(5)
         );
 }

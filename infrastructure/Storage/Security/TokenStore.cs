@@ -7,8 +7,8 @@ namespace Actors.Storage;
 public sealed class TokenStore(Tables tables, TimeProvider time)
 {
     private const string Columns = "id, name, scopes, hash, created_at, revoked_at, expires_at, created_by";
-    private const string Values = "@Id, @Name, @Scopes, @Hash, @CreatedAt, @RevokedAt, @ExpiresAt, @CreatedBy";
-    private const string ActiveWithScope =
+    private const string ValueParameters = "@Id, @Name, @Scopes, @Hash, @CreatedAt, @RevokedAt, @ExpiresAt, @CreatedBy";
+    private const string ActiveWithScopeSql =
         "revoked_at IS NULL AND (expires_at IS NULL OR expires_at > @now) "
         + "AND replace(' ' || scopes || ' ', ' ' || @scope || ' ', '') <> ' ' || scopes || ' '";
     private const int FirstTokenLockId = 1;
@@ -16,7 +16,7 @@ public sealed class TokenStore(Tables tables, TimeProvider time)
     /// <summary>Adds a token. Returns false if its id or hash already exists.</summary>
     public async ValueTask<bool> InsertAsync(ApiToken token, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            $"INSERT INTO api_token ({Columns}) VALUES ({Values}) ON CONFLICT DO NOTHING",
+            $"INSERT INTO api_token ({Columns}) VALUES ({ValueParameters}) ON CONFLICT DO NOTHING",
             ToParameters(token),
             cancellationToken
         ) == 1;
@@ -25,11 +25,15 @@ public sealed class TokenStore(Tables tables, TimeProvider time)
     /// Adds a token only if no active token has the given scope, and returns whether it was added. At most one of
     /// several concurrent calls succeeds.
     /// </summary>
-    public async ValueTask<bool> InsertFirstAsync(ApiToken token, string scope, CancellationToken cancellationToken)
+    public async ValueTask<bool> InsertIfNoneHasScopeAsync(
+        ApiToken token,
+        string scope,
+        CancellationToken cancellationToken
+    )
     {
         var inserted = await tables.WriteAsync(
-            $"{tables.AdvisoryLockSql(FirstTokenLockId)} INSERT INTO api_token ({Columns}) SELECT {Values} "
-                + $"WHERE NOT EXISTS (SELECT 1 FROM api_token WHERE {ActiveWithScope}) ON CONFLICT DO NOTHING RETURNING 1",
+            $"{tables.AdvisoryLockSql(FirstTokenLockId)} INSERT INTO api_token ({Columns}) SELECT {ValueParameters} "
+                + $"WHERE NOT EXISTS (SELECT 1 FROM api_token WHERE {ActiveWithScopeSql}) ON CONFLICT DO NOTHING RETURNING 1",
             ToParameters(token, scope),
             static _ => true,
             cancellationToken
@@ -70,7 +74,7 @@ public sealed class TokenStore(Tables tables, TimeProvider time)
         tables.FindAsync(
             "SELECT expires_at FROM api_token WHERE id = @id",
             new { id },
-            row => row.TimeOrNull(0),
+            row => row.GetTimeOrNull(0),
             cancellationToken
         );
 
@@ -81,7 +85,7 @@ public sealed class TokenStore(Tables tables, TimeProvider time)
     ) =>
         tables.ListAsync(
             $"SELECT id FROM api_token WHERE (revoked_at IS NOT NULL OR expires_at <= @now) "
-                + $"AND id IN {tables.JsonValues("@ids")}",
+                + $"AND id IN {tables.JsonValuesSql("@ids")}",
             new { ids = JsonSerializer.Serialize(ids), now = time.GetUtcNow() },
             row => row.GetString(0),
             cancellationToken
@@ -110,7 +114,7 @@ public sealed class TokenStore(Tables tables, TimeProvider time)
 
     public ValueTask<int> CountActiveAsync(string scope, CancellationToken cancellationToken) =>
         tables.FindAsync(
-            $"SELECT count(*) FROM api_token WHERE {ActiveWithScope}",
+            $"SELECT count(*) FROM api_token WHERE {ActiveWithScopeSql}",
             new { scope, now = time.GetUtcNow() },
             row => (int)row.GetInt64(0),
             cancellationToken
@@ -136,12 +140,12 @@ public sealed class TokenStore(Tables tables, TimeProvider time)
             row.GetString(0),
             row.GetString(1),
             [.. row.GetString(2).Split(' ', StringSplitOptions.RemoveEmptyEntries)],
-            ImmutableCollectionsMarshal.AsImmutableArray(row.Bytes(3)),
-            row.Time(4),
-            row.TimeOrNull(5),
-            ExpiresAt: row.TimeOrNull(6),
-            CreatedBy: row.TextOrNull(7),
-            UsedAt: row.TimeOrNull(8),
-            UsedFor: row.TextOrNull(9)
+            ImmutableCollectionsMarshal.AsImmutableArray(row.GetByteArray(3)),
+            row.GetTime(4),
+            row.GetTimeOrNull(5),
+            ExpiresAt: row.GetTimeOrNull(6),
+            CreatedBy: row.GetStringOrNull(7),
+            UsedAt: row.GetTimeOrNull(8),
+            UsedFor: row.GetStringOrNull(9)
         );
 }

@@ -47,17 +47,17 @@ internal sealed class SqliteDatabase : IDisposable
     /// <exception cref="DataFolderInUseException">Another process has locked the folder.</exception>
     public static SqliteDatabase Open(string dataPath, bool exclusive = true)
     {
-        var database = new SqliteDatabase(OwnerFile.CreateFolder(Path.GetFullPath(dataPath)), exclusive);
+        var database = new SqliteDatabase(OwnerOnlyFile.CreateFolder(Path.GetFullPath(dataPath)), exclusive);
         try
         {
             ThrowIfRestoreIncomplete(dataPath);
             if (exclusive)
             {
                 // Write the process id to a separate file, because other processes cannot read the lock file.
-                OwnerFile.Write(database._pidFile, $"{Environment.ProcessId}");
+                OwnerOnlyFile.Write(database._pidFile, $"{Environment.ProcessId}");
             }
 
-            Schema.Upgrade(database._tablesFile, Schema.Tables);
+            Schema.Upgrade(database._tablesFile, Schema.TablesFolder);
             Schema.Upgrade(database.StateFile, "sqlite-orleans");
             return database;
         }
@@ -90,7 +90,7 @@ internal sealed class SqliteDatabase : IDisposable
     /// <summary>Locks a data folder until the returned stream is disposed.</summary>
     /// <exception cref="DataFolderInUseException">Another process holds the lock.</exception>
     public static FileStream Lock(string folder) =>
-        OwnerFile.TryLock(Path.Combine(folder, "actors.lock"))
+        OwnerOnlyFile.TryLock(Path.Combine(folder, "actors.lock"))
         ?? throw new DataFolderInUseException(folder, ReadProcessId(folder));
 
     public static void ThrowIfRestoreIncomplete(string folder)

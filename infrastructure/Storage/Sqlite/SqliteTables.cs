@@ -42,9 +42,9 @@ internal sealed class SqliteTables : Tables, IDisposable
 
     protected override string ProbeSql => "INSERT INTO probe (content) VALUES (zeroblob(65536)); DELETE FROM probe";
 
-    public override string JsonValues(string parameter) => $"(SELECT value FROM json_each({parameter}))";
+    public override string JsonValuesSql(string parameter) => $"(SELECT value FROM json_each({parameter}))";
 
-    public override string JsonRows(string parameter, string columns)
+    public override string JsonRowsSql(string parameter, string columns)
     {
         var selected = columns
             .Split(", ")

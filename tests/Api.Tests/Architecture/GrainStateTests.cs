@@ -8,7 +8,7 @@ public sealed class GrainStateTests
     private static readonly string[] s_productFolders = ["infrastructure", "grain-interfaces", "grains", "silo", "api"];
 
     [Fact]
-    public void GrainStateTable_InProductCode_IsNamedOnlyByTheReaderAndTheBackup()
+    public void GrainStateTable_IsReferencedOnlyByGrainStateReaderAndBackups()
     {
         Assert.Equal(["Backups.cs", "GrainStateReader.cs"], FindFilesContaining("grain_state"));
     }

@@ -56,9 +56,11 @@ public sealed class LayerTests
     }
 
     [Fact]
-    public void Infrastructure_NamesNoCapability()
+    public void Infrastructure_DoesNotDependOnAnyCapability()
     {
-        Assert.DoesNotContain(s_infrastructure.GetReferencedAssemblies(), reference => IsProduct(reference.Name));
+        Assert.DoesNotContain(s_infrastructure.GetReferencedAssemblies(), reference =>
+            IsProductAssembly(reference.Name)
+        );
         Types()
             .That()
             .ResideInAssembly(s_infrastructure)
@@ -90,11 +92,11 @@ public sealed class LayerTests
     {
         var friends = s_product.SelectMany(assembly => assembly.GetCustomAttributes<InternalsVisibleToAttribute>());
 
-        Assert.DoesNotContain(friends, friend => IsProduct(friend.AssemblyName));
+        Assert.DoesNotContain(friends, friend => IsProductAssembly(friend.AssemblyName));
     }
 
     [Fact]
-    public void GrainMethod_StatesWhetherItMayBeRetried()
+    public void EveryGrainMethod_IsMarkedIdempotentOrAtMostOnce()
     {
         var methods = s_product
             .SelectMany(assembly => assembly.GetTypes())
@@ -115,5 +117,5 @@ public sealed class LayerTests
     private static string GetNamespacePattern(IEnumerable<string> capabilities) =>
         $@"^Actors\.(Api\.)?({string.Join('|', capabilities)})($|\.)";
 
-    private static bool IsProduct(string? name) => s_product.Any(assembly => assembly.GetName().Name == name);
+    private static bool IsProductAssembly(string? name) => s_product.Any(assembly => assembly.GetName().Name == name);
 }

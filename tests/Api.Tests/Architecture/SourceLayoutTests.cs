@@ -20,7 +20,7 @@ public sealed partial class SourceLayoutTests
     [InlineData("api")]
     [InlineData("bench")]
     [InlineData("tests")]
-    public void Class_IsInTheFileOfItsName(string folder)
+    public void Class_IsInAFileWithTheSameName(string folder)
     {
         var classes = (
             from file in Directory.EnumerateFiles(Repository.PathOf(folder), "*.cs", SearchOption.AllDirectories)

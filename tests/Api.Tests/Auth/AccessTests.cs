@@ -313,21 +313,21 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
 
     private static readonly HttpStatusCode[] s_deniedStatuses = [HttpStatusCode.Unauthorized, HttpStatusCode.Forbidden];
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task EveryRoute_ForEveryCaller_EnforcesItsAccessRule()
     {
         using var campaign = await api.NewCampaignAsync();
         var callers = await CreateCallersAsync(campaign);
-        var rules = Rules(row => row.Method != "HUB");
+        var rules = ParseAccessRules(row => row.Method != "HUB");
         var routes = Routes.GetAll(api);
         Assert.Empty(routes.Select(route => route.ToString()).Except(rules.Keys));
         Assert.Empty(rules.Keys.Except(routes.Select(route => route.ToString())));
 
         var violations = new List<string>();
         var certificate = await campaign.NewCertificateAsync();
-        var (code, _) = await campaign.GetLinksAsync(certificate);
+        var (code, _) = await campaign.GetShortCodeAndQrUrlAsync(certificate);
         using var client = api.CreateClient(new() { AllowAutoRedirect = false, HandleCookies = false });
         foreach (var route in routes)
         {
@@ -354,7 +354,7 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
     {
         using var campaign = await api.NewCampaignAsync();
         var callers = await CreateCallersAsync(campaign);
-        var rules = Rules(row => row.Method == "HUB");
+        var rules = ParseAccessRules(row => row.Method == "HUB");
         var hubs = api
             .Services.GetRequiredService<EndpointDataSource>()
             .Endpoints.OfType<RouteEndpoint>()
@@ -377,7 +377,7 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
         foreach (var caller in callers)
         {
             // The console's hub accepts any signed-in user, because each page and service checks its own scopes.
-            Assert.Equal(caller.IsAllowedBy("token"), await SessionTests.ConnectsAsync(api, caller.Cookie));
+            Assert.Equal(caller.IsAllowedBy("token"), await SessionTests.CanConnectToHubAsync(api, caller.Cookie));
         }
 
         foreach (var (path, hub) in hubs)
@@ -396,7 +396,7 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
         Assert.True(violations.Count == 0, string.Join('\n', violations));
     }
 
-    private static Dictionary<string, string> Rules(Func<Route, bool> isWanted) =>
+    private static Dictionary<string, string> ParseAccessRules(Func<Route, bool> isWanted) =>
         Table
             .Split('\n')
             .Select(line =>
@@ -455,7 +455,7 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
         }
 
         request.Content = route.Method is "GET" ? null : new StringContent("{}", Encoding.UTF8, "application/json");
-        using var response = await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, Stop);
+        using var response = await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, Cancel);
         return response.StatusCode;
     }
 
@@ -469,7 +469,7 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
         {
             await using var hub = await HubClient.ConnectAsync(
                 new Uri($"http://localhost{path}?reader={caller.Reader}&access_token={caller.Token}"),
-                Stop,
+                Cancel,
                 api.Server.CreateWebSocketClient().ConnectAsync
             );
             return await AcceptsCallsAsync(hub);
@@ -486,7 +486,7 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
     {
         try
         {
-            await hub.InvokeAsync("NoSuchMethod", Stop);
+            await hub.InvokeAsync("NoSuchMethod", Cancel);
             return true;
         }
         catch (HubException response) when (!response.Message.Contains("closed", StringComparison.Ordinal))
@@ -495,9 +495,9 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
         }
         catch (Exception closed) when (closed is HubException or InvalidOperationException)
         {
-            await hub.Events.Completion.WaitAsync(TimeSpan.FromMinutes(1), Stop);
-            Assert.Matches("^[a-z_]+: ", hub.Reason);
-            Assert.DoesNotMatch("^(internal|unavailable): ", hub.Reason);
+            await hub.Events.Completion.WaitAsync(TimeSpan.FromMinutes(1), Cancel);
+            Assert.Matches("^[a-z_]+: ", hub.CloseReason);
+            Assert.DoesNotMatch("^(internal|unavailable): ", hub.CloseReason);
             return false;
         }
     }
@@ -505,7 +505,7 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
     private async Task<IReadOnlyList<Caller>> CreateCallersAsync(TallyCampaign campaign)
     {
         using var other = await api.NewCampaignAsync();
-        using var minted = await campaign.Staff.PostAsync("/api/users/ada/tokens".ToUri(), content: null, Stop);
+        using var minted = await campaign.StaffClient.PostAsync("/api/users/ada/tokens".ToUri(), content: null, Cancel);
         var user = (string)(await minted.ReadJsonAsync())["token"]!;
         var callers = new List<Caller>
         {
@@ -529,10 +529,10 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
 
         using var revoked = await api.CreateClientWithScopesAsync("admin");
         var cookie = await SessionTests.SignInAsync(api, revoked);
-        using var self = await revoked.GetAsync("/auth/me".ToUri(), Stop);
+        using var self = await revoked.GetAsync("/auth/me".ToUri(), Cancel);
         using var ended = await revoked.DeleteAsync(
             $"/api/tokens/{(string)(await self.ReadJsonAsync())["id"]!}".ToUri(),
-            Stop
+            Cancel
         );
         Assert.Equal(HttpStatusCode.NoContent, ended.StatusCode);
         return

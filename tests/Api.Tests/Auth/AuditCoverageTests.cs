@@ -5,7 +5,7 @@ namespace Actors.Api.Tests.Auth;
 /// <summary>Tests that issuing tickets and reading personal data are recorded in the audit log.</summary>
 public sealed class AuditCoverageTests(AuditApi api) : IClassFixture<AuditApi>
 {
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("/api/campaigns/{slug}/certificates?search=Lovelace")]
@@ -31,7 +31,7 @@ public sealed class AuditCoverageTests(AuditApi api) : IClassFixture<AuditApi>
     [InlineData("/api/push/users/Lovelace/messages")]
     [InlineData("/api/push/groups/staff")]
     [InlineData("/api/groups/staff/members")]
-    public async Task Read_Repeated_LeavesOneRecordWithoutPersonalData(string route)
+    public async Task ReadPersonalData_Repeatedly_IsAuditedOnceWithoutTheData(string route)
     {
         using var campaign = await api.NewCampaignAsync();
         var ticket = await campaign.NewCertificateAsync(new { data = new { name = "Lovelace" } });
@@ -42,7 +42,7 @@ public sealed class AuditCoverageTests(AuditApi api) : IClassFixture<AuditApi>
 
         for (var poll = 0; poll < 3; poll++)
         {
-            using var response = await client.GetAsync(path.ToUri(), Stop);
+            using var response = await client.GetAsync(path.ToUri(), Cancel);
             response.EnsureSuccessStatusCode();
         }
 
@@ -56,13 +56,13 @@ public sealed class AuditCoverageTests(AuditApi api) : IClassFixture<AuditApi>
     [InlineData("/qrcode/{slug}/save-certificate/", """{"data":{"name":"Lovelace"}}""")]
     [InlineData("/api/campaigns/{slug}/certificates", """[{"data":{"name":"Lovelace"}}]""")]
     [InlineData("/api/users/Lovelace/tokens", "")]
-    public async Task Issue_WithAnApiToken_LeavesARecordWithoutPersonalData(string route, string body)
+    public async Task IssueTicket_WithAnApiToken_IsAuditedWithoutPersonalData(string route, string body)
     {
         using var campaign = await api.NewCampaignAsync();
         var (client, id) = await CreateAdminAsync();
 
         var path = route.Replace("{slug}", campaign.Slug, StringComparison.Ordinal);
-        using var response = await client.PostAsync(path.ToUri(), TallyCampaign.Json(body), Stop);
+        using var response = await client.PostAsync(path.ToUri(), TallyCampaign.CreateJsonContent(body), Cancel);
 
         response.EnsureSuccessStatusCode();
         var record = Assert.Single(await ReadRecordsAsync(id));
@@ -72,27 +72,27 @@ public sealed class AuditCoverageTests(AuditApi api) : IClassFixture<AuditApi>
     [Theory]
     [InlineData("PUT", "/api/dossiers/123-456789")]
     [InlineData("POST", "/api/dossiers/import")]
-    public async Task SaveDossier_WithAnApiToken_LeavesARecord(string method, string path)
+    public async Task SaveDossier_WithAnApiToken_IsAudited(string method, string path)
     {
         var (client, id) = await CreateAdminAsync();
         using var request = new HttpRequestMessage(HttpMethod.Parse(method), path);
-        request.Content = TallyCampaign.Json(new SampleDossier().Json.ToJsonString());
+        request.Content = TallyCampaign.CreateJsonContent(new SampleDossier().Json.ToJsonString());
 
-        using var response = await client.SendAsync(request, Stop);
+        using var response = await client.SendAsync(request, Cancel);
 
         response.EnsureSuccessStatusCode();
         Assert.Single(await ReadRecordsAsync(id));
     }
 
     [Fact]
-    public async Task DownloadRoster_ByAReader_LeavesARecord()
+    public async Task DownloadRoster_ByAReader_IsAudited()
     {
         using var campaign = await api.NewCampaignAsync();
         await campaign.NewCertificateAsync();
         var reader = await campaign.NewReaderAsync(new { name = "program", offline_roster = true });
 
         await TallyCampaign.ReadDataAsync(
-            await campaign.Page.GetAsync($"/pointage/certificates?uuid={reader}".ToUri(), Stop)
+            await campaign.AnonymousClient.GetAsync($"/pointage/certificates?uuid={reader}".ToUri(), Cancel)
         );
 
         var record = Assert.Single(await ReadRecordsAsync($"reader {await campaign.GetPublicIdAsync(reader)}"));
@@ -102,12 +102,12 @@ public sealed class AuditCoverageTests(AuditApi api) : IClassFixture<AuditApi>
     [Fact]
     public async Task DeleteMember_ByNumber_RecordsWhichMember()
     {
-        using var admin = api.CreateClientWith();
+        using var admin = api.CreateClientWithToken();
         var member = new { surname = "Lovelace", unionNumber = "108" };
-        using var added = await admin.PostAsJsonAsync("/api/print/members", member, Stop);
+        using var added = await admin.PostAsJsonAsync("/api/print/members", member, Cancel);
         var (client, id) = await CreateAdminAsync();
 
-        using var deleted = await client.DeleteAsync("/api/print/members/108".ToUri(), Stop);
+        using var deleted = await client.DeleteAsync("/api/print/members/108".ToUri(), Cancel);
 
         var record = Assert.Single(await ReadRecordsAsync(id));
         Assert.Equal($"member {(await added.ReadJsonAsync())["id"]}", (string?)record["about"]);
@@ -119,7 +119,7 @@ public sealed class AuditCoverageTests(AuditApi api) : IClassFixture<AuditApi>
         var (client, id) = await CreateAdminAsync();
         var token = new { name = new string('n', 100), scopes = Api.Auth.Scopes.All.Reverse() };
 
-        using var created = await client.PostAsJsonAsync("/api/tokens", token, Stop);
+        using var created = await client.PostAsJsonAsync("/api/tokens", token, Cancel);
 
         var record = Assert.Single(await ReadRecordsAsync(id));
         Assert.EndsWith(string.Join(' ', token.scopes), (string?)record["about"], StringComparison.Ordinal);
@@ -127,17 +127,17 @@ public sealed class AuditCoverageTests(AuditApi api) : IClassFixture<AuditApi>
 
     private async Task<(HttpClient Client, string Id)> CreateAdminAsync()
     {
-        using var admin = api.CreateClientWith();
+        using var admin = api.CreateClientWithToken();
         string[] scopes = ["admin"];
-        using var created = await admin.PostAsJsonAsync("/api/tokens", new { name = "program", scopes }, Stop);
+        using var created = await admin.PostAsJsonAsync("/api/tokens", new { name = "program", scopes }, Cancel);
         var token = await created.ReadJsonAsync();
-        return (api.CreateClientWith((string)token["token"]!), (string)token["id"]!);
+        return (api.CreateClientWithToken((string)token["token"]!), (string)token["id"]!);
     }
 
     private async Task<List<JsonNode>> ReadRecordsAsync(string tokenId)
     {
-        using var admin = api.CreateClientWith();
-        var log = await admin.GetFromJsonAsync<JsonNode>("/api/audit?limit=1000", Stop);
+        using var admin = api.CreateClientWithToken();
+        var log = await admin.GetFromJsonAsync<JsonNode>("/api/audit?limit=1000", Cancel);
         return
         [
             .. log!["events"]!.AsArray().OfType<JsonNode>().Where(line => $"{line["who"]}" == $"program ({tokenId})"),

@@ -5,7 +5,7 @@ namespace Actors.Api.Tests.Auth;
 /// <summary>Tests that the audit log summarizes floods of similar events without losing any.</summary>
 public sealed class AuditFloodTests(AuditFloodTests.Server server) : IClassFixture<AuditFloodTests.Server>
 {
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task DeniedRequests_InAFloodWithVaryingPaths_AreSummarizedWithoutHidingOtherEvents()
@@ -13,16 +13,16 @@ public sealed class AuditFloodTests(AuditFloodTests.Server server) : IClassFixtu
         var api = server.Api;
         using var client = api.CreateClient();
         string[] scopes = ["console.read"];
-        using var created = await client.PostAsJsonAsync("/api/tokens", new { name = "viewer", scopes }, Stop);
+        using var created = await client.PostAsJsonAsync("/api/tokens", new { name = "viewer", scopes }, Cancel);
         client.DefaultRequestHeaders.Authorization = new("Bearer", (string?)(await created.ReadJsonAsync())["token"]);
         for (var number = 0; number < 250; number++)
         {
-            using var harmless = await client.GetAsync($"/api/campaigns/c{number}".ToUri(), Stop);
+            using var harmless = await client.GetAsync($"/api/campaigns/c{number}".ToUri(), Cancel);
         }
 
-        using var serious = await client.DeleteAsync("/api/tokens/victim".ToUri(), Stop);
+        using var serious = await client.DeleteAsync("/api/tokens/victim".ToUri(), Cancel);
 
-        var log = await RestartAndReadAsync(api);
+        var log = await RestartAndReadAuditLogAsync(api);
         Assert.Equal("403", Assert.Single(log, line => line.What == "DELETE /api/tokens/victim").Outcome);
         var flood = log.Where(line => line.What.StartsWith("GET /api/campaigns/", StringComparison.Ordinal)).ToList();
         Assert.Equal(250, flood.Sum(GetEventCount));
@@ -30,17 +30,17 @@ public sealed class AuditFloodTests(AuditFloodTests.Server server) : IClassFixtu
     }
 
     [Fact]
-    public async Task Guesses_FromManyAddresses_AreCountedInFewRows()
+    public async Task Guesses_FromManyIpAddresses_AreSummarizedInAFewAuditRows()
     {
         var api = server.Api;
         for (var number = 0; number < 400; number++)
         {
             using var client = api.CreateClientFrom($"10.1.{number / 200}.{1 + (number % 200)}");
             client.DefaultRequestHeaders.Authorization = new("Bearer", $"act_wrong_{number}");
-            using var refused = await client.GetAsync("/api/tokens".ToUri(), Stop);
+            using var refused = await client.GetAsync("/api/tokens".ToUri(), Cancel);
         }
 
-        var guesses = (await RestartAndReadAsync(api)).Where(line => line.What == "guess tokens").ToList();
+        var guesses = (await RestartAndReadAuditLogAsync(api)).Where(line => line.What == "guess tokens").ToList();
         Assert.Equal(400, guesses.Sum(GetEventCount));
         Assert.InRange(guesses.Count, 2, 300);
     }
@@ -50,14 +50,14 @@ public sealed class AuditFloodTests(AuditFloodTests.Server server) : IClassFixtu
     {
         var api = server.Api;
         using var client = api.CreateClient();
-        using var campaign = await client.PutAsJsonAsync("/api/campaigns/fair", new { name = "Fair" }, Stop);
+        using var campaign = await client.PutAsJsonAsync("/api/campaigns/fair", new { name = "Fair" }, Cancel);
         for (var number = 0; number < 30; number++)
         {
             var ticket = new { data = new { name = "Ada" } };
-            using var issued = await client.PostAsJsonAsync("/qrcode/fair/save-certificate/", ticket, Stop);
+            using var issued = await client.PostAsJsonAsync("/qrcode/fair/save-certificate/", ticket, Cancel);
         }
 
-        var log = await RestartAndReadAsync(api);
+        var log = await RestartAndReadAuditLogAsync(api);
         var records = log.Where(line => line.What.StartsWith("POST /qrcode/", StringComparison.Ordinal)).ToList();
         Assert.Equal(30, records.Sum(GetEventCount));
         Assert.InRange(records.Count, 2, 3);
@@ -67,13 +67,13 @@ public sealed class AuditFloodTests(AuditFloodTests.Server server) : IClassFixtu
     public async Task AdministrativeActions_ThatFail_AreAllRecorded()
     {
         await using var api = new AuditApi();
-        using var admin = api.CreateClientWith();
+        using var admin = api.CreateClientWithToken();
         for (var number = 0; number < 120; number++)
         {
-            using var unknown = await admin.DeleteAsync($"/api/tokens/t{number}".ToUri(), Stop);
+            using var unknown = await admin.DeleteAsync($"/api/tokens/t{number}".ToUri(), Cancel);
         }
 
-        var log = await admin.GetFromJsonAsync<JsonNode>("/api/audit/search?search=DELETE", Stop);
+        var log = await admin.GetFromJsonAsync<JsonNode>("/api/audit/search?search=DELETE", Cancel);
         Assert.Equal(120, (int)log!["total"]!);
     }
 
@@ -81,14 +81,14 @@ public sealed class AuditFloodTests(AuditFloodTests.Server server) : IClassFixtu
     public async Task AdministrativeActions_WhileTheDatabaseFails_AreWrittenLater()
     {
         await using var api = new ApiFactory();
-        using var admin = api.CreateClientWith();
+        using var admin = api.CreateClientWithToken();
         var trail = api.Services.GetRequiredService<AuditTrail>();
         await api.RejectRowsAsync("audit_event");
-        var caller = new Caller("1", "Ada", [Scopes.Admin], Via: "PUT /backlog");
+        var caller = new Caller("1", "Ada", [Scopes.Admin], MethodAndPath: "PUT /backlog");
         await Task.WhenAll(Enumerable.Range(0, 1_050).Select(number => trail.AddAsync(caller, 200, $"item {number}")));
-        using var revoked = await admin.DeleteAsync("/api/tokens/victim".ToUri(), Stop);
+        using var revoked = await admin.DeleteAsync("/api/tokens/victim".ToUri(), Cancel);
 
-        await api.AcceptRowsAsync("audit_event");
+        await api.StopRejectingRowsAsync("audit_event");
 
         await admin.GetUntilAsync("/api/audit/search?search=victim", page => (int)page["total"]! == 1);
         await admin.GetUntilAsync("/api/audit/search?search=backlog", page => (int)page["total"]! == 1_050);
@@ -101,11 +101,11 @@ public sealed class AuditFloodTests(AuditFloodTests.Server server) : IClassFixtu
     private static int GetEventCount(AuditEntry line) =>
         line.About.Split(' ') is [var count, "more", ..] ? int.Parse(count, CultureInfo.InvariantCulture) : 1;
 
-    private static async Task<IReadOnlyList<AuditEntry>> RestartAndReadAsync(ApiServer api)
+    private static async Task<IReadOnlyList<AuditEntry>> RestartAndReadAuditLogAsync(ApiServer api)
     {
         await api.RestartAsync();
         using var admin = api.CreateClient();
-        return (await admin.GetFromJsonAsync<AuditResponse>("/api/audit?limit=1000", Stop))!.Events;
+        return (await admin.GetFromJsonAsync<AuditResponse>("/api/audit?limit=1000", Cancel))!.Events;
     }
 
     /// <summary>

@@ -5,26 +5,26 @@ public sealed class AuditTests(AuditApi api) : IClassFixture<AuditApi>
 {
     private static readonly string[] s_auditRead = ["audit.read"];
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Audit_AfterTokenOperationsAndAnInvalidToken_RecordsCallerAndActionWithoutSecrets()
     {
-        using var admin = api.CreateClientWith();
+        using var admin = api.CreateClientWithToken();
         using var created = await admin.PostAsJsonAsync(
             "/api/tokens",
             new { name = "auditor", scopes = s_auditRead },
-            Stop
+            Cancel
         );
         var token = await created.ReadJsonAsync();
         var id = (string)token["id"]!;
         var secret = (string)token["token"]!;
-        using var wrong = api.CreateClientWith("act_wrong_one");
-        using var refused = await wrong.GetAsync("/api/tokens".ToUri(), Stop);
-        using var auditor = api.CreateClientWith(secret);
-        using var forbidden = await auditor.DeleteAsync($"/api/tokens/{id}".ToUri(), Stop);
+        using var wrong = api.CreateClientWithToken("act_wrong_one");
+        using var refused = await wrong.GetAsync("/api/tokens".ToUri(), Cancel);
+        using var auditor = api.CreateClientWithToken(secret);
+        using var forbidden = await auditor.DeleteAsync($"/api/tokens/{id}".ToUri(), Cancel);
         Assert.Equal(HttpStatusCode.Forbidden, forbidden.StatusCode);
-        using var revoked = await admin.DeleteAsync("/api/tokens/unknown".ToUri(), Stop);
+        using var revoked = await admin.DeleteAsync("/api/tokens/unknown".ToUri(), Cancel);
 
         var log = await ReadAllAsync(auditor);
 
@@ -46,8 +46,8 @@ public sealed class AuditTests(AuditApi api) : IClassFixture<AuditApi>
     [InlineData("limit=1001")]
     public async Task Audit_WithAnInvalidQuery_ReturnsBadRequest(string query)
     {
-        using var admin = api.CreateClientWith();
-        using var response = await admin.GetAsync($"/api/audit?{query}".ToUri(), Stop);
+        using var admin = api.CreateClientWithToken();
+        using var response = await admin.GetAsync($"/api/audit?{query}".ToUri(), Cancel);
         await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
     }
 
@@ -64,7 +64,7 @@ public sealed class AuditTests(AuditApi api) : IClassFixture<AuditApi>
         var more = true;
         while (more)
         {
-            var page = await client.GetFromJsonAsync<JsonNode>($"/api/audit?limit=2&cursor={cursor}", Stop);
+            var page = await client.GetFromJsonAsync<JsonNode>($"/api/audit?limit=2&cursor={cursor}", Cancel);
             log.AddRange(page!["events"]!.AsArray()!);
             cursor = (string)page["cursor"]!;
             more = (bool)page["more"]!;

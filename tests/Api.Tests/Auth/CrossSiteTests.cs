@@ -11,7 +11,7 @@ public sealed class CrossSiteTests(SharedApiFactory api)
     private static readonly string s_password =
         "Basic " + Convert.ToBase64String(Encoding.UTF8.GetBytes($"staff:{ApiFactory.AdminToken}"));
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("Sec-Fetch-Site", "cross-site")]
@@ -32,7 +32,7 @@ public sealed class CrossSiteTests(SharedApiFactory api)
             request.Headers[header] = value;
         };
         var refused = await Assert.ThrowsAsync<InvalidOperationException>(() =>
-            socket.ConnectAsync(new Uri("ws://localhost/hubs/terminals"), Stop)
+            socket.ConnectAsync(new Uri("ws://localhost/hubs/terminals"), Cancel)
         );
         Assert.Contains("status code: 401", refused.Message, StringComparison.Ordinal);
     }
@@ -76,6 +76,6 @@ public sealed class CrossSiteTests(SharedApiFactory api)
             request.Headers.TryAddWithoutValidation(name, value);
         }
 
-        return await client.SendAsync(request, Stop);
+        return await client.SendAsync(request, Cancel);
     }
 }

@@ -10,12 +10,12 @@ public sealed class IdleSessionTests(ClockedApi api) : IClassFixture<ClockedApi>
 
         api.Advance(TimeSpan.FromMinutes(20));
         Assert.Equal(HttpStatusCode.OK, await GetConsoleAsync(idle, accept: "*/*"));
-        Assert.True(await SessionTests.ConnectsAsync(api, idle));
+        Assert.True(await SessionTests.CanConnectToHubAsync(api, idle));
         Assert.Equal(HttpStatusCode.OK, await GetConsoleAsync(active, accept: "text/html"));
         api.Advance(TimeSpan.FromMinutes(11));
 
         Assert.Equal(HttpStatusCode.Redirect, await GetConsoleAsync(idle, accept: "text/html"));
-        Assert.False(await SessionTests.ConnectsAsync(api, idle));
+        Assert.False(await SessionTests.CanConnectToHubAsync(api, idle));
         Assert.Equal(HttpStatusCode.OK, await GetConsoleAsync(active, accept: "text/html"));
     }
 

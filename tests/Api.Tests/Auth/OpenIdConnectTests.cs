@@ -12,23 +12,23 @@ public sealed class OpenIdConnectTests(OidcSites sites) : IClassFixture<OidcSite
     /// <summary>A unique user name for each test, because the API remembers each user's earlier logins.</summary>
     private readonly string _user = $"Ada-{Guid.NewGuid():N}";
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task SignIn_AfterSignOutWithoutPromptLogin_IsRefused(bool alwaysSendsAuthTime)
+    public async Task SignIn_ReusingTheProviderSessionAfterSignOut_IsRefused(bool alwaysSendsAuthTime)
     {
         var site = await sites.GetAsync(new(AlwaysSendsAuthTime: alwaysSendsAuthTime));
         using var browser = new ProviderBrowser(site.Api);
-        var preparedEarlier = await browser.ChallengeAsync();
+        var preparedEarlier = await browser.GetAuthorizationUrlAsync();
         await browser.SignInAsync(_user);
         Assert.True(await browser.IsSignedInAsync());
         await browser.SignOutAsync();
 
-        foreach (var challenge in (Uri[])[await browser.ChallengeAsync(), preparedEarlier])
+        foreach (var challenge in (Uri[])[await browser.GetAuthorizationUrlAsync(), preparedEarlier])
         {
-            var end = await browser.OpenAsync(ProviderBrowser.WithoutLoginDemand(challenge));
+            var end = await browser.OpenAsync(ProviderBrowser.WithoutForcedLogin(challenge));
 
             Assert.False(await browser.IsSignedInAsync());
             Assert.Equal("/console/sign-in?problem=provider", end.PathAndQuery);
@@ -36,28 +36,28 @@ public sealed class OpenIdConnectTests(OidcSites sites) : IClassFixture<OidcSite
     }
 
     [Fact]
-    public async Task SignIn_WithAnEarlierLoginThatWasNeverUsedHere_IsRefused()
+    public async Task SignIn_ReusingAnOlderProviderSession_IsRefused()
     {
         var site = await sites.GetAsync(new(AlwaysSendsAuthTime: true));
         using var browser = new ProviderBrowser(site.Api);
         await browser.SignInAsync(_user, returnToSite: false);
         await site.AdvanceProviderClockAsync(seconds: 120);
 
-        await browser.OpenAsync(ProviderBrowser.WithoutLoginDemand(await browser.ChallengeAsync()));
+        await browser.OpenAsync(ProviderBrowser.WithoutForcedLogin(await browser.GetAuthorizationUrlAsync()));
 
         Assert.False(await browser.IsSignedInAsync());
     }
 
     [Fact]
-    public async Task SignIn_WithAStaleChallenge_IsRefused()
+    public async Task SignIn_WithAnOldAuthorizationUrl_IsRefused()
     {
         var site = await sites.GetAsync(new(AlwaysSendsAuthTime: true));
         using var browser = new ProviderBrowser(site.Api);
-        var kept = await browser.ChallengeAsync();
+        var kept = await browser.GetAuthorizationUrlAsync();
         await browser.SignInAsync(_user, returnToSite: false);
         site.Api.Advance(TimeSpan.FromMinutes(20));
 
-        await browser.OpenAsync(ProviderBrowser.WithoutLoginDemand(kept));
+        await browser.OpenAsync(ProviderBrowser.WithoutForcedLogin(kept));
 
         Assert.False(await browser.IsSignedInAsync());
     }
@@ -65,7 +65,7 @@ public sealed class OpenIdConnectTests(OidcSites sites) : IClassFixture<OidcSite
     [Theory]
     [InlineData(false, -200)]
     [InlineData(true, 200)]
-    public async Task SignIn_WithANewLogin_SucceedsEachTimeDespiteClockSkew(bool pushedRequests, int skewSeconds)
+    public async Task SignIn_AfterAuthenticatingAgain_SucceedsDespiteClockSkew(bool pushedRequests, int skewSeconds)
     {
         var site = await sites.GetAsync(new(PushedRequests: pushedRequests));
         using var browser = new ProviderBrowser(site.Api);
@@ -75,7 +75,7 @@ public sealed class OpenIdConnectTests(OidcSites sites) : IClassFixture<OidcSite
         await browser.SignOutAsync();
         await site.AdvanceProviderClockAsync(seconds: 5);
 
-        var challenge = await browser.ChallengeAsync();
+        var challenge = await browser.GetAuthorizationUrlAsync();
         Assert.Equal(pushedRequests, challenge.Query.Contains("request_uri=", StringComparison.Ordinal));
         await browser.SignInAsync(_user);
 
@@ -92,11 +92,11 @@ public sealed class OpenIdConnectTests(OidcSites sites) : IClassFixture<OidcSite
         await browser.SignOutAsync();
 
         Assert.False(await browser.IsSignedInAsync());
-        var refresh = Assert.Single(browser.Page.Split("content=\"0;url=").Skip(1));
+        var refresh = Assert.Single(browser.LastResponseBody.Split("content=\"0;url=").Skip(1));
         var url = new Uri(WebUtility.HtmlDecode(refresh.Split('"')[0]));
         Assert.Equal("id_token_hint client_id", string.Join(' ', HttpUtility.ParseQueryString(url.Query).AllKeys));
         await browser.OpenAsync(url);
-        Assert.Contains("op.logoutForm", browser.Page, StringComparison.Ordinal);
+        Assert.Contains("op.logoutForm", browser.LastResponseBody, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -120,8 +120,8 @@ public sealed class OpenIdConnectTests(OidcSites sites) : IClassFixture<OidcSite
         using var bob = new ProviderBrowser(site.Api);
         await ada.SignInAsync(_user);
         await bob.SignInAsync("Bob");
-        var token = site.Provider.Sign(LogoutClaims(site));
-        var otherSession = LogoutClaims(site);
+        var token = site.Provider.Sign(CreateLogoutClaims(site));
+        var otherSession = CreateLogoutClaims(site);
         otherSession["sid"] = "another-browser";
 
         Assert.Equal(HttpStatusCode.OK, await PostLogoutAsync(site, site.Provider.Sign(otherSession)));
@@ -144,13 +144,13 @@ public sealed class OpenIdConnectTests(OidcSites sites) : IClassFixture<OidcSite
         await browser.SignInAsync(_user);
         using var otherKey = RSA.Create(2048);
         var now = site.Api.Now.ToUnixTimeSeconds();
-        var payload = site.Provider.Sign(LogoutClaims(site)).Split('.')[1];
+        var payload = site.Provider.Sign(CreateLogoutClaims(site)).Split('.')[1];
         var tokens = new Dictionary<string, string>
         {
             ["empty"] = "",
             ["no JWT"] = "a.b.c",
             ["unsigned"] = $"{Base64Url.EncodeToString("""{"alg":"none"}"""u8)}.{payload}.",
-            ["other key"] = site.Provider.Sign(LogoutClaims(site), otherKey),
+            ["other key"] = site.Provider.Sign(CreateLogoutClaims(site), otherKey),
             ["other issuer"] = With("iss", "https://elsewhere.example"),
             ["other audience"] = With("aud", "another-client"),
             ["expired"] = With("exp", now - 3_600),
@@ -175,7 +175,7 @@ public sealed class OpenIdConnectTests(OidcSites sites) : IClassFixture<OidcSite
 
         string With(string name, JsonNode? value)
         {
-            var claims = LogoutClaims(site);
+            var claims = CreateLogoutClaims(site);
             claims.Remove(name);
             if (value is not null)
             {
@@ -186,7 +186,7 @@ public sealed class OpenIdConnectTests(OidcSites sites) : IClassFixture<OidcSite
         }
     }
 
-    private JsonObject LogoutClaims(OidcSite site) =>
+    private JsonObject CreateLogoutClaims(OidcSite site) =>
         new()
         {
             ["iss"] = site.Provider.Issuer,
@@ -202,7 +202,7 @@ public sealed class OpenIdConnectTests(OidcSites sites) : IClassFixture<OidcSite
     {
         using var client = site.Api.CreateClient();
         using var form = new FormUrlEncodedContent([new("logout_token", token)]);
-        using var response = await client.PostAsync("/console/oidc/backchannel-logout".ToUri(), form, Stop);
+        using var response = await client.PostAsync("/console/oidc/backchannel-logout".ToUri(), form, Cancel);
         return response.StatusCode;
     }
 }

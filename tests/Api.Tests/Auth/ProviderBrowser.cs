@@ -13,24 +13,24 @@ internal sealed partial class ProviderBrowser(ApiFactory api) : IDisposable
     private readonly HttpClient _provider = new(new SocketsHttpHandler { AllowAutoRedirect = false });
 
     /// <summary>The body of the last response.</summary>
-    public string Page { get; private set; } = "";
+    public string LastResponseBody { get; private set; } = "";
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [GeneratedRegex("&(prompt|max_age)=[^&]*", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex LoginDemand { get; }
+    private static partial Regex ForcedLoginParameters { get; }
 
     /// <summary>
     /// Returns the provider's authorization URL without the query parameters that make the user log in again.
     /// </summary>
-    public static Uri WithoutLoginDemand(Uri url) => new(LoginDemand.Replace(url.AbsoluteUri, ""));
+    public static Uri WithoutForcedLogin(Uri url) => new(ForcedLoginParameters.Replace(url.AbsoluteUri, ""));
 
     /// <summary>
     /// Starts a sign-in and returns the provider URL to which the API redirects, without following the redirect.
     /// </summary>
-    public async Task<Uri> ChallengeAsync()
+    public async Task<Uri> GetAuthorizationUrlAsync()
     {
-        using var response = await _site.GetAsync("/console/oidc".ToUri(), Stop);
+        using var response = await _site.GetAsync("/console/oidc".ToUri(), Cancel);
         return response.Headers.Location!;
     }
 
@@ -38,7 +38,7 @@ internal sealed partial class ProviderBrowser(ApiFactory api) : IDisposable
     /// <param name="returnToSite">False stops before the callback, so that the API never sees this login.</param>
     public async Task<Uri> SignInAsync(string name, bool returnToSite = true)
     {
-        var loginPage = await OpenAsync(await ChallengeAsync());
+        var loginPage = await OpenAsync(await GetAuthorizationUrlAsync());
         using var form = new FormUrlEncodedContent([new("name", name), new("roles", "staff")]);
         return await OpenAsync(loginPage, form, returnToSite);
     }
@@ -51,7 +51,7 @@ internal sealed partial class ProviderBrowser(ApiFactory api) : IDisposable
 
     public async Task<bool> IsSignedInAsync()
     {
-        using var response = await _site.GetAsync("/console".ToUri(), Stop);
+        using var response = await _site.GetAsync("/console".ToUri(), Cancel);
         return response.IsSuccessStatusCode;
     }
 
@@ -67,8 +67,8 @@ internal sealed partial class ProviderBrowser(ApiFactory api) : IDisposable
         var client = isSite ? _site : _provider;
         using var request = new HttpRequestMessage(form is null ? HttpMethod.Get : HttpMethod.Post, url);
         request.Content = form;
-        using var response = await client.SendAsync(request, Stop);
-        Page = await response.Content.ReadAsStringAsync(Stop);
+        using var response = await client.SendAsync(request, Cancel);
+        LastResponseBody = await response.Content.ReadAsStringAsync(Cancel);
         return response.Headers.Location is { } next
             ? await OpenAsync(new Uri(url, next), form: null, returnToSite)
             : url;

@@ -3,7 +3,7 @@ namespace Actors.Api.Tests.Auth;
 /// <summary>Tests which requests the console's session cookie authorizes.</summary>
 public sealed class SessionTests(SharedApiFactory api)
 {
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("GET", "/api/tokens", "same-origin", 200)]
@@ -17,29 +17,29 @@ public sealed class SessionTests(SharedApiFactory api)
         string path,
         string site,
         int status
-    ) => Assert.Equal(status, await StatusAsync(await SignInAsync(api), method, path, site));
+    ) => Assert.Equal(status, await GetStatusAsync(await SignInAsync(api), method, path, site));
 
     [Fact]
     public async Task CrossSiteRequest_ToConnectSignInOrSignOut_IsRejected()
     {
         var cookie = await SignInAsync(api);
-        await StatusAsync(cookie, "POST", "/console/sign-out", "same-site");
+        await GetStatusAsync(cookie, "POST", "/console/sign-out", "same-site");
 
-        Assert.Equal(403, await StatusAsync(cookie, "POST", "/console/sign-in", "cross-site"));
-        Assert.False(await ConnectsAsync(api, cookie, "https://elsewhere.example"));
-        Assert.True(await ConnectsAsync(api, cookie));
+        Assert.Equal(403, await GetStatusAsync(cookie, "POST", "/console/sign-in", "cross-site"));
+        Assert.False(await CanConnectToHubAsync(api, cookie, "https://elsewhere.example"));
+        Assert.True(await CanConnectToHubAsync(api, cookie));
     }
 
     [Fact]
     public async Task Cookie_AsABearerTokenOrAfterSignOut_IsRejected()
     {
         var cookie = await SignInAsync(api);
-        using var thief = api.CreateClientWith(cookie.Split('=')[1]);
-        using var asToken = await thief.GetAsync("/api/tokens".ToUri(), Stop);
-        await StatusAsync(cookie, "POST", "/console/sign-out");
+        using var thief = api.CreateClientWithToken(cookie.Split('=')[1]);
+        using var asToken = await thief.GetAsync("/api/tokens".ToUri(), Cancel);
+        await GetStatusAsync(cookie, "POST", "/console/sign-out");
 
         Assert.Equal(HttpStatusCode.Unauthorized, asToken.StatusCode);
-        Assert.Equal(401, await StatusAsync(cookie, "GET", "/console"));
+        Assert.Equal(401, await GetStatusAsync(cookie, "GET", "/console"));
     }
 
     [Fact]
@@ -49,9 +49,9 @@ public sealed class SessionTests(SharedApiFactory api)
         using var client = api.CreateDefaultClient();
         client.DefaultRequestHeaders.Add("Cookie", first);
         using var form = new FormUrlEncodedContent([new("token", ApiFactory.AdminToken)]);
-        using var again = await client.PostAsync("/console/sign-in".ToUri(), form, Stop);
+        using var again = await client.PostAsync("/console/sign-in".ToUri(), form, Cancel);
 
-        Assert.Equal(401, await StatusAsync(first, "GET", "/console"));
+        Assert.Equal(401, await GetStatusAsync(first, "GET", "/console"));
     }
 
     [Theory]
@@ -81,8 +81,8 @@ public sealed class SessionTests(SharedApiFactory api)
     [InlineData("from=01/07/2027", "ISO 8601")]
     public async Task List_WithAnInvalidQuery_ExplainsTheError(string query, string expectedDetail)
     {
-        using var client = api.CreateClientWith();
-        using var response = await client.GetAsync($"/api/audit/search?{query}".ToUri(), Stop);
+        using var client = api.CreateClientWithToken();
+        using var response = await client.GetAsync($"/api/audit/search?{query}".ToUri(), Cancel);
 
         Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
         Assert.Contains(expectedDetail, (string?)(await response.ReadJsonAsync())["detail"], StringComparison.Ordinal);
@@ -95,7 +95,7 @@ public sealed class SessionTests(SharedApiFactory api)
         var caller = new Api.Auth.Caller("1", "Ada", ["admin"]);
         await audit.AddAsync(caller, 200, "hid\0den");
 
-        using var admin = api.CreateClientWith();
+        using var admin = api.CreateClientWithToken();
         var page = await admin.WaitForAuditAsync("hidden");
         Assert.Equal("hidden", (string?)Assert.Single(page["items"]!.AsArray())!["about"]);
     }
@@ -114,7 +114,11 @@ public sealed class SessionTests(SharedApiFactory api)
         return response.Headers.GetValues("Set-Cookie").Single().Split(';')[0];
     }
 
-    internal static async Task<bool> ConnectsAsync(ApiFactory api, string? cookie, string origin = "http://localhost")
+    internal static async Task<bool> CanConnectToHubAsync(
+        ApiFactory api,
+        string? cookie,
+        string origin = "http://localhost"
+    )
     {
         var client = api.Server.CreateWebSocketClient();
         client.ConfigureRequest = request =>
@@ -124,7 +128,7 @@ public sealed class SessionTests(SharedApiFactory api)
         };
         try
         {
-            using var socket = await client.ConnectAsync(new Uri("ws://localhost/_blazor"), Stop);
+            using var socket = await client.ConnectAsync(new Uri("ws://localhost/_blazor"), Cancel);
             return true;
         }
         catch (InvalidOperationException refused)
@@ -138,10 +142,10 @@ public sealed class SessionTests(SharedApiFactory api)
     {
         using var client = api.CreateDefaultClient();
         using var form = new FormUrlEncodedContent([new("token", token)]);
-        return await client.PostAsync(new Uri(url), form, Stop);
+        return await client.PostAsync(new Uri(url), form, Cancel);
     }
 
-    private async Task<int> StatusAsync(string cookie, string method, string path, string site = "same-origin")
+    private async Task<int> GetStatusAsync(string cookie, string method, string path, string site = "same-origin")
     {
         using var client = api.CreateDefaultClient();
         using var request = new HttpRequestMessage(new HttpMethod(method), path)
@@ -153,7 +157,7 @@ public sealed class SessionTests(SharedApiFactory api)
                 { "Sec-Fetch-Mode", "navigate" },
             },
         };
-        using var response = await client.SendAsync(request, Stop);
+        using var response = await client.SendAsync(request, Cancel);
         return (int)response.StatusCode;
     }
 }

@@ -3,16 +3,16 @@ namespace Actors.Api.Tests.Auth;
 public sealed class TokenEndpointsTests(SharedApiFactory api)
 {
     private static readonly string[] s_tallyRead = ["tally.read"];
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Create_KnownScope_ReturnsTheSecretOnce()
     {
-        using var client = api.CreateClientWith();
+        using var client = api.CreateClientWithToken();
         using var response = await client.PostAsJsonAsync(
             "/api/tokens",
             new { name = "gate", scopes = s_tallyRead },
-            Stop
+            Cancel
         );
 
         Assert.Equal(HttpStatusCode.Created, response.StatusCode);
@@ -21,7 +21,7 @@ public sealed class TokenEndpointsTests(SharedApiFactory api)
         Assert.StartsWith("act_", (string?)created["token"], StringComparison.Ordinal);
         Assert.Equal($"/api/tokens/{created["id"]}", response.Headers.Location!.ToString());
 
-        var list = await client.GetStringAsync("/api/tokens".ToUri(), Stop);
+        var list = await client.GetStringAsync("/api/tokens".ToUri(), Cancel);
         Assert.Contains((string)created["id"]!, list, StringComparison.Ordinal);
         Assert.DoesNotContain((string)created["token"]!, list, StringComparison.Ordinal);
     }
@@ -29,11 +29,11 @@ public sealed class TokenEndpointsTests(SharedApiFactory api)
     [Fact]
     public async Task Create_UnknownScope_IsInvalid()
     {
-        using var client = api.CreateClientWith();
+        using var client = api.CreateClientWithToken();
         using var response = await client.PostAsJsonAsync(
             "/api/tokens",
             new { name = "gate", scopes = new[] { "tally.raed" } },
-            Stop
+            Cancel
         );
 
         var problem = await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
@@ -45,11 +45,11 @@ public sealed class TokenEndpointsTests(SharedApiFactory api)
     [InlineData("""{"name":"a","scopes":[]}""", "scopes")]
     public async Task Create_EmptyField_ReturnsAnErrorForThatField(string body, string member)
     {
-        using var client = api.CreateClientWith();
+        using var client = api.CreateClientWithToken();
         using var response = await client.PostAsync(
             "/api/tokens".ToUri(),
             new StringContent(body, null, "application/json"),
-            Stop
+            Cancel
         );
 
         var problem = await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
@@ -57,31 +57,31 @@ public sealed class TokenEndpointsTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task Use_WithoutToken_IsChallenged()
+    public async Task Request_WithoutAToken_ReturnsAnAuthenticationChallenge()
     {
         using var client = api.CreateClient();
-        using var response = await client.GetAsync("/api/tokens".ToUri(), Stop);
+        using var response = await client.GetAsync("/api/tokens".ToUri(), Cancel);
 
         await response.ShouldBeProblemAsync(HttpStatusCode.Unauthorized, "unauthenticated");
         Assert.Equal("Bearer realm=\"actors\"", response.Headers.WwwAuthenticate.ToString());
     }
 
     [Fact]
-    public async Task Use_WrongToken_IsInvalidToken()
+    public async Task Request_WithAWrongToken_ReturnsInvalidToken()
     {
-        using var client = api.CreateClientWith("act_wrong");
-        using var response = await client.GetAsync("/api/tokens".ToUri(), Stop);
+        using var client = api.CreateClientWithToken("act_wrong");
+        using var response = await client.GetAsync("/api/tokens".ToUri(), Cancel);
 
         await response.ShouldBeProblemAsync(HttpStatusCode.Unauthorized, "unauthenticated");
         Assert.Contains("invalid_token", response.Headers.WwwAuthenticate.ToString(), StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Use_TokenWithoutTheScope_NamesTheMissingScope()
+    public async Task Request_WithoutTheRequiredScope_NamesTheMissingScope()
     {
-        using var admin = api.CreateClientWith();
-        using var client = api.CreateClientWith(await CreateAsync(admin));
-        using var response = await client.GetAsync("/api/tokens".ToUri(), Stop);
+        using var admin = api.CreateClientWithToken();
+        using var client = api.CreateClientWithToken(await CreateTokenAsync(admin));
+        using var response = await client.GetAsync("/api/tokens".ToUri(), Cancel);
 
         var problem = await response.ShouldBeProblemAsync(HttpStatusCode.Forbidden, "missing_scope");
         Assert.Equal("admin", (string?)problem["scope"]);
@@ -89,10 +89,10 @@ public sealed class TokenEndpointsTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task Use_AccessTokenInQueryOutsideHubs_IsUnauthorized()
+    public async Task AccessTokenInTheQuery_OnANonHubRoute_IsUnauthorized()
     {
         using var client = api.CreateClient();
-        using var response = await client.GetAsync($"/api/tokens?access_token={ApiFactory.AdminToken}".ToUri(), Stop);
+        using var response = await client.GetAsync($"/api/tokens?access_token={ApiFactory.AdminToken}".ToUri(), Cancel);
 
         Assert.Equal(HttpStatusCode.Unauthorized, response.StatusCode);
     }
@@ -100,30 +100,30 @@ public sealed class TokenEndpointsTests(SharedApiFactory api)
     [Fact]
     public async Task Revoke_Token_TakesEffectImmediately()
     {
-        using var admin = api.CreateClientWith();
+        using var admin = api.CreateClientWithToken();
         using var created = await admin.PostAsJsonAsync(
             "/api/tokens",
             new { name = "short-lived", scopes = new[] { "admin" } },
-            Stop
+            Cancel
         );
         var token = await created.ReadJsonAsync();
-        using var client = api.CreateClientWith((string)token["token"]!);
-        Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/api/tokens".ToUri(), Stop)).StatusCode);
+        using var client = api.CreateClientWithToken((string)token["token"]!);
+        Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/api/tokens".ToUri(), Cancel)).StatusCode);
 
-        using var revoked = await admin.DeleteAsync($"/api/tokens/{token["id"]}".ToUri(), Stop);
+        using var revoked = await admin.DeleteAsync($"/api/tokens/{token["id"]}".ToUri(), Cancel);
 
         Assert.Equal(HttpStatusCode.NoContent, revoked.StatusCode);
-        Assert.Equal(HttpStatusCode.Unauthorized, (await client.GetAsync("/api/tokens".ToUri(), Stop)).StatusCode);
-        using var again = await admin.DeleteAsync($"/api/tokens/{token["id"]}".ToUri(), Stop);
+        Assert.Equal(HttpStatusCode.Unauthorized, (await client.GetAsync("/api/tokens".ToUri(), Cancel)).StatusCode);
+        using var again = await admin.DeleteAsync($"/api/tokens/{token["id"]}".ToUri(), Cancel);
         await again.ShouldBeProblemAsync(HttpStatusCode.NotFound, "not_found");
     }
 
-    private static async Task<string> CreateAsync(HttpClient admin)
+    private static async Task<string> CreateTokenAsync(HttpClient admin)
     {
         using var response = await admin.PostAsJsonAsync(
             "/api/tokens",
             new { name = "gate", scopes = s_tallyRead },
-            Stop
+            Cancel
         );
         return (string)(await response.ReadJsonAsync())["token"]!;
     }

@@ -8,53 +8,53 @@ public sealed class TokenExpiryTests(ClockedApi api) : IClassFixture<ClockedApi>
     /// </summary>
     private static readonly TimeSpan s_lifetime = TimeSpan.FromMinutes(10);
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Token_AfterItsExpiry_LosesAccessToRoutesSessionsAndConnections()
     {
-        using var admin = api.CreateClientWith();
-        var token = await CreateAsync(admin, "admin", api.Now + s_lifetime);
-        var terminal = await CreateAsync(admin, "print.qr_task.get", api.Now + s_lifetime);
-        using var client = api.CreateClientWith((string)token["token"]!);
+        using var admin = api.CreateClientWithToken();
+        var token = await CreateTokenAsync(admin, "admin", api.Now + s_lifetime);
+        var terminal = await CreateTokenAsync(admin, "print.qr_task.get", api.Now + s_lifetime);
+        using var client = api.CreateClientWithToken((string)token["token"]!);
         var cookie = await SessionTests.SignInAsync(api, client);
         await using var hub = await HubClient.ConnectAsync(
             new Uri($"http://localhost/hubs/terminals?access_token={terminal["token"]}"),
-            Stop,
+            Cancel,
             api.Server.CreateWebSocketClient().ConnectAsync
         );
-        await hub.Events.ReadAsync(Stop);
-        Assert.NotNull(await FindAsync(client, token["id"]));
-        Assert.True(await SessionTests.ConnectsAsync(api, cookie));
+        await hub.Events.ReadAsync(Cancel);
+        Assert.NotNull(await FindTokenAsync(client, token["id"]));
+        Assert.True(await SessionTests.CanConnectToHubAsync(api, cookie));
 
         api.Advance(s_lifetime);
 
-        using var refused = await client.GetAsync("/api/tokens".ToUri(), Stop);
+        using var refused = await client.GetAsync("/api/tokens".ToUri(), Cancel);
         await refused.ShouldBeProblemAsync(HttpStatusCode.Unauthorized, "unauthenticated");
-        Assert.False(await SessionTests.ConnectsAsync(api, cookie));
-        Assert.Null(await FindAsync(admin, token["id"]));
-        await hub.Events.ReadAllAsync(Stop).CountAsync(Stop).AsTask().WaitAsync(TimeSpan.FromMinutes(1), Stop);
+        Assert.False(await SessionTests.CanConnectToHubAsync(api, cookie));
+        Assert.Null(await FindTokenAsync(admin, token["id"]));
+        await hub.Events.ReadAllAsync(Cancel).CountAsync(Cancel).AsTask().WaitAsync(TimeSpan.FromMinutes(1), Cancel);
     }
 
     [Fact]
-    public async Task Create_ByAnExpiringToken_RecordsTheCreatorAndExpiresNoLater()
+    public async Task Create_ByAnExpiringToken_RecordsTheCreatorAndDoesNotOutliveIt()
     {
-        using var admin = api.CreateClientWith();
-        var parent = await CreateAsync(admin, "admin", api.Now + s_lifetime);
-        using var client = api.CreateClientWith((string)parent["token"]!);
-        var unlimited = await CreateAsync(client, "admin", expiresAt: null);
-        var longer = await CreateAsync(client, "admin", api.Now.AddYears(1));
+        using var admin = api.CreateClientWithToken();
+        var parent = await CreateTokenAsync(admin, "admin", api.Now + s_lifetime);
+        using var client = api.CreateClientWithToken((string)parent["token"]!);
+        var unlimited = await CreateTokenAsync(client, "admin", expiresAt: null);
+        var longer = await CreateTokenAsync(client, "admin", api.Now.AddYears(1));
         var terminal = await PostAsync(client, "/api/print/terminals", new { name = "Hall" });
         var pairing = await PostAsync(client, "/api/print/pairings", new { });
         await PostAsync(client, "/api/print/terminals/pair", new { code = pairing["code"], name = "Kiosk" });
-        var kiosk = await admin.GetFromJsonAsync<JsonNode>($"/api/print/pairings/{pairing["id"]}", Stop);
+        var kiosk = await admin.GetFromJsonAsync<JsonNode>($"/api/print/pairings/{pairing["id"]}", Cancel);
         var user = await PostAsync(client, "/api/users/ada/tokens", new { });
 
         var expiry = (DateTimeOffset)parent["expiresAt"]!;
         Assert.Equal(expiry, (DateTimeOffset)user["expires"]!);
         foreach (var id in (JsonNode?[])[unlimited["id"], longer["id"], terminal["id"], kiosk!["terminal"]])
         {
-            var child = (await FindAsync(admin, id))!;
+            var child = (await FindTokenAsync(admin, id))!;
             Assert.Equal(expiry, (DateTimeOffset?)child["expiresAt"]);
             Assert.StartsWith($"test ({parent["id"]})", (string?)child["createdBy"], StringComparison.Ordinal);
         }
@@ -63,10 +63,10 @@ public sealed class TokenExpiryTests(ClockedApi api) : IClassFixture<ClockedApi>
     [Fact]
     public async Task Create_WithoutExpiry_RecordsTheCreatorAndNeverExpires()
     {
-        using var admin = api.CreateClientWith();
+        using var admin = api.CreateClientWithToken();
         var created = await PostAsync(admin, "/api/tokens", new { name = "test", scopes = (string[])["admin"] });
 
-        var listed = (await FindAsync(admin, created["id"]))!;
+        var listed = (await FindTokenAsync(admin, created["id"]))!;
 
         Assert.StartsWith("admin (", (string?)listed["createdBy"], StringComparison.Ordinal);
         Assert.Null(listed["expiresAt"]);
@@ -75,7 +75,7 @@ public sealed class TokenExpiryTests(ClockedApi api) : IClassFixture<ClockedApi>
     [Fact]
     public async Task Create_WithAPastExpiry_IsInvalid()
     {
-        using var admin = api.CreateClientWith();
+        using var admin = api.CreateClientWithToken();
         var body = new
         {
             name = "test",
@@ -83,13 +83,13 @@ public sealed class TokenExpiryTests(ClockedApi api) : IClassFixture<ClockedApi>
             expiresAt = "2020-01-01",
         };
 
-        using var response = await admin.PostAsJsonAsync("/api/tokens", body, Stop);
+        using var response = await admin.PostAsJsonAsync("/api/tokens", body, Cancel);
 
         var problem = await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
         Assert.Contains("future", (string?)problem["errors"]?["expiresAt"]?[0], StringComparison.Ordinal);
     }
 
-    private static Task<JsonNode> CreateAsync(HttpClient client, string scope, DateTimeOffset? expiresAt) =>
+    private static Task<JsonNode> CreateTokenAsync(HttpClient client, string scope, DateTimeOffset? expiresAt) =>
         PostAsync(
             client,
             "/api/tokens",
@@ -103,15 +103,15 @@ public sealed class TokenExpiryTests(ClockedApi api) : IClassFixture<ClockedApi>
 
     private static async Task<JsonNode> PostAsync(HttpClient client, string path, object body)
     {
-        using var response = await client.PostAsJsonAsync(path, body, Stop);
+        using var response = await client.PostAsJsonAsync(path, body, Cancel);
         var json = await response.ReadJsonAsync();
         Assert.True(response.IsSuccessStatusCode, json.ToJsonString());
         return json;
     }
 
-    private static async Task<JsonNode?> FindAsync(HttpClient client, JsonNode? id)
+    private static async Task<JsonNode?> FindTokenAsync(HttpClient client, JsonNode? id)
     {
-        var list = await client.GetFromJsonAsync<JsonNode>("/api/tokens", Stop);
+        var list = await client.GetFromJsonAsync<JsonNode>("/api/tokens", Cancel);
         return list!["tokens"]!.AsArray().SingleOrDefault(token => JsonNode.DeepEquals(token!["id"], id));
     }
 }

@@ -5,7 +5,7 @@ namespace Actors.Api.Tests.Auth;
 /// </summary>
 public sealed class TokenGuessTests
 {
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Get_ValidTokenFromARateLimitedAddress_Succeeds()
@@ -19,15 +19,15 @@ public sealed class TokenGuessTests
             HttpStatusCode.Unauthorized,
             HttpStatusCode.TooManyRequests,
         ];
-        using var stranger = api.CreateClientWith("a-wrong-token-of-some-length");
+        using var stranger = api.CreateClientWithToken("a-wrong-token-of-some-length");
         foreach (var status in expected)
         {
-            using var problem = await stranger.GetAsync("/api/tokens".ToUri(), Stop);
+            using var problem = await stranger.GetAsync("/api/tokens".ToUri(), Cancel);
             Assert.Equal(status, problem.StatusCode);
         }
 
-        using var staff = api.CreateClientWith();
-        using var response = await staff.GetAsync("/api/tokens".ToUri(), Stop);
+        using var staff = api.CreateClientWithToken();
+        using var response = await staff.GetAsync("/api/tokens".ToUri(), Cancel);
         Assert.Equal(HttpStatusCode.OK, response.StatusCode);
     }
 }

@@ -8,29 +8,29 @@ public sealed class TokenServiceTests
     private readonly MachineKey _machine = new();
     private readonly TokenStore _store = TestStorage.Open<TokenStore>();
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Create_Token_StoresItsHashOnly()
     {
-        var (token, secret) = await CreateService().CreateAsync("gate", [Scopes.TallyRead], new("test"), Stop);
+        var (token, secret) = await CreateService().CreateAsync("gate", [Scopes.TallyRead], new("test"), Cancel);
 
         Assert.Equal(32, token.Hash.Length);
         Assert.True(secret.Length >= 46);
-        Assert.Equal(token.Id, (await CreateService().FindAsync(secret, Stop))!.Id);
+        Assert.Equal(token.Id, (await CreateService().FindAsync(secret, Cancel))!.Id);
     }
 
     [Fact]
     public async Task Find_RevokedByAnotherProcess_ReturnsNullAfterTheCacheExpires()
     {
         var service = CreateService();
-        var (token, secret) = await service.CreateAsync("gate", [Scopes.TallyRead], new("test"), Stop);
-        Assert.NotNull(await service.FindAsync(secret, Stop));
-        await _store.RevokeAsync(token.Id, _time.GetUtcNow(), Stop);
+        var (token, secret) = await service.CreateAsync("gate", [Scopes.TallyRead], new("test"), Cancel);
+        Assert.NotNull(await service.FindAsync(secret, Cancel));
+        await _store.RevokeAsync(token.Id, _time.GetUtcNow(), Cancel);
 
-        Assert.NotNull(await service.FindAsync(secret, Stop));
+        Assert.NotNull(await service.FindAsync(secret, Cancel));
         _time.Advance(TokenService.CacheDuration);
-        Assert.Null(await service.FindAsync(secret, Stop));
+        Assert.Null(await service.FindAsync(secret, Cancel));
     }
 
     [Fact]
@@ -38,35 +38,35 @@ public sealed class TokenServiceTests
     {
         var service = CreateService();
         var lifetime = TokenService.CacheDuration / 2;
-        var (_, secret) = await service.CreateAsync("gate", [], new("test", _time.GetUtcNow() + lifetime), Stop);
-        Assert.NotNull(await service.FindAsync(secret, Stop));
+        var (_, secret) = await service.CreateAsync("gate", [], new("test", _time.GetUtcNow() + lifetime), Cancel);
+        Assert.NotNull(await service.FindAsync(secret, Cancel));
 
         _time.Advance(lifetime);
 
-        Assert.Null(await service.FindAsync(secret, Stop));
+        Assert.Null(await service.FindAsync(secret, Cancel));
     }
 
     [Fact]
     public async Task Find_MachineKey_ReturnsAdminWithoutAStoredToken() =>
-        Assert.Equal([Scopes.Admin], (await CreateService().FindAsync(_machine.Secret, Stop))!.Scopes);
+        Assert.Equal([Scopes.Admin], (await CreateService().FindAsync(_machine.Secret, Cancel))!.Scopes);
 
     [Theory]
     [InlineData("")]
     [InlineData("act_unknown")]
     public async Task Find_UnknownSecret_ReturnsNull(string secret) =>
-        Assert.Null(await CreateService().FindAsync(secret, Stop));
+        Assert.Null(await CreateService().FindAsync(secret, Cancel));
 
     [Fact]
     public async Task Find_OverlongSecret_ReturnsNull() =>
-        Assert.Null(await CreateService().FindAsync(new string('a', 100_000), Stop));
+        Assert.Null(await CreateService().FindAsync(new string('a', 100_000), Cancel));
 
     [Fact]
     public async Task CreateFirstAdmin_Twice_CreatesOnlyOne()
     {
         var service = CreateService();
 
-        Assert.True(await service.CreateFirstAdminAsync(TokenSecret.Create(), Stop));
-        Assert.False(await service.CreateFirstAdminAsync(TokenSecret.Create(), Stop));
+        Assert.True(await service.CreateFirstAdminAsync(TokenSecret.Create(), Cancel));
+        Assert.False(await service.CreateFirstAdminAsync(TokenSecret.Create(), Cancel));
     }
 
     private TokenService CreateService() => new(_store, uses: null!, _machine, audit: null!, _time);

@@ -6,64 +6,94 @@ namespace Actors.Api.Tests.Chaos;
 public sealed class HistoryCheckerTests
 {
     private static readonly Guid s_certificate = Guid.NewGuid();
-    private static readonly Guid s_one = Guid.NewGuid();
-    private static readonly Guid s_two = Guid.NewGuid();
+    private static readonly Guid s_firstEventId = Guid.NewGuid();
+    private static readonly Guid s_secondEventId = Guid.NewGuid();
 
     [Fact]
     public void Check_RetriedFirstScanAndADuplicate_ReportsNothing() =>
         Assert.Empty(
             HistoryChecker.Check(
-                [Acknowledged(s_one, "first"), Acknowledged(s_two, "duplicate"), Acknowledged(s_one, "first")],
-                [Stored(s_one, "first"), Stored(s_two, "duplicate")]
+                [
+                    AcknowledgedScan(s_firstEventId, "first"),
+                    AcknowledgedScan(s_secondEventId, "duplicate"),
+                    AcknowledgedScan(s_firstEventId, "first"),
+                ],
+                [CreateStoredScan(s_firstEventId, "first"), CreateStoredScan(s_secondEventId, "duplicate")]
             )
         );
 
     [Fact]
     public void Check_StoredScanThatWasNeverAcknowledged_ReportsNothing() =>
-        Assert.Empty(HistoryChecker.Check([], [Stored(s_one, "first"), Stored(s_two, "unconfirmed")]));
+        Assert.Empty(
+            HistoryChecker.Check(
+                [],
+                [CreateStoredScan(s_firstEventId, "first"), CreateStoredScan(s_secondEventId, "unconfirmed")]
+            )
+        );
 
     [Fact]
     public void Check_AcknowledgedScanMissing_ReportsALostWrite() =>
-        Assert.Equal([ViolationKind.LostWrite], Kinds([Acknowledged(s_one, "first")], []));
+        Assert.Equal([ViolationKind.LostWrite], GetViolationKinds([AcknowledgedScan(s_firstEventId, "first")], []));
 
     [Fact]
     public void Check_AcknowledgedScanStoredForAnotherCertificate_ReportsALostWrite() =>
         Assert.Equal(
             [ViolationKind.LostWrite],
-            Kinds([Acknowledged(s_one, "first")], [new StoredScan(Guid.NewGuid(), s_one, "first")])
+            GetViolationKinds(
+                [AcknowledgedScan(s_firstEventId, "first")],
+                [new StoredScan(Guid.NewGuid(), s_firstEventId, "first")]
+            )
         );
 
     [Fact]
     public void Check_ScanTwiceInTheLog_ReportsStoredTwice() =>
         Assert.Equal(
             [ViolationKind.StoredTwice],
-            Kinds([Acknowledged(s_one, "first")], [Stored(s_one, "first"), Stored(s_one, "first")])
-        );
-
-    [Fact]
-    public void Check_TwoScansAcknowledgedAsFirst_ReportsADoubleFirst() =>
-        Assert.Contains(
-            ViolationKind.DoubleFirst,
-            Kinds(
-                [Acknowledged(s_one, "first"), Acknowledged(s_two, "first")],
-                [Stored(s_one, "first"), Stored(s_two, "duplicate")]
+            GetViolationKinds(
+                [AcknowledgedScan(s_firstEventId, "first")],
+                [CreateStoredScan(s_firstEventId, "first"), CreateStoredScan(s_firstEventId, "first")]
             )
         );
 
     [Fact]
-    public void Check_TwoScansStoredAsFirst_ReportsADoubleFirst() =>
-        Assert.Equal(
-            [ViolationKind.DoubleFirst],
-            Kinds([Acknowledged(s_one, "first")], [Stored(s_one, "first"), Stored(s_two, "first")])
+    public void Check_TwoScansAcknowledgedAsFirst_ReportsTwoFirstScans() =>
+        Assert.Contains(
+            ViolationKind.DoubleFirst,
+            GetViolationKinds(
+                [AcknowledgedScan(s_firstEventId, "first"), AcknowledgedScan(s_secondEventId, "first")],
+                [CreateStoredScan(s_firstEventId, "first"), CreateStoredScan(s_secondEventId, "duplicate")]
+            )
         );
 
     [Fact]
-    public void Check_FirstOfflineAndFirstOnline_ReportsNoDoubleFirst() =>
+    public void Check_TwoScansStoredAsFirst_ReportsTwoFirstScans() =>
+        Assert.Equal(
+            [ViolationKind.DoubleFirst],
+            GetViolationKinds(
+                [AcknowledgedScan(s_firstEventId, "first")],
+                [CreateStoredScan(s_firstEventId, "first"), CreateStoredScan(s_secondEventId, "first")]
+            )
+        );
+
+    [Fact]
+    public void Check_OneOfflineAndOneOnlineFirstScan_ReportsNoViolation() =>
         Assert.Empty(
             HistoryChecker
                 .Check(
-                    [Acknowledged(s_one, "first"), Acknowledged(s_two, "first") with { IsOnline = false }],
-                    [Stored(s_one, "first"), Stored(s_two, "first") with { Certificate = Guid.NewGuid() }]
+                    [
+                        AcknowledgedScan(s_firstEventId, "first"),
+                        AcknowledgedScan(s_secondEventId, "first") with
+                        {
+                            IsOnline = false,
+                        },
+                    ],
+                    [
+                        CreateStoredScan(s_firstEventId, "first"),
+                        CreateStoredScan(s_secondEventId, "first") with
+                        {
+                            Certificate = Guid.NewGuid(),
+                        },
+                    ]
                 )
                 .Where(violation => violation.Kind is ViolationKind.DoubleFirst)
         );
@@ -72,20 +102,26 @@ public sealed class HistoryCheckerTests
     public void Check_DifferentResponsesToTheSameScan_ReportsOutcomeChanged() =>
         Assert.Equal(
             [ViolationKind.OutcomeChanged],
-            Kinds([Acknowledged(s_one, "duplicate"), Acknowledged(s_one, "first")], [Stored(s_one, "first")])
+            GetViolationKinds(
+                [AcknowledgedScan(s_firstEventId, "duplicate"), AcknowledgedScan(s_firstEventId, "first")],
+                [CreateStoredScan(s_firstEventId, "first")]
+            )
         );
 
     [Theory]
     [InlineData("duplicate")]
     [InlineData("unconfirmed")]
     public void Check_StoredOutcomeDiffersFromTheResponse_ReportsOutcomeChanged(string stored) =>
-        Assert.Equal([ViolationKind.OutcomeChanged], Kinds([Acknowledged(s_one, "first")], [Stored(s_one, stored)]));
+        Assert.Equal(
+            [ViolationKind.OutcomeChanged],
+            GetViolationKinds([AcknowledgedScan(s_firstEventId, "first")], [CreateStoredScan(s_firstEventId, stored)])
+        );
 
-    private static ObservedScan Acknowledged(Guid id, string outcome) =>
+    private static ObservedScan AcknowledgedScan(Guid id, string outcome) =>
         new(s_certificate, id, outcome, IsOnline: true);
 
-    private static StoredScan Stored(Guid id, string outcome) => new(s_certificate, id, outcome);
+    private static StoredScan CreateStoredScan(Guid id, string outcome) => new(s_certificate, id, outcome);
 
-    private static IEnumerable<ViolationKind> Kinds(ObservedScan[] responses, StoredScan[] log) =>
+    private static IEnumerable<ViolationKind> GetViolationKinds(ObservedScan[] responses, StoredScan[] log) =>
         HistoryChecker.Check(responses, log).Select(violation => violation.Kind);
 }

@@ -4,7 +4,7 @@ namespace Actors.Api.Tests.StaffConsole;
 public sealed class AdministrationConsoleTests(ConsoleHost host)
 {
     [Fact]
-    public async Task Token_CreatedWithARole_SignsInIsAuditedAndIsRevoked()
+    public async Task Token_CanBeCreatedUsedToSignInAndRevoked_AndIsAudited()
     {
         await using var page = await host.OpenAsync("/console/tokens");
         await page.ClickAsync("New token");
@@ -18,15 +18,15 @@ public sealed class AdministrationConsoleTests(ConsoleHost host)
         page.ShouldHaveRow("Zoé Auditor", "audit.read", "31 Jan 2999 00:00");
         Assert.Contains("Zoé Auditor", await ListTokensAsync());
 
-        var auditor = await host.SignInAsync(Assert.Single(page.Texts(".copyable code")));
+        var auditor = await host.SignInAsync(Assert.Single(page.GetTexts(".copyable code")));
         await using var log = await host.OpenAsync("/console/audit", user: auditor);
-        Assert.Equal(["Start", "Security log"], log.Texts("#menu a"));
+        Assert.Equal(["Start", "Security log"], log.GetTexts("#menu a"));
         await log.FillAsync("Search", "create Zoé");
         log.ShouldHaveRow("admin", "Create /console/tokens");
 
         await page.ConfirmAsync("Revoke", "Revoke the token of Zoé Auditor?", within: "Zoé Auditor");
         page.ShouldHaveNoRow("Zoé Auditor");
-        Assert.Empty(page.Texts(".copyable"));
+        Assert.Empty(page.GetTexts(".copyable"));
         Assert.DoesNotContain("Zoé Auditor", await ListTokensAsync());
     }
 
@@ -43,7 +43,7 @@ public sealed class AdministrationConsoleTests(ConsoleHost host)
         await page.SubmitInvalidAsync("Webhooks:InternalHosts");
         await page.FillAsync("Address", receiver.Url);
         await page.SubmitAsync();
-        var secret = Assert.Single(page.Texts(".copyable code"));
+        var secret = Assert.Single(page.GetTexts(".copyable code"));
 
         await page.ClickAsync("Case management");
         await page.ClickAsync("Send a test");
@@ -58,7 +58,7 @@ public sealed class AdministrationConsoleTests(ConsoleHost host)
     }
 
     [Fact]
-    public async Task Settings_WithAPassword_NeitherShowNorFindIt()
+    public async Task Settings_WithAPassword_HideItFromTheListAndTheSearch()
     {
         await using var page = await host.OpenAsync("/console/settings");
 
@@ -75,7 +75,7 @@ public sealed class AdministrationConsoleTests(ConsoleHost host)
 
         await page.ConfirmAsync("Record a backup", "Have you just made a backup?");
 
-        Assert.Equal("admin", page.Value("By"));
+        Assert.Equal("admin", page.GetDefinitionValue("By"));
     }
 
     private async Task<List<string?>> ListTokensAsync() =>

@@ -9,7 +9,7 @@ public sealed class ComponentTests(ConsoleHost host)
     private readonly List<string> _rows = [.. Enumerable.Range(10, 21).Select(number => $"row {number}")];
 
     [Fact]
-    public async Task ActionButton_WithAQuestion_ActsOnlyAfterConfirmation()
+    public async Task ActionButton_WithAConfirmationPrompt_RunsOnlyAfterConfirmation()
     {
         var calls = 0;
         await using var page = await host.RenderAsync<ActionButton>(button =>
@@ -26,8 +26,8 @@ public sealed class ComponentTests(ConsoleHost host)
 
         await page.ConfirmAsync("Delete", "Really?");
         Assert.Equal(1, calls);
-        Assert.Empty(page.Texts("dialog"));
-        Assert.Equal(["Deleted."], page.Texts("#notice .good span"));
+        Assert.Empty(page.GetTexts("dialog"));
+        Assert.Equal(["Deleted."], page.GetTexts("#notice .good span"));
     }
 
     [Fact]
@@ -40,7 +40,7 @@ public sealed class ComponentTests(ConsoleHost host)
         );
 
         var first = page.ClickAsync("Send");
-        await page.WaitUntilAsync(() => page.Texts("[aria-disabled]") is ["Send"]);
+        await page.WaitUntilAsync(() => page.GetTexts("[aria-disabled]") is ["Send"]);
         await page.ClickAsync("Send");
         release.SetResult();
         await first;
@@ -73,7 +73,7 @@ public sealed class ComponentTests(ConsoleHost host)
         await page.SubmitInvalidAsync(message);
 
         Assert.False(page.Shows("internal detail"));
-        Assert.Empty(page.Texts("#notice p"));
+        Assert.Empty(page.GetTexts("#notice p"));
     }
 
     [Theory]
@@ -99,7 +99,7 @@ public sealed class ComponentTests(ConsoleHost host)
         await page.FillAsync("Limit", typed);
 
         Assert.Equal(expected, value);
-        Assert.Equal("number", page.Field("Limit").GetAttribute("type"));
+        Assert.Equal("number", page.FindField("Limit").GetAttribute("type"));
     }
 
     [Fact]
@@ -109,15 +109,15 @@ public sealed class ComponentTests(ConsoleHost host)
         page.ShouldShow("1–20 of 21");
 
         await page.ClickAsync("Next");
-        Assert.Equal(["row 30"], page.Texts("tbody tr"));
+        Assert.Equal(["row 30"], page.GetTexts("tbody tr"));
 
         await page.ClickAsync("Name");
         await page.ClickAsync("Name");
         page.ShouldShow("1–20 of 21");
-        Assert.Equal("row 30", page.Texts("tbody tr")[0]);
+        Assert.Equal("row 30", page.GetTexts("tbody tr")[0]);
 
         await page.FillAsync("Search", "17");
-        Assert.Equal(["row 17"], page.Texts("tbody tr"));
+        Assert.Equal(["row 17"], page.GetTexts("tbody tr"));
         await page.FillAsync("Search", "other");
         page.ShouldShow("Nothing matches.");
     }
@@ -130,7 +130,7 @@ public sealed class ComponentTests(ConsoleHost host)
 
         _rows.Remove("row 30");
         await page.RefreshAsync();
-        Assert.Equal(_rows, page.Texts("tbody tr"));
+        Assert.Equal(_rows, page.GetTexts("tbody tr"));
 
         _rows.Clear();
         await page.RefreshAsync();
@@ -138,15 +138,15 @@ public sealed class ComponentTests(ConsoleHost host)
     }
 
     [Fact]
-    public async Task BarChart_WithAnEmptyStep_DrawsOnlyTheOthers()
+    public async Task BarChart_WithAZeroValue_DrawsNoBarForIt()
     {
         IReadOnlyList<(string Name, long Value)> bars = [("Mon", 1_200), ("Tue", 0), ("Wed", 3)];
         await using var page = await host.RenderAsync<BarChart>(chart =>
             chart.Add(x => x.Label, "Entries").Add(x => x.Bars, bars)
         );
 
-        Assert.Equal(["Mon: 1,200"], page.Texts("rect[height='100']"));
-        Assert.Equal(["Mon: 1,200", "Wed: 3"], page.Texts("rect"));
+        Assert.Equal(["Mon: 1,200"], page.GetTexts("rect[height='100']"));
+        Assert.Equal(["Mon: 1,200", "Wed: 3"], page.GetTexts("rect"));
         page.ShouldShow("highest: 1,200");
     }
 

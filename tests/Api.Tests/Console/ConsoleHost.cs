@@ -42,7 +42,7 @@ public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost
     /// <summary>The BigBlueButton server of the pool <c>visio</c>.</summary>
     internal BbbDouble Bbb { get; private set; } = null!;
 
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     public async ValueTask InitializeAsync()
     {
@@ -50,7 +50,7 @@ public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost
         _api.Settings["Bbb:Servers:visio:Url"] = Bbb.Address.AbsoluteUri;
         _api.Settings["Bbb:Servers:visio:Secret"] = Bbb.Secret;
         await _api.StartAsync();
-        Client = _api.CreateClientWith();
+        Client = _api.CreateClientWithToken();
         _admin = await SignInAsync(ApiFactory.AdminToken);
     }
 
@@ -87,7 +87,7 @@ public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost
     {
         using var browser = _api.CreateClient(new() { AllowAutoRedirect = false });
         using var form = new FormUrlEncodedContent([new("token", token)]);
-        using var response = await browser.PostAsync(SessionService.SignInPath.ToUri(), form, Token);
+        using var response = await browser.PostAsync(SessionService.SignInPath.ToUri(), form, Cancel);
 
         var http = new DefaultHttpContext { RequestServices = _api.Services };
         http.Request.Scheme = "http";
@@ -117,8 +117,8 @@ public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost
     {
         using var request = new HttpRequestMessage(method, path);
         request.Content = body is null ? null : JsonContent.Create(body);
-        using var response = await Client.SendAsync(request, Token);
-        var text = await response.Content.ReadAsStringAsync(Token);
+        using var response = await Client.SendAsync(request, Cancel);
+        var text = await response.Content.ReadAsStringAsync(Cancel);
         Assert.True(response.IsSuccessStatusCode, $"{method} {path} returned {response.StatusCode}: {text}");
         return text is "" ? new JsonObject() : JsonNode.Parse(text)!;
     }

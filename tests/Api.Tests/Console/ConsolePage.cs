@@ -53,13 +53,13 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     }
 
     /// <summary>Returns the visible text of each element that matches a CSS selector.</summary>
-    public string[] Texts(string selector) => [.. _root.FindAll(selector).Select(GetText)];
+    public string[] GetTexts(string selector) => [.. _root.FindAll(selector).Select(GetText)];
 
     /// <summary>Returns the value (<c>dd</c>) that a definition list shows for the given label (<c>dt</c>).</summary>
-    public string Value(string name) =>
+    public string GetDefinitionValue(string name) =>
         GetText(FindOne(_root.FindAll("dt").Where(term => GetText(term) == name), name).NextElementSibling!);
 
-    public IElement Field(string label) =>
+    public IElement FindField(string label) =>
         FindOne(ActiveContainer.QuerySelectorAll("[name]").Where(field => field.GetAttribute("name") == label), label);
 
     public void ShouldShow(string text) => Assert.True(Shows(text), $"'{text}' is not in: {GetText(ActiveContainer)}");
@@ -79,7 +79,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     /// <summary>Clicks a button or follows a link.</summary>
     /// <param name="within">Text that identifies the table row or card that contains the control.</param>
     public Task ClickAsync(string label, string? within = null) =>
-        ActAsync(async () =>
+        RunAndWaitForRenderAsync(async () =>
         {
             var scope = within is null
                 ? ActiveContainer
@@ -103,16 +103,16 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
         });
 
     public Task FillAsync(string label, string text) =>
-        ActAsync(() => Field(label).InputAsync(new ChangeEventArgs { Value = text }));
+        RunAndWaitForRenderAsync(() => FindField(label).InputAsync(new ChangeEventArgs { Value = text }));
 
     public Task CheckAsync(string label, bool isChecked = true) =>
-        ActAsync(() => Field(label).ChangeAsync(new ChangeEventArgs { Value = isChecked }));
+        RunAndWaitForRenderAsync(() => FindField(label).ChangeAsync(new ChangeEventArgs { Value = isChecked }));
 
     public Task SelectAsync(string label, string option) =>
-        ActAsync(() =>
+        RunAndWaitForRenderAsync(() =>
         {
-            var chosen = FindOne(Field(label).Children.Where(child => GetText(child) == option), option);
-            return Field(label).ChangeAsync(new ChangeEventArgs { Value = chosen.GetAttribute("value") });
+            var chosen = FindOne(FindField(label).Children.Where(child => GetText(child) == option), option);
+            return FindField(label).ChangeAsync(new ChangeEventArgs { Value = chosen.GetAttribute("value") });
         });
 
     public async Task ChooseFileAsync(string name, byte[] content)
@@ -126,14 +126,14 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     public async Task SubmitAsync(string? button = null)
     {
         await SendFormAsync(button);
-        Assert.Empty(Texts("[role=alert]"));
+        Assert.Empty(GetTexts("[role=alert]"));
     }
 
     /// <summary>Submits a form and asserts that it stays open and shows the error.</summary>
     public async Task SubmitInvalidAsync(string error)
     {
         await SendFormAsync(button: null);
-        Assert.Contains(error, Assert.Single(Texts("form [role=alert]")), StringComparison.Ordinal);
+        Assert.Contains(error, Assert.Single(GetTexts("form [role=alert]")), StringComparison.Ordinal);
     }
 
     /// <summary>
@@ -142,7 +142,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     public async Task ConfirmAsync(string label, string question, string? within = null)
     {
         await ClickAsync(label, within);
-        Assert.Contains(question, Assert.Single(Texts("dialog")), StringComparison.Ordinal);
+        Assert.Contains(question, Assert.Single(GetTexts("dialog")), StringComparison.Ordinal);
         await SubmitAsync();
     }
 
@@ -151,11 +151,11 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     {
         // Repeat until no new components appear, because loading data can render components that load their own.
         LiveComponent[] loaded = [];
-        while (await _root.InvokeAsync(() => _state.Live.Except(loaded).Any()))
+        while (await _root.InvokeAsync(() => _state.LiveComponents.Except(loaded).Any()))
         {
             await _root.InvokeAsync(() =>
             {
-                loaded = [.. _state.Live];
+                loaded = [.. _state.LiveComponents];
                 return _state.RefreshAsync();
             });
         }
@@ -234,7 +234,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
         await _state.OnCircuitOpenedAsync(circuit: null!, TestContext.Current.CancellationToken);
     }
 
-    private async Task ActAsync(Func<Task> action)
+    private async Task RunAndWaitForRenderAsync(Func<Task> action)
     {
         var path = Path;
         await _root.InvokeAsync(action);
@@ -249,7 +249,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     }
 
     private Task SendFormAsync(string? button) =>
-        ActAsync(() =>
+        RunAndWaitForRenderAsync(() =>
         {
             var buttons = ActiveContainer
                 .QuerySelectorAll("[type=submit]")

@@ -4,7 +4,7 @@ namespace Actors.Api.Tests.StaffConsole;
 public sealed class MeetingsConsoleTests(ConsoleHost host)
 {
     [Fact]
-    public async Task Meeting_CreatedWithInvitations_IsListedAndClosed()
+    public async Task Meeting_CanBeCreatedWithInvitationsListedAndClosed()
     {
         await using var page = await host.OpenAsync("/console/meetings");
         await page.ClickAsync("New meeting");
@@ -12,7 +12,7 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         await page.FillAsync("Start", "2099-05-06T10:00");
         await page.FillAsync("To have at hand", "Passport\nContract");
         await page.SubmitAsync();
-        Assert.Equal("Passport, Contract", page.Value("To have at hand"));
+        Assert.Equal("Passport, Contract", page.GetDefinitionValue("To have at hand"));
 
         await page.ClickAsync("Invite people");
         await page.FillAsync("People", "Marie Dupont <marie@example.org>\nOmar omar@");
@@ -33,7 +33,7 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
     }
 
     [Fact]
-    public async Task Server_AddedWithAWrongSecret_IsCorrectedDrainedAndRemoved()
+    public async Task BbbServer_AddedWithAWrongSecret_CanBeCorrectedDrainedAndRemoved()
     {
         await using var page = await host.OpenAsync("/console/meetings/servers");
         await page.ClickAsync("Add server");
@@ -45,7 +45,7 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         page.ShouldShow("The secret is wrong.");
 
         await page.ClickAsync("Change", within: "bbb-2");
-        Assert.Equal("", page.Field("Secret").GetAttribute("value"));
+        Assert.Equal("", page.FindField("Secret").GetAttribute("value"));
         await page.FillAsync("Secret", host.Bbb.Secret);
         await page.FillAsync("Weight", "2.5");
         await page.SubmitAsync();

@@ -16,7 +16,7 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
         await page.ClickAsync("Parents 6/B");
         await page.ConfirmAsync("Remove", "Remove omar from the group Parents 6/B?", within: "omar");
 
-        Assert.Equal(["ada", "grace"], page.Texts("tbody a").Order(StringComparer.Ordinal));
+        Assert.Equal(["ada", "grace"], page.GetTexts("tbody a").Order(StringComparer.Ordinal));
         Assert.Equal(2, (int?)Assert.Single(await host.ListAsync("/api/push/groups?search=Parents"))["members"]);
 
         async Task FillNewGroupAsync()
@@ -28,21 +28,24 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
     }
 
     [Fact]
-    public async Task Notification_ToAGroup_IsPreviewedSentAndExplainsWhyItDidNotArrive()
+    public async Task Notification_SentToAGroupWithoutDevices_ShowsWhyItWasNotDelivered()
     {
         await host.PutAsync("/api/groups/teachers/members", new { users = new[] { "lina", "tom" } });
         await using var page = await host.OpenAsync("/console/notifications/write");
         await page.SelectAsync("To", "Group teachers");
         await page.FillAsync("Title", "School closed");
         await page.FillAsync("Text", "No classes on Monday.");
-        Assert.Equal(["No classes on Monday.", "People in this group: 2."], page.Texts("[aria-labelledby=preview] p"));
-        Assert.True(page.Field("Send it to everybody in teachers").HasAttribute("required"));
+        Assert.Equal(
+            ["No classes on Monday.", "People in this group: 2."],
+            page.GetTexts("[aria-labelledby=preview] p")
+        );
+        Assert.True(page.FindField("Send it to everybody in teachers").HasAttribute("required"));
 
         await page.CheckAsync("Send it to everybody in teachers");
         await page.SubmitAsync();
 
-        Assert.Equal(["School closed"], page.Texts("h1"));
-        await page.RefreshUntilAsync(() => page.Value("State") == "sent · 2 people");
+        Assert.Equal(["School closed"], page.GetTexts("h1"));
+        await page.RefreshUntilAsync(() => page.GetDefinitionValue("State") == "sent · 2 people");
         await page.ClickAsync("lina");
         page.ShouldHaveRow("School closed", "No device was registered then.");
         Assert.Equal(

@@ -31,7 +31,7 @@ public sealed class PermitsConsoleTests(ConsoleHost host)
     }
 
     [Fact]
-    public async Task Schedule_ThatDeletesPermits_AsksBeforeItRuns()
+    public async Task RunSchedule_ThatDeletesPermits_AsksForConfirmation()
     {
         await using var page = await host.OpenAsync("/console/permits/schedules");
 
@@ -42,7 +42,7 @@ public sealed class PermitsConsoleTests(ConsoleHost host)
         );
 
         await page.RefreshUntilAsync(() =>
-            page.Texts("[aria-label='Clearing expired permits'] details dd")
+            page.GetTexts("[aria-label='Clearing expired permits'] details dd")
                 .Any(run => run.StartsWith("succeeded", StringComparison.Ordinal))
         );
     }
@@ -57,10 +57,10 @@ public sealed class PermitsConsoleTests(ConsoleHost host)
         );
 
         page.ShouldHaveRow(key, "first day of the permit missing");
-        Assert.Empty(page.Texts("tbody button"));
+        Assert.Empty(page.GetTexts("tbody button"));
         await page.ClickAsync("Schedules");
         page.ShouldShow("Monthly reports");
-        Assert.Empty(page.Texts("main button"));
+        Assert.Empty(page.GetTexts("main button"));
     }
 
     private async Task<string> OpenAlertAsync(int number)

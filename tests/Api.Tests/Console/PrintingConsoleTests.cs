@@ -4,7 +4,7 @@ namespace Actors.Api.Tests.StaffConsole;
 public sealed class PrintingConsoleTests(ConsoleHost host)
 {
     [Fact]
-    public async Task Member_AddedLimitedAndRemoved_HasTheQuotaThatWasSet()
+    public async Task Member_CanBeAddedGivenAQuotaAndRemoved()
     {
         const string Search = "/api/print/members/search?search=9000017";
         await using var page = await host.OpenAsync("/console/print/members");
@@ -49,7 +49,7 @@ public sealed class PrintingConsoleTests(ConsoleHost host)
     }
 
     [Fact]
-    public async Task File_AtTheHelpDesk_ShowsItsPinAndIsRemoved()
+    public async Task HelpDesk_CanShowAFilesPinAndRemoveTheFile()
     {
         await host.PostAsync("/api/print/members", new { surname = "Lefèvre", unionNumber = "8000042" });
         var file = await host.PostAsync(
@@ -77,7 +77,7 @@ public sealed class PrintingConsoleTests(ConsoleHost host)
         await page.RefreshUntilAsync(() => page.Shows("thesis.pdf"));
 
         await page.ClickAsync("Show PIN", within: "thesis.pdf");
-        Assert.Equal(pin, page.Value("PIN"));
+        Assert.Equal(pin, page.GetDefinitionValue("PIN"));
         await page.ClickAsync("Close");
 
         await page.ConfirmAsync("Remove", "Remove “thesis.pdf”", within: "thesis.pdf");
@@ -92,7 +92,7 @@ public sealed class PrintingConsoleTests(ConsoleHost host)
         await page.ClickAsync("Add with a token");
         await page.FillAsync("Name", "Basement");
         await page.SubmitAsync();
-        Assert.StartsWith("act_", Assert.Single(page.Texts(".copyable code")), StringComparison.Ordinal);
+        Assert.StartsWith("act_", Assert.Single(page.GetTexts(".copyable code")), StringComparison.Ordinal);
 
         await page.ClickAsync("Rename", within: "Basement");
         await page.FillAsync("Name", "East wing");
@@ -101,7 +101,7 @@ public sealed class PrintingConsoleTests(ConsoleHost host)
         Assert.Contains("East wing", await ListTerminalsAsync());
 
         await page.ConfirmAsync("Remove", "Remove “East wing”?", within: "East wing");
-        Assert.Empty(page.Texts(".copyable"));
+        Assert.Empty(page.GetTexts(".copyable"));
         Assert.DoesNotContain("East wing", await ListTerminalsAsync());
     }
 

@@ -55,7 +55,7 @@ internal sealed class SampleData
     /// <summary>
     /// Fills in a route template with sample IDs. Always appends <c>?id=</c>, which the person and group pages need.
     /// </summary>
-    public string PathOf(string template)
+    public string FillRoute(string template)
     {
         var segments = template.Split('/').Select(segment => segment.StartsWith('{') ? _routeValues[segment] : segment);
         return $"{string.Join('/', segments)}?id={Name}";

@@ -8,7 +8,7 @@ namespace Actors.Api.Tests.StaffConsole;
 [Collection(nameof(ConsoleHost))]
 public sealed class ShellTests(ConsoleHost host)
 {
-    public static TheoryData<string> Templates =>
+    public static TheoryData<string> RouteTemplates =>
         [
             .. typeof(ConsoleState)
                 .Assembly.GetTypes()
@@ -17,21 +17,24 @@ public sealed class ShellTests(ConsoleHost host)
         ];
 
     [Theory]
-    [MemberData(nameof(Templates))]
+    [MemberData(nameof(RouteTemplates))]
     public async Task Page_ForAnAdministrator_RendersInEnglishAndFrench(string template)
     {
-        var path = (await host.GetSamplesAsync()).PathOf(template);
+        var path = (await host.GetSamplesAsync()).FillRoute(template);
 
         await using var english = await host.OpenAsync(path, "en");
         await using var french = await host.OpenAsync(path, "fr");
 
         Assert.All([english, french], page =>
         {
-            Assert.Empty(page.Texts("[role=alert]"));
-            Assert.NotEmpty(Assert.Single(page.Texts("h1")));
+            Assert.Empty(page.GetTexts("[role=alert]"));
+            Assert.NotEmpty(Assert.Single(page.GetTexts("h1")));
         });
         Assert.False(english.Shows("This page is restricted"));
-        Assert.NotEqual(Assert.Single(english.Texts("main[lang=en]")), Assert.Single(french.Texts("main[lang=fr]")));
+        Assert.NotEqual(
+            Assert.Single(english.GetTexts("main[lang=en]")),
+            Assert.Single(french.GetTexts("main[lang=fr]"))
+        );
     }
 
     [Fact]
@@ -41,9 +44,9 @@ public sealed class ShellTests(ConsoleHost host)
         var program = await host.SignInWithScopesAsync(Scopes.PushUser);
         var unrestricted = new List<string>();
 
-        foreach (var template in Templates.Select(row => row.Data))
+        foreach (var template in RouteTemplates.Select(row => row.Data))
         {
-            await using var page = await host.OpenAsync(samples.PathOf(template), user: program);
+            await using var page = await host.OpenAsync(samples.FillRoute(template), user: program);
             if (!page.Shows("This page is restricted"))
             {
                 unrestricted.Add(template);
@@ -69,13 +72,13 @@ public sealed class ShellTests(ConsoleHost host)
         var user = await host.SignInWithScopesAsync(Role.All.Single(known => known.Name == role).Grants);
         await using var start = await host.OpenAsync("/console", user: user);
 
-        Assert.Equal($"Start, {entries}", string.Join(", ", start.Texts("#menu a")));
-        Assert.Equal(entries, string.Join(", ", start.Texts("a.card strong")));
-        foreach (var entry in MenuGroup.For(Caller.From(user)).SelectMany(group => group.Entries))
+        Assert.Equal($"Start, {entries}", string.Join(", ", start.GetTexts("#menu a")));
+        Assert.Equal(entries, string.Join(", ", start.GetTexts("a.card strong")));
+        foreach (var entry in MenuGroup.GetVisibleGroups(Caller.From(user)).SelectMany(group => group.Entries))
         {
             await using var page = await host.OpenAsync($"/console/{entry.Path}", user: user);
             Assert.False(page.Shows("This page is restricted"), entry.Path);
-            Assert.Empty(page.Texts("[role=alert]"));
+            Assert.Empty(page.GetTexts("[role=alert]"));
         }
     }
 
@@ -86,8 +89,8 @@ public sealed class ShellTests(ConsoleHost host)
     {
         await using var page = await host.OpenAsync(path, "ru");
 
-        Assert.Equal([title], page.Texts($"main[lang={language}] h1"));
-        Assert.Contains("Главная", page.Texts("#menu a"));
+        Assert.Equal([title], page.GetTexts($"main[lang={language}] h1"));
+        Assert.Contains("Главная", page.GetTexts("#menu a"));
     }
 
     [Fact]
@@ -95,6 +98,6 @@ public sealed class ShellTests(ConsoleHost host)
     {
         await using var page = await host.OpenAsync("/console/webhooks/unknown", "fr");
 
-        Assert.Contains("n’existe pas", Assert.Single(page.Texts("[role=alert]")), StringComparison.Ordinal);
+        Assert.Contains("n’existe pas", Assert.Single(page.GetTexts("[role=alert]")), StringComparison.Ordinal);
     }
 }

@@ -4,7 +4,7 @@ namespace Actors.Api.Tests.StaffConsole;
 public sealed class TallyingConsoleTests(ConsoleHost host)
 {
     [Fact]
-    public async Task Campaign_CreatedAndConfigured_HasItsLimitAndAReaderAtAGate()
+    public async Task Campaign_CanBeCreatedWithACapacityGatesAndAReader()
     {
         await using var page = await host.OpenAsync("/console/campaigns");
         await page.ClickAsync("New campaign");
@@ -24,7 +24,7 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
         await page.FillAsync("Name", "Paul");
         await page.SelectAsync("Gate", "South");
         await page.SubmitAsync();
-        Assert.StartsWith("http://localhost/", Assert.Single(page.Texts("dialog code")), StringComparison.Ordinal);
+        Assert.StartsWith("http://localhost/", Assert.Single(page.GetTexts("dialog code")), StringComparison.Ordinal);
         await page.ClickAsync("Close");
         page.ShouldHaveRow("Paul", "South", "Not opened yet");
 
@@ -47,7 +47,7 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
         await page.SubmitInvalidAsync("Enter a name.");
         await page.FillAsync("Name", "Grace Hopper");
         await page.SubmitAsync();
-        Assert.Equal("grace@example.org", page.Value("Email"));
+        Assert.Equal("grace@example.org", page.GetDefinitionValue("Email"));
 
         await page.ClickAsync("People");
         page.ShouldHaveRow("Grace Hopper", "Expected");
@@ -58,14 +58,14 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
     }
 
     [Fact]
-    public async Task Attendee_ScanUndoneAndCodeRevoked_ChangesTheNextScanOutcome()
+    public async Task UndoingAScanOrRevokingACode_ChangesTheNextScanOutcome()
     {
         var campaign = await SampleEvent.CreateAsync(host, "undo");
         await campaign.ScanAsync();
         await using var page = await host.OpenAsync($"/console/campaigns/undo/people/{campaign.Certificate}");
 
         await page.ConfirmAsync("Undo", "Undo this entry?");
-        Assert.Equal("Expected", page.Value("Status"));
+        Assert.Equal("Expected", page.GetDefinitionValue("Status"));
         Assert.Equal("first", await campaign.ScanAsync());
 
         await page.ConfirmAsync("Revoke", "Revoke the code of Ada Lovelace?");
@@ -78,10 +78,10 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
     {
         var campaign = await SampleEvent.CreateAsync(host, "live");
         await using var page = await host.OpenAsync("/console/campaigns/live", "fr");
-        Assert.Equal("0 sur 1", page.Value("Déjà venus"));
+        Assert.Equal("0 sur 1", page.GetDefinitionValue("Déjà venus"));
 
         await campaign.ScanAsync();
-        await page.PollUntilAsync(() => page.Value("Déjà venus") == "1 sur 1");
+        await page.PollUntilAsync(() => page.GetDefinitionValue("Déjà venus") == "1 sur 1");
     }
 
     [Fact]
@@ -100,7 +100,7 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
     }
 
     [Fact]
-    public async Task Import_WithARefusedRow_PreviewsThenSavesAndMailsTheOthers()
+    public async Task Import_WithAnInvalidRow_PreviewsSavesAndEmailsTheValidRows()
     {
         await host.PutAsync("/api/campaigns/gala", new { name = "Gala" });
         await using var page = await host.OpenAsync("/console/campaigns/gala/import");
@@ -113,7 +113,7 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
         Assert.Empty(await host.ListAsync("/api/campaigns/gala/certificates"));
 
         await page.SubmitAsync();
-        Assert.Equal(("1", "1"), (page.Value("New"), page.Value("Refused")));
+        Assert.Equal(("1", "1"), (page.GetDefinitionValue("New"), page.GetDefinitionValue("Refused")));
 
         await page.ClickAsync("Print or send the codes");
         await page.ClickAsync("Write the mail");
@@ -124,6 +124,6 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
             (string?)Assert.Single(await host.ListAsync("/api/campaigns/gala/mails"))["email"]
         );
         await page.ClickAsync("Stop sending");
-        Assert.Equal("1", page.Value("Not sent yet"));
+        Assert.Equal("1", page.GetDefinitionValue("Not sent yet"));
     }
 }

@@ -16,7 +16,7 @@ public sealed class CacheControlTests(TallyApi api) : IClassFixture<TallyApi>
         "GET /terminal",
     ];
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task EveryRoute_ExceptThePublicOnes_IsNoStore()
@@ -57,7 +57,7 @@ public sealed class CacheControlTests(TallyApi api) : IClassFixture<TallyApi>
         using var request = new HttpRequestMessage(new HttpMethod(method), path);
         request.Headers.Authorization = token is null ? null : new AuthenticationHeaderValue("Bearer", token);
         request.Content = method is "GET" ? null : JsonContent.Create(new { });
-        using var response = await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, Stop);
+        using var response = await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, Cancel);
         return response.Headers.CacheControl is { NoStore: true };
     }
 }

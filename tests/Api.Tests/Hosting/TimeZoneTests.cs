@@ -8,7 +8,7 @@ public sealed class TimeZoneTests
     public async Task Timestamp_WithoutAnOffset_UsesTheConfiguredZoneAndMustBeIso8601()
     {
         await using var api = new ApiFactory { Settings = { ["Permits:TimeZone"] = "Asia/Tokyo" } };
-        using var staff = api.CreateClientWith();
+        using var staff = api.CreateClientWithToken();
         var dossier = new SampleDossier().WithDates(starts: null, ends: null);
         var certificate = Guid.NewGuid();
         await SendAsync("PUT /api/campaigns/fair", """{"name":"Fair"}""");

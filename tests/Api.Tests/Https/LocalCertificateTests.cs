@@ -12,13 +12,13 @@ public sealed class LocalCertificateTests : IDisposable
     );
     private readonly string _folder = Directory.CreateTempSubdirectory("actors-https-").FullName;
     private readonly FakeTimeProvider _time = new(TimeProvider.System.GetUtcNow());
-    private MachineNames _names = s_names;
+    private MachineNames _currentMachineNames = s_names;
 
     [Fact]
-    public void Current_FirstUse_IsSignedByTheStoredAuthority()
+    public void Certificate_OnFirstUse_IsSignedByTheStoredAuthority()
     {
         using var certificate = CreateCertificate();
-        using var chain = Chain(certificate);
+        using var chain = CreateChain(certificate);
 
         Assert.True(
             chain.Build(certificate.Current),
@@ -31,7 +31,7 @@ public sealed class LocalCertificateTests : IDisposable
 
     [Fact]
     [UnsupportedOSPlatform("windows")]
-    public void Current_KeyFile_IsAccessibleOnlyToItsOwner()
+    public void KeyFile_IsAccessibleOnlyToItsOwner()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows has no Unix file modes.");
         using var certificate = CreateCertificate();
@@ -44,12 +44,12 @@ public sealed class LocalCertificateTests : IDisposable
     }
 
     [Fact]
-    public void Current_AddressOfAPrivateNetworkChanges_KeepsTheAuthority()
+    public void Certificate_WhenAPrivateIpAddressChanges_KeepsTheAuthority()
     {
         using var certificate = CreateCertificate();
         var before = certificate.Current;
         var authority = File.ReadAllText(certificate.AuthorityPath);
-        _names = s_names with { Addresses = [IPAddress.Parse("10.3.4.5")] };
+        _currentMachineNames = s_names with { Addresses = [IPAddress.Parse("10.3.4.5")] };
         _time.Advance(TimeSpan.FromMinutes(1));
 
         Assert.NotEqual(before.Thumbprint, certificate.Current.Thumbprint);
@@ -58,12 +58,12 @@ public sealed class LocalCertificateTests : IDisposable
     }
 
     [Fact]
-    public void Current_NameOutsideTheConstraints_CreatesANewAuthority()
+    public void Certificate_ForANameOutsideTheConstraints_GetsANewAuthority()
     {
         using var certificate = CreateCertificate();
         Assert.NotNull(certificate.Current);
         var authority = File.ReadAllText(certificate.AuthorityPath);
-        _names = s_names with { Dns = ["elsewhere.example.org"] };
+        _currentMachineNames = s_names with { Dns = ["elsewhere.example.org"] };
         _time.Advance(TimeSpan.FromMinutes(1));
 
         Assert.True(certificate.Current.MatchesHostname("elsewhere.example.org"));
@@ -71,7 +71,7 @@ public sealed class LocalCertificateTests : IDisposable
     }
 
     [Fact]
-    public void Current_NearExpiry_IsRenewed()
+    public void Certificate_NearExpiry_IsRenewed()
     {
         using var certificate = CreateCertificate();
         var before = certificate.Current;
@@ -81,13 +81,13 @@ public sealed class LocalCertificateTests : IDisposable
     }
 
     [Fact]
-    public void Current_AfterARestart_ComesFromTheSameAuthority()
+    public void Certificate_AfterARestart_ComesFromTheSameAuthority()
     {
         using var first = CreateCertificate();
         Assert.NotNull(first.Current);
         var authority = File.ReadAllText(first.AuthorityPath);
         using var second = CreateCertificate();
-        using var chain = Chain(second);
+        using var chain = CreateChain(second);
 
         Assert.True(chain.Build(second.Current));
         Assert.Equal(authority, File.ReadAllText(first.AuthorityPath));
@@ -114,7 +114,7 @@ public sealed class LocalCertificateTests : IDisposable
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
-    private static X509Chain Chain(LocalCertificate certificate)
+    private static X509Chain CreateChain(LocalCertificate certificate)
     {
         Assert.NotNull(certificate.Current);
         return new X509Chain
@@ -128,5 +128,6 @@ public sealed class LocalCertificateTests : IDisposable
         };
     }
 
-    private LocalCertificate CreateCertificate() => new(new LocalAuthority(_folder, _time), () => _names, _time);
+    private LocalCertificate CreateCertificate() =>
+        new(new LocalAuthority(_folder, _time), () => _currentMachineNames, _time);
 }

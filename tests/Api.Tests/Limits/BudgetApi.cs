@@ -14,7 +14,7 @@ public sealed class BudgetApi : IAsyncLifetime
 
     public ApiServer Api { get; private set; } = null!;
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     public async ValueTask InitializeAsync()
     {
@@ -24,7 +24,7 @@ public sealed class BudgetApi : IAsyncLifetime
             services.AddSingleton(_ => new NegotiationLimiter(TimeSpan.FromDays(1)))
         );
         using var staff = Api.CreateClient();
-        using var response = await staff.PutAsJsonAsync("/api/campaigns/fair".ToUri(), new { name = "Fair" }, Stop);
+        using var response = await staff.PutAsJsonAsync("/api/campaigns/fair".ToUri(), new { name = "Fair" }, Cancel);
         response.EnsureSuccessStatusCode();
     }
 
@@ -37,7 +37,7 @@ public sealed class BudgetApi : IAsyncLifetime
             enable_tallying = true,
             validity_end = validityEnd,
         };
-        var response = await staff.PostAsJsonAsync("/qrcode/fair/save-reader".ToUri(), reader, Stop);
+        var response = await staff.PostAsJsonAsync("/qrcode/fair/save-reader".ToUri(), reader, Cancel);
         return (string)(await TallyCampaign.ReadDataAsync(response))["uuid"]!;
     }
 

@@ -21,7 +21,7 @@ internal sealed class GuessClock
     }
 
     /// <summary>Expires all failed attempts so far.</summary>
-    public void ForgetGuesses() => _clock.Advance(2 * AttemptTable.Window);
+    public void ExpireFailedAttempts() => _clock.Advance(2 * AttemptTable.Window);
 
     private sealed class NoDelayClock : TimeProvider
     {

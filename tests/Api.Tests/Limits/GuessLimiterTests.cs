@@ -12,70 +12,104 @@ public sealed class GuessLimiterTests
 
     private readonly FakeTimeProvider _time = new();
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Wait_ManyFailedAttempts_BlocksThatAddressUntilTheyExpire()
+    public async Task RateLimit_AfterManyFailedAttempts_BlocksTheAddressUntilTheyExpire()
     {
         using var limiter = CreateLimiter(new LimitsOptions { Misses = 3 });
-        await FailAttemptAsync(limiter, From("192.0.2.1"), 3);
+        await FailAttemptAsync(limiter, CreateRequestFrom("192.0.2.1"), 3);
 
-        var wait = await limiter.GetRetryAfterAsync(s_kind, limiter.GetRequester(From("192.0.2.1"), s_kind), Stop);
+        var wait = await limiter.GetRetryAfterAsync(
+            s_kind,
+            limiter.GetRequester(CreateRequestFrom("192.0.2.1"), s_kind),
+            Cancel
+        );
         Assert.NotNull(wait);
-        Assert.Null(await limiter.GetRetryAfterAsync(s_kind, limiter.GetRequester(From("192.0.2.2"), s_kind), Stop));
         Assert.Null(
-            await limiter.GetRetryAfterAsync(GuessKind.Pins, limiter.GetRequester(From("192.0.2.1"), s_kind), Stop)
+            await limiter.GetRetryAfterAsync(
+                s_kind,
+                limiter.GetRequester(CreateRequestFrom("192.0.2.2"), s_kind),
+                Cancel
+            )
+        );
+        Assert.Null(
+            await limiter.GetRetryAfterAsync(
+                GuessKind.Pins,
+                limiter.GetRequester(CreateRequestFrom("192.0.2.1"), s_kind),
+                Cancel
+            )
         );
 
         _time.Advance(wait.Value);
-        Assert.Null(await limiter.GetRetryAfterAsync(s_kind, limiter.GetRequester(From("192.0.2.1"), s_kind), Stop));
+        Assert.Null(
+            await limiter.GetRetryAfterAsync(
+                s_kind,
+                limiter.GetRequester(CreateRequestFrom("192.0.2.1"), s_kind),
+                Cancel
+            )
+        );
     }
 
     [Fact]
-    public async Task Wait_AddressesOfOneIPv6Network_CountAsOne()
+    public async Task RateLimit_AddressesOfOneIPv6Network_CountAsOne()
     {
         using var limiter = CreateLimiter(new LimitsOptions { Misses = 2 });
-        await FailAttemptAsync(limiter, From("2001:db8:1:2::1"), 1);
-        await FailAttemptAsync(limiter, From("2001:db8:1:2:ffff::9"), 1);
+        await FailAttemptAsync(limiter, CreateRequestFrom("2001:db8:1:2::1"), 1);
+        await FailAttemptAsync(limiter, CreateRequestFrom("2001:db8:1:2:ffff::9"), 1);
 
         Assert.NotNull(
-            await limiter.GetRetryAfterAsync(s_kind, limiter.GetRequester(From("2001:db8:1:2::77"), s_kind), Stop)
+            await limiter.GetRetryAfterAsync(
+                s_kind,
+                limiter.GetRequester(CreateRequestFrom("2001:db8:1:2::77"), s_kind),
+                Cancel
+            )
         );
         Assert.Null(
-            await limiter.GetRetryAfterAsync(s_kind, limiter.GetRequester(From("2001:db8:1:3::1"), s_kind), Stop)
+            await limiter.GetRetryAfterAsync(
+                s_kind,
+                limiter.GetRequester(CreateRequestFrom("2001:db8:1:3::1"), s_kind),
+                Cancel
+            )
         );
     }
 
     [Fact]
-    public async Task Wait_TokenWithTheScope_IsNeverRefusedAndOthersAreCountedByTheirToken()
+    public async Task RateLimit_ExemptsTokensWithTheScope_AndCountsOtherTokensSeparately()
     {
         using var limiter = CreateLimiter(new LimitsOptions { Misses = 2 });
-        await FailAttemptAsync(limiter, From("192.0.2.1", "staff", Scopes.TallyRead), 10);
-        await FailAttemptAsync(limiter, From("192.0.2.1", "printer", Scopes.PrintFileSend), 1);
-        await FailAttemptAsync(limiter, From("192.0.2.9", "printer", Scopes.PrintFileSend), 1);
+        await FailAttemptAsync(limiter, CreateRequestFrom("192.0.2.1", "staff", Scopes.TallyRead), 10);
+        await FailAttemptAsync(limiter, CreateRequestFrom("192.0.2.1", "printer", Scopes.PrintFileSend), 1);
+        await FailAttemptAsync(limiter, CreateRequestFrom("192.0.2.9", "printer", Scopes.PrintFileSend), 1);
 
         Assert.Null(
             await limiter.GetRetryAfterAsync(
                 s_kind,
-                limiter.GetRequester(From("192.0.2.1", "staff", Scopes.TallyRead), s_kind),
-                Stop
+                limiter.GetRequester(CreateRequestFrom("192.0.2.1", "staff", Scopes.TallyRead), s_kind),
+                Cancel
             )
         );
         Assert.NotNull(
             await limiter.GetRetryAfterAsync(
                 s_kind,
-                limiter.GetRequester(From("192.0.2.5", "printer", Scopes.PrintFileSend), s_kind),
-                Stop
+                limiter.GetRequester(CreateRequestFrom("192.0.2.5", "printer", Scopes.PrintFileSend), s_kind),
+                Cancel
             )
         );
-        Assert.Null(await limiter.GetRetryAfterAsync(s_kind, limiter.GetRequester(From("192.0.2.1"), s_kind), Stop));
+        Assert.Null(
+            await limiter.GetRetryAfterAsync(
+                s_kind,
+                limiter.GetRequester(CreateRequestFrom("192.0.2.1"), s_kind),
+                Cancel
+            )
+        );
     }
 
     [Fact]
     public async Task Attempt_ConcurrentFloodFromOneCaller_IsLimitedWhileInFlight()
     {
         using var limiter = CreateLimiter(new LimitsOptions { Misses = 10 });
-        var caller = limiter.GetRequester(From("192.0.2.1"), s_kind);
+        var caller = limiter.GetRequester(CreateRequestFrom("192.0.2.1"), s_kind);
         var evaluated = 0;
 
         await Task.WhenAll(
@@ -93,7 +127,7 @@ public sealed class GuessLimiterTests
                             return false;
                         },
                         static found => !found,
-                        Stop
+                        Cancel
                     )
                 )
         );
@@ -102,7 +136,7 @@ public sealed class GuessLimiterTests
     }
 
     [Fact]
-    public async Task Attempt_OnATargetThatManyAddressesTried_IsDelayedByAtMostTwoSeconds()
+    public async Task Attempt_OnATargetGuessedFromManyIpAddresses_IsDelayedByAtMostTwoSeconds()
     {
         using var limiter = CreateLimiter(new LimitsOptions());
         for (var i = 0; i < 5; i++)
@@ -128,22 +162,22 @@ public sealed class GuessLimiterTests
     private static Task<GuessResult<bool>> AttemptAsync(GuessLimiter limiter, string address) =>
         limiter.EvaluateAsync(
             s_kind,
-            limiter.GetRequester(From(address), s_kind),
+            limiter.GetRequester(CreateRequestFrom(address), s_kind),
             target: "4711",
             () => Task.FromResult(false),
             static found => !found,
-            Stop
+            Cancel
         );
 
     private static async Task FailAttemptAsync(GuessLimiter limiter, HttpContext context, int times)
     {
         for (var i = 0; i < times; i++)
         {
-            await limiter.RecordFailureAsync(s_kind, limiter.GetRequester(context, s_kind), Stop);
+            await limiter.RecordFailureAsync(s_kind, limiter.GetRequester(context, s_kind), Cancel);
         }
     }
 
-    private static DefaultHttpContext From(string address, string? token = null, string scope = "")
+    private static DefaultHttpContext CreateRequestFrom(string address, string? token = null, string scope = "")
     {
         var context = new DefaultHttpContext { Connection = { RemoteIpAddress = IPAddress.Parse(address) } };
         if (token is not null)

@@ -7,19 +7,19 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
     private const string Surname = "LOVELACE";
     private const string Number = "4711";
 
-    private static readonly int s_pinMisses = new PrintingOptions().PinMisses;
+    private static readonly int s_maxWrongPins = new PrintingOptions().PinMisses;
 
     private readonly ApiServer _api;
     private readonly HttpClient _staff;
 
     public GuessTests(GuessApi fixture)
     {
-        fixture.Clock.ForgetGuesses();
+        fixture.Clock.ExpireFailedAttempts();
         _api = fixture.Server;
         _staff = _api.CreateClient();
     }
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     public void Dispose() => _staff.Dispose();
 
@@ -28,14 +28,14 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
     {
         using var stranger = _api.CreateClientFrom("192.0.2.2");
         await GuessUntilRateLimitedAsync(
-            i => stranger.GetAsync($"/print/is_union_member?surname={Surname}&number={i}".ToUri(), Stop),
+            i => stranger.GetAsync($"/print/is_union_member?surname={Surname}&number={i}".ToUri(), Cancel),
             HttpStatusCode.NotFound
         );
 
         // The correct number is rejected too. Otherwise, an attacker could keep guessing until one succeeded.
         using var right = await stranger.GetAsync(
             $"/print/is_union_member?surname={Surname}&number={Number}".ToUri(),
-            Stop
+            Cancel
         );
         await AssertRateLimitedAsync(right);
         using var file = await RegisterAsync(stranger);
@@ -44,11 +44,11 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
         // error, as "this person is a member".
         using var bot = await stranger.GetAsync(
             $"/print/is_union_member?surname={Surname}&number={Number}&v=1".ToUri(),
-            Stop
+            Cancel
         );
         Assert.Equal(
             (HttpStatusCode.TooManyRequests, "false"),
-            (bot.StatusCode, await bot.Content.ReadAsStringAsync(Stop))
+            (bot.StatusCode, await bot.Content.ReadAsStringAsync(Cancel))
         );
         Assert.NotNull(bot.Headers.RetryAfter);
 
@@ -66,12 +66,12 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
         await GuessUntilRateLimitedAsync(
             async i =>
             {
-                using var right = await stranger.GetAsync($"/print/file/{pin}".ToUri(), Stop);
-                return await stranger.GetAsync($"/print/file/GUES{i:00}".ToUri(), Stop);
+                using var right = await stranger.GetAsync($"/print/file/{pin}".ToUri(), Cancel);
+                return await stranger.GetAsync($"/print/file/GUES{i:00}".ToUri(), Cancel);
             },
             HttpStatusCode.NotFound
         );
-        using var after = await stranger.GetAsync($"/print/file/{pin}".ToUri(), Stop);
+        using var after = await stranger.GetAsync($"/print/file/{pin}".ToUri(), Cancel);
         await AssertRateLimitedAsync(after);
     }
 
@@ -84,32 +84,32 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
         {
             using var stranger = _api.CreateClientFrom(address);
             await GuessUntilRateLimitedAsync(
-                i => stranger.GetAsync($"/print/file/GUES{i:00}".ToUri(), Stop),
+                i => stranger.GetAsync($"/print/file/GUES{i:00}".ToUri(), Cancel),
                 HttpStatusCode.NotFound
             );
         }
 
         using var phone = _api.CreateClientFrom("192.0.2.9");
-        using var nameless = await phone.GetAsync($"/print/file/{pin}".ToUri(), Stop);
+        using var nameless = await phone.GetAsync($"/print/file/{pin}".ToUri(), Cancel);
         await AssertRateLimitedAsync(nameless);
-        using var wrong = await phone.GetAsync($"/print/file/{pin}?surname=Byron".ToUri(), Stop);
+        using var wrong = await phone.GetAsync($"/print/file/{pin}?surname=Byron".ToUri(), Cancel);
         await AssertRateLimitedAsync(wrong);
-        using var right = await phone.GetAsync($"/print/file/{pin}?surname=Lovelace".ToUri(), Stop);
+        using var right = await phone.GetAsync($"/print/file/{pin}?surname=Lovelace".ToUri(), Cancel);
         Assert.Equal(HttpStatusCode.OK, right.StatusCode);
-        using var page = await phone.GetAsync($"/api/print/files/{pin}?surname=lovelace".ToUri(), Stop);
+        using var page = await phone.GetAsync($"/api/print/files/{pin}?surname=lovelace".ToUri(), Cancel);
         Assert.Equal(HttpStatusCode.OK, page.StatusCode);
 
-        using var created = await _staff.PostAsJsonAsync("/api/print/terminals", new { name = "Hall" }, Stop);
+        using var created = await _staff.PostAsJsonAsync("/api/print/terminals", new { name = "Hall" }, Cancel);
         await using var terminal = await WindowsTerminal.ConnectAsync(
             _api.BaseAddress,
             (string)(await created.ReadJsonAsync())["token"]!,
-            Stop
+            Cancel
         );
-        var qrToken = (string)(await terminal.ReadUntilAsync("qr_token", Stop))["qr_token"]!;
+        var qrToken = (string)(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"]!;
         using var unnamed = await phone.PostAsJsonAsync(
             "/print/qr",
             new { qr_token = qrToken, files = new[] { pin } },
-            Stop
+            Cancel
         );
         await AssertRateLimitedAsync(unnamed);
         using var printed = await phone.PostAsJsonAsync(
@@ -120,7 +120,7 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
                 files = new[] { pin },
                 surname = "Lovelace",
             },
-            Stop
+            Cancel
         );
         Assert.Equal(HttpStatusCode.OK, printed.StatusCode);
     }
@@ -129,17 +129,17 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
     public async Task PinGuessing_FromATerminalsAddress_DoesNotLockOutTheTerminal()
     {
         using var anyone = _api.CreateClient(admin: false);
-        using var created = await _staff.PostAsJsonAsync("/api/print/terminals", new { name = "Hall" }, Stop);
+        using var created = await _staff.PostAsJsonAsync("/api/print/terminals", new { name = "Hall" }, Cancel);
         using var terminal = _api.CreateClient(admin: false);
         terminal.DefaultRequestHeaders.Authorization = new("Bearer", (string)(await created.ReadJsonAsync())["token"]!);
 
         var allowedGuesses = await GuessUntilRateLimitedAsync(
-            i => anyone.GetAsync($"/print/file/GUESS{i % 10}", Stop),
+            i => anyone.GetAsync($"/print/file/GUESS{i % 10}", Cancel),
             HttpStatusCode.NotFound
         );
 
-        Assert.Equal(s_pinMisses, allowedGuesses);
-        using var atTerminal = await terminal.GetAsync("/print/file/GUESSX", Stop);
+        Assert.Equal(s_maxWrongPins, allowedGuesses);
+        using var atTerminal = await terminal.GetAsync("/print/file/GUESSX", Cancel);
         Assert.Equal(HttpStatusCode.NotFound, atTerminal.StatusCode);
     }
 
@@ -149,12 +149,15 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
         using var anyone = _api.CreateClient(admin: false);
         using var registered = await RegisterAsync(anyone);
         var pin = (string)(await registered.ReadJsonAsync())["pin"]!;
-        using var deleted = await anyone.DeleteAsync($"/print/file/{pin}?surname={Surname}&number={Number}", Stop);
+        using var deleted = await anyone.DeleteAsync($"/print/file/{pin}?surname={Surname}&number={Number}", Cancel);
         deleted.EnsureSuccessStatusCode();
 
-        for (var i = 0; i < 2 * s_pinMisses; i++)
+        for (var i = 0; i < 2 * s_maxWrongPins; i++)
         {
-            using var gone = await anyone.GetAsync($"/print/file/{(i % 2 == 0 ? pin : pin.ToLowerInvariant())}", Stop);
+            using var gone = await anyone.GetAsync(
+                $"/print/file/{(i % 2 == 0 ? pin : pin.ToLowerInvariant())}",
+                Cancel
+            );
             Assert.Equal(HttpStatusCode.NotFound, gone.StatusCode);
         }
     }
@@ -165,38 +168,38 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
         using var put = await _staff.PutAsJsonAsync(
             "/api/dossiers/123-456789",
             new SampleDossier().WithDates(new DateOnly(2026, 1, 1), new DateOnly(2100, 1, 1)).Json,
-            Stop
+            Cancel
         );
         put.EnsureSuccessStatusCode();
         using var stranger = _api.CreateClientFrom("192.0.2.10");
         await GuessUntilRateLimitedAsync(
-            i => CheckAsync(stranger, $"1980-{1 + (i / 28):00}-{1 + (i % 28):00}"),
+            i => CheckPermitAsync(stranger, $"1980-{1 + (i / 28):00}-{1 + (i % 28):00}"),
             HttpStatusCode.OK
         );
 
         // The limit applies to all permit checks from this address, so another permit is rejected too.
-        using var another = await stranger.GetAsync("/api/v1/apt_validity_check/456790/1990-12-10".ToUri(), Stop);
+        using var another = await stranger.GetAsync("/api/v1/apt_validity_check/456790/1990-12-10".ToUri(), Cancel);
         await AssertRateLimitedAsync(another);
         using var employer = _api.CreateClientFrom("192.0.2.11");
-        using var seen = await CheckAsync(employer, "1990-12-10");
+        using var seen = await CheckPermitAsync(employer, "1990-12-10");
         Assert.Equal((HttpStatusCode.OK, "valid"), (seen.StatusCode, (string)(await seen.ReadJsonAsync())["status"]!));
     }
 
     [Fact]
-    public async Task TokenWithTheScope_IsNeverLockedOut()
+    public async Task StaffToken_AfterManyFailedLookups_IsNotRateLimited()
     {
         for (var i = 0; i < 400; i++)
         {
             using var permit = await _staff.GetAsync(
                 $"/api/v1/apt_validity_check/{700_000 + i}/1990-12-10".ToUri(),
-                Stop
+                Cancel
             );
             Assert.Equal(HttpStatusCode.OK, permit.StatusCode);
-            using var pin = await _staff.GetAsync($"/print/file/GU{i:0000}".ToUri(), Stop);
+            using var pin = await _staff.GetAsync($"/print/file/GU{i:0000}".ToUri(), Cancel);
             Assert.Equal(HttpStatusCode.NotFound, pin.StatusCode);
             using var member = await _staff.GetAsync(
                 $"/print/is_union_member?surname=Nobody{i}&number={i}".ToUri(),
-                Stop
+                Cancel
             );
             Assert.Equal(HttpStatusCode.NotFound, member.StatusCode);
         }
@@ -226,13 +229,13 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
     {
         Assert.True(
             response.StatusCode == HttpStatusCode.TooManyRequests,
-            $"{response.StatusCode}: {await response.Content.ReadAsStringAsync(Stop)}"
+            $"{response.StatusCode}: {await response.Content.ReadAsStringAsync(Cancel)}"
         );
         Assert.True(response.Headers.RetryAfter?.Delta > TimeSpan.Zero);
     }
 
-    private static Task<HttpResponseMessage> CheckAsync(HttpClient client, string birthDate) =>
-        client.GetAsync($"/api/v1/apt_validity_check/456789/{birthDate}".ToUri(), Stop);
+    private static Task<HttpResponseMessage> CheckPermitAsync(HttpClient client, string birthDate) =>
+        client.GetAsync($"/api/v1/apt_validity_check/456789/{birthDate}".ToUri(), Cancel);
 
     private static Task<HttpResponseMessage> RegisterAsync(HttpClient client) =>
         client.PostAsJsonAsync(
@@ -244,7 +247,7 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
                 filename = "a.pdf",
                 options = new { },
             },
-            Stop
+            Cancel
         );
 
     private static async Task<string> UploadAsync(HttpClient client)
@@ -256,7 +259,7 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
             Headers = { ContentType = new("application/pdf") },
         };
         using var body = new MultipartFormDataContent { { part, "file", "a.pdf" } };
-        using var uploaded = await client.PostAsync($"/print/file/{pin}".ToUri(), body, Stop);
+        using var uploaded = await client.PostAsync($"/print/file/{pin}".ToUri(), body, Cancel);
         Assert.Equal(HttpStatusCode.OK, uploaded.StatusCode);
         return pin;
     }
@@ -274,7 +277,7 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
             using var added = await staff.PostAsJsonAsync(
                 "/api/print/members",
                 new { surname = Surname, unionNumber = Number },
-                Stop
+                Cancel
             );
             added.EnsureSuccessStatusCode();
         }

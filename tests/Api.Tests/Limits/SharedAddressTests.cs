@@ -11,11 +11,11 @@ public sealed class SharedAddressTests : IClassFixture<SharedAddressTests.Fixtur
 
     public SharedAddressTests(Fixture fixture)
     {
-        fixture.Clock.ForgetGuesses();
+        fixture.Clock.ExpireFailedAttempts();
         _api = fixture.Api;
     }
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task KnownReader_AtARateLimitedAddress_IsServedOnEveryRoute()
@@ -26,72 +26,75 @@ public sealed class SharedAddressTests : IClassFixture<SharedAddressTests.Fixtur
         HttpStatusCode[] expected = [HttpStatusCode.NotFound, HttpStatusCode.NotFound, HttpStatusCode.TooManyRequests];
         foreach (var status in expected)
         {
-            Assert.Equal(status, await StatusAsync(campaign, $"/pointage/configuration?uuid={Guid.NewGuid()}"));
+            Assert.Equal(status, await GetStatusAsync(campaign, $"/pointage/configuration?uuid={Guid.NewGuid()}"));
         }
 
-        Assert.Equal(HttpStatusCode.OK, await StatusAsync(campaign, $"/pointage/configuration?uuid={reader}"));
-        Assert.Equal(HttpStatusCode.OK, await StatusAsync(campaign, $"/pointage/certificates?uuid={reader}"));
-        Assert.Equal(HttpStatusCode.OK, await StatusAsync(campaign, $"/qrcode/{campaign.Slug}/open-reader/{reader}"));
+        Assert.Equal(HttpStatusCode.OK, await GetStatusAsync(campaign, $"/pointage/configuration?uuid={reader}"));
+        Assert.Equal(HttpStatusCode.OK, await GetStatusAsync(campaign, $"/pointage/certificates?uuid={reader}"));
         Assert.Equal(
             HttpStatusCode.OK,
-            await StatusAsync(campaign, (await campaign.GetLinksAsync(certificate)).Picture.PathAndQuery)
+            await GetStatusAsync(campaign, $"/qrcode/{campaign.Slug}/open-reader/{reader}")
         );
-        await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.Scan(certificate) }, since = 0 });
+        Assert.Equal(
+            HttpStatusCode.OK,
+            await GetStatusAsync(campaign, (await campaign.GetShortCodeAndQrUrlAsync(certificate)).Picture.PathAndQuery)
+        );
+        await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.CreateScan(certificate) }, since = 0 });
     }
 
     [Fact]
-    public async Task Code_ManyWrongCodesAtOneReader_LimitsOnlyThatReader()
+    public async Task ShortCodes_ManyWrongOnesFromOneReader_RateLimitOnlyThatReader()
     {
         using var campaign = await _api.NewCampaignAsync();
         var clumsy = await campaign.NewReaderAsync();
         var other = await campaign.NewReaderAsync();
-        var (code, _) = await campaign.GetLinksAsync(await campaign.NewCertificateAsync());
+        var (code, _) = await campaign.GetShortCodeAndQrUrlAsync(await campaign.NewCertificateAsync());
         HttpStatusCode[] expected = [HttpStatusCode.NotFound, HttpStatusCode.NotFound, HttpStatusCode.TooManyRequests];
         foreach (var status in expected)
         {
-            Assert.Equal(status, await StatusAsync(campaign, $"/pointage/code/00000000?uuid={clumsy}"));
+            Assert.Equal(status, await GetStatusAsync(campaign, $"/pointage/code/00000000?uuid={clumsy}"));
         }
 
         // A correct code is rejected too. Otherwise, an attacker could keep guessing until one succeeded.
         Assert.Equal(
             HttpStatusCode.TooManyRequests,
-            await StatusAsync(campaign, $"/pointage/code/{code}?uuid={clumsy}")
+            await GetStatusAsync(campaign, $"/pointage/code/{code}?uuid={clumsy}")
         );
-        Assert.Equal(HttpStatusCode.OK, await StatusAsync(campaign, $"/pointage/code/{code}?uuid={other}"));
-        Assert.Equal(HttpStatusCode.OK, await StatusAsync(campaign, $"/pointage/configuration?uuid={clumsy}"));
+        Assert.Equal(HttpStatusCode.OK, await GetStatusAsync(campaign, $"/pointage/code/{code}?uuid={other}"));
+        Assert.Equal(HttpStatusCode.OK, await GetStatusAsync(campaign, $"/pointage/configuration?uuid={clumsy}"));
     }
 
     [Fact]
     public async Task Get_WithManyWrongTokens_Returns429WithRetryAfterExceptOnPublicRoutes()
     {
-        using var client = _api.CreateClientWith("act_wrong");
-        await client.GetAsync("/api/tokens".ToUri(), Stop);
-        await client.GetAsync("/api/tokens".ToUri(), Stop);
-        using var response = await client.GetAsync("/api/tokens".ToUri(), Stop);
+        using var client = _api.CreateClientWithToken("act_wrong");
+        await client.GetAsync("/api/tokens".ToUri(), Cancel);
+        await client.GetAsync("/api/tokens".ToUri(), Cancel);
+        using var response = await client.GetAsync("/api/tokens".ToUri(), Cancel);
 
         await response.ShouldBeProblemAsync(HttpStatusCode.TooManyRequests, "too_many_misses");
         Assert.True(response.Headers.RetryAfter!.Delta > TimeSpan.Zero);
-        Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/healthz".ToUri(), Stop)).StatusCode);
+        Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/healthz".ToUri(), Cancel)).StatusCode);
     }
 
     [Fact]
-    public async Task Keys_TooManyUnknownCampaigns_AreRefusedWhileKnownOnesAreServed()
+    public async Task GetCampaignKeys_AfterManyUnknownSlugs_RateLimitsOnlyUnknownSlugs()
     {
         using var campaign = await _api.NewCampaignAsync();
         var statuses = new List<int>();
 
         foreach (var slug in (string[])["a1", "a2", "a3", campaign.Slug])
         {
-            using var response = await campaign.Page.GetAsync($"/api/campaigns/{slug}/keys".ToUri(), Stop);
+            using var response = await campaign.AnonymousClient.GetAsync($"/api/campaigns/{slug}/keys".ToUri(), Cancel);
             statuses.Add((int)response.StatusCode);
         }
 
         Assert.Equal([404, 404, 429, 200], statuses);
     }
 
-    private static async Task<HttpStatusCode> StatusAsync(TallyCampaign campaign, string path)
+    private static async Task<HttpStatusCode> GetStatusAsync(TallyCampaign campaign, string path)
     {
-        using var response = await campaign.Page.GetAsync(path.ToUri(), Stop);
+        using var response = await campaign.AnonymousClient.GetAsync(path.ToUri(), Cancel);
         Assert.Equal(response.StatusCode == HttpStatusCode.TooManyRequests, response.Headers.RetryAfter is not null);
         return response.StatusCode;
     }

@@ -16,7 +16,7 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
     private readonly List<UnfinishedRequest> _requests = [];
     private readonly List<ClientWebSocket> _sockets = [];
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
@@ -28,17 +28,21 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
     [InlineData("/qrcode/fair/tally/{0}", null)]
     public async Task Sync_UnknownReader_IsRefusedBeforeTheBodyEnds(string path, int? declaredBytes)
     {
-        await StartAsync(string.Format(CultureInfo.InvariantCulture, path, Guid.NewGuid()), declaredBytes, 10);
+        await StartUnfinishedRequestAsync(
+            string.Format(CultureInfo.InvariantCulture, path, Guid.NewGuid()),
+            declaredBytes,
+            10
+        );
 
         Assert.Equal([HttpStatusCode.NotFound], await WaitForStatusesAsync(1));
     }
 
     [Fact]
-    public async Task Sync_EndedReader_IsRefusedBeforeTheBodyEnds()
+    public async Task Sync_FromAnExpiredReader_IsRefusedBeforeTheBodyEnds()
     {
         var reader = await server.CreateReaderAsync(validityEnd: "2020-01-01T00:00:00Z");
 
-        await StartAsync($"/pointage/?uuid={reader}", 8 * MiB, 10);
+        await StartUnfinishedRequestAsync($"/pointage/?uuid={reader}", 8 * MiB, 10);
 
         Assert.Equal([HttpStatusCode.Forbidden], await WaitForStatusesAsync(1));
     }
@@ -48,7 +52,7 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
     [InlineData("/api/print/printers", null, MiB)]
     public async Task Post_LargeBodyWithoutCredential_IsRefusedBeforeItEnds(string path, int? declared, int sent)
     {
-        await StartAsync(path, declared, sent);
+        await StartUnfinishedRequestAsync(path, declared, sent);
 
         Assert.Equal([HttpStatusCode.RequestEntityTooLarge], await WaitForStatusesAsync(1));
     }
@@ -56,14 +60,14 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
     [Theory]
     [InlineData(8 * MiB, 10)]
     [InlineData(null, 7 * MiB)]
-    public async Task Sync_OneReaderOverItsShare_IsRefusedWhileOthersAreServed(int? declaredBytes, int sentBytes)
+    public async Task Sync_OneReaderOverItsMemoryLimit_IsRefusedWhileOthersAreServed(int? declaredBytes, int sentBytes)
     {
         var greedy = await server.CreateReaderAsync();
         var honest = await server.CreateReaderAsync();
 
         for (var i = 0; i < 12; i++)
         {
-            await StartAsync($"/pointage/?uuid={greedy}", declaredBytes, sentBytes);
+            await StartUnfinishedRequestAsync($"/pointage/?uuid={greedy}", declaredBytes, sentBytes);
         }
 
         AssertUnavailable(await WaitForStatusesAsync(3));
@@ -85,13 +89,13 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
             var reader = await server.CreateReaderAsync();
             for (var i = 0; i < 8; i++)
             {
-                await StartAsync($"/pointage/?uuid={reader}", 8 * MiB, 32 << 10);
+                await StartUnfinishedRequestAsync($"/pointage/?uuid={reader}", 8 * MiB, 32 << 10);
             }
         }
 
         for (var i = 0; i < 8; i++)
         {
-            await StartAsync("/api/notifications", 8 * MiB, 32 << 10, ApiFactory.AdminToken);
+            await StartUnfinishedRequestAsync("/api/notifications", 8 * MiB, 32 << 10, ApiFactory.AdminToken);
         }
 
         AssertUnavailable(await WaitForStatusesAsync(8));
@@ -102,7 +106,7 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Hub_UnfinishedMessagesOverTheShare_CloseTheirConnections()
+    public async Task Hub_UnfinishedMessagesOverTheCallersMemoryLimit_CloseTheirConnections()
     {
         var reader = await server.CreateReaderAsync();
         var closings = new List<Task<string>>();
@@ -115,19 +119,19 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
             await SendAsync(socket, new string(' ', 1_000_000));
         }
 
-        var first = await Task.WhenAny(closings).WaitAsync(s_timeout, Stop);
+        var first = await Task.WhenAny(closings).WaitAsync(s_timeout, Cancel);
         Assert.Contains("unavailable: ", await first, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Hub_CallsOverTheShare_AreRefused()
+    public async Task Hub_CallsOverTheCallersMemoryLimit_AreRefused()
     {
         var reader = await server.CreateReaderAsync();
         var socket = await ConnectAsync($"/hubs/readers?reader={reader}");
         await SendAsync(socket, """{"protocol":"json","version":1}""" + '\u001e');
         for (var i = 0; i < 10; i++)
         {
-            await StartAsync($"/pointage/?uuid={reader}", 7 * MiB, 32 << 10);
+            await StartUnfinishedRequestAsync($"/pointage/?uuid={reader}", 7 * MiB, 32 << 10);
         }
 
         // Nine requests hold 63 MiB of the reader's 64 MiB limit, and the tenth is rejected. The remaining 1 MiB is
@@ -148,11 +152,11 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
         using var client = server.Api.CreateClient(admin: false);
         for (var i = 0; i < 1_000; i++)
         {
-            using var response = await client.PostAsync(route, null, Stop);
+            using var response = await client.PostAsync(route, null, Cancel);
             Assert.Equal(HttpStatusCode.OK, response.StatusCode);
         }
 
-        using var excess = await client.PostAsync(route, null, Stop);
+        using var excess = await client.PostAsync(route, null, Cancel);
 
         Assert.Equal(HttpStatusCode.ServiceUnavailable, excess.StatusCode);
     }
@@ -174,9 +178,12 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
     public async Task Batch_RowThatNeverEnds_EndsTheBatchAtThatRow(string type, string start, string filler)
     {
         using var staff = server.Api.CreateClient();
-        using var body = TallyCampaign.Json(start + string.Concat(Enumerable.Repeat(filler, 2 * MiB)), type);
+        using var body = TallyCampaign.CreateJsonContent(
+            start + string.Concat(Enumerable.Repeat(filler, 2 * MiB)),
+            type
+        );
 
-        using var response = await staff.PostAsync("/api/campaigns/fair/certificates".ToUri(), body, Stop);
+        using var response = await staff.PostAsync("/api/campaigns/fair/certificates".ToUri(), body, Cancel);
 
         var report = await response.ReadJsonAsync();
         Assert.False((bool)report["complete"]!);
@@ -190,7 +197,7 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
     {
         try
         {
-            await socket.SendAsync(Encoding.UTF8.GetBytes(text), WebSocketMessageType.Text, endOfMessage: true, Stop);
+            await socket.SendAsync(Encoding.UTF8.GetBytes(text), WebSocketMessageType.Text, endOfMessage: true, Cancel);
         }
         catch (WebSocketException)
         {
@@ -204,7 +211,7 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
         var buffer = new byte[4_096];
         while (true)
         {
-            var received = await socket.ReceiveAsync(buffer, Stop);
+            var received = await socket.ReceiveAsync(buffer, Cancel);
             var text = Encoding.UTF8.GetString(buffer, 0, received.Count);
             if (
                 received.MessageType == WebSocketMessageType.Close
@@ -227,11 +234,16 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
     {
         var socket = new ClientWebSocket();
         _sockets.Add(socket);
-        await socket.ConnectAsync(new Uri($"ws://{server.Api.BaseAddress.Authority}{path}"), Stop);
+        await socket.ConnectAsync(new Uri($"ws://{server.Api.BaseAddress.Authority}{path}"), Cancel);
         return socket;
     }
 
-    private async Task StartAsync(string path, int? declaredBytes, int sentBytes, string? token = null) =>
+    private async Task StartUnfinishedRequestAsync(
+        string path,
+        int? declaredBytes,
+        int sentBytes,
+        string? token = null
+    ) =>
         _requests.Add(
             await UnfinishedRequest.StartAsync(new Uri(server.Api.BaseAddress, path), declaredBytes, sentBytes, token)
         );
@@ -240,15 +252,15 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
         await Task.WhenEach(_requests.Select(request => request.Status))
             .Take(count)
             .Select((Task<HttpStatusCode> response, CancellationToken _) => new ValueTask<HttpStatusCode>(response))
-            .ToListAsync(Stop)
+            .ToListAsync(Cancel)
             .AsTask()
-            .WaitAsync(s_timeout, Stop);
+            .WaitAsync(s_timeout, Cancel);
 
     private async Task<HttpStatusCode> SyncAsync(string reader, int padding)
     {
         using var page = server.Api.CreateClient(admin: false);
-        using var body = TallyCampaign.Json(new string(' ', padding) + """{"events":[]}""");
-        using var response = await page.PostAsync($"/pointage/?uuid={reader}".ToUri(), body, Stop);
+        using var body = TallyCampaign.CreateJsonContent(new string(' ', padding) + """{"events":[]}""");
+        using var response = await page.PostAsync($"/pointage/?uuid={reader}".ToUri(), body, Cancel);
         return response.StatusCode;
     }
 }

@@ -5,9 +5,9 @@ namespace Actors.Api.Tests.Limits;
 /// </summary>
 public sealed class UnknownKeyTests(UnknownKeyTests.UnlimitedApi api) : IClassFixture<UnknownKeyTests.UnlimitedApi>
 {
-    private const int Requests = 400;
+    private const int RequestCount = 400;
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     /// <summary>
     /// Requests each path with many made-up IDs. {0} is replaced by a new UUID, {1} by a new six-character code, and
@@ -24,21 +24,21 @@ public sealed class UnknownKeyTests(UnknownKeyTests.UnlimitedApi api) : IClassFi
     [InlineData("/qrcode/fair/get-certificate/{0}", true)]
     [InlineData("/api/dossiers/1-{2}", true)]
     [InlineData("/api/notifications/{1}", true)]
-    public async Task Get_ManyUnknownKeys_LeaveFewActivations(string path, bool needsToken)
+    public async Task Get_ManyUnknownIds_LeavesFewGrainsActive(string path, bool needsToken)
     {
-        using var client = needsToken ? api.CreateClientWith() : api.CreateClient();
+        using var client = needsToken ? api.CreateClientWithToken() : api.CreateClient();
         var management = api.Services.GetRequiredService<IGrainFactory>().GetGrain<IManagementGrain>(0);
-        var before = await management.GetTotalActivationCount(Stop);
+        var before = await management.GetTotalActivationCount(Cancel);
 
-        for (var i = 1; i <= Requests; i++)
+        for (var i = 1; i <= RequestCount; i++)
         {
             var code = new string(Random.Shared.GetItems("ACDEFHJKMNPRTVWXY".AsSpan(), 6));
             var address = string.Format(CultureInfo.InvariantCulture, path, Guid.NewGuid(), code, i);
-            using var response = await client.GetAsync(address.ToUri(), Stop);
+            using var response = await client.GetAsync(address.ToUri(), Cancel);
             Assert.Contains((int)response.StatusCode, (int[])[401, 404]);
         }
 
-        Assert.InRange(await management.GetTotalActivationCount(Stop) - before, int.MinValue, Requests / 2);
+        Assert.InRange(await management.GetTotalActivationCount(Cancel) - before, int.MinValue, RequestCount / 2);
     }
 
     /// <summary>An API without the failed-attempt limit, which simulates an attacker with many IP addresses.</summary>

@@ -2,18 +2,18 @@ namespace Actors.Api.Tests.Mail;
 
 public sealed class MailPreviewTests(SharedApiFactory api)
 {
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("", "text/html", "<strong>nº 567890</strong>")]
     [InlineData("?format=text", "text/plain", "Subject: Erreur sur votre APT Work In France nº 567890")]
     public async Task Get_Template_IsFilledInWithAnExample(string query, string type, string expected)
     {
-        using var client = api.CreateClientWith(await CreateTokenAsync("permits.read"));
-        using var response = await client.GetAsync($"/api/mails/alert-103/preview{query}".ToUri(), Stop);
+        using var client = api.CreateClientWithToken(await CreateTokenAsync("permits.read"));
+        using var response = await client.GetAsync($"/api/mails/alert-103/preview{query}".ToUri(), Cancel);
 
         Assert.Equal((HttpStatusCode.OK, type), (response.StatusCode, response.Content.Headers.ContentType?.MediaType));
-        Assert.Contains(expected, await response.Content.ReadAsStringAsync(Stop), StringComparison.Ordinal);
+        Assert.Contains(expected, await response.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
         Assert.Contains(
             "sandbox",
             Assert.Single(response.Headers.GetValues("Content-Security-Policy")),
@@ -31,30 +31,30 @@ public sealed class MailPreviewTests(SharedApiFactory api)
         string expected
     )
     {
-        using var client = api.CreateClientWith();
-        using var response = await client.GetAsync($"/api/mails/{path}".ToUri(), Stop);
+        using var client = api.CreateClientWithToken();
+        using var response = await client.GetAsync($"/api/mails/{path}".ToUri(), Cancel);
 
         Assert.Equal(status, response.StatusCode);
-        Assert.Contains(expected, await response.Content.ReadAsStringAsync(Stop), StringComparison.Ordinal);
+        Assert.Contains(expected, await response.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task Get_TokenWithoutTheScope_IsForbidden()
     {
-        using var client = api.CreateClientWith(await CreateTokenAsync("tally.read"));
-        using var response = await client.GetAsync("/api/mails/alert-103/preview".ToUri(), Stop);
+        using var client = api.CreateClientWithToken(await CreateTokenAsync("tally.read"));
+        using var response = await client.GetAsync("/api/mails/alert-103/preview".ToUri(), Cancel);
 
         Assert.Equal(HttpStatusCode.Forbidden, response.StatusCode);
     }
 
     private async Task<string> CreateTokenAsync(string scope)
     {
-        using var admin = api.CreateClientWith();
+        using var admin = api.CreateClientWithToken();
         using var response = await admin.PostAsJsonAsync(
             "/api/tokens".ToUri(),
             new { name = scope, scopes = new[] { scope } },
-            Stop
+            Cancel
         );
-        return (string)(await response.Content.ReadFromJsonAsync<JsonNode>(Stop))!["token"]!;
+        return (string)(await response.Content.ReadFromJsonAsync<JsonNode>(Cancel))!["token"]!;
     }
 }

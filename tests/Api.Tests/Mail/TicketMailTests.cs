@@ -6,7 +6,7 @@ namespace Actors.Api.Tests.Mail;
 /// <summary>Tests ticket emails end to end, from importing the attendees to delivery at a real SMTP server.</summary>
 public sealed class TicketMailTests(TicketMailTests.Servers shared) : IClassFixture<TicketMailTests.Servers>
 {
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public Task Mailing_WithAnAccentedDomain_DeliversAllEmails() => DeliverAccentedDomainAsync(shared.Api, shared.Smtp);
@@ -58,7 +58,10 @@ public sealed class TicketMailTests(TicketMailTests.Servers shared) : IClassFixt
             ["a@müller.example", "b@müller.example", "c@пример.example", "d@example.org", "e'e@example.org"],
             await ReadRecipientsAsync(shared.Smtp, deliverable.Length)
         );
-        var failures = await campaign.Staff.GetFromJsonAsync<JsonNode>(Route(campaign, "mails?failed=true"), Stop);
+        var failures = await campaign.StaffClient.GetFromJsonAsync<JsonNode>(
+            GetCampaignPath(campaign, "mails?failed=true"),
+            Cancel
+        );
         Assert.Equal(invalid.Length, (int)failures!["total"]!);
     }
 
@@ -73,9 +76,12 @@ public sealed class TicketMailTests(TicketMailTests.Servers shared) : IClassFixt
         Assert.Equal((1, 1), await SendAsync(campaign));
 
         Assert.Equal(["good@example.org"], await ReadRecipientsAsync(shared.Smtp, 1));
-        var failures = await campaign.Staff.GetFromJsonAsync<JsonNode>(Route(campaign, "mails?failed=true"), Stop);
+        var failures = await campaign.StaffClient.GetFromJsonAsync<JsonNode>(
+            GetCampaignPath(campaign, "mails?failed=true"),
+            Cancel
+        );
         Assert.Equal("bad@example.org", (string?)Assert.Single(failures!["items"]!.AsArray())!["email"]);
-        await campaign.Staff.WaitForFindingAsync("CodeMailer");
+        await campaign.StaffClient.WaitForFindingAsync("CodeMailer");
     }
 
     [Fact]
@@ -85,16 +91,16 @@ public sealed class TicketMailTests(TicketMailTests.Servers shared) : IClassFixt
         using var campaign = await api.NewCampaignAsync();
         await AddAttendeesAsync(campaign, "good@example.org");
         var queue = api.Services.GetRequiredService<MailStore>();
-        await queue.EnqueueAsync("bad", "{}"u8.ToArray(), DateTimeOffset.UnixEpoch, Stop);
+        await queue.EnqueueAsync("bad", "{}"u8.ToArray(), DateTimeOffset.UnixEpoch, Cancel);
 
         Assert.Equal((1, 0), await SendAsync(campaign));
 
         Assert.Equal(["good@example.org"], await ReadRecipientsAsync(shared.Smtp, 1));
-        Assert.Equal(MailState.Failed, (await queue.ReadAsync("bad", Stop))!.State);
+        Assert.Equal(MailState.Failed, (await queue.ReadAsync("bad", Cancel))!.State);
     }
 
     [Fact]
-    public async Task Status_WhenTicketEmailsMakeNoProgress_HasAFinding()
+    public async Task StatusPage_WhenTicketEmailsAreStuck_ReportsAProblem()
     {
         await using var api = CreateApi(port: 25);
         api.Settings["Mail:Enabled"] = "false";
@@ -102,19 +108,23 @@ public sealed class TicketMailTests(TicketMailTests.Servers shared) : IClassFixt
         await AddAttendeesAsync(campaign, "ada@example.org");
         await StartMailingAsync(campaign);
 
-        var status = await campaign.Staff.GetUntilAsync("/api/status", report => report["stored"] is not null);
+        var status = await campaign.StaffClient.GetUntilAsync("/api/status", report => report["stored"] is not null);
         Assert.Equal(1, (int?)status["stored"]!["ticketMails"]?["waiting"]);
         Assert.Equal(0, (int?)status["stored"]!["ticketMails"]?["overdue"]);
 
         await api.ExecuteSqlAsync($"UPDATE tally_letter SET revised_at = revised_at - {TimeSpan.TicksPerHour}");
-        await campaign.Staff.WaitForFindingAsync("Ticket emails");
+        await campaign.StaffClient.WaitForFindingAsync("Ticket emails");
     }
 
     private static async Task DeliverAccentedDomainAsync(TallyApi api, MailServer smtp)
     {
         using var campaign = await api.NewCampaignAsync();
         using var file = new ByteArrayContent(Samples.Read("import/mail-idn.csv"));
-        using var imported = await campaign.Staff.PostAsync(Route(campaign, "import").ToUri(), file, Stop);
+        using var imported = await campaign.StaffClient.PostAsync(
+            GetCampaignPath(campaign, "import").ToUri(),
+            file,
+            Cancel
+        );
         imported.EnsureSuccessStatusCode();
 
         Assert.Equal((30, 0), await SendAsync(campaign));
@@ -135,7 +145,8 @@ public sealed class TicketMailTests(TicketMailTests.Servers shared) : IClassFixt
             },
         };
 
-    private static string Route(TallyCampaign campaign, string path) => $"/api/campaigns/{campaign.Slug}/{path}";
+    private static string GetCampaignPath(TallyCampaign campaign, string path) =>
+        $"/api/campaigns/{campaign.Slug}/{path}";
 
     private static async Task AddAttendeesAsync(TallyCampaign campaign, params string[] addresses)
     {
@@ -148,14 +159,18 @@ public sealed class TicketMailTests(TicketMailTests.Servers shared) : IClassFixt
     private static async Task StartMailingAsync(TallyCampaign campaign)
     {
         var letter = new { subject = "Ticket for {name}", text = "Hello {name}" };
-        using var ordered = await campaign.Staff.PostAsJsonAsync(Route(campaign, "mailing"), letter, Stop);
+        using var ordered = await campaign.StaffClient.PostAsJsonAsync(
+            GetCampaignPath(campaign, "mailing"),
+            letter,
+            Cancel
+        );
         ordered.EnsureSuccessStatusCode();
     }
 
     private static async Task<(int Sent, int Failed)> SendAsync(TallyCampaign campaign)
     {
         await StartMailingAsync(campaign);
-        var mailing = await campaign.Staff.GetUntilAsync(Route(campaign, "mailing"), response =>
+        var mailing = await campaign.StaffClient.GetUntilAsync(GetCampaignPath(campaign, "mailing"), response =>
             (int)response["counts"]!["queued"]! == 0
         );
         return ((int)mailing["counts"]!["sent"]!, (int)mailing["counts"]!["failed"]!);

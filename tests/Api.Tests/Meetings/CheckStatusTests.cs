@@ -22,16 +22,16 @@ public sealed class CheckStatusTests(SharedApiFactory shared)
         await using var api = await ApiServer.StartAsync(
             timeouts.Configure,
             [
-                .. ServerSettings("a-good", good, good.Secret),
+                .. BuildServerSettings("a-good", good, good.Secret),
                 "--Bbb:Servers:a-good:Weight=0",
-                .. ServerSettings("b-wrong", good, "another"),
-                .. ServerSettings("c-rolling", good, "the-next"),
+                .. BuildServerSettings("b-wrong", good, "another"),
+                .. BuildServerSettings("c-rolling", good, "the-next"),
                 $"--Bbb:Servers:c-rolling:PreviousSecret={good.Secret}",
-                .. ServerSettings("d-old", old, old.Secret),
-                .. ServerSettings("e-slow", slow, slow.Secret),
-                .. ServerSettings("f-late", late, late.Secret),
-                .. ServerSettings("g-page", page, page.Secret),
-                .. ServerSettings("h-gone", gone, gone.Secret),
+                .. BuildServerSettings("d-old", old, old.Secret),
+                .. BuildServerSettings("e-slow", slow, slow.Secret),
+                .. BuildServerSettings("f-late", late, late.Secret),
+                .. BuildServerSettings("g-page", page, page.Secret),
+                .. BuildServerSettings("h-gone", gone, gone.Secret),
             ]
         );
         using var admin = api.CreateClient();
@@ -110,6 +110,6 @@ public sealed class CheckStatusTests(SharedApiFactory shared)
             .AsArray()
             .ToDictionary(server => (string)server!["name"]!, server => server!, StringComparer.Ordinal);
 
-    private static IEnumerable<string> ServerSettings(string name, BbbDouble server, string secret) =>
+    private static IEnumerable<string> BuildServerSettings(string name, BbbDouble server, string secret) =>
         [$"--Bbb:Servers:{name}:Url={server.Address}", $"--Bbb:Servers:{name}:Secret={secret}"];
 }

@@ -9,9 +9,9 @@ public sealed class ClientLibraryTests(MeetingApi api)
     [Fact]
     public async Task JoinUrls_MatchThoseOfTheLibrary_AndBigBlueButtonAcceptsBoth()
     {
-        var bbb = api.Standalone;
-        var visitor = api.Anonymous;
-        using var created = await api.Admin.PostAsJsonAsync(
+        var bbb = api.StandaloneBbb;
+        var visitor = api.AnonymousClient;
+        using var created = await api.AdminClient.PostAsJsonAsync(
             "/bbb/sha1/meeting/".ToUri(),
             new
             {

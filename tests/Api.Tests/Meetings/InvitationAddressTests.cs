@@ -3,14 +3,14 @@ namespace Actors.Api.Tests.Meetings;
 [Collection(MeetingCollection.Name)]
 public sealed class InvitationAddressTests(MeetingApi api)
 {
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("jo@xn--mller-kva.example")]
     [InlineData("Jo <jo@example.org>")]
     public async Task Invite_WithAnAddressThatPassesValidation_IsQueued(string email)
     {
-        var meeting = await api.CreateAsync();
+        var meeting = await api.CreateMeetingAsync();
 
         var link = new
         {
@@ -19,10 +19,10 @@ public sealed class InvitationAddressTests(MeetingApi api)
             email,
             invite = true,
         };
-        using var response = await api.Admin.PostAsJsonAsync($"{meeting["url"]}links", link, Stop);
+        using var response = await api.AdminClient.PostAsJsonAsync($"{meeting["url"]}links", link, Cancel);
 
         Assert.Equal(HttpStatusCode.OK, response.StatusCode);
-        var attendance = await api.Admin.GetFromJsonAsync<JsonNode>($"{meeting["url"]}attendance", Stop);
+        var attendance = await api.AdminClient.GetFromJsonAsync<JsonNode>($"{meeting["url"]}attendance", Cancel);
         Assert.Single(attendance!["data"]!["invitations"]!.AsArray());
     }
 }

@@ -9,18 +9,18 @@ public sealed class JoinTests(MeetingApi api)
     [Fact]
     public async Task Join_WithoutNames_UsesTheDefaultNames()
     {
-        var meeting = await api.CreateAsync();
-        await api.EnterAsync(meeting["join_user_url"]!);
-        await api.EnterAsync(meeting["join_agent_url"]!);
-        await api.EnterAsync(meeting["join_user_url"]!, "?fullName=%20Ada%20%0A%3Cb%3E");
+        var meeting = await api.CreateMeetingAsync();
+        await api.JoinConferenceAsync(meeting["join_user_url"]!);
+        await api.JoinConferenceAsync(meeting["join_agent_url"]!);
+        await api.JoinConferenceAsync(meeting["join_user_url"]!, "?fullName=%20Ada%20%0A%3Cb%3E");
 
         Assert.Equal([("Usager", "VIEWER"), ("Agent", "MODERATOR"), ("Ada <b>", "VIEWER")], GetParticipants(meeting));
     }
 
     [Fact]
-    public async Task Join_WhenTheMeetingHasNames_IgnoresTheQueryName()
+    public async Task Join_WhenTheMeetingSetsParticipantNames_IgnoresTheNameInTheUrl()
     {
-        var meeting = await api.CreateAsync(
+        var meeting = await api.CreateMeetingAsync(
             new
             {
                 name = "RDV",
@@ -29,8 +29,8 @@ public sealed class JoinTests(MeetingApi api)
                 agent_full_name = "Guichet 4",
             }
         );
-        await api.EnterAsync(meeting["join_user_url"]!, "?fullName=Ada");
-        await api.EnterAsync(meeting["join_agent_url"]!, "?fullName=Ada");
+        await api.JoinConferenceAsync(meeting["join_user_url"]!, "?fullName=Ada");
+        await api.JoinConferenceAsync(meeting["join_agent_url"]!, "?fullName=Ada");
 
         Assert.Equal([("Zoé", "VIEWER"), ("Guichet 4", "MODERATOR")], GetParticipants(meeting));
     }
@@ -38,20 +38,20 @@ public sealed class JoinTests(MeetingApi api)
     [Fact]
     public async Task IsRunning_IsTrueWhileOccupied_AndAllowsAnyOrigin()
     {
-        var meeting = await api.CreateAsync();
+        var meeting = await api.CreateMeetingAsync();
         Assert.False((bool)await api.ReadAsync(meeting["is_running_url"]!));
-        await api.EnterAsync(meeting["join_agent_url"]!);
+        await api.JoinConferenceAsync(meeting["join_agent_url"]!);
 
         await api.WaitForRunningAsync(meeting, running: true);
         using var request = new HttpRequestMessage(HttpMethod.Get, (string)meeting["is_running_url"]!)
         {
             Headers = { { "Origin", "https://portal.example.org" } },
         };
-        using var response = await api.Anonymous.SendAsync(request, Cancel);
+        using var response = await api.AnonymousClient.SendAsync(request, Cancel);
         Assert.Equal("*", response.Headers.GetValues("Access-Control-Allow-Origin").Single());
         Assert.NotNull((string?)(await api.ReadAsync(meeting["url"]!))["last_time_running"]);
 
-        await api.Standalone.EndAsync((string)meeting["guid"]!);
+        await api.StandaloneBbb.EndAsync((string)meeting["guid"]!);
         await api.WaitForRunningAsync(meeting, running: false);
         Assert.NotNull((string?)(await api.ReadAsync(meeting["url"]!))["last_time_running"]);
     }
@@ -59,14 +59,14 @@ public sealed class JoinTests(MeetingApi api)
     [Fact]
     public async Task Join_AfterTheConferenceEnded_RecreatesIt()
     {
-        var meeting = await api.CreateAsync();
-        var first = await api.EnterAsync(meeting["join_user_url"]!);
-        await api.Standalone.EndAsync((string)meeting["guid"]!);
+        var meeting = await api.CreateMeetingAsync();
+        var first = await api.JoinConferenceAsync(meeting["join_user_url"]!);
+        await api.StandaloneBbb.EndAsync((string)meeting["guid"]!);
 
-        var second = await api.EnterAsync(meeting["join_user_url"]!);
+        var second = await api.JoinConferenceAsync(meeting["join_user_url"]!);
 
         Assert.NotEqual(GetCreateTime(first), GetCreateTime(second));
-        using var old = await api.Anonymous.GetAsync(first, Cancel);
+        using var old = await api.AnonymousClient.GetAsync(first, Cancel);
         Assert.Contains(
             "mismatchCreateTimeParam",
             await old.Content.ReadAsStringAsync(Cancel),
@@ -85,7 +85,7 @@ public sealed class JoinTests(MeetingApi api)
                 not_before = "01/07/2127 10:00",
             }
         );
-        var meeting = await api.CreateAsync(
+        var meeting = await api.CreateMeetingAsync(
             new
             {
                 name = "RDV",
@@ -94,8 +94,8 @@ public sealed class JoinTests(MeetingApi api)
             }
         );
 
-        using var jsonResponse = await api.OpenAsync(meeting["join_user_url"]!, "*/*");
-        using var browser = await api.OpenAsync(meeting["join_user_url"]!);
+        using var jsonResponse = await api.RequestJoinLinkAsync(meeting["join_user_url"]!, "*/*");
+        using var browser = await api.RequestJoinLinkAsync(meeting["join_user_url"]!);
 
         Assert.Contains(
             "not_before. A time is ISO 8601",
@@ -124,7 +124,7 @@ public sealed class JoinTests(MeetingApi api)
         string kind
     )
     {
-        var meeting = await api.CreateAsync(
+        var meeting = await api.CreateMeetingAsync(
             new
             {
                 name = "RDV",
@@ -134,8 +134,8 @@ public sealed class JoinTests(MeetingApi api)
             }
         );
 
-        using var jsonResponse = await api.OpenAsync(meeting["join_user_url"]!, "*/*");
-        using var browser = await api.OpenAsync(meeting["join_user_url"]!);
+        using var jsonResponse = await api.RequestJoinLinkAsync(meeting["join_user_url"]!, "*/*");
+        using var browser = await api.RequestJoinLinkAsync(meeting["join_user_url"]!);
 
         await MeetingApi.AssertErrorAsync(jsonResponse, status, kind);
         Assert.Equal((status, "text/html"), (browser.StatusCode, browser.Content.Headers.ContentType!.MediaType));
@@ -151,14 +151,14 @@ public sealed class JoinTests(MeetingApi api)
     [InlineData(BbbFault.Endless)]
     public async Task CreateAndJoin_WhileBigBlueButtonFails_ReturnUnavailableAndThenRecover(BbbFault fault)
     {
-        var meeting = await api.CreateAsync();
+        var meeting = await api.CreateMeetingAsync();
         var id = MeetingApi.NewId();
-        await api.Standalone.EndAsync((string)meeting["guid"]!);
-        api.Standalone.Fault = fault;
+        await api.StandaloneBbb.EndAsync((string)meeting["guid"]!);
+        api.StandaloneBbb.Fault = fault;
         try
         {
             var creating = api.PostAsync(new { name = "RDV", idempotent_id = id });
-            var opening = api.OpenAsync(meeting["join_user_url"]!);
+            var opening = api.RequestJoinLinkAsync(meeting["join_user_url"]!);
             if (fault is BbbFault.Silent)
             {
                 await api.Timeouts.ExpireUntilAsync(() => creating.IsCompleted && opening.IsCompleted);
@@ -166,7 +166,7 @@ public sealed class JoinTests(MeetingApi api)
 
             using var created = await creating;
             using var browser = await opening;
-            using var running = await api.Anonymous.GetAsync((string)meeting["is_running_url"]!, Cancel);
+            using var running = await api.AnonymousClient.GetAsync((string)meeting["is_running_url"]!, Cancel);
 
             await MeetingApi.AssertErrorAsync(created, HttpStatusCode.ServiceUnavailable, "Unavailable");
             Assert.NotNull(created.Headers.RetryAfter);
@@ -183,7 +183,7 @@ public sealed class JoinTests(MeetingApi api)
         }
         finally
         {
-            api.Standalone.Fault = BbbFault.None;
+            api.StandaloneBbb.Fault = BbbFault.None;
             // Time out any background poll that is still waiting for the unresponsive BigBlueButton server.
             api.Timeouts.Expire();
         }
@@ -195,15 +195,15 @@ public sealed class JoinTests(MeetingApi api)
     [Fact]
     public async Task Join_AfterTheServerDiesDuringAMeeting_FailsOverWithTheSameLinks()
     {
-        var meeting = await api.CreateAsync("pool");
-        var first = await api.EnterAsync(meeting["join_agent_url"]!);
+        var meeting = await api.CreateMeetingAsync("pool");
+        var first = await api.JoinConferenceAsync(meeting["join_agent_url"]!);
         await api.WaitForRunningAsync(meeting, running: true);
         var dead = api.Pool.Single(server => server.Address.Port == first.Port);
         await dead.KillAsync();
         try
         {
             var agent = await RetryJoinAsync(meeting["join_agent_url"]!, deadPort: first.Port);
-            var user = await api.EnterAsync(meeting["join_user_url"]!);
+            var user = await api.JoinConferenceAsync(meeting["join_user_url"]!);
 
             Assert.NotEqual(first.Port, agent.Port);
             Assert.Equal(agent.Port, user.Port);
@@ -230,7 +230,7 @@ public sealed class JoinTests(MeetingApi api)
         joined.Query.Split('&').Single(part => part.StartsWith("createTime=", StringComparison.Ordinal));
 
     private (string Name, string Role)[] GetParticipants(JsonNode meeting) =>
-        [.. api.Standalone.Conferences[(string)meeting["guid"]!].People];
+        [.. api.StandaloneBbb.Conferences[(string)meeting["guid"]!].People];
 
     /// <summary>
     /// Retries until the meeting is created. The API returns 503 for a second after a BigBlueButton server fails.
@@ -259,7 +259,7 @@ public sealed class JoinTests(MeetingApi api)
         Uri? conference = null;
         await Eventually.TrueAsync(async () =>
         {
-            using var response = await api.OpenAsync(link);
+            using var response = await api.RequestJoinLinkAsync(link);
             Assert.Contains(
                 response.StatusCode,
                 (HttpStatusCode[])[HttpStatusCode.Redirect, HttpStatusCode.ServiceUnavailable]
@@ -270,7 +270,7 @@ public sealed class JoinTests(MeetingApi api)
 
         Assert.Contains(
             "id=\"person\"",
-            await api.Anonymous.GetStringAsync(conference, Cancel),
+            await api.AnonymousClient.GetStringAsync(conference, Cancel),
             StringComparison.Ordinal
         );
         return conference!;

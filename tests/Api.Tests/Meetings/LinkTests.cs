@@ -10,12 +10,12 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     /// Removes this test's empty conferences from the fake BigBlueButton server. Otherwise, they would slow down the
     /// polling of that server in later tests.
     /// </summary>
-    public void Dispose() => api.Standalone.ExpireEmpty();
+    public void Dispose() => api.StandaloneBbb.RemoveEmptyConferences();
 
     [Fact]
-    public async Task MultiUseLink_JoinsUnderTheNameOfTheLink()
+    public async Task MultiUseLink_JoinsWithTheParticipantNameStoredInTheLink()
     {
-        var meeting = await api.CreateAsync(
+        var meeting = await api.CreateMeetingAsync(
             new
             {
                 name = "RDV",
@@ -23,10 +23,10 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
                 user_full_name = "Usager n° 7",
             }
         );
-        var link = await AddAsync(meeting, new { id = "marie", name = "Marie <Dupont>" });
+        var link = await AddLinkAsync(meeting, new { id = "marie", name = "Marie <Dupont>" });
 
-        var first = await api.EnterAsync(link["url"]!, "?fullName=Somebody");
-        var second = await api.EnterAsync(link["url"]!);
+        var first = await api.JoinConferenceAsync(link["url"]!, "?fullName=Somebody");
+        var second = await api.JoinConferenceAsync(link["url"]!);
 
         Assert.Equal([("Marie <Dupont>", "VIEWER"), ("Marie <Dupont>", "VIEWER")], GetParticipants(meeting));
         Assert.Equal(GetUserId(first), GetUserId(second));
@@ -41,9 +41,9 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     [Fact]
     public async Task AgentLink_JoinsAsModerator()
     {
-        var meeting = await api.CreateAsync();
+        var meeting = await api.CreateMeetingAsync();
         var (one, other) = (
-            await AddAsync(
+            await AddLinkAsync(
                 meeting,
                 new
                 {
@@ -52,10 +52,10 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
                     role = "agent",
                 }
             ),
-            await AddAsync(meeting, new { id = "b", name = "Ada" })
+            await AddLinkAsync(meeting, new { id = "b", name = "Ada" })
         );
 
-        var (agent, user) = (await api.EnterAsync(one["url"]!), await api.EnterAsync(other["url"]!));
+        var (agent, user) = (await api.JoinConferenceAsync(one["url"]!), await api.JoinConferenceAsync(other["url"]!));
 
         Assert.Equal([("Guichet 4", "MODERATOR"), ("Ada", "VIEWER")], GetParticipants(meeting));
         Assert.NotEqual(GetUserId(agent), GetUserId(user));
@@ -64,8 +64,8 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     [Fact]
     public async Task SingleUseLink_WhenOnlyOpened_IsNotConsumed()
     {
-        var meeting = await api.CreateAsync();
-        var link = await AddAsync(
+        var meeting = await api.CreateMeetingAsync();
+        var link = await AddLinkAsync(
             meeting,
             new
             {
@@ -75,8 +75,8 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
             }
         );
 
-        using var opened = await api.OpenAsync(link["url"]!);
-        using var jsonResponse = await api.OpenAsync(link["url"]!, "*/*");
+        using var opened = await api.RequestJoinLinkAsync(link["url"]!);
+        using var jsonResponse = await api.RequestJoinLinkAsync(link["url"]!, "*/*");
 
         Assert.Equal(
             (HttpStatusCode.OK, "text/html"),
@@ -91,8 +91,8 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     [Fact]
     public async Task SingleUseLink_AfterUse_WorksOnlyInTheSameBrowser()
     {
-        var meeting = await api.CreateAsync();
-        var link = await AddAsync(
+        var meeting = await api.CreateMeetingAsync();
+        var link = await AddLinkAsync(
             meeting,
             new
             {
@@ -105,7 +105,7 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
         using var first = await ConfirmJoinAsync(link, cookie: null);
         using var again = await ConfirmJoinAsync(link, first.Headers.GetValues("Set-Cookie").Single().Split(';')[0]);
         using var other = await ConfirmJoinAsync(link, cookie: null);
-        using var browser = await api.OpenAsync(link["url"]!);
+        using var browser = await api.RequestJoinLinkAsync(link["url"]!);
 
         Assert.Equal((HttpStatusCode.Redirect, HttpStatusCode.Redirect), (first.StatusCode, again.StatusCode));
         await MeetingApi.AssertErrorAsync(other, HttpStatusCode.Gone, "Used");
@@ -118,8 +118,8 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     [Fact]
     public async Task Link_WhenOpened_DoesNotLeakItsKey()
     {
-        var meeting = await api.CreateAsync();
-        var link = await AddAsync(
+        var meeting = await api.CreateMeetingAsync();
+        var link = await AddLinkAsync(
             meeting,
             new
             {
@@ -130,7 +130,7 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
         );
         var url = new Uri((string)link["url"]!);
 
-        using var page = await api.OpenAsync(link["url"]!);
+        using var page = await api.RequestJoinLinkAsync(link["url"]!);
         using var pressed = await ConfirmJoinAsync(link, cookie: null, "text/html");
 
         var cookie = page.Headers.GetValues("Set-Cookie").Single();
@@ -150,7 +150,7 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
         });
         Assert.Contains("Marie &lt;script&gt;", await page.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
         Assert.StartsWith(
-            $"0;url={api.Standalone.Address}api/join?",
+            $"0;url={api.StandaloneBbb.Address}api/join?",
             pressed.Headers.GetValues("Refresh").Single(),
             StringComparison.Ordinal
         );
@@ -163,7 +163,7 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     [Fact]
     public async Task AgentLink_BeforeTheMeetingOpens_CanJoin()
     {
-        var meeting = await api.CreateAsync(
+        var meeting = await api.CreateMeetingAsync(
             new
             {
                 name = "RDV",
@@ -172,7 +172,7 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
             }
         );
         var (agent, user) = (
-            await AddAsync(
+            await AddLinkAsync(
                 meeting,
                 new
                 {
@@ -181,12 +181,12 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
                     role = "agent",
                 }
             ),
-            await AddAsync(meeting, new { id = "b", name = "Ada" })
+            await AddLinkAsync(meeting, new { id = "b", name = "Ada" })
         );
 
-        using var early = await api.OpenAsync(user["url"]!, "*/*");
+        using var early = await api.RequestJoinLinkAsync(user["url"]!, "*/*");
         await MeetingApi.AssertErrorAsync(early, HttpStatusCode.Forbidden, "TooEarly");
-        await api.EnterAsync(agent["url"]!);
+        await api.JoinConferenceAsync(agent["url"]!);
 
         Assert.Null((string?)(await GetLobbyAsync(meeting, agent))["opens"]);
         Assert.NotNull((string?)(await GetLobbyAsync(meeting, user))["opens"]);
@@ -195,7 +195,7 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     [Fact]
     public async Task Lobby_ForALinkWithItsOwnStartTime_OpensExactlyThen()
     {
-        var meeting = await api.CreateAsync(
+        var meeting = await api.CreateMeetingAsync(
             new
             {
                 name = "RDV",
@@ -207,7 +207,7 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
 
         var lobby = await GetLobbyAsync(
             meeting,
-            await AddAsync(
+            await AddLinkAsync(
                 meeting,
                 new
                 {
@@ -231,8 +231,8 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     [Fact]
     public async Task SingleUseLink_UsedConcurrently_AdmitsOneVisitor()
     {
-        var meeting = await api.CreateAsync();
-        var link = await AddAsync(
+        var meeting = await api.CreateMeetingAsync();
+        var link = await AddLinkAsync(
             meeting,
             new
             {
@@ -253,32 +253,32 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     [Fact]
     public async Task Link_RevokedAndRecreated_HasANewUrl()
     {
-        var meeting = await api.CreateAsync();
-        var first = await AddAsync(meeting, new { id = "m", name = "Marie" });
-        using var gone = await api.Admin.DeleteAsync($"{meeting["url"]}links/m/".ToUri(), Cancel);
-        using var goneAgain = await api.Admin.DeleteAsync($"{meeting["url"]}links/m/".ToUri(), Cancel);
-        var second = await AddAsync(meeting, new { id = "m", name = "Marie" });
+        var meeting = await api.CreateMeetingAsync();
+        var first = await AddLinkAsync(meeting, new { id = "m", name = "Marie" });
+        using var gone = await api.AdminClient.DeleteAsync($"{meeting["url"]}links/m/".ToUri(), Cancel);
+        using var goneAgain = await api.AdminClient.DeleteAsync($"{meeting["url"]}links/m/".ToUri(), Cancel);
+        var second = await AddLinkAsync(meeting, new { id = "m", name = "Marie" });
 
         Assert.Equal((HttpStatusCode.OK, HttpStatusCode.OK), (gone.StatusCode, goneAgain.StatusCode));
         Assert.NotEqual((string)first["url"]!, (string)second["url"]!);
-        using var page = await api.OpenAsync(first["url"]!);
+        using var page = await api.RequestJoinLinkAsync(first["url"]!);
         Assert.Equal(
             (HttpStatusCode.Gone, "text/html"),
             (page.StatusCode, page.Content.Headers.ContentType!.MediaType)
         );
-        await api.EnterAsync(second["url"]!);
+        await api.JoinConferenceAsync(second["url"]!);
         Assert.Equal(2, (await ListLinksAsync(meeting)).Count);
     }
 
     [Fact]
     public async Task Add_Repeated_IsIdempotent_AndRejectsDifferentContent()
     {
-        var meeting = await api.CreateAsync();
+        var meeting = await api.CreateMeetingAsync();
         var links = await Task.WhenAll(
             Enumerable
                 .Range(0, 20)
                 .Select(_ =>
-                    AddAsync(
+                    AddLinkAsync(
                         meeting,
                         new
                         {
@@ -296,18 +296,18 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     }
 
     [Fact]
-    public async Task Add_BeyondTheLimit_IsRefusedUntilOneIsRevoked()
+    public async Task AddLink_BeyondTheLimit_IsRefusedUntilALinkIsRevoked()
     {
-        var meeting = await api.CreateAsync();
+        var meeting = await api.CreateMeetingAsync();
         for (var i = 0; i < MeetingApi.MaxLinks; i++)
         {
-            await AddAsync(meeting, new { id = $"p{i}", name = "P" });
+            await AddLinkAsync(meeting, new { id = $"p{i}", name = "P" });
         }
 
         using var full = await PostAsync(meeting, new { id = "more", name = "P" });
         await MeetingApi.AssertErrorAsync(full, HttpStatusCode.OK, "TooManyLinks");
-        using var gone = await api.Admin.DeleteAsync($"{meeting["url"]}links/p0/".ToUri(), Cancel);
-        await AddAsync(meeting, new { id = "more", name = "P" });
+        using var gone = await api.AdminClient.DeleteAsync($"{meeting["url"]}links/p0/".ToUri(), Cancel);
+        await AddLinkAsync(meeting, new { id = "more", name = "P" });
         Assert.Equal(MeetingApi.MaxLinks, (await ListLinksAsync(meeting)).Count);
     }
 
@@ -334,19 +334,19 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     [InlineData("""{"id":"a","name":"b"}{"id":"c","name":"d"}""")]
     public async Task Add_WithAnInvalidBody_IsRejected(string body)
     {
-        var meeting = await api.CreateAsync();
+        var meeting = await api.CreateMeetingAsync();
         using var content = new StringContent(body, System.Text.Encoding.UTF8, "application/json");
 
-        using var response = await api.Admin.PostAsync($"{meeting["url"]}links/".ToUri(), content, Cancel);
+        using var response = await api.AdminClient.PostAsync($"{meeting["url"]}links/".ToUri(), content, Cancel);
 
         await MeetingApi.AssertErrorAsync(response, HttpStatusCode.OK, "Invalid");
         Assert.Empty(await ListLinksAsync(meeting));
     }
 
     [Fact]
-    public async Task Add_TooLong_IsRefused()
+    public async Task AddLink_WithAnOverlongNameOrBody_IsRefused()
     {
-        var meeting = await api.CreateAsync();
+        var meeting = await api.CreateMeetingAsync();
         using var longName = await PostAsync(meeting, new { id = "a", name = new string('x', 251) });
         using var longBody = await PostAsync(
             meeting,
@@ -367,8 +367,8 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     [InlineData(null, "-1", "TooLate")]
     public async Task Link_OutsideItsTimeWindow_DoesNotJoin(string? opens, string? closes, string kind)
     {
-        var meeting = await api.CreateAsync();
-        var link = await AddAsync(
+        var meeting = await api.CreateMeetingAsync();
+        var link = await AddLinkAsync(
             meeting,
             new
             {
@@ -380,8 +380,8 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
             }
         );
 
-        using var jsonResponse = await api.OpenAsync(link["url"]!, "*/*");
-        using var browser = await api.OpenAsync(link["url"]!);
+        using var jsonResponse = await api.RequestJoinLinkAsync(link["url"]!, "*/*");
+        using var browser = await api.RequestJoinLinkAsync(link["url"]!);
 
         await MeetingApi.AssertErrorAsync(jsonResponse, HttpStatusCode.Forbidden, kind);
         if (kind == "TooEarly")
@@ -405,17 +405,21 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     [Fact]
     public async Task LinkRoutes_WithoutAToken_ReturnUnauthorized()
     {
-        var meeting = await api.CreateAsync();
-        var link = await AddAsync(meeting, new { id = "m", name = "Marie" });
+        var meeting = await api.CreateMeetingAsync();
+        var link = await AddLinkAsync(meeting, new { id = "m", name = "Marie" });
         var anonymous = (await api.ReadAsync(meeting["url"]!)).ToJsonString();
-        using var list = await api.Anonymous.GetAsync($"{meeting["url"]}links/", Cancel);
-        using var add = await api.Anonymous.PostAsJsonAsync(
+        using var list = await api.AnonymousClient.GetAsync($"{meeting["url"]}links/", Cancel);
+        using var add = await api.AnonymousClient.PostAsJsonAsync(
             $"{meeting["url"]}links/",
             new { id = "n", name = "n" },
             Cancel
         );
-        using var revoke = await api.Anonymous.DeleteAsync($"{meeting["url"]}links/m/", Cancel);
-        using var invite = await api.Anonymous.PostAsync($"{meeting["url"]}links/m/invitation/", content: null, Cancel);
+        using var revoke = await api.AnonymousClient.DeleteAsync($"{meeting["url"]}links/m/", Cancel);
+        using var invite = await api.AnonymousClient.PostAsync(
+            $"{meeting["url"]}links/m/invitation/",
+            content: null,
+            Cancel
+        );
 
         Assert.DoesNotContain((string)link["url"]!, anonymous, StringComparison.Ordinal);
         Assert.All([list, add, revoke, invite], response =>
@@ -432,10 +436,10 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     [InlineData("nonsense")]
     public async Task Link_WithAWrongKey_ReturnsNotFound(string key)
     {
-        var meeting = await api.CreateAsync();
-        await AddAsync(meeting, new { id = "m", name = "Marie" });
+        var meeting = await api.CreateMeetingAsync();
+        await AddLinkAsync(meeting, new { id = "m", name = "Marie" });
 
-        using var response = await api.OpenAsync($"{meeting["url"]}join/link/{key}/", "*/*");
+        using var response = await api.RequestJoinLinkAsync($"{meeting["url"]}join/link/{key}/", "*/*");
 
         await MeetingApi.AssertErrorAsync(response, HttpStatusCode.NotFound, "UnknownMeeting");
     }
@@ -443,20 +447,20 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     [Fact]
     public async Task LinkRoutes_ForAnUnknownMeetingOrLink_ReturnNotFound()
     {
-        var meeting = await api.CreateAsync();
+        var meeting = await api.CreateMeetingAsync();
         var unknownMeetingUrl = ((string)meeting["url"]!).Replace(
             (string)meeting["guid"]!,
             Guid.NewGuid().ToString("D"),
             StringComparison.Ordinal
         );
-        using var add = await api.Admin.PostAsJsonAsync(
+        using var add = await api.AdminClient.PostAsJsonAsync(
             $"{unknownMeetingUrl}links/".ToUri(),
             new { id = "m", name = "M" },
             Cancel
         );
-        using var list = await api.Admin.GetAsync($"{unknownMeetingUrl}links/".ToUri(), Cancel);
-        using var revoke = await api.Admin.DeleteAsync($"{meeting["url"]}links/m/".ToUri(), Cancel);
-        using var invite = await api.Admin.PostAsync(
+        using var list = await api.AdminClient.GetAsync($"{unknownMeetingUrl}links/".ToUri(), Cancel);
+        using var revoke = await api.AdminClient.DeleteAsync($"{meeting["url"]}links/m/".ToUri(), Cancel);
+        using var invite = await api.AdminClient.PostAsync(
             $"{meeting["url"]}links/m/invitation/".ToUri(),
             content: null,
             Cancel
@@ -468,7 +472,7 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
         await MeetingApi.AssertErrorAsync(invite, HttpStatusCode.NotFound, "UnknownLink");
     }
 
-    private async Task<JsonNode> AddAsync(JsonNode meeting, object body)
+    private async Task<JsonNode> AddLinkAsync(JsonNode meeting, object body)
     {
         using var response = await PostAsync(meeting, body);
         var json = await response.ReadJsonAsync();
@@ -477,11 +481,11 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     }
 
     private Task<HttpResponseMessage> PostAsync(JsonNode meeting, object body) =>
-        api.Admin.PostAsJsonAsync($"{meeting["url"]}links/".ToUri(), body, Cancel);
+        api.AdminClient.PostAsJsonAsync($"{meeting["url"]}links/".ToUri(), body, Cancel);
 
     private async Task<JsonArray> ListLinksAsync(JsonNode meeting)
     {
-        using var response = await api.Admin.GetAsync($"{meeting["url"]}links/".ToUri(), Cancel);
+        using var response = await api.AdminClient.GetAsync($"{meeting["url"]}links/".ToUri(), Cancel);
         return (await response.ReadJsonAsync())["data"]!.AsArray();
     }
 
@@ -490,7 +494,7 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, $"/api/meetings/{meeting["guid"]}");
         request.Headers.Add("X-Meeting-Link", new Uri((string)link["url"]!).Segments[^1].TrimEnd('/'));
-        using var response = await api.Anonymous.SendAsync(request, Cancel);
+        using var response = await api.AnonymousClient.SendAsync(request, Cancel);
         Assert.Equal(HttpStatusCode.OK, response.StatusCode);
         return await response.ReadJsonAsync();
     }
@@ -505,11 +509,11 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
             request.Headers.Add("Cookie", cookie);
         }
 
-        return api.Anonymous.SendAsync(request, Cancel);
+        return api.AnonymousClient.SendAsync(request, Cancel);
     }
 
     private (string, string)[] GetParticipants(JsonNode meeting) =>
-        [.. api.Standalone.Conferences[(string)meeting["guid"]!].People];
+        [.. api.StandaloneBbb.Conferences[(string)meeting["guid"]!].People];
 
     private static string GetUserId(Uri join) => System.Web.HttpUtility.ParseQueryString(join.Query)["userID"]!;
 

@@ -12,14 +12,14 @@ public sealed class LobbyTests(MeetingApi api) : IDisposable
     /// Removes this test's empty conferences from the fake BigBlueButton server. Otherwise, they would slow down the
     /// polling of that server in later tests.
     /// </summary>
-    public void Dispose() => api.Standalone.ExpireEmpty();
+    public void Dispose() => api.StandaloneBbb.RemoveEmptyConferences();
 
     [Theory]
     [InlineData("2031-05-06T10:00:00+02:00")]
     [InlineData("2031-05-06 10:00:00 +0200")]
     public async Task Lobby_ShowsTheMeetingMetadata(string start)
     {
-        var meeting = await api.CreateAsync(
+        var meeting = await api.CreateMeetingAsync(
             new
             {
                 name = "RDV",
@@ -60,7 +60,7 @@ public sealed class LobbyTests(MeetingApi api) : IDisposable
     [InlineData("{}", null)]
     public async Task Lobby_WithUnusableMetadata_OmitsIt(string metadata, string? place)
     {
-        var meeting = await api.CreateAsync(
+        var meeting = await api.CreateMeetingAsync(
             new
             {
                 name = "RDV",
@@ -82,28 +82,28 @@ public sealed class LobbyTests(MeetingApi api) : IDisposable
     [InlineData("3f2504e0-4f89-11d3-9a0c-0305e82c3301")]
     public async Task Lobby_ForAnUnknownMeeting_ReturnsNotFound(string id)
     {
-        using var response = await api.Anonymous.GetAsync($"/api/meetings/{id}".ToUri(), Cancel);
+        using var response = await api.AnonymousClient.GetAsync($"/api/meetings/{id}".ToUri(), Cancel);
         await response.ShouldBeProblemAsync(HttpStatusCode.NotFound, "meeting_unknown");
     }
 
     [Fact]
     public async Task Hub_WhenTheConferenceStartsAndEnds_NotifiesThePage()
     {
-        var meeting = await api.CreateAsync();
+        var meeting = await api.CreateMeetingAsync();
         await using var page = await HubClient.ConnectAsync(
             new Uri(api.Server.BaseAddress, $"/hubs/meetings?guid={meeting["guid"]}"),
             Cancel
         );
         Assert.False((await WaitForStateAsync(page, _ => true)).GetProperty("running").GetBoolean());
 
-        await api.EnterAsync(meeting["join_agent_url"]!);
+        await api.JoinConferenceAsync(meeting["join_agent_url"]!);
         var running = await WaitForStateAsync(page, state => state.GetProperty("running").GetBoolean());
         Assert.Equal(
             (1, false),
             (running.GetProperty("participants").GetInt32(), running.GetProperty("over").GetBoolean())
         );
 
-        await api.Standalone.EndAsync((string)meeting["guid"]!);
+        await api.StandaloneBbb.EndAsync((string)meeting["guid"]!);
         await WaitForStateAsync(page, state => !state.GetProperty("running").GetBoolean());
     }
 
@@ -114,7 +114,7 @@ public sealed class LobbyTests(MeetingApi api) : IDisposable
             .System.GetUtcNow()
             .AddHours(3)
             .ToString("O", System.Globalization.CultureInfo.InvariantCulture);
-        var meeting = await api.CreateAsync(
+        var meeting = await api.CreateMeetingAsync(
             new
             {
                 name = "RDV",
@@ -122,18 +122,18 @@ public sealed class LobbyTests(MeetingApi api) : IDisposable
                 not_before = opens,
             }
         );
-        using var early = await api.OpenAsync(meeting["join_user_url"]!, "*/*");
+        using var early = await api.RequestJoinLinkAsync(meeting["join_user_url"]!, "*/*");
         await MeetingApi.AssertErrorAsync(early, HttpStatusCode.Forbidden, "TooEarly");
 
-        await api.EnterAsync(meeting["join_agent_url"]!);
+        await api.JoinConferenceAsync(meeting["join_agent_url"]!);
         await api.WaitForRunningAsync(meeting, running: true);
 
-        await api.EnterAsync(meeting["join_user_url"]!);
+        await api.JoinConferenceAsync(meeting["join_user_url"]!);
     }
 
     private async Task<JsonNode> GetLobbyAsync(JsonNode meeting)
     {
-        using var response = await api.Anonymous.GetAsync($"/api/meetings/{meeting["guid"]}".ToUri(), Cancel);
+        using var response = await api.AnonymousClient.GetAsync($"/api/meetings/{meeting["guid"]}".ToUri(), Cancel);
         Assert.Equal(HttpStatusCode.OK, response.StatusCode);
         return await response.ReadJsonAsync();
     }

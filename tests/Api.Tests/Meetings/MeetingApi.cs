@@ -9,7 +9,7 @@ public sealed class MeetingApi : IAsyncLifetime
     /// <summary>The configured maximum number of personal links per meeting.</summary>
     public const int MaxLinks = 8;
 
-    private static int s_ids;
+    private static int s_lastId;
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -17,46 +17,46 @@ public sealed class MeetingApi : IAsyncLifetime
 
     public BbbTimeouts Timeouts { get; } = new();
 
-    public BbbDouble Standalone { get; private set; } = null!;
+    public BbbDouble StandaloneBbb { get; private set; } = null!;
 
     public IReadOnlyList<BbbDouble> Pool { get; private set; } = [];
 
     /// <summary>A client that has no token and does not follow redirects.</summary>
-    public HttpClient Anonymous { get; private set; } = null!;
+    public HttpClient AnonymousClient { get; private set; } = null!;
 
-    public HttpClient Admin { get; private set; } = null!;
+    public HttpClient AdminClient { get; private set; } = null!;
 
     public async ValueTask InitializeAsync()
     {
-        Standalone = await BbbDouble.StartAsync();
+        StandaloneBbb = await BbbDouble.StartAsync();
         Pool = [await BbbDouble.StartAsync(), await BbbDouble.StartAsync()];
         Server = await ApiServer.StartAsync(Timeouts.Configure, [.. Settings()]);
-        Anonymous = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false })
+        AnonymousClient = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false })
         {
             BaseAddress = Server.BaseAddress,
         };
-        Admin = Server.CreateClient();
+        AdminClient = Server.CreateClient();
     }
 
     public async ValueTask DisposeAsync()
     {
-        Anonymous.Dispose();
-        Admin.Dispose();
+        AnonymousClient.Dispose();
+        AdminClient.Dispose();
         await Server.DisposeAsync();
-        await Standalone.DisposeAsync();
+        await StandaloneBbb.DisposeAsync();
         foreach (var server in Pool)
         {
             await server.DisposeAsync();
         }
     }
 
-    public static string NewId() => $"form-{Interlocked.Increment(ref s_ids)}";
+    public static string NewId() => $"form-{Interlocked.Increment(ref s_lastId)}";
 
     public Task<HttpResponseMessage> PostAsync(object body, string slug = "sha256") =>
-        Admin.PostAsJsonAsync($"/bbb/{slug}/meeting/".ToUri(), body, Cancel);
+        AdminClient.PostAsJsonAsync($"/bbb/{slug}/meeting/".ToUri(), body, Cancel);
 
     /// <summary>Creates a meeting and returns the <c>data</c> property of the response.</summary>
-    public async Task<JsonNode> CreateAsync(object body, string slug = "sha256")
+    public async Task<JsonNode> CreateMeetingAsync(object body, string slug = "sha256")
     {
         using var response = await PostAsync(body, slug);
         var json = await response.ReadJsonAsync();
@@ -64,35 +64,37 @@ public sealed class MeetingApi : IAsyncLifetime
         return json["data"]!;
     }
 
-    public Task<JsonNode> CreateAsync(string slug = "sha256") =>
-        CreateAsync(new { name = "Rendez-vous", idempotent_id = NewId() }, slug);
+    public Task<JsonNode> CreateMeetingAsync(string slug = "sha256") =>
+        CreateMeetingAsync(new { name = "Rendez-vous", idempotent_id = NewId() }, slug);
 
     /// <summary>Sends a GET request to a join link. By default, it asks for HTML, as a browser does.</summary>
-    public Task<HttpResponseMessage> OpenAsync(JsonNode link, string accept = "text/html", string query = "")
+    public Task<HttpResponseMessage> RequestJoinLinkAsync(JsonNode link, string accept = "text/html", string query = "")
     {
         var request = new HttpRequestMessage(HttpMethod.Get, (string)link! + query);
         request.Headers.Add("Accept", accept);
-        return Anonymous.SendAsync(request, Cancel);
+        return AnonymousClient.SendAsync(request, Cancel);
     }
 
     /// <summary>Follows a link into the conference and returns the BigBlueButton join URL.</summary>
-    public async Task<Uri> EnterAsync(JsonNode link, string query = "")
+    public async Task<Uri> JoinConferenceAsync(JsonNode link, string query = "")
     {
-        using var redirect = await OpenAsync(link, query: query);
+        using var redirect = await RequestJoinLinkAsync(link, query: query);
         Assert.Equal(HttpStatusCode.Redirect, redirect.StatusCode);
-        using var page = await Anonymous.GetAsync(redirect.Headers.Location, Cancel);
+        using var page = await AnonymousClient.GetAsync(redirect.Headers.Location, Cancel);
         Assert.Contains("id=\"person\"", await page.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
         return redirect.Headers.Location!;
     }
 
     public async Task<JsonNode> ReadAsync(JsonNode url)
     {
-        using var response = await Anonymous.GetAsync((string)url!, Cancel);
+        using var response = await AnonymousClient.GetAsync((string)url!, Cancel);
         return (await response.ReadJsonAsync())["data"]!;
     }
 
     public Task WaitForRunningAsync(JsonNode meeting, bool running) =>
-        Anonymous.GetUntilAsync((string)meeting["is_running_url"]!, response => (bool)response["data"]! == running);
+        AnonymousClient.GetUntilAsync((string)meeting["is_running_url"]!, response =>
+            (bool)response["data"]! == running
+        );
 
     public static async Task AssertErrorAsync(HttpResponseMessage response, HttpStatusCode status, string kind)
     {
@@ -108,8 +110,8 @@ public sealed class MeetingApi : IAsyncLifetime
     {
         foreach (var algorithm in (string[])["sha1", "sha256", "sha384", "sha512"])
         {
-            yield return $"--Bbb:Servers:{algorithm}:Url={Standalone.Address}";
-            yield return $"--Bbb:Servers:{algorithm}:Secret={Standalone.Secret}";
+            yield return $"--Bbb:Servers:{algorithm}:Url={StandaloneBbb.Address}";
+            yield return $"--Bbb:Servers:{algorithm}:Secret={StandaloneBbb.Secret}";
             yield return $"--Bbb:Servers:{algorithm}:Algorithm={algorithm}";
         }
 
@@ -120,11 +122,11 @@ public sealed class MeetingApi : IAsyncLifetime
         }
 
         yield return "--Bbb:Pools:pool=p0,p1";
-        yield return $"--Bbb:Servers:wrong:Url={Standalone.Address}";
+        yield return $"--Bbb:Servers:wrong:Url={StandaloneBbb.Address}";
         yield return "--Bbb:Servers:wrong:Secret=another";
-        yield return $"--Bbb:Servers:rolling:Url={Standalone.Address}";
+        yield return $"--Bbb:Servers:rolling:Url={StandaloneBbb.Address}";
         yield return "--Bbb:Servers:rolling:Secret=the-next-one";
-        yield return $"--Bbb:Servers:rolling:PreviousSecret={Standalone.Secret}";
+        yield return $"--Bbb:Servers:rolling:PreviousSecret={StandaloneBbb.Secret}";
         yield return $"--Bbb:MaxLinks={MaxLinks}";
         // Keep the retry period short, so that a request fails after its first failed BigBlueButton call.
         yield return "--Bbb:Patience=00:00:00.1";

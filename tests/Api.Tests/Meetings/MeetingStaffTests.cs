@@ -7,10 +7,12 @@ public sealed class MeetingStaffTests(MeetingApi api)
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task End_LeavesTheLinksOpen_UntilTheMeetingIsClosed()
+    public async Task EndConference_KeepsJoinLinksValidUntilTheMeetingIsClosed()
     {
-        var meeting = await api.CreateAsync(new { name = "Réunion de clôture", idempotent_id = MeetingApi.NewId() });
-        await api.EnterAsync(meeting["join_user_url"]!, "?fullName=Ada");
+        var meeting = await api.CreateMeetingAsync(
+            new { name = "Réunion de clôture", idempotent_id = MeetingApi.NewId() }
+        );
+        await api.JoinConferenceAsync(meeting["join_user_url"]!, "?fullName=Ada");
         await api.WaitForRunningAsync(meeting, running: true);
         Assert.Equal(
             1,
@@ -22,20 +24,20 @@ public sealed class MeetingStaffTests(MeetingApi api)
         );
 
         Assert.Equal(200, await SendAsync("POST", $"{meeting["url"]}end"));
-        Assert.False(api.Standalone.Conferences.ContainsKey((string)meeting["guid"]!));
-        await api.EnterAsync(meeting["join_user_url"]!);
+        Assert.False(api.StandaloneBbb.Conferences.ContainsKey((string)meeting["guid"]!));
+        await api.JoinConferenceAsync(meeting["join_user_url"]!);
         Assert.Equal(200, await SendAsync("POST", $"{meeting["url"]}end?close=true"));
         Assert.Equal(200, await SendAsync("POST", $"{meeting["url"]}end?close=true"));
 
-        using var join = await api.OpenAsync(meeting["join_agent_url"]!, "application/json");
+        using var join = await api.RequestJoinLinkAsync(meeting["join_agent_url"]!, "application/json");
         await MeetingApi.AssertErrorAsync(join, HttpStatusCode.Forbidden, "TooLate");
-        using var link = await api.Admin.PostAsJsonAsync(
+        using var link = await api.AdminClient.PostAsJsonAsync(
             $"{meeting["url"]}links",
             new { id = "late", name = "Late" },
             Cancel
         );
         await MeetingApi.AssertErrorAsync(link, HttpStatusCode.OK, "Closed");
-        Assert.Equal("400", (string?)(await api.Admin.WaitForAuditAsync("links+late"))["items"]![0]!["outcome"]);
+        Assert.Equal("400", (string?)(await api.AdminClient.WaitForAuditAsync("links+late"))["items"]![0]!["outcome"]);
         Assert.True((bool)(await GetAsync($"/api/meetings/{meeting["guid"]}"))["over"]!);
         Assert.NotNull((await GetAsync("/api/meetings?search=cloture"))["items"]![0]!["closed"]);
     }
@@ -61,8 +63,8 @@ public sealed class MeetingStaffTests(MeetingApi api)
                 }
             )
         );
-        var meeting = await api.CreateAsync("added");
-        Assert.Equal(old.Address.Port, (await api.EnterAsync(meeting["join_user_url"]!)).Port);
+        var meeting = await api.CreateMeetingAsync("added");
+        Assert.Equal(old.Address.Port, (await api.JoinConferenceAsync(meeting["join_user_url"]!)).Port);
         await api.WaitForRunningAsync(meeting, running: true);
 
         Assert.Equal(
@@ -80,7 +82,7 @@ public sealed class MeetingStaffTests(MeetingApi api)
             )
         );
         Assert.Equal(204, await SendAsync("PATCH", Old, new { weight = 0 }));
-        Assert.True(next.Conferences.ContainsKey((string)(await api.CreateAsync("added"))["guid"]!));
+        Assert.True(next.Conferences.ContainsKey((string)(await api.CreateMeetingAsync("added"))["guid"]!));
         foreach (var path in (string[])["/api/meetings/servers", "/api/meetings/servers/status", "/api/audit/search"])
         {
             var text = (await GetAsync(path)).ToJsonString();
@@ -91,7 +93,7 @@ public sealed class MeetingStaffTests(MeetingApi api)
         Assert.Equal(409, await SendAsync("DELETE", Old));
         Assert.Equal(200, await SendAsync("POST", $"{meeting["url"]}end"));
         Assert.Equal(204, await SendAsync("DELETE", Old));
-        Assert.Equal(next.Address.Port, (await api.EnterAsync(meeting["join_user_url"]!)).Port);
+        Assert.Equal(next.Address.Port, (await api.JoinConferenceAsync(meeting["join_user_url"]!)).Port);
     }
 
     [Theory]
@@ -107,7 +109,8 @@ public sealed class MeetingStaffTests(MeetingApi api)
     public async Task BadRequest_IsRefused(int status, string method, string path, string body) =>
         Assert.Equal(status, await SendAsync(method, $"/api/meetings{path}", JsonNode.Parse(body)));
 
-    private async Task<JsonNode> GetAsync(string path) => (await api.Admin.GetFromJsonAsync<JsonNode>(path, Cancel))!;
+    private async Task<JsonNode> GetAsync(string path) =>
+        (await api.AdminClient.GetFromJsonAsync<JsonNode>(path, Cancel))!;
 
     private async Task<int> SendAsync(string method, string path, object? body = null)
     {
@@ -115,7 +118,7 @@ public sealed class MeetingStaffTests(MeetingApi api)
         {
             Content = body is null ? null : JsonContent.Create(body),
         };
-        using var response = await api.Admin.SendAsync(request, Cancel);
+        using var response = await api.AdminClient.SendAsync(request, Cancel);
         return (int)response.StatusCode;
     }
 }

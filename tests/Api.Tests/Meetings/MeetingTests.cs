@@ -12,13 +12,13 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     /// Removes this test's empty conferences from the fake BigBlueButton server. Otherwise, they would slow down the
     /// polling of that server in later tests.
     /// </summary>
-    public void Dispose() => api.Standalone.ExpireEmpty();
+    public void Dispose() => api.StandaloneBbb.RemoveEmptyConferences();
 
     [Fact]
-    public async Task Create_ReturnsTheBodyThatTheSeedSpecifies()
+    public async Task Create_ReturnsTheSpecifiedResponseBody()
     {
         var id = MeetingApi.NewId();
-        var data = await api.CreateAsync(
+        var data = await api.CreateMeetingAsync(
             new
             {
                 name = "RDV",
@@ -55,13 +55,13 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
             (id, "RDV", false, (JsonNode?)null),
             ((string)data["idempotent_id"]!, (string)data["name"]!, (bool)data["running"]!, data["last_time_running"])
         );
-        Assert.Matches(Time(), (string)data["created"]!);
+        Assert.Matches(TimestampPattern(), (string)data["created"]!);
         var url = $"{api.Server.BaseAddress}bbb/sha256/meeting/{data["guid"]}/";
         Assert.Equal((url, url + "is-running/"), ((string)data["url"]!, (string)data["is_running_url"]!));
         Assert.Matches($"^{Regex.Escape(url)}join/user/[0-9a-f]{{32}}/$", (string)data["join_user_url"]!);
         Assert.Matches($"^{Regex.Escape(url)}join/agent/[0-9a-f]{{32}}/$", (string)data["join_agent_url"]!);
         Assert.Equal("""{"place":{"room":"B"},"start":"2026-11-23T10:00:00Z"}""", data["metadata"]!.ToJsonString());
-        var conference = api.Standalone.Conferences[(string)data["guid"]!];
+        var conference = api.StandaloneBbb.Conferences[(string)data["guid"]!];
         var info = data["bbb_meeting_info"]!;
         Assert.Equal(
             (conference.CreateTime, "https://portal/", conference.InternalId),
@@ -80,9 +80,9 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     [InlineData("sha512", 128)]
     public async Task Create_WithEachChecksumAlgorithm_Succeeds(string slug, int length)
     {
-        var meeting = await api.CreateAsync(slug);
+        var meeting = await api.CreateMeetingAsync(slug);
 
-        var joined = await api.EnterAsync(meeting["join_user_url"]!);
+        var joined = await api.JoinConferenceAsync(meeting["join_user_url"]!);
         Assert.Equal(length, joined.Query[(joined.Query.IndexOf("checksum=", StringComparison.Ordinal) + 9)..].Length);
     }
 
@@ -90,7 +90,7 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     public async Task Create_RepeatedWithFlattenedKeys_ReturnsTheSameMeetingWithoutCallingBigBlueButton()
     {
         var id = MeetingApi.NewId();
-        var first = await api.CreateAsync(
+        var first = await api.CreateMeetingAsync(
             new
             {
                 name = "RDV",
@@ -99,9 +99,9 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
                 user_full_name = "Ada",
             }
         );
-        var calls = api.Standalone.GetCallCount("create");
+        var calls = api.StandaloneBbb.GetCallCount("create");
 
-        var second = await api.CreateAsync(
+        var second = await api.CreateMeetingAsync(
             new Dictionary<string, string>(StringComparer.Ordinal)
             {
                 ["name"] = "RDV",
@@ -113,14 +113,14 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
         );
 
         Assert.Equal(first.ToJsonString(), second.ToJsonString());
-        Assert.Equal(calls, api.Standalone.GetCallCount("create"));
+        Assert.Equal(calls, api.StandaloneBbb.GetCallCount("create"));
     }
 
     [Fact]
     public async Task Create_WithTheSameIdAndDifferentContent_IsRejected()
     {
         var id = MeetingApi.NewId();
-        await api.CreateAsync(new { name = "RDV", idempotent_id = id });
+        await api.CreateMeetingAsync(new { name = "RDV", idempotent_id = id });
 
         using var name = await api.PostAsync(new { name = "Autre", idempotent_id = id });
         using var parameters = await api.PostAsync(
@@ -140,20 +140,20 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     public async Task Create_FiftyTimesConcurrently_CreatesOneMeeting()
     {
         var id = MeetingApi.NewId();
-        var calls = api.Standalone.GetCallCount("create");
+        var calls = api.StandaloneBbb.GetCallCount("create");
 
         var meetings = await Task.WhenAll(
-            Enumerable.Range(0, 50).Select(_ => api.CreateAsync(new { name = "RDV", idempotent_id = id }))
+            Enumerable.Range(0, 50).Select(_ => api.CreateMeetingAsync(new { name = "RDV", idempotent_id = id }))
         );
 
         Assert.Single(meetings.Select(meeting => meeting.ToJsonString()).Distinct());
-        Assert.Equal(1, api.Standalone.GetCallCount("create") - calls);
+        Assert.Equal(1, api.StandaloneBbb.GetCallCount("create") - calls);
     }
 
     [Fact]
     public async Task Create_WithReservedParameters_IgnoresThem()
     {
-        var data = await api.CreateAsync(
+        var data = await api.CreateMeetingAsync(
             new
             {
                 name = "RDV",
@@ -177,9 +177,9 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
             }
         );
 
-        var conference = api.Standalone.Conferences[(string)data["guid"]!];
+        var conference = api.StandaloneBbb.Conferences[(string)data["guid"]!];
         Assert.DoesNotContain("mine", conference.Parameters.Values);
-        var joined = await api.EnterAsync(data["join_user_url"]!);
+        var joined = await api.JoinConferenceAsync(data["join_user_url"]!);
         Assert.Contains("role=VIEWER", joined.Query, StringComparison.Ordinal);
         Assert.Contains("avatarURL=https%3A%2F%2Fa%2F", joined.Query, StringComparison.Ordinal);
         Assert.DoesNotContain("mine", joined.Query, StringComparison.Ordinal);
@@ -198,7 +198,7 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     [InlineData(BbbFault.Status414, "RequestTooLong")]
     public async Task Create_WhenAProxyRejectsItPermanently_ReturnsAPermanentError(BbbFault fault, string kind)
     {
-        api.Standalone.Fault = fault;
+        api.StandaloneBbb.Fault = fault;
         try
         {
             using var response = await api.PostAsync(new { name = "RDV", idempotent_id = MeetingApi.NewId() });
@@ -212,16 +212,16 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
         }
         finally
         {
-            api.Standalone.Fault = BbbFault.None;
+            api.StandaloneBbb.Fault = BbbFault.None;
         }
     }
 
     [Fact]
     public async Task Create_DuringSecretRotation_Succeeds()
     {
-        var meeting = await api.CreateAsync("rolling");
+        var meeting = await api.CreateMeetingAsync("rolling");
 
-        await api.EnterAsync(meeting["join_agent_url"]!);
+        await api.JoinConferenceAsync(meeting["join_agent_url"]!);
     }
 
     [Theory]
@@ -245,7 +245,7 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     public async Task Create_WithAnInvalidBody_ReturnsAnErrorWithStatus200(string body)
     {
         using var content = new StringContent(body, Encoding.UTF8, "application/json");
-        using var response = await api.Admin.PostAsync("/bbb/sha256/meeting/".ToUri(), content, Cancel);
+        using var response = await api.AdminClient.PostAsync("/bbb/sha256/meeting/".ToUri(), content, Cancel);
 
         await MeetingApi.AssertErrorAsync(response, HttpStatusCode.OK, "Invalid");
     }
@@ -257,7 +257,7 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     {
         var welcome = string.Concat(Enumerable.Repeat(text, times));
 
-        var meeting = await api.CreateAsync(
+        var meeting = await api.CreateMeetingAsync(
             new
             {
                 name = new string('会', 64),
@@ -268,8 +268,8 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
             "sha512"
         );
 
-        Assert.Equal(welcome, api.Standalone.Conferences[(string)meeting["guid"]!].Parameters["welcome"]);
-        await api.EnterAsync(meeting["join_user_url"]!);
+        Assert.Equal(welcome, api.StandaloneBbb.Conferences[(string)meeting["guid"]!].Parameters["welcome"]);
+        await api.JoinConferenceAsync(meeting["join_user_url"]!);
     }
 
     [Theory]
@@ -309,24 +309,28 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
             ["metadata/" + string.Join('/', Enumerable.Repeat("a", 61))] = 1,
         };
 
-        var meeting = await api.CreateAsync(body);
+        var meeting = await api.CreateMeetingAsync(body);
 
         Assert.NotNull(meeting["metadata"]!["a"]!["a"]);
     }
 
     [Fact]
-    public async Task Create_WithALongNameOrMarkup_KeepsItAndShortensItForTheServer()
+    public async Task Create_WithALongNameOrMarkup_StoresTheNameButShortensItForBigBlueButton()
     {
-        var markup = await api.CreateAsync(new { name = "<b>RDV</b> & \"co\"", idempotent_id = MeetingApi.NewId() });
-        var @long = await api.CreateAsync(new { name = new string('é', 250), idempotent_id = MeetingApi.NewId() });
+        var markup = await api.CreateMeetingAsync(
+            new { name = "<b>RDV</b> & \"co\"", idempotent_id = MeetingApi.NewId() }
+        );
+        var @long = await api.CreateMeetingAsync(
+            new { name = new string('é', 250), idempotent_id = MeetingApi.NewId() }
+        );
         using var tooLong = await api.PostAsync(
             new { name = new string('é', 300), idempotent_id = MeetingApi.NewId() }
         );
 
-        Assert.Equal("<b>RDV</b> & \"co\"", api.Standalone.Conferences[(string)markup["guid"]!].Name);
+        Assert.Equal("<b>RDV</b> & \"co\"", api.StandaloneBbb.Conferences[(string)markup["guid"]!].Name);
         Assert.Equal(
             (250, 64),
-            (((string)@long["name"]!).Length, api.Standalone.Conferences[(string)@long["guid"]!].Name.Length)
+            (((string)@long["name"]!).Length, api.StandaloneBbb.Conferences[(string)@long["guid"]!].Name.Length)
         );
         await MeetingApi.AssertErrorAsync(tooLong, HttpStatusCode.OK, "Invalid");
     }
@@ -335,7 +339,7 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     public async Task Create_WithoutAToken_ReturnsUnauthorizedInTheErrorEnvelope()
     {
         using var body = new StringContent("{}", Encoding.UTF8, "application/json");
-        using var response = await api.Anonymous.PostAsync("/bbb/sha256/meeting/".ToUri(), body, Cancel);
+        using var response = await api.AnonymousClient.PostAsync("/bbb/sha256/meeting/".ToUri(), body, Cancel);
 
         await MeetingApi.AssertErrorAsync(response, HttpStatusCode.Unauthorized, "Unauthenticated");
     }
@@ -343,7 +347,7 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     [Fact]
     public async Task Request_WithAnUnknownSlugGuidOrKey_ReturnsNotFoundInTheErrorEnvelope()
     {
-        var meeting = await api.CreateAsync();
+        var meeting = await api.CreateMeetingAsync();
         var url = (string)meeting["url"]!;
         using var slug = await api.PostAsync(new { name = "RDV", idempotent_id = "1" }, "nowhere");
         await MeetingApi.AssertErrorAsync(slug, HttpStatusCode.NotFound, "UnknownServer");
@@ -361,7 +365,7 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
                 ]
         )
         {
-            using var response = await api.Anonymous.GetAsync(path.ToUri(), Cancel);
+            using var response = await api.AnonymousClient.GetAsync(path.ToUri(), Cancel);
             await MeetingApi.AssertErrorAsync(response, HttpStatusCode.NotFound, "UnknownMeeting");
         }
     }
@@ -369,7 +373,7 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     [Fact]
     public async Task Get_WithoutAToken_OmitsSecrets()
     {
-        var meeting = await api.CreateAsync(
+        var meeting = await api.CreateMeetingAsync(
             new
             {
                 name = "RDV",
@@ -377,11 +381,11 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
                 create_parameters = new { logoutURL = "https://portal/secret" },
             }
         );
-        var conference = api.Standalone.Conferences[(string)meeting["guid"]!];
+        var conference = api.StandaloneBbb.Conferences[(string)meeting["guid"]!];
 
-        using var anonymous = await api.Anonymous.GetAsync((string)meeting["url"]!, Cancel);
+        using var anonymous = await api.AnonymousClient.GetAsync((string)meeting["url"]!, Cancel);
         var body = await anonymous.Content.ReadAsStringAsync(Cancel);
-        using var admin = await api.Admin.GetAsync((string)meeting["url"]!, Cancel);
+        using var admin = await api.AdminClient.GetAsync((string)meeting["url"]!, Cancel);
 
         Assert.Equal(meeting.ToJsonString(), (await admin.ReadJsonAsync())["data"]!.ToJsonString());
         Assert.Contains((string)meeting["join_user_url"]!, body, StringComparison.Ordinal);
@@ -402,5 +406,5 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     }
 
     [GeneratedRegex(@"^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}Z$", RegexOptions.NonBacktracking)]
-    private static partial Regex Time();
+    private static partial Regex TimestampPattern();
 }

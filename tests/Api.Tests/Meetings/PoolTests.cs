@@ -12,14 +12,14 @@ public sealed class PoolTests
         await using var other = await BbbDouble.StartAsync();
         await using var api = await ApiServer.StartAsync(
             new BbbTimeouts().Configure,
-            [.. Settings(one, other, weightOfOne: 1, weightOfOther: 0)]
+            [.. BuildPoolSettings(one, other, weightOfOne: 1, weightOfOther: 0)]
         );
         using var visitor = new HttpClient();
         var old = await CreateAsync(api, "old");
-        await EnterAsync(visitor, old);
+        await JoinConferenceAsync(visitor, old);
         Assert.Contains((string)old["guid"]!, one.Conferences.Keys);
 
-        await api.RestartAsync([.. Settings(one, other, weightOfOne: 0, weightOfOther: 1)]);
+        await api.RestartAsync([.. BuildPoolSettings(one, other, weightOfOne: 0, weightOfOther: 1)]);
 
         for (var i = 0; i < 5; i++)
         {
@@ -27,13 +27,13 @@ public sealed class PoolTests
             Assert.Contains((string)meeting["guid"]!, other.Conferences.Keys);
         }
 
-        await EnterAsync(visitor, await ReadAsync(api, old));
+        await JoinConferenceAsync(visitor, await ReadAsync(api, old));
         Assert.Equal(2, one.Conferences[(string)old["guid"]!].People.Count);
         Assert.Single(one.Conferences);
         Assert.Equal(5, other.Conferences.Count);
 
         await one.EndAsync((string)old["guid"]!);
-        await EnterAsync(visitor, old);
+        await JoinConferenceAsync(visitor, old);
         Assert.Empty(one.Conferences);
         Assert.Single(other.Conferences[(string)old["guid"]!].People);
 
@@ -54,7 +54,7 @@ public sealed class PoolTests
         await using var other = await BbbDouble.StartAsync();
         await using var api = await ApiServer.StartAsync(
             new BbbTimeouts().Configure,
-            [.. Settings(one, other, weightOfOne: 1, weightOfOther: 3)]
+            [.. BuildPoolSettings(one, other, weightOfOne: 1, weightOfOther: 3)]
         );
 
         for (var i = 0; i < 12; i++)
@@ -70,11 +70,11 @@ public sealed class PoolTests
         var meeting = await CreateAsync(api, "again");
         Assert.Contains((string)meeting["guid"]!, one.Conferences.Keys);
         await one.EndAsync((string)meeting["guid"]!);
-        await EnterAsync(visitor, meeting);
+        await JoinConferenceAsync(visitor, meeting);
         Assert.Equal((3, 10), (one.Conferences.Count, other.Conferences.Count));
     }
 
-    private static IEnumerable<string> Settings(
+    private static IEnumerable<string> BuildPoolSettings(
         BbbDouble one,
         BbbDouble other,
         double weightOfOne,
@@ -108,7 +108,7 @@ public sealed class PoolTests
         return (await response.ReadJsonAsync())["data"]!;
     }
 
-    private static async Task EnterAsync(HttpClient visitor, JsonNode meeting)
+    private static async Task JoinConferenceAsync(HttpClient visitor, JsonNode meeting)
     {
         using var page = await visitor.GetAsync((string)meeting["join_agent_url"]!, Cancel);
         Assert.Equal(HttpStatusCode.OK, page.StatusCode);

@@ -12,7 +12,7 @@ public sealed class VisitorTests
     {
         var http = new DefaultHttpContext { Request = { Scheme = scheme, Path = "/bbb/x/meeting/1/join/link/a" } };
 
-        var visitor = Visitor.GetHash(http);
+        var visitor = VisitorCookie.GetHash(http);
 
         var cookie = http.Response.Headers.SetCookie.ToString();
         Assert.StartsWith(name, cookie, StringComparison.Ordinal);
@@ -21,8 +21,8 @@ public sealed class VisitorTests
         Assert.Equal(scheme == "https", cookie.Contains("secure", StringComparison.Ordinal));
 
         // The cookie yields the same visitor ID for the same link, and a different ID for another link.
-        Assert.Equal(visitor, Visitor.GetHash(CreateRequestWithCookie("/bbb/x/meeting/1/join/link/a")));
-        Assert.NotEqual(visitor, Visitor.GetHash(CreateRequestWithCookie("/bbb/x/meeting/1/join/link/b")));
+        Assert.Equal(visitor, VisitorCookie.GetHash(CreateRequestWithCookie("/bbb/x/meeting/1/join/link/a")));
+        Assert.NotEqual(visitor, VisitorCookie.GetHash(CreateRequestWithCookie("/bbb/x/meeting/1/join/link/b")));
 
         DefaultHttpContext CreateRequestWithCookie(string path) =>
             new()

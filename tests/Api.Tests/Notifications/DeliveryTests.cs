@@ -10,7 +10,7 @@ public sealed class DeliveryTests(PushApi api)
     public async Task Notification_IsDeliveredEncryptedForTheBrowser()
     {
         await using var service = await PushServiceDouble.StartAsync();
-        var user = PushApi.NewUser();
+        var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
         var device = await api.SubscribeAsync(page, service);
 
@@ -30,7 +30,7 @@ public sealed class DeliveryTests(PushApi api)
             }
         );
 
-        var message = await api.NextAsync(service);
+        var message = await api.WaitForPushedMessageAsync(service);
         var expected =
             $$"""{"id":"{{id}}","tag":"{{id}}","origin":"permits","summary":"Ready","body":"Bring your passport.","url":"https://portal.example.org/4711","icon":"/icon.png","locale":"en","actions":[{"action":"ack","title":"OK"}]}""";
         Assert.True(JsonNode.DeepEquals(JsonNode.Parse(expected), message.Json), message.Text);
@@ -49,7 +49,7 @@ public sealed class DeliveryTests(PushApi api)
     public async Task Topic_OfAnyLength_IsSentAsBase64Url()
     {
         await using var service = await PushServiceDouble.StartAsync();
-        var user = PushApi.NewUser();
+        var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
         await api.SubscribeAsync(page, service);
         var sent = new List<string>();
@@ -65,7 +65,7 @@ public sealed class DeliveryTests(PushApi api)
                     topic,
                 }
             );
-            sent.Add((await api.NextAsync(service)).Headers["topic"]);
+            sent.Add((await api.WaitForPushedMessageAsync(service)).Headers["topic"]);
         }
 
         Assert.All(sent, topic => Assert.Matches("^[A-Za-z0-9_-]{32}$", topic));
@@ -88,20 +88,20 @@ public sealed class DeliveryTests(PushApi api)
             response.StatusCode = failuresLeft-- > 0 ? status : 201;
             return Task.CompletedTask;
         };
-        var user = PushApi.NewUser();
+        var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
         await api.SubscribeAsync(page, service);
 
         var id = await api.SendAsync(user);
 
-        await api.NextAsync(service);
+        await api.WaitForPushedMessageAsync(service);
         Assert.Equal(3, (int)(await api.WaitForDeliveryAsync(id, "sent"))["attempts"]!);
     }
 
     [Theory]
     [InlineData(404)]
     [InlineData(410)]
-    public async Task Subscription_ThatHasEnded_IsRemoved(int status)
+    public async Task Subscription_ReportedGoneByThePushService_IsRemoved(int status)
     {
         await using var service = await PushServiceDouble.StartAsync();
         service.OnRequest = (_, response) =>
@@ -109,7 +109,7 @@ public sealed class DeliveryTests(PushApi api)
             response.StatusCode = status;
             return Task.CompletedTask;
         };
-        var user = PushApi.NewUser();
+        var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
         await api.SubscribeAsync(page, service);
 
@@ -119,7 +119,7 @@ public sealed class DeliveryTests(PushApi api)
         await api.WaitUntilAsync(page, "/push/subscriptions", body => body["items"]!.AsArray().Count == 0);
         var later = await api.WaitUntilAsync(await api.SendAsync(user), body => (bool)body["done"]!);
         Assert.Empty(later["deliveries"]!.AsArray());
-        Assert.Equal(1, service.Requests);
+        Assert.Equal(1, service.RequestCount);
     }
 
     [Theory]
@@ -133,7 +133,7 @@ public sealed class DeliveryTests(PushApi api)
             response.StatusCode = status;
             return Task.CompletedTask;
         };
-        var user = PushApi.NewUser();
+        var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
         await api.SubscribeAsync(page, service);
 
@@ -157,7 +157,7 @@ public sealed class DeliveryTests(PushApi api)
             response.StatusCode = status;
             return Task.CompletedTask;
         };
-        var user = PushApi.NewUser();
+        var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
         await api.SubscribeAsync(page, service);
 
@@ -179,14 +179,14 @@ public sealed class DeliveryTests(PushApi api)
             response.Headers.Location = secret.Endpoint.AbsoluteUri;
             return Task.CompletedTask;
         };
-        var user = PushApi.NewUser();
+        var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
         await api.SubscribeAsync(page, service);
 
         var id = await api.SendAsync(user);
 
         Assert.Equal(307, (int)(await api.WaitForDeliveryAsync(id, "failed"))["lastStatus"]!);
-        Assert.Equal(0, inside.Requests);
+        Assert.Equal(0, inside.RequestCount);
     }
 
     [Fact]
@@ -203,7 +203,7 @@ public sealed class DeliveryTests(PushApi api)
 
             return Task.CompletedTask;
         };
-        var user = PushApi.NewUser();
+        var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
         await api.SubscribeAsync(page, service);
 
@@ -216,7 +216,7 @@ public sealed class DeliveryTests(PushApi api)
     public async Task Delivery_AfterAPushServiceOutage_SendsAllPendingMessages()
     {
         await using var service = await PushServiceDouble.StartAsync();
-        var users = Enumerable.Range(0, 40).Select(_ => PushApi.NewUser()).ToList();
+        var users = Enumerable.Range(0, 40).Select(_ => PushApi.NewUserId()).ToList();
         foreach (var user in users)
         {
             using var page = await api.CreateUserClientAsync(user);
@@ -252,7 +252,7 @@ public sealed class DeliveryTests(PushApi api)
             response.Headers.RetryAfter = "3600";
             return Task.CompletedTask;
         };
-        var (one, other) = (PushApi.NewUser(), PushApi.NewUser());
+        var (one, other) = (PushApi.NewUserId(), PushApi.NewUserId());
         using var page = await api.CreateUserClientAsync(one);
         await api.SubscribeAsync(page, service);
         using var otherPage = await api.CreateUserClientAsync(other);
@@ -261,17 +261,17 @@ public sealed class DeliveryTests(PushApi api)
         await api.WaitForDeliveryAsync(id, "retrying");
 
         // The Retry-After header also delays other messages to the same push service.
-        var before = service.Requests;
+        var before = service.RequestCount;
         var second = await api.SendAsync(one);
         await api.WaitUntilAsync(second, body => (bool)body["done"]!);
         await using var quick = await PushServiceDouble.StartAsync();
         await api.SubscribeAsync(page, quick);
         var third = await api.SendAsync(one);
-        await api.NextAsync(quick);
+        await api.WaitForPushedMessageAsync(quick);
         await api.WaitUntilAsync(third, body =>
             body["deliveries"]!.AsArray().Any(delivery => (string?)delivery!["state"] == "sent")
         );
-        Assert.Equal(before, service.Requests);
+        Assert.Equal(before, service.RequestCount);
     }
 
     [Fact]
@@ -284,7 +284,7 @@ public sealed class DeliveryTests(PushApi api)
             response.StatusCode = failuresLeft-- > 0 ? 503 : 201;
             return Task.CompletedTask;
         };
-        var user = PushApi.NewUser();
+        var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
         await api.SubscribeAsync(page, service);
         await api.WaitForDeliveryAsync(await api.SendAsync(user), "sent");

@@ -12,7 +12,7 @@ public sealed class DeviceTests(PushApi api)
     [Fact]
     public async Task Subscribe_Twice_CreatesOneDevice()
     {
-        using var page = await api.CreateUserClientAsync(PushApi.NewUser());
+        using var page = await api.CreateUserClientAsync(PushApi.NewUserId());
         page.DefaultRequestHeaders.UserAgent.ParseAdd(
             "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0"
         );
@@ -32,8 +32,8 @@ public sealed class DeviceTests(PushApi api)
     [Fact]
     public async Task Subscribe_WithAnotherUsersEndpoint_TakesItOverOnlyWithItsSecret()
     {
-        using var ann = await api.CreateUserClientAsync(PushApi.NewUser());
-        using var bob = await api.CreateUserClientAsync(PushApi.NewUser());
+        using var ann = await api.CreateUserClientAsync(PushApi.NewUserId());
+        using var bob = await api.CreateUserClientAsync(PushApi.NewUserId());
         var browser = await api.SubscribeAsync(ann);
         using var worker = api.CreateClient(browser.Token);
 
@@ -66,7 +66,7 @@ public sealed class DeviceTests(PushApi api)
     [Fact]
     public async Task Subscribe_BeyondTheLimit_RemovesTheOldest()
     {
-        using var page = await api.CreateUserClientAsync(PushApi.NewUser());
+        using var page = await api.CreateUserClientAsync(PushApi.NewUserId());
         var devices = new List<string>();
         for (var i = 0; i < 12; i++)
         {
@@ -83,7 +83,7 @@ public sealed class DeviceTests(PushApi api)
     public async Task DeviceToken_CanRenewItsSubscription_ButNotUseUserRoutes()
     {
         await using var service = await PushServiceDouble.StartAsync();
-        var user = PushApi.NewUser();
+        var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
         var device = await api.SubscribeAsync(page, service);
         using var worker = api.CreateClient(device.Token);
@@ -95,7 +95,7 @@ public sealed class DeviceTests(PushApi api)
         }
 
         await api.SendAsync(user);
-        Assert.Equal(renewed.Endpoint.AbsolutePath, (await api.NextAsync(service)).Endpoint);
+        Assert.Equal(renewed.Endpoint.AbsolutePath, (await api.WaitForPushedMessageAsync(service)).Endpoint);
         foreach (
             var path in (string[])
                 ["/push/subscriptions", "/push/notifications", "/push/preferences", "/hubs/notifications"]
@@ -118,11 +118,11 @@ public sealed class DeviceTests(PushApi api)
     public async Task Device_WhenMuted_ReceivesOnlyUrgentNotifications()
     {
         await using var service = await PushServiceDouble.StartAsync();
-        var user = PushApi.NewUser();
+        var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
         var (muted, off) = (await api.SubscribeAsync(page, service), await api.SubscribeAsync(page, service));
-        await ChangeAsync(page, muted.Id, """{"name":"Phone","mutedOrigins":["library"]}""");
-        var changed = await ChangeAsync(page, off.Id, """{"on":false}""");
+        await PatchDeviceAsync(page, muted.Id, """{"name":"Phone","mutedOrigins":["library"]}""");
+        var changed = await PatchDeviceAsync(page, off.Id, """{"on":false}""");
         Assert.False((bool)changed["on"]!);
 
         var quiet = await api.SendAsync(
@@ -143,26 +143,30 @@ public sealed class DeviceTests(PushApi api)
             }
         );
 
-        Assert.Equal(urgent, (string?)(await api.NextAsync(service)).Json["id"]);
+        Assert.Equal(urgent, (string?)(await api.WaitForPushedMessageAsync(service)).Json["id"]);
         Assert.Empty((await api.WaitUntilAsync(quiet, body => (bool)body["done"]!))["deliveries"]!.AsArray());
         Assert.Equal(2, (int)(await api.GetAsync(page, "/push/notifications"))["unread"]!);
     }
 
     [Fact]
-    public async Task Change_OnePreference_KeepsTheOthers()
+    public async Task Update_OfOnePreference_KeepsTheOtherPreferences()
     {
-        using var page = await api.CreateUserClientAsync(PushApi.NewUser());
+        using var page = await api.CreateUserClientAsync(PushApi.NewUserId());
         var device = await api.SubscribeAsync(page);
-        await ChangeAsync(
+        await PatchDeviceAsync(
             page,
             device.Id,
             """{"mutedOrigins":["library"],"quiet":{"from":"22:00","to":"07:00","timeZone":"Europe/Paris"}}"""
         );
 
-        var withoutQuietHours = await ChangeAsync(page, device.Id, """{"quiet":null,"name":"Phone"}""");
+        var withoutQuietHours = await PatchDeviceAsync(page, device.Id, """{"quiet":null,"name":"Phone"}""");
         Assert.Equal(("library", null), ((string?)withoutQuietHours["mutedOrigins"]![0], withoutQuietHours["quiet"]));
-        await ChangeAsync(page, device.Id, """{"quiet":{"from":"12:00","to":"13:00","timeZone":"Europe/Paris"}}""");
-        var open = await ChangeAsync(page, device.Id, """{"mutedOrigins":[]}""");
+        await PatchDeviceAsync(
+            page,
+            device.Id,
+            """{"quiet":{"from":"12:00","to":"13:00","timeZone":"Europe/Paris"}}"""
+        );
+        var open = await PatchDeviceAsync(page, device.Id, """{"mutedOrigins":[]}""");
 
         Assert.Equal(
             ("12:00", 0, "Phone"),
@@ -174,7 +178,7 @@ public sealed class DeviceTests(PushApi api)
     public async Task Device_DuringQuietHours_DefersNonUrgentNotifications()
     {
         await using var service = await PushServiceDouble.StartAsync();
-        var user = PushApi.NewUser();
+        var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
         await api.SubscribeAsync(page, service);
         var now = TimeProvider.System.GetUtcNow();
@@ -206,7 +210,7 @@ public sealed class DeviceTests(PushApi api)
             }
         );
 
-        Assert.Equal(urgent, (string?)(await api.NextAsync(service)).Json["id"]);
+        Assert.Equal(urgent, (string?)(await api.WaitForPushedMessageAsync(service)).Json["id"]);
         Assert.Equal(0, (int)(await api.WaitForDeliveryAsync(deferred, "pending"))["attempts"]!);
         Assert.Equal(hours.to, (string?)(await api.GetAsync(page, "/push/preferences"))["quiet"]!["to"]);
     }
@@ -215,7 +219,7 @@ public sealed class DeviceTests(PushApi api)
     public async Task TestNotification_ReachesOnlyThatDevice_AndIsLimitedToFiveAMinute()
     {
         await using var service = await PushServiceDouble.StartAsync();
-        using var page = await api.CreateUserClientAsync(PushApi.NewUser());
+        using var page = await api.CreateUserClientAsync(PushApi.NewUserId());
         page.DefaultRequestHeaders.AcceptLanguage.Add(new StringWithQualityHeaderValue("fr"));
         var (one, other) = (await api.SubscribeAsync(page, service), await api.SubscribeAsync(page, service));
         for (var i = 0; i < 5; i++)
@@ -226,7 +230,7 @@ public sealed class DeviceTests(PushApi api)
                 Cancel
             );
             Assert.Equal(HttpStatusCode.Accepted, response.StatusCode);
-            var message = await api.NextAsync(service);
+            var message = await api.WaitForPushedMessageAsync(service);
             Assert.Equal(
                 (one.Device.Endpoint.AbsolutePath, "Essai"),
                 (message.Endpoint, (string?)message.Json["summary"])
@@ -242,7 +246,7 @@ public sealed class DeviceTests(PushApi api)
     [Fact]
     public async Task Send_AfterAllDevicesWereRemoved_CreatesNoDeliveries()
     {
-        var user = PushApi.NewUser();
+        var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
         await api.SubscribeAsync(page);
         await api.SubscribeAsync(page);
@@ -278,7 +282,7 @@ public sealed class DeviceTests(PushApi api)
     )]
     public async Task Subscribe_WithAnInvalidBody_IsRejected(string body)
     {
-        using var page = await api.CreateUserClientAsync(PushApi.NewUser());
+        using var page = await api.CreateUserClientAsync(PushApi.NewUserId());
 
         using var response = await page.PostAsync(
             "/push/subscriptions".ToUri(),
@@ -305,7 +309,7 @@ public sealed class DeviceTests(PushApi api)
     [InlineData("""{"quiet":{"from":"22:00","to":"07:00","timeZone":"Europe/Atlantis"}}""")]
     public async Task Change_WithAnInvalidBody_IsRejected(string body)
     {
-        using var page = await api.CreateUserClientAsync(PushApi.NewUser());
+        using var page = await api.CreateUserClientAsync(PushApi.NewUserId());
         var device = await api.SubscribeAsync(page);
 
         using var response = await page.PatchAsync(
@@ -320,9 +324,9 @@ public sealed class DeviceTests(PushApi api)
     [Fact]
     public async Task Device_OfAnotherUser_ReturnsNotFound()
     {
-        using var page = await api.CreateUserClientAsync(PushApi.NewUser());
+        using var page = await api.CreateUserClientAsync(PushApi.NewUserId());
         var device = await api.SubscribeAsync(page);
-        using var stranger = await api.CreateUserClientAsync(PushApi.NewUser());
+        using var stranger = await api.CreateUserClientAsync(PushApi.NewUserId());
 
         using var changed = await stranger.PatchAsJsonAsync(
             $"/push/subscriptions/{device.Id}".ToUri(),
@@ -341,7 +345,7 @@ public sealed class DeviceTests(PushApi api)
         await removed.ShouldBeProblemAsync(HttpStatusCode.NotFound, "device_unknown");
     }
 
-    private static async Task<System.Text.Json.Nodes.JsonNode> ChangeAsync(
+    private static async Task<System.Text.Json.Nodes.JsonNode> PatchDeviceAsync(
         HttpClient page,
         string device,
         string change

@@ -9,20 +9,20 @@ public sealed class ListTests(PushApi api)
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Acknowledged_OnOneDevice_DisappearsFromTheOthersAndThePages()
+    public async Task Notification_AcknowledgedOnOneDevice_DisappearsFromOtherDevicesAndOpenPages()
     {
         await using var service = await PushServiceDouble.StartAsync();
-        var user = PushApi.NewUser();
+        var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
         var (phone, desk) = (await api.SubscribeAsync(page, service), await api.SubscribeAsync(page, service));
-        await using var hub = await OpenAsync(page);
-        Assert.Equal(0, (await NextAsync(hub, "Unread")).GetInt32());
+        await using var hub = await ConnectToHubAsync(page);
+        Assert.Equal(0, (await WaitForHubMessageAsync(hub, "Unread")).GetInt32());
         var id = await api.SendAsync(user);
-        Assert.Equal(id, (await NextAsync(hub, "Notification")).GetProperty("id").GetString());
-        Assert.Equal(1, (await NextAsync(hub, "Unread")).GetInt32());
+        Assert.Equal(id, (await WaitForHubMessageAsync(hub, "Notification")).GetProperty("id").GetString());
+        Assert.Equal(1, (await WaitForHubMessageAsync(hub, "Unread")).GetInt32());
         await api.WaitUntilAsync(id, body => (long?)body["counts"]!["sent"] == 2);
-        await api.NextAsync(service);
-        await api.NextAsync(service);
+        await api.WaitForPushedMessageAsync(service);
+        await api.WaitForPushedMessageAsync(service);
         using var worker = api.CreateClient(phone.Token);
 
         using (var shown = await worker.PostAsync($"/push/notifications/{id}/shown".ToUri(), content: null, Cancel))
@@ -35,30 +35,30 @@ public sealed class ListTests(PushApi api)
             Assert.Equal(HttpStatusCode.NoContent, acked.StatusCode);
         }
 
-        var removal = await api.NextAsync(service);
+        var removal = await api.WaitForPushedMessageAsync(service);
         Assert.Equal(
             (desk.Device.Endpoint.AbsolutePath, id, true),
             (removal.Endpoint, (string?)removal.Json["id"], (bool)removal.Json["remove"]!)
         );
-        Assert.Equal(id, (await NextAsync(hub, "Removed")).GetString());
-        Assert.Equal(0, (await NextAsync(hub, "Unread")).GetInt32());
+        Assert.Equal(id, (await WaitForHubMessageAsync(hub, "Removed")).GetString());
+        Assert.Equal(0, (await WaitForHubMessageAsync(hub, "Unread")).GetInt32());
         Assert.Empty((await api.GetAsync(page, "/push/notifications?new=true"))["items"]!.AsArray());
         var listed = Assert.Single((await api.GetAsync(page, "/push/notifications"))["items"]!.AsArray())!;
         Assert.Equal((true, false), ((bool)listed["acked"]!, (bool)listed["forgotten"]!));
         var deliveries = (await api.GetAsync(page, $"/push/notifications/{id}/deliveries"))["items"]!.AsArray();
         Assert.NotNull((string?)deliveries.Single(delivery => (string?)delivery!["device"] == phone.Id)!["shown"]);
         Assert.Null((string?)deliveries.Single(delivery => (string?)delivery!["device"] == desk.Id)!["shown"]);
-        Assert.False(service.HasMore);
+        Assert.False(service.HasUnreadMessages);
     }
 
     [Fact]
     public async Task Forget_ThroughTheHub_RemovesTheNotificationFromTheList()
     {
-        var user = PushApi.NewUser();
+        var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
         var id = await api.SendAsync(user);
         await api.WaitUntilAsync(page, "/push/notifications", body => (int)body["unread"]! == 1);
-        await using var hub = await OpenAsync(page);
+        await using var hub = await ConnectToHubAsync(page);
 
         await hub.InvokeAsync("Forget", Cancel, id);
 
@@ -68,7 +68,7 @@ public sealed class ListTests(PushApi api)
     }
 
     [Fact]
-    public async Task Acknowledged_BeforeItWasSent_IsNotSent()
+    public async Task Notification_AcknowledgedBeforeDelivery_IsNotSent()
     {
         await using var service = await PushServiceDouble.StartAsync();
         service.OnRequest = (_, response) =>
@@ -77,7 +77,7 @@ public sealed class ListTests(PushApi api)
             response.Headers.RetryAfter = "3600";
             return Task.CompletedTask;
         };
-        var user = PushApi.NewUser();
+        var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
         await api.SubscribeAsync(page, service);
         var id = await api.SendAsync(user);
@@ -91,7 +91,7 @@ public sealed class ListTests(PushApi api)
     [Fact]
     public async Task List_Paged_IsCompleteAndNewestFirst()
     {
-        var user = PushApi.NewUser();
+        var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
         var sent = new List<string>();
         for (var i = 0; i < 7; i++)
@@ -128,11 +128,11 @@ public sealed class ListTests(PushApi api)
     [Fact]
     public async Task Notification_OfAnotherUser_ReturnsNotFound()
     {
-        var user = PushApi.NewUser();
+        var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
         var id = await api.SendAsync(user);
         await api.WaitUntilAsync(page, "/push/notifications", body => (int)body["unread"]! == 1);
-        using var stranger = await api.CreateUserClientAsync(PushApi.NewUser());
+        using var stranger = await api.CreateUserClientAsync(PushApi.NewUserId());
 
         foreach (var verb in (string[])["ack", "forget", "shown"])
         {
@@ -148,7 +148,7 @@ public sealed class ListTests(PushApi api)
         Assert.Equal(1, (int)(await api.GetAsync(page, "/push/notifications"))["unread"]!);
     }
 
-    private Task<HubClient> OpenAsync(HttpClient page) =>
+    private Task<HubClient> ConnectToHubAsync(HttpClient page) =>
         HubClient.ConnectAsync(
             new UriBuilder(api.BaseAddress)
             {
@@ -159,7 +159,7 @@ public sealed class ListTests(PushApi api)
             Cancel
         );
 
-    private static async Task<JsonElement> NextAsync(HubClient hub, string method)
+    private static async Task<JsonElement> WaitForHubMessageAsync(HubClient hub, string method)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
         timeout.CancelAfter(s_eventTimeout);

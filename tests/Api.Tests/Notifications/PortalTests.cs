@@ -9,7 +9,7 @@ public sealed class PortalTests(PushApi api)
     [Fact]
     public async Task Send_Repeated_IsIdempotent_AndRejectsDifferentContent()
     {
-        var user = PushApi.NewUser();
+        var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
         var message = new
         {
@@ -39,9 +39,9 @@ public sealed class PortalTests(PushApi api)
     }
 
     [Fact]
-    public async Task Send_WithAnIdempotencyKey_IsOneMessageForEachKey()
+    public async Task Send_WithAnIdempotencyKey_CreatesOneMessagePerKey()
     {
-        var user = PushApi.NewUser();
+        var user = PushApi.NewUserId();
         var ids = new List<string>();
         foreach (var key in (string[])["a", "a", "b"])
         {
@@ -69,7 +69,7 @@ public sealed class PortalTests(PushApi api)
     [Fact]
     public async Task Send_ToAListOfUsers_ReturnsAnIdForEach()
     {
-        string[] users = [PushApi.NewUser(), PushApi.NewUser(), "Žofie / 漢字"];
+        string[] users = [PushApi.NewUserId(), PushApi.NewUserId(), "Žofie / 漢字"];
         using var response = await api.Portal.PostAsJsonAsync(
             "/api/notifications".ToUri(),
             new
@@ -98,7 +98,7 @@ public sealed class PortalTests(PushApi api)
     [Fact]
     public async Task Send_ToAGroup_ReachesItsMembersAtTheTimeOfSending()
     {
-        string[] users = [PushApi.NewUser(), PushApi.NewUser(), PushApi.NewUser()];
+        string[] users = [PushApi.NewUserId(), PushApi.NewUserId(), PushApi.NewUserId()];
         var group = $"/api/groups/staff-{users[0]}/members".ToUri();
         await api.Portal.PutAsJsonAsync(group, new { users = users.Take(2) }, Cancel);
         // A DELETE without a body empties the group, but a JSON null body is rejected.
@@ -159,7 +159,7 @@ public sealed class PortalTests(PushApi api)
     public async Task Send_WithValidFrom_IsDeliveredAtThatTime()
     {
         await using var service = await PushServiceDouble.StartAsync();
-        var user = PushApi.NewUser();
+        var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
         await api.SubscribeAsync(page, service);
         var from = TimeProvider.System.GetUtcNow().AddSeconds(0.5);
@@ -183,7 +183,7 @@ public sealed class PortalTests(PushApi api)
             }
         );
 
-        Assert.Equal("Soon", (string?)(await api.NextAsync(service)).Json["summary"]);
+        Assert.Equal("Soon", (string?)(await api.WaitForPushedMessageAsync(service)).Json["summary"]);
         Assert.True(TimeProvider.System.GetUtcNow() >= from);
         Assert.Equal(1, (int)(await api.GetAsync(page, "/push/notifications"))["unread"]!);
     }
@@ -192,7 +192,7 @@ public sealed class PortalTests(PushApi api)
     public async Task Send_LongText_IsTruncatedInThePush_ButCompleteInTheList()
     {
         await using var service = await PushServiceDouble.StartAsync();
-        var user = PushApi.NewUser();
+        var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
         await api.SubscribeAsync(page, service);
         var body = string.Concat(Enumerable.Repeat("😀 Привет\n", 180));
@@ -209,7 +209,7 @@ public sealed class PortalTests(PushApi api)
             }
         );
 
-        var message = await api.NextAsync(service);
+        var message = await api.WaitForPushedMessageAsync(service);
         Assert.True(
             Encoding.UTF8.GetByteCount(message.Text) <= 2_700,
             "The payload must fit the push bridges of old Android devices."
@@ -273,7 +273,7 @@ public sealed class PortalTests(PushApi api)
     [Fact]
     public async Task UserToken_OnAPortalRouteOrForged_IsRejected()
     {
-        var user = PushApi.NewUser();
+        var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
         using var refused = await page.PostAsJsonAsync(
             "/api/notifications".ToUri(),

@@ -6,7 +6,7 @@ namespace Actors.Api.Tests.Notifications;
 /// </summary>
 public abstract class PushFixture : IAsyncLifetime
 {
-    private static int s_users;
+    private static int s_lastUserNumber;
 
     public PushServiceDouble Service { get; private set; } = null!;
 
@@ -35,7 +35,7 @@ public abstract class PushFixture : IAsyncLifetime
         GC.SuppressFinalize(this);
     }
 
-    public static string NewUser() => $"ada-{Interlocked.Increment(ref s_users)}";
+    public static string NewUserId() => $"ada-{Interlocked.Increment(ref s_lastUserNumber)}";
 
     /// <summary>Creates an HTTP client that is authenticated with a user token for the given user.</summary>
     public async Task<HttpClient> CreateUserClientAsync(string user)
@@ -109,7 +109,7 @@ public abstract class PushFixture : IAsyncLifetime
         return status["deliveries"]![0]!;
     }
 
-    public async Task<PushedMessage> NextAsync(PushServiceDouble? service = null)
+    public async Task<PushedMessage> WaitForPushedMessageAsync(PushServiceDouble? service = null)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
         timeout.CancelAfter(Poll.Timeout);

@@ -5,7 +5,7 @@ namespace Actors.Api.Tests.Notifications;
 public sealed class PushHistoryTests(PushApi api)
 {
     [Fact]
-    public async Task Message_ShowsItsOutcome_ButNeitherItsIdNorItsLink()
+    public async Task History_ShowsAMessagesOutcome_ButHidesItsIdAndUrl()
     {
         await api.SendAsync(
             new

@@ -11,7 +11,7 @@ namespace Actors.Api.Tests.Notifications;
 [Collection(PushCollection.Name)]
 public sealed partial class RequestTargetTests(PushApi api)
 {
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("/api/users/ada/tokens", "ada")]
@@ -40,7 +40,7 @@ public sealed partial class RequestTargetTests(PushApi api)
     private async Task<string> SendAsync(string target)
     {
         using var connection = new TcpClient();
-        await connection.ConnectAsync(api.BaseAddress.Host, api.BaseAddress.Port, Stop);
+        await connection.ConnectAsync(api.BaseAddress.Host, api.BaseAddress.Port, Cancel);
         await using var stream = connection.GetStream();
         var host = target.StartsWith("http://", StringComparison.Ordinal)
             ? target.Split('/')[2]
@@ -50,19 +50,19 @@ public sealed partial class RequestTargetTests(PushApi api)
                 $"POST {target} HTTP/1.1\r\nHost: {host}\r\nAuthorization: Bearer {ApiFactory.AdminToken}\r\n"
                     + "Content-Length: 0\r\nConnection: close\r\n\r\n"
             ),
-            Stop
+            Cancel
         );
         using var reader = new StreamReader(stream);
-        return await reader.ReadToEndAsync(Stop);
+        return await reader.ReadToEndAsync(Cancel);
     }
 
     private static string ParseUser(string response)
     {
-        var claims = Claims().Match(response);
+        var claims = TokenClaimsPattern().Match(response);
         Assert.True(claims.Success, response);
         return Encoding.UTF8.GetString(Base64Url.DecodeFromChars(claims.Groups["claims"].ValueSpan)).Split('\n')[2];
     }
 
     [GeneratedRegex(@"usr_(?<claims>[A-Za-z0-9_-]+)\.", RegexOptions.ExplicitCapture, 1_000)]
-    private static partial Regex Claims();
+    private static partial Regex TokenClaimsPattern();
 }

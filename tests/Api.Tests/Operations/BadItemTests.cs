@@ -7,13 +7,13 @@ namespace Actors.Api.Tests.Operations;
 /// </summary>
 public sealed class BadItemTests
 {
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Message_WhenOneRecipientFails_ReachesTheLaterBatches()
     {
         await using var api = new ApiFactory();
-        using var client = api.CreateClientWith();
+        using var client = api.CreateClientWithToken();
         await api.RejectRowsAsync("notification", "NEW.user_id = 'u001'");
         var users = Enumerable.Range(0, 520).Select(number => $"u{number:000}");
 
@@ -24,10 +24,10 @@ public sealed class BadItemTests
             origin = "news",
             summary = "Hello",
         };
-        using var sent = await client.PostAsJsonAsync("/api/notifications", message, Stop);
+        using var sent = await client.PostAsJsonAsync("/api/notifications", message, Cancel);
 
         await client.GetUntilAsync($"{sent.Headers.Location}", state => (bool)state["done"]!);
-        var received = await client.GetFromJsonAsync<JsonNode>("/api/push/users/u519/messages", Stop);
+        var received = await client.GetFromJsonAsync<JsonNode>("/api/push/users/u519/messages", Cancel);
         Assert.Equal(1, (int)received!["total"]!);
         await client.WaitForFindingAsync("MessageGrain");
     }
@@ -43,10 +43,14 @@ public sealed class BadItemTests
         api.Settings["DS_API_LOGIN"] = "wif";
         api.Settings["DS_API_PASSWORD"] = "sécret";
         api.Settings["VALIDITY_CHECK_CRON"] = "-";
-        using var client = api.CreateClientWith();
+        using var client = api.CreateClientWithToken();
         await api.RejectRowsAsync("permit_case", $"NEW.key = '{dossiers[0].Key}'");
 
-        using var run = await client.PostAsync($"/api/schedules/{PermitJobs.Checks}/run".ToUri(), content: null, Stop);
+        using var run = await client.PostAsync(
+            $"/api/schedules/{PermitJobs.FetchDossiersJob}/run".ToUri(),
+            content: null,
+            Cancel
+        );
 
         await client.GetUntilAsync("/api/schedules", schedules =>
             schedules.ToJsonString().Contains("\"done\":500", StringComparison.Ordinal)
@@ -58,7 +62,7 @@ public sealed class BadItemTests
     public async Task Webhook_WhenItsWarningEmailFails_IsStillSwitchedOff()
     {
         await using var api = new ApiFactory();
-        using var client = api.CreateClientWith();
+        using var client = api.CreateClientWithToken();
         var path = await CreateWebhookAsync(client, "alert.opened");
         await api.RejectRowsAsync("mail");
 
@@ -78,28 +82,31 @@ public sealed class BadItemTests
     }
 
     [Fact]
-    public async Task WebhookAndAttendeeList_WithAnUnreadableTicket_HaveTheOthers()
+    public async Task WebhookAndAttendeeList_WithAnUnreadableTicket_StillIncludeTheOtherTickets()
     {
         await using var api = new TallyApi();
         using var campaign = await api.NewCampaignAsync();
-        var path = await CreateWebhookAsync(campaign.Staff, "tally.first_entry");
+        var path = await CreateWebhookAsync(campaign.StaffClient, "tally.first_entry");
         var reader = await campaign.NewReaderAsync();
         var bad = await campaign.NewCertificateAsync(new { data = new { name = "Bad" } });
         var good = await campaign.NewCertificateAsync();
         await api.ExecuteSqlAsync("UPDATE tally_certificate SET data = '[1]' WHERE data LIKE '%Bad%'");
 
-        await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.Scan(bad), TallyCampaign.Scan(good) } });
+        await campaign.SyncAsync(
+            reader,
+            new { events = new[] { TallyCampaign.CreateScan(bad), TallyCampaign.CreateScan(good) } }
+        );
 
-        await campaign.Staff.GetUntilAsync($"{path}/deliveries", deliveries =>
+        await campaign.StaffClient.GetUntilAsync($"{path}/deliveries", deliveries =>
             deliveries.ToJsonString().Contains(good, StringComparison.Ordinal)
         );
-        var list = await campaign.Staff.GetFromJsonAsync<JsonNode>(
+        var list = await campaign.StaffClient.GetFromJsonAsync<JsonNode>(
             $"/api/campaigns/{campaign.Slug}/certificates",
-            Stop
+            Cancel
         );
         Assert.Equal(good, (string?)Assert.Single(list!["items"]!.AsArray())!["uuid"]);
-        await campaign.Staff.WaitForFindingAsync("TallyEvents");
-        await campaign.Staff.WaitForFindingAsync("AttendanceIndex");
+        await campaign.StaffClient.WaitForFindingAsync("TallyEvents");
+        await campaign.StaffClient.WaitForFindingAsync("AttendanceIndex");
     }
 
     private static async Task<string> CreateWebhookAsync(HttpClient client, string type)
@@ -112,7 +119,7 @@ public sealed class BadItemTests
             events,
             email = "it@example.org",
         };
-        using var created = await client.PostAsJsonAsync("/api/webhooks", hook, Stop);
+        using var created = await client.PostAsJsonAsync("/api/webhooks", hook, Cancel);
         return $"/api/webhooks/{(await created.EnsureSuccessStatusCode().ReadJsonAsync())["id"]}";
     }
 }

@@ -22,7 +22,7 @@ public sealed class OperationsTests
     );
 
     [Fact]
-    public void Settings_WithPlantedSecrets_ShowNone()
+    public void Settings_ContainingSecrets_DoNotRevealThem()
     {
         string[] secrets =
         [
@@ -71,7 +71,7 @@ public sealed class OperationsTests
     }
 
     [Fact]
-    public void Status_ForEachProblem_ReportsAFindingWithARemedy()
+    public void Status_ReportsEachProblemAndHowToFixIt()
     {
         var stored = new StoredStatus(
             1_000,
@@ -109,7 +109,13 @@ public sealed class OperationsTests
             ("notifications are late", healthy with { Stored = stored with { Push = new(1, 1, 0, null) } }),
             ("webhook cannot deliver", healthy with { Stored = stored with { Webhooks = new(1, 1, 1, null) } }),
             ("events are late", healthy with { Stored = stored with { Webhooks = new(1, 0, 1, null) } }),
-            ("schedule has failed", healthy with { Stored = stored with { FailedSchedules = [PermitJobs.Checks] } }),
+            (
+                "schedule has failed",
+                healthy with
+                {
+                    Stored = stored with { FailedSchedules = [PermitJobs.FetchDossiersJob] },
+                }
+            ),
             ("No backup", healthy with { Stored = stored with { LastBackup = new(s_now.AddDays(-3), "ada") } }),
         ];
 
@@ -125,12 +131,12 @@ public sealed class OperationsTests
     }
 
     [Fact]
-    public void Process_AfterARestart_ReplacesOnlyItsOwnPredecessor()
+    public void RestartedProcess_ReplacesOnlyAnEarlierProcessWithTheSameDataFolder()
     {
         var before = s_process with { Name = "a-0", SeenAt = s_now.AddMinutes(-1) };
 
-        Assert.True(s_process.Replaces(before));
-        Assert.False(s_process.Replaces(before with { DataPath = "/other" }));
-        Assert.False((s_process with { StartedAt = s_now.AddHours(-1) }).Replaces(before));
+        Assert.True(s_process.IsRestartOf(before));
+        Assert.False(s_process.IsRestartOf(before with { DataPath = "/other" }));
+        Assert.False((s_process with { StartedAt = s_now.AddHours(-1) }).IsRestartOf(before));
     }
 }

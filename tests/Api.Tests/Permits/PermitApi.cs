@@ -12,7 +12,7 @@ public sealed class PermitApi : ClockedApi
     public PermitApi() => AdvanceToNext(TimeSpan.FromDays(1));
 
     /// <summary>A client with every scope.</summary>
-    public HttpClient Staff => _staff ??= CreateClientWith();
+    public HttpClient Staff => _staff ??= CreateClientWithToken();
 
     /// <summary>The current date in Paris.</summary>
     public DateOnly Today => DateOnly.FromDateTime(Now.UtcDateTime);

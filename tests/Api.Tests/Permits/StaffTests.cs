@@ -4,13 +4,13 @@ namespace Actors.Api.Tests.Permits;
 [Collection(PermitCollection.Name)]
 public sealed class StaffTests(PermitApi api)
 {
-    private static readonly DateOnly s_first = new(2026, 1, 15);
-    private static readonly DateTimeOffset s_decided = new(2026, 1, 6, 10, 0, 0, TimeSpan.Zero);
+    private static readonly DateOnly s_permitStart = new(2026, 1, 15);
+    private static readonly DateTimeOffset s_decisionTime = new(2026, 1, 6, 10, 0, 0, TimeSpan.Zero);
 
     [Fact]
-    public async Task Dossier_WithFaults_IsKeptAndListed()
+    public async Task Dossier_WithInvalidFields_IsStoredAndListed()
     {
-        var dossier = new SampleDossier().WithNumber(400_001).WithState("closed", s_decided);
+        var dossier = new SampleDossier().WithNumber(400_001).WithState("closed", s_decisionTime);
         dossier.Json["ds_data"]!["champs_private"]![0]!["value"] = "2026-02-31";
 
         var saved = await api.PutAsync(dossier);
@@ -38,8 +38,8 @@ public sealed class StaffTests(PermitApi api)
         {
             var dossier = new SampleDossier()
                 .WithNumber(number)
-                .WithState("closed", s_decided)
-                .WithDates(s_first, s_first.AddDays(-1));
+                .WithState("closed", s_decisionTime)
+                .WithDates(s_permitStart, s_permitStart.AddDays(-1));
             dossier.Json["metadata"]!["group"]!["id"] = "13";
             await api.PutAsync(dossier);
         }
@@ -78,7 +78,7 @@ public sealed class StaffTests(PermitApi api)
     [InlineData("/api/alerts/search?code=7")]
     [InlineData("/api/alerts/search?sort=record")]
     [InlineData("/api/dossiers/problems?limit=0")]
-    public async Task Search_WithAWrongValue_IsRefused(string path)
+    public async Task Search_WithAnInvalidParameter_IsRefused(string path)
     {
         using var response = await api.SendAsync(HttpMethod.Get, path);
         await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
@@ -122,7 +122,7 @@ public sealed class StaffTests(PermitApi api)
     )
     {
         using var request = new HttpRequestMessage(HttpMethod.Parse(method), $"/api/dossiers/{path}");
-        request.Content = HttpTestExtensions.Encode(
+        request.Content = HttpTestExtensions.CreateEncodedContent(
             System.Text.RegularExpressions.Regex.Unescape(new SampleDossier().WithNumber(number).ToString()),
             "application/json",
             charset
@@ -168,7 +168,7 @@ public sealed class StaffTests(PermitApi api)
     [Fact]
     public async Task MonthlyReport_WithoutData_IsDownloaded_AndInvalidPathsReturnNotFound()
     {
-        await api.PutAsync(new SampleDossier().WithNumber(400_301).WithState("closed", s_decided));
+        await api.PutAsync(new SampleDossier().WithNumber(400_301).WithState("closed", s_decisionTime));
 
         using var empty = await api.SendAsync(HttpMethod.Get, $"{PermitApi.Prefix}/monthly-reports/2020/2/75/download");
         Assert.Equal("WIF_2020-02_ud75.xlsx", empty.Content.Headers.ContentDisposition?.FileNameStar);

@@ -12,7 +12,7 @@ public sealed class DocumentFormatsTests : IDisposable
     [Theory]
     [InlineData(1_000, "docx")]
     [InlineData(60_000, null)]
-    public void Archive_WhoseDirectoryWouldExhaustMemory_IsNotRead(int entries, string? format)
+    public void ZipArchive_WithAHugeCentralDirectory_IsNotRead(int entries, string? format)
     {
         var path = Path.Combine(_folder.FullName, "a.docx");
         using (var archive = ZipFile.Open(path, ZipArchiveMode.Create))

@@ -19,7 +19,7 @@ public sealed partial class FileRouteTests(PrintApi api)
                 two_sided = true,
             }
         );
-        using (var early = await api.Anonymous.GetAsync($"/print/file/{pin}".ToUri(), Cancel))
+        using (var early = await api.AnonymousClient.GetAsync($"/print/file/{pin}".ToUri(), Cancel))
         {
             await PrintApi.AssertErrorAsync(
                 early,
@@ -35,10 +35,10 @@ public sealed partial class FileRouteTests(PrintApi api)
             await uploaded.Content.ReadAsStringAsync(Cancel)
         );
 
-        var file = (await api.Anonymous.GetFromJsonAsync<JsonNode>($"/print/file/{pin}".ToUri(), Cancel))!;
+        var file = (await api.AnonymousClient.GetFromJsonAsync<JsonNode>($"/print/file/{pin}".ToUri(), Cancel))!;
         var name = (string)file["filename"]!;
-        Assert.Matches(StoredName(), name);
-        using var stored = await api.Anonymous.GetAsync($"/print/static/{name}".ToUri(), Cancel);
+        Assert.Matches(StoredNamePattern(), name);
+        using var stored = await api.AnonymousClient.GetAsync($"/print/static/{name}".ToUri(), Cancel);
         Assert.Equal("no-store", stored.Headers.CacheControl?.ToString());
         Assert.Equal("application/pdf", stored.Content.Headers.ContentType!.ToString());
         Assert.Equal("nosniff", stored.Headers.GetValues("X-Content-Type-Options").Single());
@@ -55,7 +55,7 @@ public sealed partial class FileRouteTests(PrintApi api)
     [InlineData(null, PrintClient.Number)]
     public async Task Register_ForANonMember_IsForbidden(string? surname, string? number)
     {
-        using var response = await api.Anonymous.PostAsJsonAsync(
+        using var response = await api.AnonymousClient.PostAsJsonAsync(
             "/print/file".ToUri(),
             new
             {
@@ -72,7 +72,11 @@ public sealed partial class FileRouteTests(PrintApi api)
     [Fact]
     public async Task Register_WithTheScopeAndNoOwner_Succeeds()
     {
-        using var response = await api.Admin.PostAsJsonAsync("/print/file".ToUri(), new { filename = "a.pdf" }, Cancel);
+        using var response = await api.AdminClient.PostAsJsonAsync(
+            "/print/file".ToUri(),
+            new { filename = "a.pdf" },
+            Cancel
+        );
 
         Assert.Equal(HttpStatusCode.OK, response.StatusCode);
     }
@@ -88,7 +92,7 @@ public sealed partial class FileRouteTests(PrintApi api)
         var pin = await api.RegisterAsync(filename: filename);
         using var uploaded = await api.UploadAsync(pin, PdfBuilder.Pages(1));
 
-        var file = (await api.Anonymous.GetFromJsonAsync<JsonNode>($"/print/file/{pin}".ToUri(), Cancel))!;
+        var file = (await api.AnonymousClient.GetFromJsonAsync<JsonNode>($"/print/file/{pin}".ToUri(), Cancel))!;
         Assert.EndsWith($".{extension}", (string)file["filename"]!, StringComparison.Ordinal);
     }
 
@@ -98,7 +102,7 @@ public sealed partial class FileRouteTests(PrintApi api)
     [InlineData("")]
     public async Task Register_WithoutAFileExtension_IsUnprocessable(string filename)
     {
-        using var response = await api.Anonymous.PostAsJsonAsync(
+        using var response = await api.AnonymousClient.PostAsJsonAsync(
             "/print/file".ToUri(),
             new
             {
@@ -133,13 +137,13 @@ public sealed partial class FileRouteTests(PrintApi api)
     public async Task Register_WithAnInvalidBody_ReportsTheErrorLocation(string body, string at)
     {
         using var content = new StringContent(body, Encoding.UTF8, "application/json");
-        using var response = await api.Admin.PostAsync("/print/file".ToUri(), content, Cancel);
+        using var response = await api.AdminClient.PostAsync("/print/file".ToUri(), content, Cancel);
 
         await PrintApi.AssertValidationErrorAsync(response, at);
     }
 
     [Fact]
-    public async Task Change_SomeOptions_KeepsTheOthers()
+    public async Task UpdateOptions_WithOnlySomeOptions_KeepsTheRest()
     {
         var pin = await api.NewFileAsync(
             new
@@ -150,19 +154,23 @@ public sealed partial class FileRouteTests(PrintApi api)
             }
         );
 
-        await AssertChangeAsync(pin, new { copies = 3 }, """{"pages":"1","copies":3,"two_sided":true}""");
-        await AssertChangeAsync(pin, new { two_sided = false }, """{"pages":"1","copies":3,"two_sided":false}""");
-        await AssertChangeAsync(pin, new { pages = "" }, """{"pages":"","copies":3,"two_sided":false}""");
+        await AssertPatchedOptionsAsync(pin, new { copies = 3 }, """{"pages":"1","copies":3,"two_sided":true}""");
+        await AssertPatchedOptionsAsync(
+            pin,
+            new { two_sided = false },
+            """{"pages":"1","copies":3,"two_sided":false}"""
+        );
+        await AssertPatchedOptionsAsync(pin, new { pages = "" }, """{"pages":"","copies":3,"two_sided":false}""");
     }
 
     [Fact]
-    public async Task Change_WithInvalidOptions_ChangesNothing()
+    public async Task UpdateOptions_WithInvalidValues_ChangesNothing()
     {
         var pin = await api.NewFileAsync(new { pages = "1" });
 
-        using var beyond = await ChangeAsync(pin, new { pages = "3" });
-        using var tooMany = await ChangeAsync(pin, new { copies = 50, pages = "" });
-        using var unknown = await ChangeAsync("NOSUCH", new { copies = 1 });
+        using var beyond = await PatchOptionsAsync(pin, new { pages = "3" });
+        using var tooMany = await PatchOptionsAsync(pin, new { copies = 50, pages = "" });
+        using var unknown = await PatchOptionsAsync("NOSUCH", new { copies = 1 });
 
         await PrintApi.AssertErrorAsync(beyond, HttpStatusCode.RequestedRangeNotSatisfiable, "Invalid format");
         await PrintApi.AssertErrorAsync(
@@ -171,40 +179,44 @@ public sealed partial class FileRouteTests(PrintApi api)
             "Content too large, count of page: 50 is allowed"
         );
         await PrintApi.AssertErrorAsync(unknown, HttpStatusCode.NotFound, "Pin NOSUCH not found");
-        await AssertChangeAsync(pin, new { }, """{"pages":"1","copies":1,"two_sided":false}""");
+        await AssertPatchedOptionsAsync(pin, new { }, """{"pages":"1","copies":1,"two_sided":false}""");
     }
 
     [Fact]
-    public async Task Change_BeforeTheUpload_IsValidatedOnUpload()
+    public async Task UpdateOptions_BeforeTheUpload_IsValidatedOnUpload()
     {
         var pin = await api.RegisterAsync();
-        await AssertChangeAsync(pin, new { pages = "9-10" }, """{"pages":"9-10","copies":1,"two_sided":false}""");
+        await AssertPatchedOptionsAsync(
+            pin,
+            new { pages = "9-10" },
+            """{"pages":"9-10","copies":1,"two_sided":false}"""
+        );
 
         using var refused = await api.UploadAsync(pin, PdfBuilder.Pages(2));
         await PrintApi.AssertErrorAsync(refused, HttpStatusCode.RequestedRangeNotSatisfiable);
-        await AssertChangeAsync(pin, new { pages = "" }, """{"pages":"","copies":1,"two_sided":false}""");
+        await AssertPatchedOptionsAsync(pin, new { pages = "" }, """{"pages":"","copies":1,"two_sided":false}""");
         using var accepted = await api.UploadAsync(pin, PdfBuilder.Pages(2));
         Assert.Equal(HttpStatusCode.OK, accepted.StatusCode);
     }
 
     [Fact]
-    public async Task Delete_ByItsOwnerOnly_FreesThePinAndTheContent()
+    public async Task Delete_IsAllowedOnlyForTheOwner_AndRemovesThePinAndContent()
     {
         var pin = await api.NewFileAsync();
         var name = (string)
-            (await api.Anonymous.GetFromJsonAsync<JsonNode>($"/print/file/{pin}".ToUri(), Cancel))!["filename"]!;
+            (await api.AnonymousClient.GetFromJsonAsync<JsonNode>($"/print/file/{pin}".ToUri(), Cancel))!["filename"]!;
 
-        using var stranger = await api.Anonymous.DeleteAsync($"/print/file/{pin}".ToUri(), Cancel);
+        using var stranger = await api.AnonymousClient.DeleteAsync($"/print/file/{pin}".ToUri(), Cancel);
         await PrintApi.AssertErrorAsync(stranger, HttpStatusCode.Forbidden);
-        using var owner = await api.Anonymous.DeleteAsync(
+        using var owner = await api.AnonymousClient.DeleteAsync(
             $"/print/file/{pin}?surname={PrintClient.Surname}&number={PrintClient.Number}".ToUri(),
             Cancel
         );
         Assert.Equal("""{"status":"ok"}""", await owner.Content.ReadAsStringAsync(Cancel));
 
-        using var gone = await api.Anonymous.GetAsync($"/print/file/{pin}".ToUri(), Cancel);
-        using var content = await api.Anonymous.GetAsync($"/print/static/{name}".ToUri(), Cancel);
-        using var again = await api.Anonymous.DeleteAsync($"/print/file/{pin}".ToUri(), Cancel);
+        using var gone = await api.AnonymousClient.GetAsync($"/print/file/{pin}".ToUri(), Cancel);
+        using var content = await api.AnonymousClient.GetAsync($"/print/static/{name}".ToUri(), Cancel);
+        using var again = await api.AnonymousClient.DeleteAsync($"/print/file/{pin}".ToUri(), Cancel);
         await PrintApi.AssertErrorAsync(gone, HttpStatusCode.NotFound, "1 file(s) not found");
         await PrintApi.AssertErrorAsync(content, HttpStatusCode.NotFound);
         await PrintApi.AssertErrorAsync(again, HttpStatusCode.NotFound, $"Pin {pin} not found");
@@ -217,7 +229,7 @@ public sealed partial class FileRouteTests(PrintApi api)
     [InlineData(".spool")]
     public async Task Content_WithPathTraversal_ReturnsNotFound(string name)
     {
-        using var response = await api.Anonymous.GetAsync($"/print/static/{name}".ToUri(), Cancel);
+        using var response = await api.AnonymousClient.GetAsync($"/print/static/{name}".ToUri(), Cancel);
 
         Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
     }
@@ -228,18 +240,18 @@ public sealed partial class FileRouteTests(PrintApi api)
     [InlineData("..%2f..")]
     public async Task File_WithAMalformedPin_ReturnsNotFound(string pin)
     {
-        using var fetched = await api.Anonymous.GetAsync($"/print/file/{pin}".ToUri(), Cancel);
-        using var changed = await ChangeAsync(pin, new { copies = 1 });
+        using var fetched = await api.AnonymousClient.GetAsync($"/print/file/{pin}".ToUri(), Cancel);
+        using var changed = await PatchOptionsAsync(pin, new { copies = 1 });
 
         await PrintApi.AssertErrorAsync(fetched, HttpStatusCode.NotFound);
         await PrintApi.AssertErrorAsync(changed, HttpStatusCode.NotFound);
     }
 
     [Fact]
-    public async Task Me_WithAToken_ReturnsAnIdAndOnlyStringProperties()
+    public async Task MeRoute_WithAToken_ReturnsAnIdAndOnlyStringProperties()
     {
-        using var mine = await api.Admin.GetAsync("/auth/me".ToUri(), Cancel);
-        using var anonymous = await api.Anonymous.GetAsync("/auth/me".ToUri(), Cancel);
+        using var mine = await api.AdminClient.GetAsync("/auth/me".ToUri(), Cancel);
+        using var anonymous = await api.AnonymousClient.GetAsync("/auth/me".ToUri(), Cancel);
 
         var me = (await mine.ReadJsonAsync()).AsObject();
         Assert.NotEqual("", (string)me["id"]!);
@@ -255,7 +267,7 @@ public sealed partial class FileRouteTests(PrintApi api)
         request.Headers.Add("Access-Control-Request-Method", "PATCH");
         request.Headers.Add("Access-Control-Request-Headers", "content-type");
 
-        using var response = await api.Anonymous.SendAsync(request, Cancel);
+        using var response = await api.AnonymousClient.SendAsync(request, Cancel);
 
         Assert.Equal("*", response.Headers.GetValues("Access-Control-Allow-Origin").Single());
         Assert.Contains(
@@ -265,12 +277,12 @@ public sealed partial class FileRouteTests(PrintApi api)
         );
     }
 
-    private Task<HttpResponseMessage> ChangeAsync(string pin, object options) =>
-        api.Anonymous.PatchAsJsonAsync($"/print/file/{pin}".ToUri(), new { options }, Cancel);
+    private Task<HttpResponseMessage> PatchOptionsAsync(string pin, object options) =>
+        api.AnonymousClient.PatchAsJsonAsync($"/print/file/{pin}".ToUri(), new { options }, Cancel);
 
-    private async Task AssertChangeAsync(string pin, object options, string expected)
+    private async Task AssertPatchedOptionsAsync(string pin, object options, string expected)
     {
-        using var response = await ChangeAsync(pin, options);
+        using var response = await PatchOptionsAsync(pin, options);
         Assert.Equal(
             $$"""{"pin":"{{pin}}","options":{{expected}}}""",
             await response.Content.ReadAsStringAsync(Cancel)
@@ -278,5 +290,5 @@ public sealed partial class FileRouteTests(PrintApi api)
     }
 
     [GeneratedRegex("^[0-9]{4}-[0-9]{2}-[0-9]{2}-[A-Z0-9]{128}\\.pdf$", RegexOptions.NonBacktracking)]
-    private static partial Regex StoredName();
+    private static partial Regex StoredNamePattern();
 }

@@ -10,7 +10,7 @@ public sealed class HelpDeskTests(PrintApi api)
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task RefundsAndGrants_Repeated_CountOnce_AndOutliveAnImport()
+    public async Task QuotaRefundsAndGrants_AreIdempotent_AndSurviveAMemberImport()
     {
         var (member, file, pin) = await NewMemberWithFileAsync("Refunded");
         await SendAsync(Conflict, "POST", $"{member}/grants", new { sheets = 1 });
@@ -51,7 +51,7 @@ public sealed class HelpDeskTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Job_CancelledWhileStoppedOrByRemovingItsTerminal_ReleasesItsSheets()
+    public async Task Job_CancelledWhileStoppedOrByRemovingItsTerminal_FreesItsReservedQuota()
     {
         var (member, file, pin) = await NewMemberWithFileAsync("Stuck");
         await SendAsync(NoContent, "PUT", $"{member}/limit", new { monthlySheets = 2 });
@@ -59,12 +59,12 @@ public sealed class HelpDeskTests(PrintApi api)
         await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token);
         var job = (string)(await kiosk.PrintAsync(pin))["id"]!;
         await kiosk.AcknowledgeAsync(job);
-        await kiosk.ProgressAsync(job, "stopped", reason: "paper-out");
+        await kiosk.ReportProgressAsync(job, "stopped", reason: "paper-out");
         await Assert.ThrowsAsync<HubException>(() => kiosk.PrintAsync(pin));
 
         await SendAsync(NoContent, "DELETE", $"{file}/job");
         Assert.Equal("paper-out", (string?)(await api.GetTerminalAsync(id))["printer"]!["problem"]);
-        await kiosk.ProgressAsync(job, "done");
+        await kiosk.ReportProgressAsync(job, "done");
         Assert.Null((await api.GetTerminalAsync(id))["printer"]!["problem"]);
         await kiosk.PrintAsync(pin);
         Assert.Equal(0, (int)(await FindAsync("members/search?search=stuck"))["left"]!);
@@ -92,7 +92,7 @@ public sealed class HelpDeskTests(PrintApi api)
         Assert.True((bool)(await SendAsync(OK, "GET", $"terminals/{id}"))["jobs"]![0]!["isOpen"]!);
 
         await SendAsync(NoContent, "DELETE", $"terminals/{id}/jobs/{job}");
-        await jammed.ProgressAsync(job, "done");
+        await jammed.ReportProgressAsync(job, "done");
 
         Assert.Equal(2, (int)(await FindAsync("members/search?search=moved"))["left"]!);
         await SendAsync(NotFound, "DELETE", $"terminals/{id}/jobs/{Guid.NewGuid()}");
@@ -106,7 +106,7 @@ public sealed class HelpDeskTests(PrintApi api)
 
         Assert.Equal(pin, (string?)(await SendAsync(OK, "POST", $"{file}/pin"))["pin"]);
 
-        var audit = await api.Admin.WaitForAuditAsync("forgetful+/pin");
+        var audit = await api.AdminClient.WaitForAuditAsync("forgetful+/pin");
         var listed = await FindAsync("desk/files?search=forgetful");
         Assert.DoesNotMatch($"{pin}|FORGETFUL-1", $"{audit} {listed}");
         await SendAsync(NoContent, "DELETE", file);
@@ -191,7 +191,7 @@ public sealed class HelpDeskTests(PrintApi api)
             path.StartsWith('/') ? path : $"/api/print/{path}"
         );
         request.Content = body is null ? null : JsonContent.Create(body);
-        using var response = await (client ?? api.Admin).SendAsync(request, Cancel);
+        using var response = await (client ?? api.AdminClient).SendAsync(request, Cancel);
         Assert.Equal(status, response.StatusCode);
         return status is NoContent ? new JsonObject() : await response.ReadJsonAsync();
     }

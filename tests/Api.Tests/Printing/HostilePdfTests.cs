@@ -17,7 +17,7 @@ public sealed class HostilePdfTests(PrintApi api)
     {
         var checkers = api.Server.Services.GetRequiredService<PdfCheckerPool>();
         var path = Path.GetTempFileName();
-        await File.WriteAllBytesAsync(path, PdfBuilder.Branches(times, levels, declared: 1), Cancel);
+        await File.WriteAllBytesAsync(path, PdfBuilder.RepeatedPageTree(times, levels, declared: 1), Cancel);
         Assert.Equal(pages, (await checkers.CountPagesAsync(path, "ada", Cancel)).Pages);
         File.Delete(path);
     }

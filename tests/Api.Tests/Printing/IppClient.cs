@@ -28,7 +28,7 @@ internal sealed class IppClient(PrintClient api)
         if (member is null)
         {
             var number = $"{Random.Shared.NextInt64()}";
-            using var added = await api.Admin.PostAsJsonAsync(
+            using var added = await api.AdminClient.PostAsJsonAsync(
                 "/api/print/members",
                 new { surname = Surname, unionNumber = number },
                 Cancel
@@ -36,7 +36,7 @@ internal sealed class IppClient(PrintClient api)
             member = ((long)(await added.ReadJsonAsync())["id"]!, number);
         }
 
-        using var created = await api.Anonymous.PostAsJsonAsync(
+        using var created = await api.AnonymousClient.PostAsJsonAsync(
             "/api/print/printers",
             new
             {
@@ -49,13 +49,13 @@ internal sealed class IppClient(PrintClient api)
         var page = $"/api/print/printers/{(await created.ReadJsonAsync())["secret"]}";
         return new(
             page,
-            (string)(await api.Anonymous.GetFromJsonAsync<JsonNode>(page, Cancel))!["address"]!,
+            (string)(await api.AnonymousClient.GetFromJsonAsync<JsonNode>(page, Cancel))!["address"]!,
             member.Value
         );
     }
 
     public async Task<JsonArray> ListJobsAsync(TestPrinter printer) =>
-        (await api.Anonymous.GetFromJsonAsync<JsonNode>(printer.Page, Cancel))!["jobs"]!.AsArray();
+        (await api.AnonymousClient.GetFromJsonAsync<JsonNode>(printer.Page, Cancel))!["jobs"]!.AsArray();
 
     public async Task<IppMessage> PrintAsync(TestPrinter printer, byte[] document, params IppValues[] attributes)
     {
@@ -72,7 +72,7 @@ internal sealed class IppClient(PrintClient api)
     )
     {
         using var request = new ByteArrayContent([.. BuildRequest(printer, operation, attributes), .. document]);
-        using var response = await api.Anonymous.PostAsync(
+        using var response = await api.AnonymousClient.PostAsync(
             new Uri(printer.Address).AbsolutePath.ToUri(),
             request,
             Cancel

@@ -32,16 +32,16 @@ public sealed class IppTests(PrintApi api)
         );
 
         var pin = (string)Assert.Single(await _ipp.ListJobsAsync(printer))!["pin"]!;
-        Assert.Equal("1,4-5", (string?)(await api.FetchAsync(pin)).File["options"]!["pages"]);
+        Assert.Equal("1,4-5", (string?)(await api.DownloadFileAsync(pin)).File["options"]!["pages"]);
         Assert.DoesNotContain(pin, Encoding.UTF8.GetString(response.Write()), StringComparison.Ordinal);
-        using var minted = await api.Anonymous.PostAsync($"{printer.Page}/tokens".ToUri(), content: null, Cancel);
+        using var minted = await api.AnonymousClient.PostAsync($"{printer.Page}/tokens".ToUri(), content: null, Cancel);
         using var member = api.Server.CreateClient(admin: false);
         member.DefaultRequestHeaders.Authorization = new("Bearer", (string?)(await minted.ReadJsonAsync())["token"]);
         var inbox = await member.GetUntilAsync("/push/notifications", page => page["items"]!.AsArray().Count > 0);
         Assert.Equal($"PIN {pin} : Bail", (string?)inbox["items"]![0]!["body"]);
-        var history = await api.Admin.GetStringAsync("/api/push/messages", Cancel);
+        var history = await api.AdminClient.GetStringAsync("/api/push/messages", Cancel);
         Assert.DoesNotContain(pin, history, StringComparison.Ordinal);
-        using var impersonation = await api.Admin.PostAsync(
+        using var impersonation = await api.AdminClient.PostAsync(
             $"/api/users/{JsonNode.Parse(history)!["items"]![0]!["user"]}/tokens".ToUri(),
             content: null,
             Cancel
@@ -54,7 +54,7 @@ public sealed class IppTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Job_OfOnePrinter_CannotBeReadCancelledOrCompletedThroughAnother()
+    public async Task Job_CannotBeReadCancelledOrCompletedThroughAnotherPrinter()
     {
         var ann = await _ipp.NewPrinterAsync();
         var waiting = new IppValues(
@@ -113,7 +113,7 @@ public sealed class IppTests(PrintApi api)
             new(IppTag.Boolean, "last-document", true)
         );
         Assert.Equal(ClientErrorNotPossible, sentAfterCancel.Code);
-        using var byKey = await api.Anonymous.GetAsync(
+        using var byKey = await api.AnonymousClient.GetAsync(
             $"/api/print/printers/{ann.Address.Split('/')[^1]}".ToUri(),
             Cancel
         );
@@ -163,7 +163,7 @@ public sealed class IppTests(PrintApi api)
                 ]
         )
         {
-            using var response = await api.Anonymous.PostAsync(
+            using var response = await api.AnonymousClient.PostAsync(
                 new Uri(printer.Address).AbsolutePath.ToUri(),
                 new ByteArrayContent(garbage),
                 Cancel
@@ -173,12 +173,12 @@ public sealed class IppTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Page_AfterAFileIsDeleted_NoLongerShowsItsPin()
+    public async Task PrinterPage_AfterAFileIsDeleted_NoLongerShowsItsPin()
     {
         var printer = await _ipp.NewPrinterAsync();
         await _ipp.PrintAsync(printer, PdfBuilder.Pages(1));
 
-        using var deleted = await api.Admin.DeleteAsync(
+        using var deleted = await api.AdminClient.DeleteAsync(
             $"/print/file/{(await _ipp.ListJobsAsync(printer))[0]!["pin"]}".ToUri(),
             Cancel
         );
@@ -197,27 +197,34 @@ public sealed class IppTests(PrintApi api)
         ];
         Assert.Contains(
             new Uri(printers[0].Address).AbsolutePath,
-            await api.Anonymous.GetStringAsync($"{printers[0].Page}/printer.mobileconfig", Cancel),
+            await api.AnonymousClient.GetStringAsync($"{printers[0].Page}/printer.mobileconfig", Cancel),
             StringComparison.Ordinal
         );
 
-        (await api.Anonymous.DeleteAsync(printers[0].Page.ToUri(), Cancel)).EnsureSuccessStatusCode();
+        (await api.AnonymousClient.DeleteAsync(printers[0].Page.ToUri(), Cancel)).EnsureSuccessStatusCode();
         (
-            await api.Admin.DeleteAsync($"/api/print/members/by-id/{printers[1].Member.Id}/printers".ToUri(), Cancel)
+            await api.AdminClient.DeleteAsync(
+                $"/api/print/members/by-id/{printers[1].Member.Id}/printers".ToUri(),
+                Cancel
+            )
         ).EnsureSuccessStatusCode();
         var successor = new { users = new[] { new { username = "Other", union_number = printers[2].Member.Number } } };
-        (await api.Admin.PostAsJsonAsync("/print/is_union_member", successor, Cancel)).EnsureSuccessStatusCode();
+        (await api.AdminClient.PostAsJsonAsync("/print/is_union_member", successor, Cancel)).EnsureSuccessStatusCode();
 
         foreach (var printer in printers)
         {
             Assert.Equal(
                 HttpStatusCode.NotFound,
-                (await api.Anonymous.GetAsync(printer.Page.ToUri(), Cancel)).StatusCode
+                (await api.AnonymousClient.GetAsync(printer.Page.ToUri(), Cancel)).StatusCode
             );
             Assert.Equal(
                 HttpStatusCode.NotFound,
                 (
-                    await api.Anonymous.PostAsync(new Uri(printer.Address).AbsolutePath.ToUri(), content: null, Cancel)
+                    await api.AnonymousClient.PostAsync(
+                        new Uri(printer.Address).AbsolutePath.ToUri(),
+                        content: null,
+                        Cancel
+                    )
                 ).StatusCode
             );
         }
@@ -229,16 +236,16 @@ public sealed class IppTests(PrintApi api)
         var unused = await _ipp.NewPrinterAsync();
         var owner = new { surname = IppClient.Surname, number = unused.Member.Number };
 
-        for (var i = 1; i < PrinterStore.MaxPrinters; i++)
+        for (var i = 1; i < PrinterStore.MaxPrintersPerMember; i++)
         {
             await _ipp.NewPrinterAsync(member: unused.Member);
         }
 
-        using var excess = await api.Anonymous.PostAsJsonAsync("/api/print/printers", owner, Cancel);
+        using var excess = await api.AnonymousClient.PostAsJsonAsync("/api/print/printers", owner, Cancel);
 
         await _ipp.PrintAsync(unused, PdfBuilder.Pages(1));
         await excess.ShouldBeProblemAsync(HttpStatusCode.Conflict, "printers_too_many");
-        using var stranger = await api.Anonymous.PostAsJsonAsync(
+        using var stranger = await api.AnonymousClient.PostAsJsonAsync(
             "/api/print/printers",
             new { surname = IppClient.Surname, number = "0" },
             Cancel

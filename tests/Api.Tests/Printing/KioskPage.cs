@@ -13,7 +13,7 @@ internal sealed class KioskPage : IAsyncDisposable
         new(await HubClient.ConnectAsync(new Uri(server, $"/hubs/terminals?access_token={token}"), Cancel));
 
     /// <summary>Returns the next message of the given kind and discards other messages.</summary>
-    public async Task<JsonNode> NextAsync(string kind)
+    public async Task<JsonNode> WaitForMessageAsync(string kind)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
         timeout.CancelAfter(Poll.Timeout);
@@ -35,13 +35,19 @@ internal sealed class KioskPage : IAsyncDisposable
             _hub.Events.TryRead(out _);
         }
 
-        return _hub.Reason;
+        return _hub.CloseReason;
     }
 
     public async Task<bool> AcknowledgeAsync(string id) =>
         (await _hub.InvokeAsync("Acknowledge", Cancel, id)).GetBoolean();
 
-    public Task ProgressAsync(string id, string state, int? sheet = null, int? of = null, string? reason = null) =>
+    public Task ReportProgressAsync(
+        string id,
+        string state,
+        int? sheet = null,
+        int? of = null,
+        string? reason = null
+    ) =>
         _hub.InvokeAsync(
             "Progress",
             Cancel,

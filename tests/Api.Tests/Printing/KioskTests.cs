@@ -23,10 +23,10 @@ public sealed class KioskTests(PrintApi api)
                 two_sided = true,
             }
         );
-        using var printed = await api.PrintAsync((string)(await kiosk.NextAsync("Token"))["qrToken"]!, pin);
+        using var printed = await api.PrintAsync((string)(await kiosk.WaitForMessageAsync("Token"))["qrToken"]!, pin);
         Assert.Equal(HttpStatusCode.OK, printed.StatusCode);
 
-        var job = await kiosk.NextAsync("Job");
+        var job = await kiosk.WaitForMessageAsync("Job");
         var file = Assert.Single(job["files"]!.AsArray())!;
         Assert.Equal(
             ("1,2,1", 2, true),
@@ -35,8 +35,8 @@ public sealed class KioskTests(PrintApi api)
         Assert.Equal("queued", (string)(await GetFileAsync(pin))["job"]!["state"]!);
         Assert.True(await kiosk.AcknowledgeAsync((string)job["id"]!));
         Assert.Equal("taken", (string)(await GetFileAsync(pin))["job"]!["state"]!);
-        await kiosk.ProgressAsync((string)job["id"]!, "printing", 3, 4);
-        await kiosk.ProgressAsync((string)job["id"]!, "stopped", 3, 4, "paper-out");
+        await kiosk.ReportProgressAsync((string)job["id"]!, "printing", 3, 4);
+        await kiosk.ReportProgressAsync((string)job["id"]!, "stopped", 3, 4, "paper-out");
         var stopped = (await GetFileAsync(pin))["job"]!;
         Assert.Equal(
             ("stopped", 3, 4, "paper-out", "Corridor"),
@@ -48,8 +48,8 @@ public sealed class KioskTests(PrintApi api)
                 (string)stopped["terminal"]!
             )
         );
-        await kiosk.ProgressAsync((string)job["id"]!, "done", 4, 4);
-        await kiosk.ProgressAsync((string)job["id"]!, "done", 4, 4);
+        await kiosk.ReportProgressAsync((string)job["id"]!, "done", 4, 4);
+        await kiosk.ReportProgressAsync((string)job["id"]!, "done", 4, 4);
 
         Assert.Equal("done", (string)(await GetFileAsync(pin))["job"]!["state"]!);
         var sums = await GetStatisticsAsync("terminal");
@@ -62,7 +62,7 @@ public sealed class KioskTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Print_ByPinAtTheKiosk_QueuesItThere()
+    public async Task Print_ByPinAtAKiosk_QueuesTheJobAtThatKiosk()
     {
         var (_, token) = await api.NewTerminalAsync();
         await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token);
@@ -71,7 +71,7 @@ public sealed class KioskTests(PrintApi api)
         var job = await kiosk.PrintAsync(pin.ToLowerInvariant());
 
         Assert.Equal((1, 3), ((int)job["files"]!, (int)job["sheets"]!));
-        Assert.Equal((string)job["id"]!, (string)(await kiosk.NextAsync("Job"))["id"]!);
+        Assert.Equal((string)job["id"]!, (string)(await kiosk.WaitForMessageAsync("Job"))["id"]!);
         var problem = await Assert.ThrowsAsync<HubException>(() => kiosk.PrintAsync("NOSUCH"));
         Assert.StartsWith("files_unknown: ", problem.Message, StringComparison.Ordinal);
         problem = await Assert.ThrowsAsync<HubException>(async () => await kiosk.PrintAsync(await api.RegisterAsync()));
@@ -98,9 +98,9 @@ public sealed class KioskTests(PrintApi api)
 
         await api.WaitForDisconnectAsync(id);
         await using var again = await KioskPage.OpenAsync(api.BaseAddress, token);
-        Assert.Equal(left, (string)(await again.NextAsync("Job"))["id"]!);
+        Assert.Equal(left, (string)(await again.WaitForMessageAsync("Job"))["id"]!);
         // The API does not resend the acknowledged job. It waits for the kiosk to report how that job ended.
-        await again.ProgressAsync(taken, "failed", reason: "reloaded");
+        await again.ReportProgressAsync(taken, "failed", reason: "reloaded");
         Assert.False(await again.AcknowledgeAsync(taken));
         Assert.True(await again.AcknowledgeAsync(left));
     }
@@ -111,22 +111,22 @@ public sealed class KioskTests(PrintApi api)
         var (_, token) = await api.NewTerminalAsync();
         await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token);
         var pin = await api.NewFileAsync();
-        using var nothing = await api.Anonymous.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
+        using var nothing = await api.AnonymousClient.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
         Assert.Equal("job_unknown", (string)(await nothing.ReadJsonAsync())["code"]!);
         var job = (string)(await kiosk.PrintAsync(pin))["id"]!;
         // Wait until the kiosk has received the job. If the job were cancelled earlier, the kiosk would not be
         // notified.
-        await kiosk.NextAsync("Job");
+        await kiosk.WaitForMessageAsync("Job");
 
-        using var cancelled = await api.Anonymous.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
+        using var cancelled = await api.AnonymousClient.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
         Assert.Equal(HttpStatusCode.NoContent, cancelled.StatusCode);
-        Assert.Equal(job, (string)(await kiosk.NextAsync("Cancelled"))!);
+        Assert.Equal(job, (string)(await kiosk.WaitForMessageAsync("Cancelled"))!);
         Assert.False(await kiosk.AcknowledgeAsync(job));
         Assert.Equal("cancelled", (string)(await GetFileAsync(pin))["job"]!["state"]!);
 
         var next = (string)(await kiosk.PrintAsync(pin))["id"]!;
         Assert.True(await kiosk.AcknowledgeAsync(next));
-        using var late = await api.Anonymous.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
+        using var late = await api.AnonymousClient.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
         Assert.Equal(
             (HttpStatusCode.Conflict, "job_taken"),
             (late.StatusCode, (string)(await late.ReadJsonAsync())["code"]!)
@@ -142,15 +142,15 @@ public sealed class KioskTests(PrintApi api)
         var job = (string)(await kiosk.PrintAsync(pin))["id"]!;
         // Wait until the kiosk has received the job. If the job were cancelled earlier, the kiosk would not be
         // notified.
-        await kiosk.NextAsync("Job");
+        await kiosk.WaitForMessageAsync("Job");
 
-        using var deleted = await api.Anonymous.DeleteAsync(
+        using var deleted = await api.AnonymousClient.DeleteAsync(
             $"/print/file/{pin}?surname={PrintClient.Surname}&number={PrintClient.Number}".ToUri(),
             Cancel
         );
 
         Assert.Equal(HttpStatusCode.OK, deleted.StatusCode);
-        Assert.Equal(job, (string)(await kiosk.NextAsync("Cancelled"))!);
+        Assert.Equal(job, (string)(await kiosk.WaitForMessageAsync("Cancelled"))!);
         Assert.False(await kiosk.AcknowledgeAsync(job));
     }
 
@@ -158,7 +158,7 @@ public sealed class KioskTests(PrintApi api)
     public async Task Command_IsRedeliveredUntilAcknowledged()
     {
         var (id, token) = await api.NewTerminalAsync();
-        using var sent = await api.Admin.PostAsJsonAsync(
+        using var sent = await api.AdminClient.PostAsJsonAsync(
             $"/api/print/terminals/{id}/commands".ToUri(),
             new { command = "reboot" },
             Cancel
@@ -167,12 +167,12 @@ public sealed class KioskTests(PrintApi api)
 
         await using (var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token))
         {
-            Assert.Equal("reboot", (string)(await kiosk.NextAsync("Command"))["command"]!);
+            Assert.Equal("reboot", (string)(await kiosk.WaitForMessageAsync("Command"))["command"]!);
         }
 
         await api.WaitForDisconnectAsync(id);
         await using var again = await KioskPage.OpenAsync(api.BaseAddress, token);
-        Assert.True(await again.AcknowledgeAsync((string)(await again.NextAsync("Command"))["id"]!));
+        Assert.True(await again.AcknowledgeAsync((string)(await again.WaitForMessageAsync("Command"))["id"]!));
         Assert.Equal(0, (int)(await api.GetTerminalAsync(id))["waiting"]!);
     }
 
@@ -181,15 +181,15 @@ public sealed class KioskTests(PrintApi api)
     {
         var (id, token) = await api.NewTerminalAsync();
         await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token);
-        await kiosk.NextAsync("Token");
+        await kiosk.WaitForMessageAsync("Token");
 
         await using var other = await KioskPage.OpenAsync(api.BaseAddress, token);
-        await api.WaitForProbeAnswerAsync(id);
-        await api.EndProbeAsync();
+        await api.WaitForPingResponseAsync(id);
+        await api.TimeOutProbeAsync();
 
         Assert.StartsWith("token_used: ", await other.WaitForCloseAsync(), StringComparison.Ordinal);
-        await api.RotateCodesAsync();
-        await kiosk.NextAsync("Token");
+        await api.RotateQrTokensAsync();
+        await kiosk.WaitForMessageAsync("Token");
     }
 
     [Theory]
@@ -197,40 +197,46 @@ public sealed class KioskTests(PrintApi api)
     [InlineData("", HttpStatusCode.Unauthorized)]
     public async Task Connect_WithAnInvalidToken_IsRejected(string token, HttpStatusCode expected)
     {
-        using var response = await api.Anonymous.GetAsync($"/hubs/terminals?access_token={token}".ToUri(), Cancel);
+        using var response = await api.AnonymousClient.GetAsync(
+            $"/hubs/terminals?access_token={token}".ToUri(),
+            Cancel
+        );
         Assert.Equal(expected, response.StatusCode);
     }
 
     [Fact]
-    public async Task Pairing_ConfirmedByTheStaff_GivesTheTokenOnce()
+    public async Task Pairing_ConfirmedByStaff_ReturnsTheTerminalTokenOnlyOnce()
     {
-        using var opened = await api.Anonymous.PostAsync("/api/print/pairings".ToUri(), content: null, Cancel);
+        using var opened = await api.AnonymousClient.PostAsync("/api/print/pairings".ToUri(), content: null, Cancel);
         var pairing = await opened.ReadJsonAsync();
         var claim = $"/api/print/pairings/{(string)pairing["id"]!}".ToUri();
-        Assert.Equal("waiting", (string)(await api.Anonymous.GetFromJsonAsync<JsonNode>(claim, Cancel))!["state"]!);
+        Assert.Equal(
+            "waiting",
+            (string)(await api.AnonymousClient.GetFromJsonAsync<JsonNode>(claim, Cancel))!["state"]!
+        );
 
-        using var anonymous = await api.Anonymous.PostAsJsonAsync(
+        using var anonymous = await api.AnonymousClient.PostAsJsonAsync(
             "/api/print/terminals/pair".ToUri(),
             new { code = pairing["code"], name = "Hall" },
             Cancel
         );
         Assert.Equal(HttpStatusCode.Unauthorized, anonymous.StatusCode);
-        using var confirmed = await api.Admin.PostAsJsonAsync(
+        using var confirmed = await api.AdminClient.PostAsJsonAsync(
             "/api/print/terminals/pair".ToUri(),
             new { code = ((string)pairing["code"]!).ToLowerInvariant(), name = "Hall" },
             Cancel
         );
         Assert.Equal(HttpStatusCode.Accepted, confirmed.StatusCode);
-        var given = await api.Anonymous.GetFromJsonAsync<JsonNode>(claim, Cancel);
+        var given = await api.AnonymousClient.GetFromJsonAsync<JsonNode>(claim, Cancel);
 
         Assert.Equal("Hall", (string)given!["name"]!);
         using var me = new HttpRequestMessage(HttpMethod.Get, "/auth/me".ToUri())
         {
             Headers = { Authorization = new AuthenticationHeaderValue("Bearer", (string)given["token"]!) },
         };
-        using var known = await api.Anonymous.SendAsync(me, Cancel);
+        using var known = await api.AnonymousClient.SendAsync(me, Cancel);
         Assert.Equal((string)given["terminal"]!, (string)(await known.ReadJsonAsync())["id"]!);
-        using var again = await api.Anonymous.GetAsync(claim, Cancel);
+        using var again = await api.AnonymousClient.GetAsync(claim, Cancel);
         Assert.Equal(HttpStatusCode.NotFound, again.StatusCode);
     }
 
@@ -244,23 +250,23 @@ public sealed class KioskTests(PrintApi api)
     public async Task Pairing_WithAnUnknownCodeOrInvalidBody_IsRejected(string body, HttpStatusCode expected)
     {
         using var content = new StringContent(body, MediaTypeHeaderValue.Parse("application/json"));
-        using var response = await api.Admin.PostAsync("/api/print/terminals/pair".ToUri(), content, Cancel);
+        using var response = await api.AdminClient.PostAsync("/api/print/terminals/pair".ToUri(), content, Cancel);
         Assert.Equal(expected, response.StatusCode);
-        using var claim = await api.Anonymous.GetAsync("/api/print/pairings/AAAAAAAAnonsense".ToUri(), Cancel);
+        using var claim = await api.AnonymousClient.GetAsync("/api/print/pairings/AAAAAAAAnonsense".ToUri(), Cancel);
         Assert.Equal(HttpStatusCode.NotFound, claim.StatusCode);
     }
 
     [Fact]
     public async Task Statistics_AsCsv_HasAHeaderRow_AndRequiresAToken()
     {
-        using var csv = await api.Admin.GetAsync("/api/print/statistics?by=member&format=csv".ToUri(), Cancel);
+        using var csv = await api.AdminClient.GetAsync("/api/print/statistics?by=member&format=csv".ToUri(), Cancel);
         Assert.Equal("text/csv", csv.Content.Headers.ContentType!.MediaType);
         Assert.StartsWith(
             "key,label,prints,sheets\r\n",
             await csv.Content.ReadAsStringAsync(Cancel),
             StringComparison.Ordinal
         );
-        using var stranger = await api.Anonymous.GetAsync("/api/print/statistics".ToUri(), Cancel);
+        using var stranger = await api.AnonymousClient.GetAsync("/api/print/statistics".ToUri(), Cancel);
         Assert.Equal(HttpStatusCode.Unauthorized, stranger.StatusCode);
     }
 
@@ -273,14 +279,14 @@ public sealed class KioskTests(PrintApi api)
     [InlineData("format=xlsx", "format")]
     public async Task Statistics_WithAnInvalidQuery_NamesTheParameter(string query, string at)
     {
-        using var response = await api.Admin.GetAsync($"/api/print/statistics?{query}".ToUri(), Cancel);
+        using var response = await api.AdminClient.GetAsync($"/api/print/statistics?{query}".ToUri(), Cancel);
         Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
         Assert.NotNull((await response.ReadJsonAsync())["errors"]![at]);
     }
 
     private async Task<JsonNode> GetFileAsync(string pin) =>
-        (await api.Anonymous.GetFromJsonAsync<JsonNode>($"/api/print/files/{pin}".ToUri(), Cancel))!;
+        (await api.AnonymousClient.GetFromJsonAsync<JsonNode>($"/api/print/files/{pin}".ToUri(), Cancel))!;
 
     private async Task<JsonNode> GetStatisticsAsync(string by) =>
-        (await api.Admin.GetFromJsonAsync<JsonNode>($"/api/print/statistics?by={by}".ToUri(), Cancel))!;
+        (await api.AdminClient.GetFromJsonAsync<JsonNode>($"/api/print/statistics?by={by}".ToUri(), Cancel))!;
 }

@@ -26,7 +26,7 @@ public sealed class MemberRouteTests(PrintApi api)
         var response = await put.ReadJsonAsync();
         Assert.Equal(("ok", 1), ((string)response["status"]!, (int)response["count"]!));
 
-        using var found = await api.Anonymous.GetAsync(
+        using var found = await api.AnonymousClient.GetAsync(
             "/print/is_union_member?surname=сидоРОВ&number=U-9".ToUri(),
             Cancel
         );
@@ -37,25 +37,34 @@ public sealed class MemberRouteTests(PrintApi api)
         );
         Assert.Equal(
             "true",
-            await api.Anonymous.GetStringAsync("/print/is_union_member?surname=СИДОРОВ&number=st-9&v=1".ToUri(), Cancel)
+            await api.AnonymousClient.GetStringAsync(
+                "/print/is_union_member?surname=СИДОРОВ&number=st-9&v=1".ToUri(),
+                Cancel
+            )
         );
     }
 
     [Fact]
     public async Task Find_UnknownPersonOrNonUnionStudent_ReturnsNotFound()
     {
-        using var nobody = await api.Anonymous.GetAsync(
+        using var nobody = await api.AnonymousClient.GetAsync(
             "/print/is_union_member?surname=Nobody&number=1".ToUri(),
             Cancel
         );
         await PrintApi.AssertErrorAsync(nobody, HttpStatusCode.NotFound, "User not found");
         Assert.Equal(
             "false",
-            await api.Anonymous.GetStringAsync("/print/is_union_member?surname=Student&number=S-2&v=1".ToUri(), Cancel)
+            await api.AnonymousClient.GetStringAsync(
+                "/print/is_union_member?surname=Student&number=S-2&v=1".ToUri(),
+                Cancel
+            )
         );
-        using var nul = await api.Anonymous.GetAsync("/print/is_union_member?surname=%00x&number=%00".ToUri(), Cancel);
+        using var nul = await api.AnonymousClient.GetAsync(
+            "/print/is_union_member?surname=%00x&number=%00".ToUri(),
+            Cancel
+        );
         Assert.Equal(HttpStatusCode.NotFound, nul.StatusCode);
-        using var without = await api.Anonymous.GetAsync("/print/is_union_member?surname=Nobody".ToUri(), Cancel);
+        using var without = await api.AnonymousClient.GetAsync("/print/is_union_member?surname=Nobody".ToUri(), Cancel);
         await PrintApi.AssertValidationErrorAsync(without, "query.number");
     }
 
@@ -75,7 +84,7 @@ public sealed class MemberRouteTests(PrintApi api)
 
         Assert.Equal(
             "true",
-            await api.Anonymous.GetStringAsync(
+            await api.AnonymousClient.GetStringAsync(
                 $"/print/is_union_member?surname={typedName}&number={typedNumber}&v=1".ToUri(),
                 Cancel
             )
@@ -83,7 +92,7 @@ public sealed class MemberRouteTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Delete_ByAnotherSpelling_NeedsASingleMatch()
+    public async Task Delete_WithASpellingVariant_RequiresExactlyOneMatch()
     {
         using var put = await PutTextAsync(
             """{"users":[{"username":"A","union_number":"05301"},{"username":"B","union_number":"0053-01"}]}"""
@@ -93,7 +102,7 @@ public sealed class MemberRouteTests(PrintApi api)
             var (number, status) in ((string, int)[])[("5301", 404), ("05301", 204), ("53 01", 204), ("0053-01", 404)]
         )
         {
-            using var response = await api.Admin.DeleteAsync($"/api/print/members/{number}".ToUri(), Cancel);
+            using var response = await api.AdminClient.DeleteAsync($"/api/print/members/{number}".ToUri(), Cancel);
             Assert.Equal((number, status), (number, (int)response.StatusCode));
         }
     }
@@ -106,14 +115,17 @@ public sealed class MemberRouteTests(PrintApi api)
         );
         using var again = await PutTextAsync("""{"users":[{"username":"Елкин","union_number":"5201"}]}""");
 
-        var found = await api.Anonymous.GetFromJsonAsync<JsonNode>(
+        var found = await api.AnonymousClient.GetFromJsonAsync<JsonNode>(
             "/print/is_union_member?surname=Ёлкин&number=05201".ToUri(),
             Cancel
         );
         Assert.Equal("5201", (string?)found!["union_number"]);
         Assert.Equal(
             "true",
-            await api.Anonymous.GetStringAsync("/print/is_union_member?surname=Other&number=005201&v=1".ToUri(), Cancel)
+            await api.AnonymousClient.GetStringAsync(
+                "/print/is_union_member?surname=Other&number=005201&v=1".ToUri(),
+                Cancel
+            )
         );
     }
 
@@ -135,7 +147,7 @@ public sealed class MemberRouteTests(PrintApi api)
         );
         Assert.Equal(
             "false",
-            await api.Anonymous.GetStringAsync("/print/is_union_member?surname=A&number=77&v=1".ToUri(), Cancel)
+            await api.AnonymousClient.GetStringAsync("/print/is_union_member?surname=A&number=77&v=1".ToUri(), Cancel)
         );
     }
 
@@ -161,7 +173,7 @@ public sealed class MemberRouteTests(PrintApi api)
     [Fact]
     public async Task Put_WithoutItsScopes_IsRefused()
     {
-        using var created = await api.Admin.PostAsJsonAsync(
+        using var created = await api.AdminClient.PostAsJsonAsync(
             "/api/tokens".ToUri(),
             new { name = "half", scopes = new[] { "print.user.create", "print.user.update" } },
             Cancel
@@ -177,7 +189,7 @@ public sealed class MemberRouteTests(PrintApi api)
             new { users = Array.Empty<object>() },
             Cancel
         );
-        using var nobody = await api.Anonymous.PostAsJsonAsync(
+        using var nobody = await api.AnonymousClient.PostAsJsonAsync(
             "/print/is_union_member".ToUri(),
             new { users = Array.Empty<object>() },
             Cancel
@@ -208,25 +220,28 @@ public sealed class MemberRouteTests(PrintApi api)
         do
         {
             var page = (
-                await api.Admin.GetFromJsonAsync<JsonNode>($"/api/print/members?after={after}&limit=2".ToUri(), Cancel)
+                await api.AdminClient.GetFromJsonAsync<JsonNode>(
+                    $"/api/print/members?after={after}&limit=2".ToUri(),
+                    Cancel
+                )
             )!;
             numbers.AddRange(page["members"]!.AsArray().Select(member => (string?)member!["unionNumber"] ?? ""));
             after = (long?)page["next"] ?? 0;
         } while (after > 0);
 
         Assert.Equal(5, numbers.Count(number => number.StartsWith("PAGE-", StringComparison.Ordinal)));
-        using var deleted = await api.Admin.DeleteAsync("/api/print/members/page-3".ToUri(), Cancel);
-        using var again = await api.Admin.DeleteAsync("/api/print/members/page-3".ToUri(), Cancel);
+        using var deleted = await api.AdminClient.DeleteAsync("/api/print/members/page-3".ToUri(), Cancel);
+        using var again = await api.AdminClient.DeleteAsync("/api/print/members/page-3".ToUri(), Cancel);
         Assert.Equal(HttpStatusCode.NoContent, deleted.StatusCode);
         await again.ShouldBeProblemAsync(HttpStatusCode.NotFound, "not_found");
     }
 
     private Task<HttpResponseMessage> PutAsync(object list) =>
-        api.Admin.PostAsJsonAsync("/print/is_union_member".ToUri(), list, Cancel);
+        api.AdminClient.PostAsJsonAsync("/print/is_union_member".ToUri(), list, Cancel);
 
     private async Task<HttpResponseMessage> PutTextAsync(string body)
     {
         using var content = new StringContent(body, Encoding.UTF8, "application/json");
-        return await api.Admin.PostAsync("/print/is_union_member".ToUri(), content, Cancel);
+        return await api.AdminClient.PostAsync("/print/is_union_member".ToUri(), content, Cancel);
     }
 }

@@ -5,7 +5,7 @@ namespace Actors.Api.Tests.Printing;
 /// <summary>Tests that the PDF checker does not time out on a simple file just because the machine is busy.</summary>
 public sealed class PdfCheckerTests : IDisposable
 {
-    private static readonly TimeSpan s_allowed = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_timeLimit = TimeSpan.FromSeconds(5);
 
     private readonly string _path = Path.Combine(Path.GetTempPath(), $"actors-pdf-{Guid.NewGuid():N}");
     private readonly FakeTimeProvider _clock = new();
@@ -22,8 +22,8 @@ public sealed class PdfCheckerTests : IDisposable
     {
         await File.WriteAllBytesAsync(_path, PdfBuilder.Pages(3), TestContext.Current.CancellationToken);
 
-        var counting = _checker.CountPagesAsync(_path, s_allowed, _clock, TestContext.Current.CancellationToken);
-        _clock.Advance(2 * s_allowed);
+        var counting = _checker.CountPagesAsync(_path, s_timeLimit, _clock, TestContext.Current.CancellationToken);
+        _clock.Advance(2 * s_timeLimit);
 
         Assert.Equal(new PdfCheckResult(3), await counting);
     }

@@ -7,7 +7,7 @@ namespace Actors.Api.Tests.Printing;
 /// <summary>Tests the rate limits on PIN guesses.</summary>
 public sealed class PinLimiterTests
 {
-    private const int LivePins = 1_000;
+    private const int ValidPinCount = 1_000;
 
     private readonly FakeTimeProvider _clock = new();
     private readonly PrintingOptions _options = new();
@@ -57,7 +57,7 @@ public sealed class PinLimiterTests
         }
 
         var pins = Math.Pow(_options.PinSymbols.Length, _options.PinLength);
-        var guessesUntilOneIsRight = pins / LivePins;
+        var guessesUntilOneIsRight = pins / ValidPinCount;
         var expected = time * (guessesUntilOneIsRight / allowedGuesses);
         Assert.True(
             expected > TimeSpan.FromDays(days),
@@ -67,7 +67,7 @@ public sealed class PinLimiterTests
     }
 
     [Fact]
-    public async Task Address_WithTooManyMisses_IsThrottledEvenForACorrectPin()
+    public async Task IpAddress_AfterTooManyWrongPins_IsThrottledEvenForACorrectPin()
     {
         using var guesses = NewGuessLimiter();
         var limiter = NewPinLimiter(guesses);
@@ -100,19 +100,19 @@ public sealed class PinLimiterTests
     public void RecentPins_BeyondCapacity_KeepsTheNewest()
     {
         var pins = new RecentPins();
-        for (var i = 0; i < 3 * RecentPins.GenerationSize; i++)
+        for (var i = 0; i < 3 * RecentPins.MaxPinsPerSet; i++)
         {
             pins.Add($"{i}");
         }
 
-        Assert.All(Enumerable.Range(2 * RecentPins.GenerationSize, RecentPins.GenerationSize), i =>
+        Assert.All(Enumerable.Range(2 * RecentPins.MaxPinsPerSet, RecentPins.MaxPinsPerSet), i =>
             Assert.True(pins.Contains($"{i}"))
         );
         Assert.False(pins.Contains("0"));
     }
 
     [Fact]
-    public async Task Owner_WhenTheGlobalLimitIsReached_IsAdmittedWithTheSurname()
+    public async Task FileOwner_WhenTheGlobalLimitIsReached_IsAllowedAfterGivingTheirSurname()
     {
         using var guesses = NewGuessLimiter();
         var limiter = NewPinLimiter(guesses);

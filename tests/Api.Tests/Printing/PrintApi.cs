@@ -9,8 +9,8 @@ namespace Actors.Api.Tests.Printing;
 public class PrintApi : PrintClient, IAsyncLifetime
 {
     // Keep these durations unique. The test clock finds the timer to fire by its duration.
-    private static readonly TimeSpan s_codeLifetime = TimeSpan.FromSeconds(3_607);
-    private static readonly TimeSpan s_probeTime = TimeSpan.FromSeconds(59);
+    private static readonly TimeSpan s_qrTokenLifetime = TimeSpan.FromSeconds(3_607);
+    private static readonly TimeSpan s_probeTimeout = TimeSpan.FromSeconds(59);
 
     private readonly TriggerClock _clock = new();
     private readonly TerminalCalls _calls = new();
@@ -86,9 +86,9 @@ public class PrintApi : PrintClient, IAsyncLifetime
                     .AddSingleton<IIncomingGrainCallFilter>(_calls)
                     .AddSingleton<IIncomingGrainCallFilter>(Faults),
             [
-                $"--Print:QR_TOKEN_TTL={s_codeLifetime.TotalSeconds}",
+                $"--Print:QR_TOKEN_TTL={s_qrTokenLifetime.TotalSeconds}",
                 "--QR_TOKEN_DELAY=300",
-                $"--Print:ProbeTime={s_probeTime}",
+                $"--Print:ProbeTime={s_probeTimeout}",
                 // Raise the rate limits, because all tests come from one IP address and their wrong PINs add up.
                 "--Limits:Misses=100000",
                 "--Print:PinMisses=100000",
@@ -99,7 +99,7 @@ public class PrintApi : PrintClient, IAsyncLifetime
                 .. _settings,
             ]
         );
-        await ConnectAsync(Server.BaseAddress, ApiFactory.AdminToken);
+        await InitializeClientsAndMembersAsync(Server.BaseAddress, ApiFactory.AdminToken);
 
         // Wait until the API has loaded the converter's list of formats. Otherwise, an IPP request could miss the list,
         // because it waits only two seconds for it.
@@ -108,27 +108,28 @@ public class PrintApi : PrintClient, IAsyncLifetime
 
     public async ValueTask DisposeAsync()
     {
-        Disconnect();
+        DisposeClients();
         await Server.DisposeAsync();
         await Converter.DisposeAsync();
         GC.SuppressFinalize(this);
     }
 
     /// <summary>Makes every connected terminal rotate its QR token now.</summary>
-    public Task RotateCodesAsync() => _clock.FireAsync(s_codeLifetime);
+    public Task RotateQrTokensAsync() => _clock.FireAsync(s_qrTokenLifetime);
 
     /// <summary>
     /// Makes the ping to a terminal's old connection time out now, so that the terminal's new connection takes over.
     /// </summary>
-    public Task EndProbeAsync() => _clock.FireAsync(s_probeTime);
+    public Task TimeOutProbeAsync() => _clock.FireAsync(s_probeTimeout);
 
     /// <summary>
     /// Waits until the terminal's old connection has answered the ping that checks whether it is alive.
     /// </summary>
-    public Task WaitForProbeAnswerAsync(string terminal) =>
-        WaitForCallAsync(terminal, nameof(ITerminalGrain.MarkSeenAsync));
+    public Task WaitForPingResponseAsync(string terminal) =>
+        WaitForCallAsync(terminal, nameof(ITerminalGrain.MarkProbeAnsweredAsync));
 
-    public Task WaitForHelloAsync(string terminal) => WaitForCallAsync(terminal, nameof(ITerminalGrain.HelloAsync));
+    public Task WaitForHelloAsync(string terminal) =>
+        WaitForCallAsync(terminal, nameof(ITerminalGrain.SetAbilitiesAsync));
 
     /// <summary>
     /// Waits until the API has noticed that a terminal disconnected, so that its next connection is accepted

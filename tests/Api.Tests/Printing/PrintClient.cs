@@ -6,13 +6,13 @@ public abstract class PrintClient
     public const string Surname = "Иванов";
     public const string Number = "1015000";
 
-    public Uri BaseAddress => Anonymous.BaseAddress!;
+    public Uri BaseAddress => AnonymousClient.BaseAddress!;
 
     /// <summary>A client without a token.</summary>
-    public HttpClient Anonymous { get; private set; } = null!;
+    public HttpClient AnonymousClient { get; private set; } = null!;
 
     /// <summary>A client with the admin token.</summary>
-    public HttpClient Admin { get; private set; } = null!;
+    public HttpClient AdminClient { get; private set; } = null!;
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -22,7 +22,7 @@ public abstract class PrintClient
     public async Task<string> NewMemberAsync()
     {
         var number = $"{Random.Shared.NextInt64()}";
-        using var added = await Admin.PostAsJsonAsync(
+        using var added = await AdminClient.PostAsJsonAsync(
             "/api/print/members",
             new { surname = Surname, unionNumber = number },
             Cancel
@@ -39,7 +39,7 @@ public abstract class PrintClient
         string number = Number
     )
     {
-        using var response = await Anonymous.PostAsJsonAsync(
+        using var response = await AnonymousClient.PostAsJsonAsync(
             "/print/file".ToUri(),
             new
             {
@@ -59,7 +59,7 @@ public abstract class PrintClient
     {
         using var part = new ByteArrayContent(content) { Headers = { ContentType = MediaTypeHeaderValue.Parse(type) } };
         using var body = new MultipartFormDataContent { { part, "file", "file.pdf" } };
-        return await Anonymous.PostAsync($"/print/file/{pin}".ToUri(), body, Cancel);
+        return await AnonymousClient.PostAsync($"/print/file/{pin}".ToUri(), body, Cancel);
     }
 
     /// <summary>Registers and uploads a PDF, and returns its PIN.</summary>
@@ -72,17 +72,17 @@ public abstract class PrintClient
     }
 
     /// <summary>Returns a file's details and the content that terminals download.</summary>
-    public async Task<(JsonNode File, byte[] Content)> FetchAsync(string pin)
+    public async Task<(JsonNode File, byte[] Content)> DownloadFileAsync(string pin)
     {
-        var file = (await Anonymous.GetFromJsonAsync<JsonNode>($"/api/print/files/{pin}", Cancel))!;
+        var file = (await AnonymousClient.GetFromJsonAsync<JsonNode>($"/api/print/files/{pin}", Cancel))!;
         Assert.EndsWith(".pdf", (string?)file["storedName"], StringComparison.Ordinal);
-        return (file, await Anonymous.GetByteArrayAsync($"/print/static/{file["storedName"]}", Cancel));
+        return (file, await AnonymousClient.GetByteArrayAsync($"/print/static/{file["storedName"]}", Cancel));
     }
 
     /// <summary>Creates a terminal and returns its ID and token.</summary>
     public async Task<(string Id, string Token)> NewTerminalAsync()
     {
-        using var created = await Admin.PostAsJsonAsync(
+        using var created = await AdminClient.PostAsJsonAsync(
             "/api/print/terminals".ToUri(),
             new { name = "Corridor" },
             Cancel
@@ -95,13 +95,13 @@ public abstract class PrintClient
     /// <summary>Returns a terminal's entry in the staff list.</summary>
     public async Task<JsonNode> GetTerminalAsync(string id)
     {
-        var list = await Admin.GetFromJsonAsync<JsonNode>("/api/print/terminals".ToUri(), Cancel);
+        var list = await AdminClient.GetFromJsonAsync<JsonNode>("/api/print/terminals".ToUri(), Cancel);
         return list!["terminals"]!.AsArray().Single(terminal => (string)terminal!["id"]! == id)!;
     }
 
     /// <summary>Requests printing of the files at the terminal that displays the given QR token.</summary>
     public Task<HttpResponseMessage> PrintAsync(string qrToken, params string[] pins) =>
-        Anonymous.PostAsJsonAsync("/print/qr".ToUri(), new { qr_token = qrToken, files = pins }, Cancel);
+        AnonymousClient.PostAsJsonAsync("/print/qr".ToUri(), new { qr_token = qrToken, files = pins }, Cancel);
 
     /// <summary>Uploads a document through the route that accepts photos and office files as well as PDFs.</summary>
     public async Task<HttpResponseMessage> PutDocumentAsync(
@@ -111,7 +111,7 @@ public abstract class PrintClient
     )
     {
         using var content = new ByteArrayContent(document);
-        return await Anonymous.PutAsync($"/api/print/files/{pin}/document", content, cancellationToken);
+        return await AnonymousClient.PutAsync($"/api/print/files/{pin}/document", content, cancellationToken);
     }
 
     /// <summary>Sends the request that a terminal makes when a member types a PIN.</summary>
@@ -119,15 +119,15 @@ public abstract class PrintClient
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, $"/print/file/{pin}");
         request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", terminalToken);
-        return await Anonymous.SendAsync(request, Cancel);
+        return await AnonymousClient.SendAsync(request, Cancel);
     }
 
     /// <summary>Creates the clients, and adds one union member and one student.</summary>
-    protected async Task ConnectAsync(Uri address, string adminToken)
+    protected async Task InitializeClientsAndMembersAsync(Uri address, string adminToken)
     {
-        Anonymous = new HttpClient { BaseAddress = address };
-        Admin = new HttpClient { BaseAddress = address };
-        Admin.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", adminToken);
+        AnonymousClient = new HttpClient { BaseAddress = address };
+        AdminClient = new HttpClient { BaseAddress = address };
+        AdminClient.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", adminToken);
         var member = new
         {
             username = Surname,
@@ -140,7 +140,7 @@ public abstract class PrintClient
             union_number = (string?)null,
             student_number = "s-2",
         };
-        using var put = await Admin.PostAsJsonAsync(
+        using var put = await AdminClient.PostAsJsonAsync(
             "/print/is_union_member",
             new { users = new[] { member, student } },
             Cancel
@@ -148,9 +148,9 @@ public abstract class PrintClient
         put.EnsureSuccessStatusCode();
     }
 
-    protected void Disconnect()
+    protected void DisposeClients()
     {
-        Anonymous?.Dispose();
-        Admin?.Dispose();
+        AnonymousClient?.Dispose();
+        AdminClient?.Dispose();
     }
 }

@@ -20,7 +20,7 @@ public sealed class PrintServiceTests(PrintApi api)
         var (terminal, secret) = await api.NewTerminalAsync();
         var pin = await api.NewFileAsync(number: await api.NewMemberAsync());
         await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, secret);
-        var link = (string)(await kiosk.NextAsync("Token"))["qrToken"]!;
+        var link = (string)(await kiosk.WaitForMessageAsync("Token"))["qrToken"]!;
         var token = link[^Settings.QrTokenLength..];
 
         var first = await PrintAsync(terminal, token, pin);
@@ -48,7 +48,7 @@ public sealed class PrintServiceTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Print_TerminalThrows_ReleasesTheSheets()
+    public async Task Print_WhenTheTerminalGrainThrows_FreesTheReservedQuota()
     {
         var (terminal, _) = await api.NewTerminalAsync();
         var pin = await api.NewFileAsync(number: await api.NewMemberAsync());
@@ -59,7 +59,7 @@ public sealed class PrintServiceTests(PrintApi api)
 
         await Assert.ThrowsAsync<InvalidOperationException>(() => PrintAsync(terminal, token: null, pin));
 
-        Assert.Equal(0, await quota.GetHeldAsync());
+        Assert.Equal(0, await quota.GetReservedSheetsAsync());
     }
 
     private Task<PrintResult> PrintAsync(string terminal, string? token, string pin) =>
@@ -69,9 +69,9 @@ public sealed class PrintServiceTests(PrintApi api)
 
     private async Task AssertVisibleAndCancellableAsync(string pin, Guid job)
     {
-        var (file, _) = await api.FetchAsync(pin);
+        var (file, _) = await api.DownloadFileAsync(pin);
         Assert.Equal(job.ToString(), (string?)file["job"]?["id"]);
-        using var cancelled = await api.Anonymous.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
+        using var cancelled = await api.AnonymousClient.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
         Assert.Equal(HttpStatusCode.NoContent, cancelled.StatusCode);
     }
 }

@@ -15,7 +15,7 @@ internal partial class PrinterMailApi : IAsyncDisposable
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [GeneratedRegex("[0-9]{8}", RegexOptions.NonBacktracking)]
-    private static partial Regex Code { get; }
+    private static partial Regex ConfirmationCodePattern { get; }
 
     /// <param name="settings">Without <c>Mailbox:Port</c> and <c>Mailbox:Interval</c>, the mailbox is not read.</param>
     public async Task StartApiAsync(TimeProvider clock, params string[] settings)
@@ -53,7 +53,8 @@ internal partial class PrinterMailApi : IAsyncDisposable
 
     public async Task<JsonNode> GetAsync(string path) => (await Client.GetFromJsonAsync<JsonNode>(path, Cancel))!;
 
-    public async Task<string?> BoundAddressAsync(string printer) => (string?)(await GetAsync(printer))["mail"]!["from"];
+    public async Task<string?> GetBoundAddressAsync(string printer) =>
+        (string?)(await GetAsync(printer))["mail"]!["from"];
 
     public Task<HttpResponseMessage> RequestCodeAsync(string printer, string address) =>
         Client.PostAsJsonAsync($"{printer}/mail/codes", new { address }, Cancel);
@@ -65,13 +66,13 @@ internal partial class PrinterMailApi : IAsyncDisposable
     {
         using var requested = await RequestCodeAsync(printer, address);
         Assert.Equal(HttpStatusCode.Accepted, requested.StatusCode);
-        return Code.Match((string)(await NextMailAsync())["text"]!).Value;
+        return ConfirmationCodePattern.Match((string)(await NextMailAsync())["text"]!).Value;
     }
 
     public Task<HttpResponseMessage> ConfirmAsync(string printer, string code) =>
         Client.PutAsJsonAsync($"{printer}/mail", new { code }, Cancel);
 
-    public async Task BindAsync(string printer, string address)
+    public async Task BindEmailAddressAsync(string printer, string address)
     {
         using var confirmed = await ConfirmAsync(printer, await ReceiveCodeAsync(printer, address));
         Assert.Equal(HttpStatusCode.NoContent, confirmed.StatusCode);

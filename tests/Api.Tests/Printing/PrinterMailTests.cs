@@ -6,13 +6,13 @@ namespace Actors.Api.Tests.Printing;
 public sealed class PrinterMailTests
 {
     [Fact]
-    public async Task Code_RequestedByAStranger_ChangesNothingAndCannotBeGuessedOrUsedForSpam()
+    public async Task ConfirmationCode_RequestedByAStranger_CannotBeGuessedOrUsedForSpam()
     {
         await using var api = new PrinterMailApi();
         await api.StartApiAsync(TimeProvider.System);
         var own = await api.CreatePrinterAsync();
         var strangers = await api.CreatePrinterAsync();
-        await api.BindAsync(own, "ann@example.org");
+        await api.BindEmailAddressAsync(own, "ann@example.org");
 
         var code = await api.ReceiveCodeAsync(strangers, "ann@example.org");
         foreach (var guess in Enumerable.Repeat("0", MailCodeStore.MaxAttempts).Append(code))
@@ -28,8 +28,8 @@ public sealed class PrinterMailTests
 
         using var excess = await api.RequestCodeAsync(strangers, "ann@example.org");
         await excess.ShouldBeProblemAsync(HttpStatusCode.TooManyRequests, "mail_codes_too_many");
-        Assert.Equal("ann@example.org", await api.BoundAddressAsync(own));
-        Assert.Null(await api.BoundAddressAsync(strangers));
+        Assert.Equal("ann@example.org", await api.GetBoundAddressAsync(own));
+        Assert.Null(await api.GetBoundAddressAsync(strangers));
         string[] invalid = ["ann", "a@b.org, c@d.org", "a@b.org\r\nBcc: c@d.org", "é@b.org", "a@\0"];
         foreach (var address in invalid)
         {
@@ -43,6 +43,6 @@ public sealed class PrinterMailTests
     [InlineData("ann@UNIVERSITÉ.example")]
     [InlineData("ann@xn--universit-j4a.example")]
     [InlineData(" ann@XN--UNIVERSIT-J4A.example ")]
-    public void Normalize_AnAccentedDomainInAnyForm_IsOneAddress(string address) =>
+    public void Normalize_AnyFormOfAnAccentedDomain_ReturnsTheSameAddress(string address) =>
         Assert.Equal("ann@université.example", PrinterMailService.Normalize(address));
 }

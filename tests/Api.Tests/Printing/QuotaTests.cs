@@ -11,7 +11,7 @@ public sealed class QuotaTests(QuotaTests.QuotaApi api) : IClassFixture<QuotaTes
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Jobs_BeyondTheMonthlyQuota_AreRejectedUntilSheetsAreReleased()
+    public async Task Jobs_BeyondTheMonthlyQuota_AreRejectedUntilQuotaIsFreed()
     {
         var number = await api.NewMemberAsync();
         var (_, token) = await api.NewTerminalAsync();
@@ -24,18 +24,18 @@ public sealed class QuotaTests(QuotaTests.QuotaApi api) : IClassFixture<QuotaTes
 
         // A failed job gives its reserved quota back.
         Assert.True(await kiosk.AcknowledgeAsync(first));
-        await kiosk.ProgressAsync(first, "failed", reason: "jam");
+        await kiosk.ReportProgressAsync(first, "failed", reason: "jam");
         var second = (string)(await kiosk.PrintAsync(pin))["id"]!;
 
         // A cancelled job gives its reserved quota back.
-        using var cancelled = await api.Anonymous.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
+        using var cancelled = await api.AnonymousClient.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
         Assert.Equal(HttpStatusCode.NoContent, cancelled.StatusCode);
         Assert.False(await kiosk.AcknowledgeAsync(second));
         var third = (string)(await kiosk.PrintAsync(pin))["id"]!;
 
         // A printed job is charged to the quota.
         Assert.True(await kiosk.AcknowledgeAsync(third));
-        await kiosk.ProgressAsync(third, "done", 4, 4);
+        await kiosk.ReportProgressAsync(third, "done", 4, 4);
         using var again = await api.TypePinAsync(token, pin);
         await PrintApi.AssertErrorAsync(again, HttpStatusCode.Forbidden, "5 sheets a month are allowed");
 
@@ -61,7 +61,7 @@ public sealed class QuotaTests(QuotaTests.QuotaApi api) : IClassFixture<QuotaTes
             number,
             filename = "a.pdf",
         };
-        using var refused = await api.Anonymous.PostAsJsonAsync("/print/file", file, Cancel);
+        using var refused = await api.AnonymousClient.PostAsJsonAsync("/print/file", file, Cancel);
         Assert.Equal(HttpStatusCode.RequestEntityTooLarge, refused.StatusCode);
         Assert.StartsWith(
             "You have too many stored files",
@@ -69,7 +69,7 @@ public sealed class QuotaTests(QuotaTests.QuotaApi api) : IClassFixture<QuotaTes
             StringComparison.Ordinal
         );
 
-        using var deleted = await api.Anonymous.DeleteAsync(
+        using var deleted = await api.AnonymousClient.DeleteAsync(
             $"/print/file/{pins[0]}?surname={PrintClient.Surname}&number={number}".ToUri(),
             Cancel
         );

@@ -19,7 +19,7 @@ internal sealed class StalledUploads(Uri server, string dataPath, int sentBytes)
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     /// <summary>Creates a valid PDF that is padded to exactly this length.</summary>
-    public static byte[] PaddedPdf(int length)
+    public static byte[] CreatePaddedPdf(int length)
     {
         var pdf = PdfBuilder.Pages(1);
         Array.Resize(ref pdf, length);
@@ -42,7 +42,7 @@ internal sealed class StalledUploads(Uri server, string dataPath, int sentBytes)
             IppClient.BuildRequest(printer, IppPrinter.Operation.PrintJob, [])
         );
 
-    public List<long> SpoolSizes() =>
+    public List<long> GetSpoolFileSizes() =>
         [
             .. Directory
                 .GetFiles(Path.Combine(dataPath, "files", ".spool"))
@@ -55,12 +55,12 @@ internal sealed class StalledUploads(Uri server, string dataPath, int sentBytes)
     public Task AbortAsync()
     {
         Dispose();
-        return Eventually.TrueAsync(() => SpoolSizes().Count == 0);
+        return Eventually.TrueAsync(() => GetSpoolFileSizes().Count == 0);
     }
 
     public void Dispose() => _connections.ForEach(connection => connection.Dispose());
 
-    private static async Task SendUntilAnsweredAsync(NetworkStream stream, byte[] request)
+    private static async Task SendAndWaitForResponseAsync(NetworkStream stream, byte[] request)
     {
         try
         {
@@ -92,11 +92,11 @@ internal sealed class StalledUploads(Uri server, string dataPath, int sentBytes)
             + (token is null ? "\r\n" : $"Authorization: Bearer {token}\r\n\r\n")
             + $"{prefix.Length + sentBytes:x}\r\n";
         byte[] request = [.. Encoding.ASCII.GetBytes(head), .. prefix, .. new byte[sentBytes], .. "\r\n"u8];
-        _requests.Add(SendUntilAnsweredAsync(connection.GetStream(), request));
+        _requests.Add(SendAndWaitForResponseAsync(connection.GetStream(), request));
         await Eventually.TrueAsync(() =>
         {
             var open = _requests.Count(sent => !sent.IsCompleted);
-            var sizes = SpoolSizes();
+            var sizes = GetSpoolFileSizes();
             return open > 0 && sizes.Count == open && sizes.TrueForAll(size => size >= StoredBytes);
         });
     }

@@ -5,7 +5,7 @@ namespace Actors.Api.Tests.Printing;
 /// <summary>Tests the parser for messages from terminals.</summary>
 public sealed class TerminalMessageTests
 {
-    private const int Inputs = 200_000;
+    private const int FuzzInputCount = 200_000;
     private static readonly Guid s_id = Guid.Parse("0a1b2c3d-0000-4000-8000-00000000000f");
 
     [Fact]
@@ -15,17 +15,17 @@ public sealed class TerminalMessageTests
             new TerminalAbilities(Acknowledges: true, Reports: false),
             Parse("""{"hello":{"ack":true,"more":1}}""")!.Abilities
         );
-        Assert.Equal(s_id, Parse($$"""{"ack":"{{s_id:N}}"}""")!.Acknowledged);
+        Assert.Equal(s_id, Parse($$"""{"ack":"{{s_id:N}}"}""")!.AcknowledgedId);
         var report = Parse($$"""{"id":"{{s_id}}","state":"stopped","sheet":7,"of":12,"reason":"paper-out"}""")!;
         Assert.Equal(
             (s_id, new PrintProgress(PrintState.Stopped, 7, 12, "paper-out")),
-            (report.Reported, report.Progress)
+            (report.ReportedJobId, report.Progress)
         );
         Assert.Equal(
             new PrintProgress(PrintState.Done, null, null, null),
             Parse($$"""{"id":"{{s_id}}","state":"done","sheet":-1,"of":null}""")!.Progress
         );
-        Assert.Null(Parse($$"""{"id":"{{s_id}}","state":"queued"}""")!.Reported);
+        Assert.Null(Parse($$"""{"id":"{{s_id}}","state":"queued"}""")!.ReportedJobId);
         Assert.Null(Parse($$"""{"id":"{{s_id}}","state":"done","of":[]}"""));
     }
 
@@ -40,7 +40,7 @@ public sealed class TerminalMessageTests
         ];
         var random = new Random(7);
         var read = 0;
-        for (var i = 0; i < Inputs; i++)
+        for (var i = 0; i < FuzzInputCount; i++)
         {
             var text = Encoding.UTF8.GetBytes(seeds[i % seeds.Length]);
             for (var change = random.Next(4); change > 0; change--)
@@ -55,7 +55,7 @@ public sealed class TerminalMessageTests
             }
         }
 
-        Assert.InRange(read, Inputs / 100, Inputs);
+        Assert.InRange(read, FuzzInputCount / 100, FuzzInputCount);
     }
 
     private static TerminalMessage? Parse(string text) => TerminalMessage.Parse(Encoding.UTF8.GetBytes(text));

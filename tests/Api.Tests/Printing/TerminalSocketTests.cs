@@ -6,18 +6,18 @@ namespace Actors.Api.Tests.Printing;
 /// <summary>Tests valid and corrupted WebSocket frames on a terminal's connection.</summary>
 public sealed class TerminalSocketTests
 {
-    private const int Connections = 20_000;
-    private const int FramesEach = 10;
+    private const int FuzzConnectionCount = 20_000;
+    private const int FramesPerConnection = 10;
     private const string Hello = """{"hello":{"ack":true}}""";
 
     [Fact]
     public async Task Receive_FragmentsWithAPingBetween_ReassemblesTheMessage()
     {
         var (taken, _) = await ReceiveAsync([
-            .. Frame(0x01, Hello[..9]),
-            .. Frame(0x89, ""),
-            .. Frame(0x80, Hello[9..]),
-            .. Frame(0x81, Hello),
+            .. BuildFrame(0x01, Hello[..9]),
+            .. BuildFrame(0x89, ""),
+            .. BuildFrame(0x80, Hello[9..]),
+            .. BuildFrame(0x81, Hello),
         ]);
 
         Assert.Equal(2, taken);
@@ -28,14 +28,14 @@ public sealed class TerminalSocketTests
     {
         byte[][] seeds =
         [
-            Frame(0x81, Hello),
-            Frame(0x81, Hello),
-            Frame(0x81, new string(' ', 200) + Hello),
-            Frame(0x8A, "pong"),
-            Frame(0x89, ""),
-            [.. Frame(0x01, Hello[..9]), .. Frame(0x80, Hello[9..])],
-            Frame(0x82, "binary"),
-            Frame(0x88, ""),
+            BuildFrame(0x81, Hello),
+            BuildFrame(0x81, Hello),
+            BuildFrame(0x81, new string(' ', 200) + Hello),
+            BuildFrame(0x8A, "pong"),
+            BuildFrame(0x89, ""),
+            [.. BuildFrame(0x01, Hello[..9]), .. BuildFrame(0x80, Hello[9..])],
+            BuildFrame(0x82, "binary"),
+            BuildFrame(0x88, ""),
         ];
         var messages = 0L;
         await Parallel.ForAsync(
@@ -45,11 +45,11 @@ public sealed class TerminalSocketTests
             async (worker, _) =>
             {
                 var random = new Random(worker);
-                for (var i = worker; i < Connections; i += Environment.ProcessorCount)
+                for (var i = worker; i < FuzzConnectionCount; i += Environment.ProcessorCount)
                 {
                     // Choose the last two sample frames rarely, because they close the connection.
                     var bytes = Enumerable
-                        .Range(0, FramesEach)
+                        .Range(0, FramesPerConnection)
                         .SelectMany(_ => seeds[random.Next(random.Next(10) == 0 ? seeds.Length : seeds.Length - 2)])
                         .ToArray();
                     for (var change = random.Next(4); change > 0; change--)
@@ -66,7 +66,7 @@ public sealed class TerminalSocketTests
             }
         );
 
-        Assert.InRange(messages, Connections, Connections * FramesEach);
+        Assert.InRange(messages, FuzzConnectionCount, FuzzConnectionCount * FramesPerConnection);
     }
 
     private static async Task<(int Taken, Exception? End)> ReceiveAsync(byte[] bytes)
@@ -95,7 +95,7 @@ public sealed class TerminalSocketTests
     }
 
     /// <summary>Builds a client frame (RFC 6455, 5.2), masked with zeros.</summary>
-    private static byte[] Frame(byte head, string text)
+    private static byte[] BuildFrame(byte head, string text)
     {
         var content = Encoding.UTF8.GetBytes(text);
         byte[] length =

@@ -10,7 +10,7 @@ public sealed class TerminalTests(PrintApi api)
     [InlineData("")]
     [InlineData("token ")]
     [InlineData("Bearer ")]
-    public async Task Job_ForTheTokenOnTheScreen_IsPrintedOnce(string scheme)
+    public async Task Job_ForTheDisplayedQrToken_IsPrintedOnce(string scheme)
     {
         var (id, token) = await api.NewTerminalAsync();
         var pins = new[] { await api.NewFileAsync(new { copies = 2 }), await api.NewFileAsync(pages: 3) };
@@ -30,7 +30,7 @@ public sealed class TerminalTests(PrintApi api)
                 """{"pages":"1-2","copies":2,"two_sided":false}""",
                 job["files"]![0]!["options"]!.ToJsonString()
             );
-            Assert.Equal([PdfBuilder.Pages(2), PdfBuilder.Pages(3)], await terminal.FetchAsync(job, Cancel));
+            Assert.Equal([PdfBuilder.Pages(2), PdfBuilder.Pages(3)], await terminal.DownloadFilesAsync(job, Cancel));
             using var again = await api.PrintAsync(shown, pins[0]);
             await PrintApi.AssertErrorAsync(again, HttpStatusCode.BadRequest, "Terminal not found by QR");
         }
@@ -42,7 +42,7 @@ public sealed class TerminalTests(PrintApi api)
     }
 
     [Fact]
-    public async Task JobOrCommand_AndItsNewCode_AreOneFrame()
+    public async Task JobOrCommand_ArrivesInTheSameFrameAsTheNewQrToken()
     {
         var (_, token) = await api.NewTerminalAsync();
         var pin = await api.NewFileAsync();
@@ -81,7 +81,7 @@ public sealed class TerminalTests(PrintApi api)
             using var printed = await api.PrintAsync(await ReadQrTokenAsync(terminal), first, second);
             var job = await terminal.ReadUntilAsync("files", Cancel);
             job["files"]!.AsArray().RemoveAt(1);
-            await terminal.FetchAsync(job, Cancel);
+            await terminal.DownloadFilesAsync(job, Cancel);
             terminal.Abort();
         }
 
@@ -89,7 +89,7 @@ public sealed class TerminalTests(PrintApi api)
         await using var later = await ConnectAsync(token);
         var rest = await later.ReadUntilAsync("files", Cancel);
         Assert.Single(rest["files"]!.AsArray());
-        Assert.Equal([PdfBuilder.Pages(4)], await later.FetchAsync(rest, Cancel));
+        Assert.Equal([PdfBuilder.Pages(4)], await later.DownloadFilesAsync(rest, Cancel));
     }
 
     [Fact]
@@ -105,7 +105,7 @@ public sealed class TerminalTests(PrintApi api)
             {
                 Headers = { Authorization = new AuthenticationHeaderValue("Bearer", token) },
             };
-            using var headers = await api.Anonymous.SendAsync(headRequest, Cancel);
+            using var headers = await api.AnonymousClient.SendAsync(headRequest, Cancel);
             Assert.Equal(
                 (HttpStatusCode.OK, PdfBuilder.Pages(2).Length),
                 (headers.StatusCode, (int)headers.Content.Headers.ContentLength!)
@@ -116,7 +116,7 @@ public sealed class TerminalTests(PrintApi api)
         await api.WaitForDisconnectAsync(id);
         await using var later = await ConnectAsync(token);
         var job = await later.ReadUntilAsync("files", Cancel);
-        Assert.Equal([PdfBuilder.Pages(2)], await later.FetchAsync(job, Cancel));
+        Assert.Equal([PdfBuilder.Pages(2)], await later.DownloadFilesAsync(job, Cancel));
     }
 
     [Fact]
@@ -126,7 +126,7 @@ public sealed class TerminalTests(PrintApi api)
         var pin = await api.NewFileAsync();
         await using var terminal = await ConnectAsync(token);
         var before = await ReadQrTokenAsync(terminal);
-        var current = await NextCodeAsync(terminal);
+        var current = await RotateQrTokenAsync(terminal);
 
         using var good = await api.PrintAsync(current, pin);
         Assert.Equal(HttpStatusCode.OK, good.StatusCode);
@@ -134,7 +134,7 @@ public sealed class TerminalTests(PrintApi api)
 
         // The job came with a new QR token. After one rotation, it is the previous token, which must still be accepted.
         var next = (string)(await terminal.ReadUntilAsync("files", Cancel))["qr_token"]!;
-        var after = await NextCodeAsync(terminal);
+        var after = await RotateQrTokenAsync(terminal);
         using var one = await api.PrintAsync(next, pin);
         using var other = await api.PrintAsync(after, pin);
         Assert.Equal([HttpStatusCode.OK, HttpStatusCode.OK], new[] { one.StatusCode, other.StatusCode });
@@ -143,7 +143,7 @@ public sealed class TerminalTests(PrintApi api)
     }
 
     [Fact]
-    public async Task QrCode_IsTheUploadPageUrl_AndIsAcceptedBareWithAnyHostOrAsAClaim()
+    public async Task Print_AcceptsAQrTokenAloneInAUrlOrExchangedForAClaim()
     {
         var (_, token) = await api.NewTerminalAsync();
         var pin = await api.NewFileAsync();
@@ -157,7 +157,7 @@ public sealed class TerminalTests(PrintApi api)
             shown = (string)(await terminal.ReadUntilAsync("files", Cancel))["qr_token"]!;
         }
 
-        using var claimed = await api.Anonymous.PostAsJsonAsync(
+        using var claimed = await api.AnonymousClient.PostAsJsonAsync(
             "/api/print/claims".ToUri(),
             new { qrToken = shown },
             Cancel
@@ -195,7 +195,7 @@ public sealed class TerminalTests(PrintApi api)
     [Fact]
     public async Task Connect_WithoutTheScopeOrAToken_ReceivesAnErrorAndIsClosed()
     {
-        using var created = await api.Admin.PostAsJsonAsync(
+        using var created = await api.AdminClient.PostAsJsonAsync(
             "/api/tokens".ToUri(),
             new { name = "other", scopes = new[] { "print.file.send" } },
             Cancel
@@ -225,13 +225,13 @@ public sealed class TerminalTests(PrintApi api)
         var reading = first.ReadUntilAsync("reboot", Cancel);
 
         await using var second = await ConnectAsync(token);
-        await api.WaitForProbeAnswerAsync(id);
-        await api.EndProbeAsync();
+        await api.WaitForPingResponseAsync(id);
+        await api.TimeOutProbeAsync();
 
         Assert.Equal("""{"error":"Token already used"}""", (await second.ReadAsync(Cancel))!.ToJsonString());
         Assert.Null(await second.ReadAsync(Cancel));
 
-        using var rebooted = await api.Admin.PostAsJsonAsync(
+        using var rebooted = await api.AdminClient.PostAsJsonAsync(
             $"/api/print/terminals/{id}/commands".ToUri(),
             new { command = "reboot" },
             Cancel
@@ -250,10 +250,10 @@ public sealed class TerminalTests(PrintApi api)
 
         // The test has stopped reading from the first connection, so that connection does not answer pings.
         await using var next = await ConnectAsync(token);
-        await api.EndProbeAsync();
+        await api.TimeOutProbeAsync();
 
         var job = await next.ReadUntilAsync("files", Cancel);
-        Assert.Single(await next.FetchAsync(job, Cancel));
+        Assert.Single(await next.DownloadFilesAsync(job, Cancel));
     }
 
     [Fact]
@@ -267,17 +267,17 @@ public sealed class TerminalTests(PrintApi api)
             Assert.True((bool)(await terminal.ReadUntilAsync("manual_update", Cancel))["manual_update"]!);
             var reboot = await terminal.ReadUntilAsync("reboot", Cancel);
             Assert.NotNull(reboot["qr_token"]);
-            await NextCodeAsync(terminal);
+            await RotateQrTokenAsync(terminal);
         }
 
         await AssertNothingPendingAsync(id, token);
-        using var unknown = await api.Admin.PostAsJsonAsync(
+        using var unknown = await api.AdminClient.PostAsJsonAsync(
             "/admin/reboot".ToUri(),
             new { terminal_token = "act_nobody" },
             Cancel
         );
         await PrintApi.AssertErrorAsync(unknown, HttpStatusCode.BadRequest, "Terminal not found by token");
-        using var stranger = await api.Anonymous.PostAsJsonAsync(
+        using var stranger = await api.AnonymousClient.PostAsJsonAsync(
             "/print/admin/update".ToUri(),
             new { terminal_token = token },
             Cancel
@@ -322,7 +322,7 @@ public sealed class TerminalTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Job_SentBeforeTheHelloMessage_IsAcknowledgedByFetchingIt()
+    public async Task Job_SentBeforeTheHelloMessage_CountsAsAcknowledgedOnceDownloaded()
     {
         var (id, token) = await api.NewTerminalAsync();
         await using (var terminal = await ConnectAsync(token))
@@ -336,7 +336,7 @@ public sealed class TerminalTests(PrintApi api)
             await terminal.SendAsync($$"""{"ack":"{{lateId}}"}""", Cancel);
             await Eventually.TrueAsync(async () => (string?)(await FindJobAsync(id, lateId))?["state"] == "taken");
 
-            await terminal.FetchAsync(plain, Cancel);
+            await terminal.DownloadFilesAsync(plain, Cancel);
 
             await Eventually.TrueAsync(async () => (string?)(await FindJobAsync(id, earlyId))?["state"] == "taken");
         }
@@ -361,7 +361,7 @@ public sealed class TerminalTests(PrintApi api)
         // Messages are handled in order. Once the API has handled this hello, it has also handled the unknown message.
         await terminal.SendAsync("""{"hello":{"ack":true}}""", Cancel);
         await api.WaitForHelloAsync(id);
-        await NextCodeAsync(terminal);
+        await RotateQrTokenAsync(terminal);
     }
 
     [Fact]
@@ -392,7 +392,7 @@ public sealed class TerminalTests(PrintApi api)
         var (id, token) = await api.NewTerminalAsync();
         var pin = await api.NewFileAsync();
         await using var terminal = await ConnectAsync(token);
-        using var bot = await api.Anonymous.GetAsync($"/print/file/{pin}".ToUri(), Cancel);
+        using var bot = await api.AnonymousClient.GetAsync($"/print/file/{pin}".ToUri(), Cancel);
         using var typed = await terminal.SubmitPinAsync(pin.ToLowerInvariant(), Cancel);
         using var retried = await terminal.SubmitPinAsync(pin, Cancel);
 
@@ -404,7 +404,9 @@ public sealed class TerminalTests(PrintApi api)
         );
         Assert.Equal(expected, await typed.Content.ReadAsStringAsync(Cancel));
         Assert.Equal(expected, await retried.Content.ReadAsStringAsync(Cancel));
-        var statistics = (await api.Admin.GetFromJsonAsync<JsonNode>("/api/print/statistics?by=terminal", Cancel))!;
+        var statistics = (
+            await api.AdminClient.GetFromJsonAsync<JsonNode>("/api/print/statistics?by=terminal", Cancel)
+        )!;
         var row = Assert.Single(statistics["rows"]!.AsArray(), part => (string?)part!["key"] == id)!;
         Assert.Equal((1, 2), ((int)row["prints"]!, (int)row["sheets"]!));
     }
@@ -412,7 +414,7 @@ public sealed class TerminalTests(PrintApi api)
     [Fact]
     public async Task Qr_WithoutAWebSocket_ReturnsUpgradeRequired()
     {
-        using var response = await api.Anonymous.GetAsync("/print/qr".ToUri(), Cancel);
+        using var response = await api.AnonymousClient.GetAsync("/print/qr".ToUri(), Cancel);
 
         await PrintApi.AssertErrorAsync(response, HttpStatusCode.UpgradeRequired);
     }
@@ -420,7 +422,7 @@ public sealed class TerminalTests(PrintApi api)
     private static async Task<string> ReadQrTokenAsync(WindowsTerminal terminal) =>
         (string)(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"]!;
 
-    private static async Task<string> ReadCodeOnlyAsync(WindowsTerminal terminal)
+    private static async Task<string> ReadQrTokenOnlyAsync(WindowsTerminal terminal)
     {
         var frame = (await terminal.ReadAsync(Cancel))!.AsObject();
         Assert.Equal(["qr_token"], frame.Select(member => member.Key));
@@ -430,10 +432,10 @@ public sealed class TerminalTests(PrintApi api)
     private static string GetFileName(JsonNode job) => (string)job["files"]![0]!["filename"]!;
 
     /// <summary>Rotates the QR token and returns the new one. Asserts that no job or command arrives first.</summary>
-    private async Task<string> NextCodeAsync(WindowsTerminal terminal)
+    private async Task<string> RotateQrTokenAsync(WindowsTerminal terminal)
     {
-        await api.RotateCodesAsync();
-        return await ReadCodeOnlyAsync(terminal);
+        await api.RotateQrTokensAsync();
+        return await ReadQrTokenOnlyAsync(terminal);
     }
 
     /// <summary>Asserts that a disconnected terminal receives only QR codes when it reconnects.</summary>
@@ -441,8 +443,8 @@ public sealed class TerminalTests(PrintApi api)
     {
         await api.WaitForDisconnectAsync(id);
         await using var terminal = await ConnectAsync(token);
-        await ReadCodeOnlyAsync(terminal);
-        await NextCodeAsync(terminal);
+        await ReadQrTokenOnlyAsync(terminal);
+        await RotateQrTokenAsync(terminal);
     }
 
     private Task<WindowsTerminal> ConnectAsync(string? token) =>
@@ -450,7 +452,7 @@ public sealed class TerminalTests(PrintApi api)
 
     private async Task SendCommandAsync(string command, string token)
     {
-        using var response = await api.Admin.PostAsJsonAsync(
+        using var response = await api.AdminClient.PostAsJsonAsync(
             $"/admin/{command}".ToUri(),
             new { terminal_token = token },
             Cancel

@@ -7,7 +7,7 @@ namespace Actors.Api.Tests.Printing;
 public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi api)
     : IClassFixture<UnfinishedUploadTests.MemberQuotaApi>
 {
-    private const int Quota = 3_000_000;
+    private const int QuotaBytes = 3_000_000;
     private const int SentBytes = 2_000_000;
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -23,9 +23,9 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
     [Theory]
     [InlineData("AddressBytes", "many PINs")]
     [InlineData("SpoolBytes", "a program")]
-    public async Task Uploads_ThatNeverEnd_StayWithinTheOtherQuotas(string setting, string target)
+    public async Task Uploads_ThatNeverEnd_StayWithinEachStorageLimit(string setting, string target)
     {
-        await using var limited = await PrintApi.StartAsync($"--Print:{setting}={Quota}");
+        await using var limited = await PrintApi.StartAsync($"--Print:{setting}={QuotaBytes}");
 
         await AssertStaysWithinQuotaAsync(limited, target);
     }
@@ -33,15 +33,15 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
     [Fact]
     public async Task Uploads_FromOneAddress_LeaveRoomInTheSpoolForOthers()
     {
-        await using var limited = await PrintApi.StartAsync($"--Print:SpoolBytes={4 * Quota}");
-        using var uploads = UploadsTo(limited);
+        await using var limited = await PrintApi.StartAsync($"--Print:SpoolBytes={4 * QuotaBytes}");
+        using var uploads = CreateStalledUploads(limited);
         for (var i = 0; i < 7; i++)
         {
             await uploads.BeginDocumentAsync(await limited.RegisterAsync());
         }
 
         using var other = limited.Server.CreateClientFrom("192.0.2.2");
-        using var document = new ByteArrayContent(StalledUploads.PaddedPdf(SentBytes));
+        using var document = new ByteArrayContent(StalledUploads.CreatePaddedPdf(SentBytes));
         using var response = await other.PutAsync(
             $"/api/print/files/{await limited.RegisterAsync()}/document",
             document,
@@ -56,13 +56,13 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
     {
         var number = await api.NewMemberAsync();
         var pin = await api.RegisterAsync(number: number);
-        using var uploads = UploadsTo(api);
+        using var uploads = CreateStalledUploads(api);
         await uploads.BeginMultipartAsync(pin);
 
-        using var retried = await api.PutDocumentAsync(pin, StalledUploads.PaddedPdf(SentBytes), Cancel);
+        using var retried = await api.PutDocumentAsync(pin, StalledUploads.CreatePaddedPdf(SentBytes), Cancel);
         using var filled = await api.PutDocumentAsync(
             await api.RegisterAsync(number: number),
-            StalledUploads.PaddedPdf(Quota - SentBytes),
+            StalledUploads.CreatePaddedPdf(QuotaBytes - SentBytes),
             Cancel
         );
         using var excess = await api.PutDocumentAsync(
@@ -81,10 +81,10 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
     {
         var ipp = new IppClient(api);
         var strangers = await ipp.NewPrinterAsync();
-        using var uploads = UploadsTo(api, Quota / 4);
+        using var uploads = CreateStalledUploads(api, QuotaBytes / 4);
         await uploads.BeginPrintJobAsync(strangers);
         await uploads.BeginPrintJobAsync(strangers);
-        Assert.Equal(2, uploads.SpoolSizes().Count);
+        Assert.Equal(2, uploads.GetSpoolFileSizes().Count);
         var own = await ipp.NewPrinterAsync(member: strangers.Member);
 
         var response = await ipp.PrintAsync(own, PdfBuilder.Pages(1));
@@ -118,14 +118,14 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
 
         // Exceed the quota by less than one of the API's read buffers, so that the API reads everything before it
         // stops. If data were left unread, the API would reset the connection and this write could fail.
-        byte[] unfinished = [.. "9000000\n"u8, .. new byte[((Quota / ReadBufferBytes) + 1) * ReadBufferBytes]];
+        byte[] unfinished = [.. "9000000\n"u8, .. new byte[((QuotaBytes / ReadBufferBytes) + 1) * ReadBufferBytes]];
         await conversion.GetStream().WriteAsync(unfinished, Cancel);
 
         using var refused = await upload.WaitAsync(Poll.Timeout, Cancel);
         await refused.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "files_too_many");
     }
 
-    private static StalledUploads UploadsTo(PrintApi server, int sentBytes = SentBytes) =>
+    private static StalledUploads CreateStalledUploads(PrintApi server, int sentBytes = SentBytes) =>
         new(server.BaseAddress, server.Server.DataPath, sentBytes);
 
     private static async Task AssertStaysWithinQuotaAsync(PrintApi server, string target)
@@ -133,7 +133,7 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
         var ipp = new IppClient(server);
         var member = (await ipp.NewPrinterAsync()).Member;
         var firstPin = await server.RegisterAsync(surname: IppClient.Surname, number: member.Number);
-        using var uploads = UploadsTo(server);
+        using var uploads = CreateStalledUploads(server);
 
         for (var i = 0; i < 6; i++)
         {
@@ -147,10 +147,10 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
             };
             await stalled;
 
-            Assert.InRange(uploads.SpoolSizes().Sum(), uploads.StoredBytes, Quota);
+            Assert.InRange(uploads.GetSpoolFileSizes().Sum(), uploads.StoredBytes, QuotaBytes);
             if (target is "deleted PINs")
             {
-                using var deleted = await server.Anonymous.DeleteAsync(
+                using var deleted = await server.AnonymousClient.DeleteAsync(
                     $"/print/file/{pin}?surname={IppClient.Surname}&number={member.Number}",
                     Cancel
                 );
@@ -165,5 +165,5 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
     /// An API fixture with a small storage quota per print member. Each test creates its own member, so tests do not
     /// share a quota.
     /// </summary>
-    public sealed class MemberQuotaApi() : PrintApi([$"--Print:MemberBytes={Quota}"]);
+    public sealed class MemberQuotaApi() : PrintApi([$"--Print:MemberBytes={QuotaBytes}"]);
 }

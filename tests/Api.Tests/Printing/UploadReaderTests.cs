@@ -6,29 +6,40 @@ namespace Actors.Api.Tests.Printing;
 /// <summary>Tests the reader for multipart uploads with valid and corrupted bodies.</summary>
 public sealed class UploadReaderTests
 {
-    private const int Inputs = 200_000;
-    private const string Type = "multipart/form-data; boundary=cut";
-    private const string Part =
+    private const int FuzzInputCount = 200_000;
+    private const string MultipartContentType = "multipart/form-data; boundary=cut";
+    private const string FilePart =
         "--cut\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.pdf\"\r\n"
         + "Content-Type: application/pdf\r\n\r\n%PDF-1.4 \r\n--cu it\r\n";
-    private const string Note = "--cut\r\nContent-Disposition: form-data; name=\"note\"\r\n\r\nhello\r\n";
-    private const string End = "--cut--\r\n";
+    private const string NotePart = "--cut\r\nContent-Disposition: form-data; name=\"note\"\r\n\r\nhello\r\n";
+    private const string ClosingBoundary = "--cut--\r\n";
 
     private readonly PrintingOptions _options = new() { MaxSize = 60 };
 
     [Fact]
     public async Task Receive_AFileAmongOtherParts_StoresItUnchanged()
     {
-        var (length, isAccepted, written) = await ReceiveAsync(Encoding.ASCII.GetBytes(Note + Part + End), Type);
+        var (length, isAccepted, written) = await ReceiveAsync(
+            Encoding.ASCII.GetBytes(NotePart + FilePart + ClosingBoundary),
+            MultipartContentType
+        );
         Assert.True(isAccepted);
         Assert.Equal("%PDF-1.4 \r\n--cu it", Encoding.ASCII.GetString(written));
         Assert.Equal(written.Length, length);
     }
 
     [Fact]
-    public async Task Receive_FuzzedBodies_ReportsTheStoredLengthOrRejects()
+    public async Task Receive_FuzzedBody_IsRejectedOrStoredWithTheReportedLength()
     {
-        string[] seeds = [Note + Part + End, Part + End, Part + Part + End, Part, Note + End, Part + Note + End];
+        string[] seeds =
+        [
+            NotePart + FilePart + ClosingBoundary,
+            FilePart + ClosingBoundary,
+            FilePart + FilePart + ClosingBoundary,
+            FilePart,
+            NotePart + ClosingBoundary,
+            FilePart + NotePart + ClosingBoundary,
+        ];
         var accepted = 0;
         await Parallel.ForAsync(
             0,
@@ -37,7 +48,7 @@ public sealed class UploadReaderTests
             async (worker, _) =>
             {
                 var random = new Random(worker);
-                for (var i = worker; i < Inputs; i += Environment.ProcessorCount)
+                for (var i = worker; i < FuzzInputCount; i += Environment.ProcessorCount)
                 {
                     var body = Encoding.ASCII.GetBytes(seeds[i % seeds.Length]);
                     for (var change = random.Next(4); change > 0; change--)
@@ -46,7 +57,10 @@ public sealed class UploadReaderTests
                     }
 
                     var cut = random.Next(4) == 0 ? random.Next(body.Length) : body.Length;
-                    var type = random.Next(100) == 0 ? Type[..random.Next(Type.Length)] : Type;
+                    var type =
+                        random.Next(100) == 0
+                            ? MultipartContentType[..random.Next(MultipartContentType.Length)]
+                            : MultipartContentType;
                     var (length, isAccepted, written) = await ReceiveAsync(body[..cut], type);
                     if (isAccepted)
                     {
@@ -57,7 +71,7 @@ public sealed class UploadReaderTests
             }
         );
 
-        Assert.InRange(accepted, Inputs / 100, Inputs);
+        Assert.InRange(accepted, FuzzInputCount / 100, FuzzInputCount);
     }
 
     private async Task<(long Length, bool IsTaken, byte[] Written)> ReceiveAsync(byte[] body, string type)

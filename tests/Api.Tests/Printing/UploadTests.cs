@@ -10,25 +10,25 @@ public sealed class UploadTests(PrintApi api)
     /// Factories for invalid and malicious files. The files are built on demand, because otherwise every test discovery
     /// would compress 800 MiB for the decompression bomb.
     /// </summary>
-    private static readonly Dictionary<string, Func<byte[]>> s_hostile = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, Func<byte[]>> s_invalidFiles = new(StringComparer.Ordinal)
     {
         ["empty"] = () => [],
         ["no PDF"] = () => Encoding.UTF8.GetBytes("Hello, printer!"),
         ["needs a password"] = () => PdfBuilder.Encrypted(),
-        ["read as text"] = PdfBuilder.ReadAsText,
+        ["read as text"] = PdfBuilder.CorruptedByUtf8,
         ["only its empty page is readable"] = PdfBuilder.EmptyAndDamaged,
-        ["declares no pages"] = () => PdfBuilder.Branches(1, 1, declared: 0),
-        ["declares more pages than objects"] = () => PdfBuilder.Branches(60, 1),
-        ["a loop"] = PdfBuilder.Loop,
-        ["deep"] = () => PdfBuilder.Deep(200_000),
-        ["a bomb"] = () => PdfBuilder.Bomb(800L << 20),
+        ["declares no pages"] = () => PdfBuilder.RepeatedPageTree(1, 1, declared: 0),
+        ["declares more pages than objects"] = () => PdfBuilder.RepeatedPageTree(60, 1),
+        ["a loop"] = PdfBuilder.CyclicPageTree,
+        ["deep"] = () => PdfBuilder.DeeplyNested(200_000),
+        ["a bomb"] = () => PdfBuilder.DecompressionBomb(800L << 20),
     };
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    public static TheoryData<string> Hostile => new(s_hostile.Keys);
+    public static TheoryData<string> InvalidFileNames => new(s_invalidFiles.Keys);
 
-    public static TheoryData<string, byte[], int> Printable =>
+    public static TheoryData<string, byte[], int> PrintableFiles =>
         new()
         {
             { "an unused unreadable object", PdfBuilder.UnreadableObject(), 1 },
@@ -42,21 +42,21 @@ public sealed class UploadTests(PrintApi api)
             { "a damaged first page", PdfBuilder.FirstPageDamaged(), 2 },
             { "a wrong checksum", PdfBuilder.WrongChecksum(), 1 },
             { "encrypted without a password", PdfBuilder.Encrypted(password: ""), 1 },
-            { "updated", PdfBuilder.Updated(), 1 },
+            { "updated", PdfBuilder.IncrementallyUpdated(), 1 },
             { "no end-of-file marker", PdfBuilder.Pages(2)[..^6], 2 },
             { "padded", [.. PdfBuilder.Pages(2), .. new byte[5_000], .. "<p>1 0 objects</p>"u8], 2 },
         };
 
-    public static TheoryData<byte[]> Truncated =>
+    public static TheoryData<byte[]> TruncatedFiles =>
         new(
             PdfBuilder.Pages(3)[..200],
             PdfBuilder.OfLength(5_000)[..2_500],
-            PdfBuilder.Updated()[..^2_000],
-            [.. PdfBuilder.Updated()[..^2_000], .. new byte[2_000]]
+            PdfBuilder.IncrementallyUpdated()[..^2_000],
+            [.. PdfBuilder.IncrementallyUpdated()[..^2_000], .. new byte[2_000]]
         );
 
     [Theory]
-    [MemberData(nameof(Printable))]
+    [MemberData(nameof(PrintableFiles))]
     public async Task Upload_PdfThatViewersOpen_IsAcceptedWithItsPageCount(string what, byte[] content, int pages)
     {
         using var last = await api.UploadAsync(await api.RegisterAsync(new { pages = $"{pages}" }), content);
@@ -67,7 +67,7 @@ public sealed class UploadTests(PrintApi api)
     }
 
     [Theory]
-    [MemberData(nameof(Truncated))]
+    [MemberData(nameof(TruncatedFiles))]
     public async Task Upload_TruncatedPdf_IsRejectedAsTruncated(byte[] content)
     {
         using var refused = await api.UploadAsync(await api.RegisterAsync(), content);
@@ -80,10 +80,10 @@ public sealed class UploadTests(PrintApi api)
     }
 
     [Theory]
-    [MemberData(nameof(Hostile))]
+    [MemberData(nameof(InvalidFileNames))]
     public async Task Upload_InvalidPdf_IsRejectedAndThePinStaysUsable(string what)
     {
-        var content = s_hostile[what]();
+        var content = s_invalidFiles[what]();
         Assert.True(content.Length < 1_000_000, what);
         var pin = await api.RegisterAsync();
 
@@ -168,7 +168,7 @@ public sealed class UploadTests(PrintApi api)
             Headers = { ContentType = MediaTypeHeaderValue.Parse(type) },
         };
 
-        using var response = await api.Anonymous.PostAsync($"/print/file/{pin}".ToUri(), content, Cancel);
+        using var response = await api.AnonymousClient.PostAsync($"/print/file/{pin}".ToUri(), content, Cancel);
 
         await PrintApi.AssertErrorAsync(response, HttpStatusCode.BadRequest, "No file was recieved");
     }
@@ -187,7 +187,7 @@ public sealed class UploadTests(PrintApi api)
         };
         using var body = new MultipartFormDataContent { { first, "file", "1.pdf" }, { second, "file", "2.pdf" } };
 
-        using var response = await api.Anonymous.PostAsync($"/print/file/{pin}".ToUri(), body, Cancel);
+        using var response = await api.AnonymousClient.PostAsync($"/print/file/{pin}".ToUri(), body, Cancel);
 
         await PrintApi.AssertErrorAsync(response, HttpStatusCode.BadRequest, "Send one file.");
     }

@@ -6,7 +6,7 @@ namespace Actors.Api.Tests.Problems;
 
 public sealed class ProblemTests(SharedApiFactory api)
 {
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("application/json")]
@@ -16,7 +16,7 @@ public sealed class ProblemTests(SharedApiFactory api)
     {
         using var client = api.CreateClient();
         client.DefaultRequestHeaders.Accept.ParseAdd(accept);
-        using var response = await client.GetAsync("/no/such/route".ToUri(), Stop);
+        using var response = await client.GetAsync("/no/such/route".ToUri(), Cancel);
 
         await response.ShouldBeProblemAsync(HttpStatusCode.NotFound, "not_found");
     }
@@ -25,7 +25,7 @@ public sealed class ProblemTests(SharedApiFactory api)
     public async Task Put_GetOnlyRoute_ReturnsMethodNotAllowed()
     {
         using var client = api.CreateClient();
-        using var response = await client.PutAsync("/healthz".ToUri(), null, Stop);
+        using var response = await client.PutAsync("/healthz".ToUri(), null, Cancel);
 
         await response.ShouldBeProblemAsync(HttpStatusCode.MethodNotAllowed, "method_not_allowed");
     }
@@ -36,11 +36,11 @@ public sealed class ProblemTests(SharedApiFactory api)
     [InlineData("""{"name":"a","name":"b","scopes":["admin"]}""", "$.name")]
     public async Task Post_InvalidJsonProperty_ReturnsMalformedWithItsPath(string body, string path)
     {
-        using var client = api.CreateClientWith();
+        using var client = api.CreateClientWithToken();
         using var response = await client.PostAsync(
             "/api/tokens".ToUri(),
             new StringContent(body, null, "application/json"),
-            Stop
+            Cancel
         );
 
         var problem = await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "malformed");
@@ -56,11 +56,11 @@ public sealed class ProblemTests(SharedApiFactory api)
     [InlineData("\0\0\0")]
     public async Task Post_InvalidJsonBody_ReturnsMalformed(string body)
     {
-        using var client = api.CreateClientWith();
+        using var client = api.CreateClientWithToken();
         using var response = await client.PostAsync(
             "/api/tokens".ToUri(),
             new StringContent(body, null, "application/json"),
-            Stop
+            Cancel
         );
 
         await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "malformed");
@@ -69,10 +69,10 @@ public sealed class ProblemTests(SharedApiFactory api)
     [Fact]
     public async Task Post_UnknownCharset_IsUnsupported()
     {
-        using var client = api.CreateClientWith();
+        using var client = api.CreateClientWithToken();
         using var body = new StringContent("""{"name":"a","scopes":["admin"]}""");
         body.Headers.ContentType = new MediaTypeHeaderValue("application/json", "bogus");
-        using var response = await client.PostAsync("/api/tokens".ToUri(), body, Stop);
+        using var response = await client.PostAsync("/api/tokens".ToUri(), body, Cancel);
 
         await response.ShouldBeProblemAsync(HttpStatusCode.UnsupportedMediaType, "unsupported_type");
     }
@@ -112,10 +112,10 @@ public sealed class ProblemTests(SharedApiFactory api)
     {
         var pipe = new Pipe();
         await pipe.Writer.CompleteAsync(new IOException("The client reset the request stream."));
-        await using var body = new TimedBody(pipe.Reader, new DefaultHttpContext(), isBuffered: false, Stop);
+        await using var body = new TimedBody(pipe.Reader, new DefaultHttpContext(), isBuffered: false, Cancel);
 
         var exception = await Assert.ThrowsAnyAsync<IOException>(() =>
-            body.ReadExactlyAsync(new byte[1], Stop).AsTask()
+            body.ReadExactlyAsync(new byte[1], Cancel).AsTask()
         );
 
         Assert.Equal(400, Api.Problems.ProblemServices.GetStatusCode(exception));
@@ -124,11 +124,11 @@ public sealed class ProblemTests(SharedApiFactory api)
     [Fact]
     public async Task Post_NonJsonMediaType_IsUnsupported()
     {
-        using var client = api.CreateClientWith();
+        using var client = api.CreateClientWithToken();
         using var response = await client.PostAsync(
             "/api/tokens".ToUri(),
             new StringContent("a=b", null, "text/plain"),
-            Stop
+            Cancel
         );
 
         await response.ShouldBeProblemAsync(HttpStatusCode.UnsupportedMediaType, "unsupported_type");

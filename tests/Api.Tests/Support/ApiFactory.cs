@@ -44,7 +44,7 @@ public class ApiFactory : WebApplicationFactory<NewToken>
         );
 
     /// <summary>Creates a client that sends a bearer token, by default the admin token.</summary>
-    public HttpClient CreateClientWith(string token = AdminToken)
+    public HttpClient CreateClientWithToken(string token = AdminToken)
     {
         var client = CreateClient();
         client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", token);

@@ -17,6 +17,6 @@ internal static class DatabaseFaults
             """
         );
 
-    public static Task AcceptRowsAsync(this ApiFactory api, string table) =>
+    public static Task StopRejectingRowsAsync(this ApiFactory api, string table) =>
         api.ExecuteSqlAsync($"DROP TRIGGER reject_{table}");
 }

@@ -29,7 +29,7 @@ internal static class HttpTestExtensions
     }
 
     /// <summary>Encodes text as Windows programs save it: with a byte order mark if the charset has one.</summary>
-    public static ByteArrayContent Encode(string text, string type, string charset)
+    public static ByteArrayContent CreateEncodedContent(string text, string type, string charset)
     {
         var encoding = CodePagesEncodingProvider.Instance.GetEncoding(charset) ?? Encoding.GetEncoding(charset);
         return new([.. encoding.GetPreamble(), .. encoding.GetBytes(text)])

@@ -6,7 +6,7 @@ public sealed class BatchTests(SharedApiFactory api)
     private const string Uuid = "6f9619ff-8b86-d011-b42d-00c04fc964ff";
 
     [Fact]
-    public async Task JsonArray_GoodAndBadRows_AreSavedAndReported()
+    public async Task JsonArray_SavesValidRowsAndReportsInvalidOnes()
     {
         using var campaign = await api.NewCampaignAsync();
         var own = Guid.NewGuid().ToString();
@@ -25,7 +25,7 @@ public sealed class BatchTests(SharedApiFactory api)
         Assert.Equal(own, (string?)report["certificates"]![0]!["uuid"]);
         Assert.Equal([3, 4, 5, 6], report["refused"]!.AsArray().Select(line => (int)line!["line"]!));
         Assert.All(report["refused"]!.AsArray(), line => Assert.False(string.IsNullOrEmpty((string?)line!["reason"])));
-        using var saved = await campaign.Staff.GetAsync(
+        using var saved = await campaign.StaffClient.GetAsync(
             $"/api/campaigns/{campaign.Slug}/certificates/{own}".ToUri(),
             TestContext.Current.CancellationToken
         );
@@ -33,7 +33,7 @@ public sealed class BatchTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task JsonLines_OneBroken_KeepTheOthers()
+    public async Task JsonLines_WithOneMalformedLine_SavesTheOtherLines()
     {
         using var campaign = await api.NewCampaignAsync();
 
@@ -63,7 +63,7 @@ public sealed class BatchTests(SharedApiFactory api)
 
         Assert.Equal([2, 4], report["certificates"]!.AsArray().Select(line => (int)line!["line"]!));
         Assert.Equal([6, 7], report["refused"]!.AsArray().Select(line => (int)line!["line"]!));
-        using var saved = await campaign.Staff.GetAsync(
+        using var saved = await campaign.StaffClient.GetAsync(
             $"/api/campaigns/{campaign.Slug}/certificates/{Uuid}".ToUri(),
             TestContext.Current.CancellationToken
         );
@@ -79,7 +79,7 @@ public sealed class BatchTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task Csv_WithUuids_CanBeRepeated()
+    public async Task Csv_WithUuids_IsIdempotent()
     {
         using var campaign = await api.NewCampaignAsync();
         var csv =
@@ -122,7 +122,7 @@ public sealed class BatchTests(SharedApiFactory api)
     [InlineData("application/x-ndjson", "utf-16BE", "Zoé")]
     [InlineData("application/x-ndjson", "windows-1252", "Conceição")]
     [InlineData("application/json", "windows-1252", "Größe")]
-    public async Task Text_InAnotherCharset_KeepsItsLetters(string type, string charset, string name)
+    public async Task Text_InAnotherCharset_IsDecodedCorrectly(string type, string charset, string name)
     {
         using var campaign = await api.NewCampaignAsync();
         var id = Guid.NewGuid();
@@ -188,10 +188,10 @@ public sealed class BatchTests(SharedApiFactory api)
     [Fact]
     public async Task UnknownCampaign_ReturnsNotFound()
     {
-        using var client = api.CreateClientWith();
+        using var client = api.CreateClientWithToken();
         using var response = await client.PostAsync(
             "/api/campaigns/none/certificates".ToUri(),
-            TallyCampaign.Json("[]"),
+            TallyCampaign.CreateJsonContent("[]"),
             TestContext.Current.CancellationToken
         );
         await response.ShouldBeProblemAsync(HttpStatusCode.NotFound, "campaign_unknown");
@@ -205,16 +205,16 @@ public sealed class BatchTests(SharedApiFactory api)
     }
 
     private static Task<HttpResponseMessage> SendAsync(TallyCampaign campaign, string type, string body) =>
-        campaign.Staff.PostAsync(
+        campaign.StaffClient.PostAsync(
             $"/api/campaigns/{campaign.Slug}/certificates".ToUri(),
-            TallyCampaign.Json(body, type),
+            TallyCampaign.CreateJsonContent(body, type),
             TestContext.Current.CancellationToken
         );
 
     private static async Task<JsonNode> PostAsync(TallyCampaign campaign, string type, string body, string charset)
     {
-        using var content = HttpTestExtensions.Encode(body, type, charset);
-        using var response = await campaign.Staff.PostAsync(
+        using var content = HttpTestExtensions.CreateEncodedContent(body, type, charset);
+        using var response = await campaign.StaffClient.PostAsync(
             $"/api/campaigns/{campaign.Slug}/certificates".ToUri(),
             content,
             TestContext.Current.CancellationToken
@@ -224,7 +224,7 @@ public sealed class BatchTests(SharedApiFactory api)
 
     private static async Task<string?> GetNameAsync(TallyCampaign campaign, Guid id)
     {
-        using var saved = await campaign.Staff.GetAsync(
+        using var saved = await campaign.StaffClient.GetAsync(
             $"/api/campaigns/{campaign.Slug}/certificates/{id}".ToUri(),
             TestContext.Current.CancellationToken
         );

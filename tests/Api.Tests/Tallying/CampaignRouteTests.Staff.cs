@@ -3,21 +3,21 @@ namespace Actors.Api.Tests.Tallying;
 /// <summary>Tests the campaign routes that the console's pages use.</summary>
 public sealed partial class CampaignRouteTests
 {
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Create_ByName_IsListed_AndNeverTakesOverAnother()
+    public async Task Create_ByName_IsListed_AndNeverOverwritesAnotherCampaign()
     {
-        using var staff = api.CreateClientWith();
-        using var created = await staff.PostAsJsonAsync("/api/campaigns", new { name = "Noël à l’école" }, Stop);
-        using var again = await staff.PostAsJsonAsync("/api/campaigns", new { name = "NOEL a l'ecole" }, Stop);
-        using var nameless = await staff.PostAsJsonAsync("/api/campaigns", new { name = (string?)null }, Stop);
+        using var staff = api.CreateClientWithToken();
+        using var created = await staff.PostAsJsonAsync("/api/campaigns", new { name = "Noël à l’école" }, Cancel);
+        using var again = await staff.PostAsJsonAsync("/api/campaigns", new { name = "NOEL a l'ecole" }, Cancel);
+        using var nameless = await staff.PostAsJsonAsync("/api/campaigns", new { name = (string?)null }, Cancel);
 
         Assert.Equal(HttpStatusCode.BadRequest, nameless.StatusCode);
         await again.ShouldBeProblemAsync(HttpStatusCode.Conflict, "campaign_exists");
         Assert.Equal(
             ["noel-a-l-ecole"],
-            Column((await staff.GetFromJsonAsync<JsonNode>("/api/campaigns?search=ecole", Stop))!, "slug")
+            GetColumn((await staff.GetFromJsonAsync<JsonNode>("/api/campaigns?search=ecole", Cancel))!, "slug")
         );
     }
 
@@ -32,7 +32,7 @@ public sealed partial class CampaignRouteTests
     [InlineData("POST", "/readers", """{"name":"a","direction":"up"}""", 400, "invalid")]
     [InlineData("POST", "/readers", """{"name":"a\u0000"}""", 400, "invalid")]
     [InlineData("POST", "/readers/x/end", "", 404, "reader_unknown")]
-    public async Task Request_WithAWrongValue_IsRefused(
+    public async Task Request_WithAnInvalidValue_IsRefused(
         string method,
         string path,
         string body,
@@ -43,9 +43,9 @@ public sealed partial class CampaignRouteTests
         using var campaign = await api.NewCampaignAsync();
         using var request = new HttpRequestMessage(new HttpMethod(method), $"/api/campaigns/{campaign.Slug}{path}")
         {
-            Content = TallyCampaign.Json(body),
+            Content = TallyCampaign.CreateJsonContent(body),
         };
-        using var response = await campaign.Staff.SendAsync(request, Stop);
+        using var response = await campaign.StaffClient.SendAsync(request, Cancel);
 
         await response.ShouldBeProblemAsync((HttpStatusCode)status, code);
     }
@@ -76,20 +76,24 @@ public sealed partial class CampaignRouteTests
         );
 
         async Task<JsonNode> AsReaderAsync(string path) =>
-            await TallyCampaign.ReadDataAsync(await campaign.Page.GetAsync(path.ToUri(), Stop));
+            await TallyCampaign.ReadDataAsync(await campaign.AnonymousClient.GetAsync(path.ToUri(), Cancel));
         async Task SetAsync(string json) =>
             (
-                await campaign.Staff.PutAsync($"/api/campaigns/{campaign.Slug}".ToUri(), TallyCampaign.Json(json), Stop)
+                await campaign.StaffClient.PutAsync(
+                    $"/api/campaigns/{campaign.Slug}".ToUri(),
+                    TallyCampaign.CreateJsonContent(json),
+                    Cancel
+                )
             ).Dispose();
     }
 
     [Fact]
-    public async Task ReplaceCertificate_OfACheckedInAttendee_CountsOnce_AndIsIdempotent()
+    public async Task ReplaceCertificate_OfACheckedInAttendee_CountsTheAttendeeOnce_AndIsIdempotent()
     {
         using var campaign = await api.NewCampaignAsync();
         var (lost, reader) = (await campaign.NewCertificateAsync(), await campaign.NewReaderAsync());
-        await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.Scan(lost) } });
-        var entered = Column(await GetAsync(campaign, "certificates"), "firstEntry");
+        await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.CreateScan(lost) } });
+        var entered = GetColumn(await GetAsync(campaign, "certificates"), "firstEntry");
 
         var second = (
             await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => PostAsync(campaign, $"certificates/{lost}/replace")))
@@ -98,11 +102,11 @@ public sealed partial class CampaignRouteTests
         var third = await PostAsync(campaign, $"certificates/{second["uuid"]}/replace");
 
         Assert.Equal("12", (string?)third["metadata"]!["seat"]);
-        Assert.Equal(entered, Column(await GetAsync(campaign, "certificates"), "firstEntry"));
-        var (code, _) = await campaign.GetLinksAsync(lost);
+        Assert.Equal(entered, GetColumn(await GetAsync(campaign, "certificates"), "firstEntry"));
+        var (code, _) = await campaign.GetShortCodeAndQrUrlAsync(lost);
         Assert.Equal(
             [$"{third["uuid"]}"],
-            Column(await GetAsync(campaign, $"certificates?status=inside&search={code}"), "uuid")
+            GetColumn(await GetAsync(campaign, $"certificates?status=inside&search={code}"), "uuid")
         );
         var counts = await GetAsync(campaign, "statistics");
         JsonNode?[] figures =
@@ -116,14 +120,14 @@ public sealed partial class CampaignRouteTests
         Assert.All(figures.Append(counts["quarters"]![0]!["seen"]), figure => Assert.Equal(1, (int)figure!));
         Assert.Equal(
             ["moved", "revoked", "moved", "revoked", "seen"],
-            Column(await GetAsync(campaign, $"certificates/{lost}/scans"), "type")
+            GetColumn(await GetAsync(campaign, $"certificates/{lost}/scans"), "type")
         );
         using var readOnlyClient = await api.CreateClientWithScopesAsync("tally.read");
         var found = await readOnlyClient.GetFromJsonAsync<JsonNode>(
             $"/api/campaigns/{campaign.Slug}/certificates?search={code}",
-            Stop
+            Cancel
         );
-        Assert.Empty(Column(found!, "uuid"));
+        Assert.Empty(GetColumn(found!, "uuid"));
     }
 
     [Fact]
@@ -142,12 +146,12 @@ public sealed partial class CampaignRouteTests
         var (entry, exit) = (Guid.NewGuid().ToString(), Guid.NewGuid().ToString());
         var events = new[]
         {
-            TallyCampaign.Scan(certificate, entry),
+            TallyCampaign.CreateScan(certificate, entry),
             new
             {
                 certificate,
                 @event = exit,
-                timestamp = TallyCampaign.Now,
+                timestamp = TallyCampaign.UnixSecondsNow,
                 type = "exit",
             },
         };
@@ -155,17 +159,17 @@ public sealed partial class CampaignRouteTests
 
         foreach (var (scan, status) in new[] { ("x", 404), (entry, 409), (exit, 204), (exit, 204), (entry, 204) })
         {
-            using var response = await campaign.Staff.PostAsync(
+            using var response = await campaign.StaffClient.PostAsync(
                 $"/api/campaigns/{campaign.Slug}/certificates/{certificate}/scans/{scan}/undo".ToUri(),
                 content: null,
-                Stop
+                Cancel
             );
             Assert.Equal(status, (int)response.StatusCode);
         }
 
         Assert.Equal(
             ["undone", "reinstated", "left", "first"],
-            Column(await GetAsync(campaign, $"certificates/{certificate}/scans"), "outcome")
+            GetColumn(await GetAsync(campaign, $"certificates/{certificate}/scans"), "outcome")
         );
         Assert.Equal(
             """[{"gate":"North","entries":0,"exits":0}]""",
@@ -174,33 +178,36 @@ public sealed partial class CampaignRouteTests
     }
 
     [Fact]
-    public async Task UndoScan_OfAnExitWithAReplacedCode_PutsTheNewCodeInside()
+    public async Task UndoExit_AfterTheTicketWasReplaced_MarksTheNewTicketAsCheckedIn()
     {
         using var campaign = await api.NewCampaignAsync();
         var (certificate, exit) = (await campaign.NewCertificateAsync(), Guid.NewGuid());
         var reader = await campaign.NewReaderAsync(new { tally = true, direction = "both" });
         var events = new[]
         {
-            TallyCampaign.Scan(certificate),
+            TallyCampaign.CreateScan(certificate),
             new
             {
                 certificate,
                 @event = exit,
-                timestamp = TallyCampaign.Now,
+                timestamp = TallyCampaign.UnixSecondsNow,
                 type = "exit",
             },
         };
         await campaign.SyncAsync(reader, new { events });
         var replacement = (string)(await PostAsync(campaign, $"certificates/{certificate}/replace"))["uuid"]!;
 
-        using var response = await campaign.Staff.PostAsync(
+        using var response = await campaign.StaffClient.PostAsync(
             $"/api/campaigns/{campaign.Slug}/certificates/{replacement}/scans/{exit}/undo".ToUri(),
             content: null,
-            Stop
+            Cancel
         );
-        await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.Scan(replacement) } });
+        await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.CreateScan(replacement) } });
 
-        Assert.Equal("duplicate", Column(await GetAsync(campaign, $"certificates/{replacement}/scans"), "outcome")[0]);
+        Assert.Equal(
+            "duplicate",
+            GetColumn(await GetAsync(campaign, $"certificates/{replacement}/scans"), "outcome")[0]
+        );
         Assert.Equal(1, (int)(await GetAsync(campaign, "statistics"))["inside"]!);
     }
 
@@ -214,16 +221,16 @@ public sealed partial class CampaignRouteTests
 
         Assert.Equal(replacement, GetReaderKey(await PostAsync(campaign, $"readers/{lost["readerId"]}/replace")));
         var listed = await GetAsync(campaign, "readers");
-        Assert.Equal(["unused", "ended"], Column(listed, "status"));
+        Assert.Equal(["unused", "ended"], GetColumn(listed, "status"));
         Assert.DoesNotContain(replacement, listed.ToJsonString(), StringComparison.Ordinal);
-        await TallyCampaign.ShouldRefuseAsync(
+        await TallyCampaign.AssertErrorAsync(
             await campaign.PostSyncAsync(GetReaderKey(lost), "{}"),
             HttpStatusCode.Forbidden,
             "reader_expired"
         );
         await PostAsync(campaign, $"readers/{GetReaderKey(lost)}/reopen");
         await campaign.SyncAsync(GetReaderKey(lost), new { unsent = "many" });
-        using var admin = api.CreateClientWith();
+        using var admin = api.CreateClientWithToken();
         var log = (await admin.WaitForAuditAsync("reopen")).ToJsonString();
         Assert.Contains("Marie", log, StringComparison.Ordinal);
         Assert.DoesNotContain(GetReaderKey(lost), log, StringComparison.Ordinal);
@@ -237,13 +244,13 @@ public sealed partial class CampaignRouteTests
         var certificate = await campaign.NewCertificateAsync(new { data = new { name = "=1+1" }, metadata });
         await campaign.SyncAsync(
             await campaign.NewReaderAsync(),
-            new { events = new[] { TallyCampaign.Scan(certificate) } }
+            new { events = new[] { TallyCampaign.CreateScan(certificate) } }
         );
 
         var csv = Encoding.UTF8.GetString(
-            await campaign.Staff.GetByteArrayAsync(
+            await campaign.StaffClient.GetByteArrayAsync(
                 $"/api/campaigns/{campaign.Slug}/attendance.csv?language=fr".ToUri(),
-                Stop
+                Cancel
             )
         );
 
@@ -254,15 +261,19 @@ public sealed partial class CampaignRouteTests
 
     private static string GetReaderKey(JsonNode link) => ((string)link["url"]!).Split('/')[^1];
 
-    private static string[] Column(JsonNode page, string name) =>
+    private static string[] GetColumn(JsonNode page, string name) =>
         [.. page["items"]!.AsArray().Select(item => (string)item![name]!)];
 
     private static async Task<JsonNode> GetAsync(TallyCampaign campaign, string path) =>
-        (await campaign.Staff.GetFromJsonAsync<JsonNode>($"/api/campaigns/{campaign.Slug}/{path}", Stop))!;
+        (await campaign.StaffClient.GetFromJsonAsync<JsonNode>($"/api/campaigns/{campaign.Slug}/{path}", Cancel))!;
 
     private static async Task<JsonNode> PostAsync(TallyCampaign campaign, string path, object? body = null)
     {
-        using var response = await campaign.Staff.PostAsJsonAsync($"/api/campaigns/{campaign.Slug}/{path}", body, Stop);
+        using var response = await campaign.StaffClient.PostAsJsonAsync(
+            $"/api/campaigns/{campaign.Slug}/{path}",
+            body,
+            Cancel
+        );
         return await response.EnsureSuccessStatusCode().ReadJsonAsync();
     }
 }

@@ -8,12 +8,12 @@ public sealed partial class CampaignRouteTests(SharedApiFactory api)
     {
         using var campaign = await api.NewCampaignAsync();
 
-        using var renamed = await campaign.Staff.PutAsJsonAsync(
+        using var renamed = await campaign.StaffClient.PutAsJsonAsync(
             $"/api/campaigns/{campaign.Slug}".ToUri(),
             new { name = "The market" },
             TestContext.Current.CancellationToken
         );
-        using var read = await campaign.Staff.GetAsync(
+        using var read = await campaign.StaffClient.GetAsync(
             $"/api/campaigns/{campaign.Slug}".ToUri(),
             TestContext.Current.CancellationToken
         );
@@ -32,10 +32,10 @@ public sealed partial class CampaignRouteTests(SharedApiFactory api)
     [InlineData("fair", "{", "malformed")]
     public async Task Put_InvalidValues_ReturnsBadRequest(string slug, string body, string code)
     {
-        using var client = api.CreateClientWith();
+        using var client = api.CreateClientWithToken();
         using var response = await client.PutAsync(
             $"/api/campaigns/{slug}".ToUri(),
-            TallyCampaign.Json(body),
+            TallyCampaign.CreateJsonContent(body),
             TestContext.Current.CancellationToken
         );
         await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, code);
@@ -52,11 +52,15 @@ public sealed partial class CampaignRouteTests(SharedApiFactory api)
             ids.Add(Guid.NewGuid().ToString());
             await campaign.SyncAsync(
                 reader,
-                new { events = new[] { TallyCampaign.Scan(certificate, ids[i]) }, now = TallyCampaign.Now - 100 }
+                new
+                {
+                    events = new[] { TallyCampaign.CreateScan(certificate, ids[i]) },
+                    now = TallyCampaign.UnixSecondsNow - 100,
+                }
             );
         }
 
-        using var first = await campaign.Staff.GetAsync(
+        using var first = await campaign.StaffClient.GetAsync(
             $"/api/campaigns/{campaign.Slug}/events?limit=2".ToUri(),
             TestContext.Current.CancellationToken
         );
@@ -77,7 +81,7 @@ public sealed partial class CampaignRouteTests(SharedApiFactory api)
         Assert.NotNull((DateTimeOffset?)logged["receivedTime"]);
         Assert.True((bool)page["more"]!);
 
-        using var second = await campaign.Staff.GetAsync(
+        using var second = await campaign.StaffClient.GetAsync(
             $"/api/campaigns/{campaign.Slug}/events?cursor={(string)page["cursor"]!}".ToUri(),
             TestContext.Current.CancellationToken
         );
@@ -86,7 +90,7 @@ public sealed partial class CampaignRouteTests(SharedApiFactory api)
             (await second.ReadJsonAsync())["events"]!.AsArray().Select(e => (string)e!["eventId"]!)
         );
 
-        using var statistics = await campaign.Staff.GetAsync(
+        using var statistics = await campaign.StaffClient.GetAsync(
             $"/api/campaigns/{campaign.Slug}/statistics".ToUri(),
             TestContext.Current.CancellationToken
         );
@@ -106,7 +110,7 @@ public sealed partial class CampaignRouteTests(SharedApiFactory api)
     public async Task Events_InvalidQuery_ReturnsBadRequest(string query)
     {
         using var campaign = await api.NewCampaignAsync();
-        using var response = await campaign.Staff.GetAsync(
+        using var response = await campaign.StaffClient.GetAsync(
             $"/api/campaigns/{campaign.Slug}/{query}".ToUri(),
             TestContext.Current.CancellationToken
         );
@@ -120,7 +124,7 @@ public sealed partial class CampaignRouteTests(SharedApiFactory api)
     public async Task Events_NonNumericLimit_NamesTheParameter()
     {
         using var campaign = await api.NewCampaignAsync();
-        using var response = await campaign.Staff.GetAsync(
+        using var response = await campaign.StaffClient.GetAsync(
             $"/api/campaigns/{campaign.Slug}/events?limit=many".ToUri(),
             TestContext.Current.CancellationToken
         );
@@ -140,7 +144,7 @@ public sealed partial class CampaignRouteTests(SharedApiFactory api)
     [InlineData("GET", "NONE/events")]
     public async Task AnyRoute_UnknownCampaign_ReturnsNotFound(string method, string route)
     {
-        using var client = api.CreateClientWith();
+        using var client = api.CreateClientWithToken();
         using var request = new HttpRequestMessage(new HttpMethod(method), $"/api/campaigns/{route}");
         using var response = await client.SendAsync(request, TestContext.Current.CancellationToken);
         await response.ShouldBeProblemAsync(HttpStatusCode.NotFound, "campaign_unknown");
@@ -153,7 +157,7 @@ public sealed partial class CampaignRouteTests(SharedApiFactory api)
         using var other = await api.NewCampaignAsync();
         foreach (var uuid in new[] { Guid.NewGuid().ToString(), "x", await other.NewCertificateAsync() })
         {
-            using var response = await campaign.Staff.PostAsync(
+            using var response = await campaign.StaffClient.PostAsync(
                 $"/api/campaigns/{campaign.Slug}/certificates/{uuid}/revoke".ToUri(),
                 content: null,
                 TestContext.Current.CancellationToken
@@ -201,7 +205,7 @@ public sealed partial class CampaignRouteTests(SharedApiFactory api)
         {
             if (envelope)
             {
-                await TallyCampaign.ShouldRefuseAsync(await SendAsync(client), status, code);
+                await TallyCampaign.AssertErrorAsync(await SendAsync(client), status, code);
                 return;
             }
 
@@ -214,7 +218,7 @@ public sealed partial class CampaignRouteTests(SharedApiFactory api)
             using var request = new HttpRequestMessage(new HttpMethod(method), route);
             if (method != "GET")
             {
-                request.Content = TallyCampaign.Json("{}");
+                request.Content = TallyCampaign.CreateJsonContent("{}");
             }
 
             return await client.SendAsync(request, TestContext.Current.CancellationToken);

@@ -54,7 +54,7 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
     [InlineData("""{"validity_start":5}""")]
     [InlineData("""{"validity_start":"1950-01-01"}""")]
     [InlineData("""{"validity_start":"2024-01-02","validity_end":"2024-01-01"}""")]
-    public async Task SaveCertificate_WrongBody_IsRefusedInTheEnvelope(string body)
+    public async Task SaveCertificate_WithAnInvalidBody_ReturnsAJsonError(string body)
     {
         using var campaign = await api.NewCampaignAsync();
         using var response = await PostAsync(campaign, "save-certificate", body);
@@ -63,49 +63,49 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task SaveCertificate_NotAllowed_IsRefusedInTheEnvelope()
+    public async Task SaveCertificate_WhenNotAllowed_ReturnsAJsonError()
     {
         using var campaign = await api.NewCampaignAsync();
         using var other = await api.NewCampaignAsync();
         var certificate = await campaign.NewCertificateAsync();
 
-        await TallyCampaign.ShouldRefuseAsync(
+        await TallyCampaign.AssertErrorAsync(
             await PostAsync(other, $"save-certificate/{certificate}", "{}"),
             HttpStatusCode.Conflict,
             "other_campaign"
         );
-        await TallyCampaign.ShouldRefuseAsync(
-            await campaign.Staff.PostAsync(
+        await TallyCampaign.AssertErrorAsync(
+            await campaign.StaffClient.PostAsync(
                 "/qrcode/none/save-certificate".ToUri(),
-                TallyCampaign.Json("{}"),
+                TallyCampaign.CreateJsonContent("{}"),
                 TestContext.Current.CancellationToken
             ),
             HttpStatusCode.NotFound,
             "campaign_unknown"
         );
-        await TallyCampaign.ShouldRefuseAsync(
+        await TallyCampaign.AssertErrorAsync(
             await PostAsync(campaign, "save-certificate/x", "{}"),
             HttpStatusCode.NotFound,
             "certificate_unknown"
         );
-        await TallyCampaign.ShouldRefuseAsync(
+        await TallyCampaign.AssertErrorAsync(
             await PostAsync(campaign, "save-certificate", $$$"""{"data":{"a":"{{{new string('x', 1_500)}}}"}}"""),
             HttpStatusCode.BadRequest,
             "certificate_too_large"
         );
-        await TallyCampaign.ShouldRefuseAsync(
+        await TallyCampaign.AssertErrorAsync(
             await PostAsync(campaign, "save-certificate", new string(' ', 300 << 10)),
             HttpStatusCode.RequestEntityTooLarge,
             "too_large"
         );
         await campaign.RevokeAsync(certificate);
-        await TallyCampaign.ShouldRefuseAsync(
+        await TallyCampaign.AssertErrorAsync(
             await PostAsync(campaign, $"save-certificate/{certificate}", "{}"),
             HttpStatusCode.Conflict,
             "certificate_revoked"
         );
-        await TallyCampaign.ShouldRefuseAsync(
-            await campaign.Staff.GetAsync(
+        await TallyCampaign.AssertErrorAsync(
+            await campaign.StaffClient.GetAsync(
                 $"/qrcode/{other.Slug}/get-certificate/{certificate}".ToUri(),
                 TestContext.Current.CancellationToken
             ),
@@ -118,7 +118,7 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
     public async Task GetQrCode_WithTheKeyAndNoToken_ReturnsAnImage()
     {
         using var campaign = await api.NewCampaignAsync();
-        var (_, address) = await campaign.GetLinksAsync(await campaign.NewCertificateAsync());
+        var (_, address) = await campaign.GetShortCodeAndQrUrlAsync(await campaign.NewCertificateAsync());
 
         var (type, png) = await GetAsync("");
         Assert.Equal("image/png", type);
@@ -128,8 +128,8 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
         (type, var svg) = await GetAsync("&format=svg&label=1");
         Assert.Equal("image/svg+xml", type);
         Assert.StartsWith("<svg ", System.Text.Encoding.UTF8.GetString(svg), StringComparison.Ordinal);
-        await TallyCampaign.ShouldRefuseAsync(
-            await campaign.Staff.GetAsync(
+        await TallyCampaign.AssertErrorAsync(
+            await campaign.StaffClient.GetAsync(
                 $"/qrcode/{campaign.Slug}/get-qrcode/{Guid.NewGuid()}".ToUri(),
                 TestContext.Current.CancellationToken
             ),
@@ -139,7 +139,7 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
 
         async Task<(string?, byte[])> GetAsync(string query)
         {
-            using var response = await campaign.Page.GetAsync(
+            using var response = await campaign.AnonymousClient.GetAsync(
                 (address.PathAndQuery + query).ToUri(),
                 TestContext.Current.CancellationToken
             );
@@ -167,7 +167,7 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
             }
         );
         var read = await TallyCampaign.ReadDataAsync(
-            await campaign.Staff.GetAsync(
+            await campaign.StaffClient.GetAsync(
                 $"/qrcode/{campaign.Slug}/get-reader/{reader}".ToUri(),
                 TestContext.Current.CancellationToken
             )
@@ -182,7 +182,7 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
             await PostAsync(campaign, $"save-reader/{reader}", """{"name":"Gate","enable_tallying":false}""")
         );
         read = await TallyCampaign.ReadDataAsync(
-            await campaign.Staff.GetAsync(
+            await campaign.StaffClient.GetAsync(
                 $"/qrcode/{campaign.Slug}/get-reader/{reader}".ToUri(),
                 TestContext.Current.CancellationToken
             )
@@ -204,10 +204,10 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
     [InlineData("""{"gate":"two\nlines"}""")]
     [InlineData("""{"direction":"sideways"}""")]
     [InlineData("""{"validity_end":"x"}""")]
-    public async Task SaveReader_WrongBody_IsRefusedInTheEnvelope(string body)
+    public async Task SaveReader_WithAnInvalidBody_ReturnsAJsonError(string body)
     {
         using var campaign = await api.NewCampaignAsync();
-        await TallyCampaign.ShouldRefuseAsync(
+        await TallyCampaign.AssertErrorAsync(
             await PostAsync(campaign, "save-reader", body),
             HttpStatusCode.BadRequest,
             "invalid"
@@ -220,15 +220,15 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
         using var campaign = await api.NewCampaignAsync();
         var reader = await campaign.NewReaderAsync();
 
-        using var page = await campaign.Page.GetAsync(
+        using var page = await campaign.AnonymousClient.GetAsync(
             $"/qrcode/{campaign.Slug}/open-reader/{reader}".ToUri(),
             TestContext.Current.CancellationToken
         );
-        using var none = await campaign.Page.GetAsync(
+        using var none = await campaign.AnonymousClient.GetAsync(
             $"/qrcode/{campaign.Slug}/open-reader/{Guid.NewGuid()}".ToUri(),
             TestContext.Current.CancellationToken
         );
-        using var manifest = await campaign.Page.GetAsync(
+        using var manifest = await campaign.AnonymousClient.GetAsync(
             $"/qrcode/{campaign.Slug}/reader/{reader}/manifest.webmanifest".ToUri(),
             TestContext.Current.CancellationToken
         );
@@ -248,14 +248,14 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
     {
         using var campaign = await api.NewCampaignAsync();
         var uuid = await campaign.NewCertificateAsync();
-        using var rotated = await campaign.Staff.PostAsync(
+        using var rotated = await campaign.StaffClient.PostAsync(
             $"/api/campaigns/{campaign.Slug}/keys".ToUri(),
             content: null,
             TestContext.Current.CancellationToken
         );
         Assert.Equal(HttpStatusCode.Created, rotated.StatusCode);
 
-        using var response = await campaign.Page.GetAsync(
+        using var response = await campaign.AnonymousClient.GetAsync(
             $"/api/campaigns/{campaign.Slug}/keys".ToUri(),
             TestContext.Current.CancellationToken
         );
@@ -278,7 +278,7 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
 
     private static async Task<JsonNode> GetAsync(TallyCampaign campaign, string uuid) =>
         await TallyCampaign.ReadDataAsync(
-            await campaign.Staff.GetAsync(
+            await campaign.StaffClient.GetAsync(
                 $"/qrcode/{campaign.Slug}/get-certificate/{uuid}".ToUri(),
                 TestContext.Current.CancellationToken
             )
@@ -288,9 +288,9 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
         await TallyCampaign.ReadDataAsync(await PostAsync(campaign, $"save-certificate/{uuid}", body));
 
     private static Task<HttpResponseMessage> PostAsync(TallyCampaign campaign, string route, string body) =>
-        campaign.Staff.PostAsync(
+        campaign.StaffClient.PostAsync(
             $"/qrcode/{campaign.Slug}/{route}".ToUri(),
-            TallyCampaign.Json(body),
+            TallyCampaign.CreateJsonContent(body),
             TestContext.Current.CancellationToken
         );
 }

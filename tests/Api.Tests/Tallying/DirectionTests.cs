@@ -18,20 +18,20 @@ public sealed class DirectionTests(SharedApiFactory api)
         using var campaign = await api.NewCampaignAsync();
         var reader = await NewReaderAsync(campaign, "entry");
         var ticket = await campaign.NewCertificateAsync();
-        var entry = Event(ticket);
-        var exit = Event(ticket, "exit");
+        var entry = CreateEvent(ticket);
+        var exit = CreateEvent(ticket, "exit");
         var path = new StringBuilder(route).Replace("READER", reader).Replace("CAMPAIGN", campaign.Slug).ToString();
-        ScanEvent[] events = [entry, exit, Event(ticket) with { Timestamp = exit.Timestamp + 1 }];
+        ScanEvent[] events = [entry, exit, CreateEvent(ticket) with { Timestamp = exit.Timestamp + 1 }];
 
         var response = await TallyCampaign.ReadDataAsync(
-            await campaign.Page.PostAsJsonAsync(path.ToUri(), new { events }, Cancel)
+            await campaign.AnonymousClient.PostAsJsonAsync(path.ToUri(), new { events }, Cancel)
         );
 
         Assert.Equal(["first", "absent", "duplicate"], events.Select(scan => GetOutcome(response, scan)));
         Assert.Equal("direction", (string?)response["outcomes"]![exit.Event]!["reason"]);
         var logged = response["events"]!.AsArray().Single(row => (string?)row!["event"] == exit.Event)!;
         Assert.Equal(("refused", "direction"), ((string?)logged["type"], (string?)logged["reason"]));
-        var statistics = await campaign.Staff.GetFromJsonAsync<JsonNode>(
+        var statistics = await campaign.StaffClient.GetFromJsonAsync<JsonNode>(
             $"/api/campaigns/{campaign.Slug}/statistics",
             Cancel
         );
@@ -45,20 +45,20 @@ public sealed class DirectionTests(SharedApiFactory api)
         using var campaign = await api.NewCampaignAsync();
         var reader = await NewReaderAsync(campaign, "entry");
         var ticket = await campaign.NewCertificateAsync();
-        await using var page = await ReaderPage.OpenAsync(api, reader);
-        await SendAsync(campaign, reader, Event(ticket));
+        await using var page = await ReaderPage.ConnectAsync(api, reader);
+        await SendAsync(campaign, reader, CreateEvent(ticket));
         var exit = new
         {
             certificate = ticket,
             @event = Guid.NewGuid(),
-            timestamp = TallyCampaign.Now,
+            timestamp = TallyCampaign.UnixSecondsNow,
             type = "exit",
         };
 
         var (result, _) = await page.CallAsync("Scan", exit);
 
         Assert.Equal("direction", (string?)result!["reason"]);
-        Assert.Equal("duplicate", await SendAsync(campaign, reader, Event(ticket)));
+        Assert.Equal("duplicate", await SendAsync(campaign, reader, CreateEvent(ticket)));
     }
 
     [Fact]
@@ -67,8 +67,8 @@ public sealed class DirectionTests(SharedApiFactory api)
         using var campaign = await api.NewCampaignAsync();
         var ticket = await campaign.NewCertificateAsync();
 
-        Assert.Equal("absent", await SendAsync(campaign, await NewReaderAsync(campaign, "exit"), Event(ticket)));
-        Assert.Equal("first", await SendAsync(campaign, await NewReaderAsync(campaign, "entry"), Event(ticket)));
+        Assert.Equal("absent", await SendAsync(campaign, await NewReaderAsync(campaign, "exit"), CreateEvent(ticket)));
+        Assert.Equal("first", await SendAsync(campaign, await NewReaderAsync(campaign, "entry"), CreateEvent(ticket)));
     }
 
     [Theory]
@@ -84,10 +84,10 @@ public sealed class DirectionTests(SharedApiFactory api)
         using var campaign = await api.NewCampaignAsync();
         var reader = await NewReaderAsync(campaign, before);
         var (ada, grace) = (await campaign.NewCertificateAsync(), await campaign.NewCertificateAsync());
-        await campaign.SyncAsync(reader, new { events = new[] { Event(ada), Event(grace) } });
-        var earlier = Event(ada, "exit");
+        await campaign.SyncAsync(reader, new { events = new[] { CreateEvent(ada), CreateEvent(grace) } });
+        var earlier = CreateEvent(ada, "exit");
         await SetDirectionAsync(campaign, reader, after);
-        var later = Event(grace, "exit");
+        var later = CreateEvent(grace, "exit");
 
         var response = await campaign.SyncAsync(reader, new { events = new[] { earlier, later } });
         var retried = await campaign.SyncAsync(reader, new { events = new[] { earlier, later } });
@@ -97,36 +97,36 @@ public sealed class DirectionTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task Sync_EntryAndExitBackdatedToBeforeADirectionChange_DoNotEndALaterEntry()
+    public async Task Sync_EntryAndExitBackdatedToBeforeADirectionChange_KeepALaterCheckIn()
     {
         using var campaign = await api.NewCampaignAsync();
         var (attacker, door) = (await NewReaderAsync(campaign, "both"), await NewReaderAsync(campaign, "entry"));
         var ticket = await campaign.NewCertificateAsync();
-        ScanEvent[] backdated = [Event(ticket), Event(ticket, "exit")];
+        ScanEvent[] backdated = [CreateEvent(ticket), CreateEvent(ticket, "exit")];
         await SetDirectionAsync(campaign, attacker, "entry");
-        await SendAsync(campaign, door, Event(ticket));
+        await SendAsync(campaign, door, CreateEvent(ticket));
 
         await campaign.SyncAsync(attacker, new { events = backdated });
 
-        Assert.Equal("duplicate", await SendAsync(campaign, door, Event(ticket)));
+        Assert.Equal("duplicate", await SendAsync(campaign, door, CreateEvent(ticket)));
     }
 
     [Fact]
-    public async Task Sync_UndoOfTwoBackdatedEntries_DoesNotEndTheEntryOfAnotherDoor()
+    public async Task Sync_UndoOfTwoBackdatedEntries_KeepsACheckInFromAnotherReader()
     {
         using var campaign = await api.NewCampaignAsync();
         var (attacker, door) = (await NewReaderAsync(campaign, "entry"), await NewReaderAsync(campaign, "entry"));
-        var earliestTime = TallyCampaign.Now;
+        var earliestTime = TallyCampaign.UnixSecondsNow;
         var ticket = await campaign.NewCertificateAsync();
-        var (earlier, earliest) = (Event(ticket), Event(ticket) with { Timestamp = earliestTime });
-        await SendAsync(campaign, door, Event(ticket));
+        var (earlier, earliest) = (CreateEvent(ticket), CreateEvent(ticket) with { Timestamp = earliestTime });
+        await SendAsync(campaign, door, CreateEvent(ticket));
 
-        foreach (var scan in new[] { earlier, earliest, Undo(earlier), Undo(earliest) })
+        foreach (var scan in new[] { earlier, earliest, CreateUndoEvent(earlier), CreateUndoEvent(earliest) })
         {
             await campaign.SyncAsync(attacker, new { events = new[] { scan }, more = true });
         }
 
-        Assert.Equal("duplicate", await SendAsync(campaign, door, Event(ticket)));
+        Assert.Equal("duplicate", await SendAsync(campaign, door, CreateEvent(ticket)));
     }
 
     [Theory]
@@ -141,17 +141,17 @@ public sealed class DirectionTests(SharedApiFactory api)
 
         for (var i = 0; i < 3; i++)
         {
-            var entry = Event(ticket);
+            var entry = CreateEvent(ticket);
             await SendAsync(campaign, reader, entry);
-            outcomes.Add(await SendAsync(campaign, reader, Undo(entry)));
+            outcomes.Add(await SendAsync(campaign, reader, CreateUndoEvent(entry)));
         }
 
         Assert.Equal(["undone", "undone", undo], outcomes);
-        Assert.Equal(next, await SendAsync(campaign, reader, Event(ticket)));
+        Assert.Equal(next, await SendAsync(campaign, reader, CreateEvent(ticket)));
     }
 
     [Fact]
-    public async Task Upgrade_EntryReaderThatPostedExits_BecomesBothOnce()
+    public async Task Upgrade_MakesEntryReadersThatScannedExitsBidirectional_OnlyOnce()
     {
         await using var server = await ApiServer.StartAsync();
         using var staff = server.CreateClient();
@@ -178,7 +178,7 @@ public sealed class DirectionTests(SharedApiFactory api)
         await ScanAsync(withExits, "exit");
         await ScanAsync(withoutExits, "seen");
         await server.StopAsync();
-        await RevertToReleasedStorageAsync(server.DataPath);
+        await DowngradeDatabaseAsync(server.DataPath);
 
         await server.RestartAsync();
 
@@ -204,7 +204,7 @@ public sealed class DirectionTests(SharedApiFactory api)
 
         async Task<string?> ScanAsync(string reader, string type)
         {
-            var scan = Event(ticket, type);
+            var scan = CreateEvent(ticket, type);
             return GetOutcome(await PostAsync($"tally/{reader}", new { events = new[] { scan } }), scan);
         }
 
@@ -219,7 +219,7 @@ public sealed class DirectionTests(SharedApiFactory api)
     /// Simulates a database of version 0.1.0. Makes every reader an entry reader, and undoes the schema scripts that
     /// migrate readers, so that they run again.
     /// </summary>
-    private static async Task RevertToReleasedStorageAsync(string dataPath)
+    private static async Task DowngradeDatabaseAsync(string dataPath)
     {
         await using var tables = new SqliteConnection($"Data Source={dataPath}/actors.db;Pooling=false");
         await tables.ExecuteAsync(
@@ -246,17 +246,21 @@ public sealed class DirectionTests(SharedApiFactory api)
 
     private static async Task SetDirectionAsync(TallyCampaign campaign, string reader, string direction) =>
         await TallyCampaign.ReadDataAsync(
-            await campaign.Staff.PostAsJsonAsync(
+            await campaign.StaffClient.PostAsJsonAsync(
                 $"/qrcode/{campaign.Slug}/save-reader/{reader}",
                 new { enable_tallying = true, direction },
                 Cancel
             )
         );
 
-    private static ScanEvent Event(string ticket, string type = "seen") =>
-        new(ticket, Guid.NewGuid().ToString(), TallyCampaign.Now, type);
+    private static ScanEvent CreateEvent(string ticket, string type = "seen") =>
+        new(ticket, Guid.NewGuid().ToString(), TallyCampaign.UnixSecondsNow, type);
 
-    private static ScanEvent Undo(ScanEvent scan) => Event(scan.Certificate, "undo") with { Related = scan.Event };
+    private static ScanEvent CreateUndoEvent(ScanEvent scan) =>
+        CreateEvent(scan.Certificate, "undo") with
+        {
+            Related = scan.Event,
+        };
 
     private static string? GetOutcome(JsonNode response, ScanEvent scan) =>
         (string?)response["outcomes"]![scan.Event]!["outcome"];

@@ -27,7 +27,7 @@ public sealed class ExitRouteTests(SharedApiFactory api)
                 {
                     certificate,
                     @event = wrong,
-                    timestamp = TallyCampaign.Now,
+                    timestamp = TallyCampaign.UnixSecondsNow,
                 }
             )
         );
@@ -40,7 +40,7 @@ public sealed class ExitRouteTests(SharedApiFactory api)
                 {
                     certificate,
                     @event = Guid.NewGuid(),
-                    timestamp = TallyCampaign.Now,
+                    timestamp = TallyCampaign.UnixSecondsNow,
                     type = "undo",
                     related = wrong,
                 }
@@ -55,7 +55,7 @@ public sealed class ExitRouteTests(SharedApiFactory api)
                 {
                     certificate,
                     @event = entry,
-                    timestamp = TallyCampaign.Now,
+                    timestamp = TallyCampaign.UnixSecondsNow,
                 }
             )
         );
@@ -68,7 +68,7 @@ public sealed class ExitRouteTests(SharedApiFactory api)
                 {
                     certificate,
                     @event = Guid.NewGuid(),
-                    timestamp = TallyCampaign.Now,
+                    timestamp = TallyCampaign.UnixSecondsNow,
                     type = "exit",
                 }
             )
@@ -82,7 +82,7 @@ public sealed class ExitRouteTests(SharedApiFactory api)
                 {
                     certificate,
                     @event = Guid.NewGuid(),
-                    timestamp = TallyCampaign.Now,
+                    timestamp = TallyCampaign.UnixSecondsNow,
                     type = "exit",
                 }
             )
@@ -95,7 +95,7 @@ public sealed class ExitRouteTests(SharedApiFactory api)
                 new
                 {
                     @event = Guid.NewGuid(),
-                    timestamp = TallyCampaign.Now,
+                    timestamp = TallyCampaign.UnixSecondsNow,
                     type = "refused",
                     reason = "forged",
                 }
@@ -117,17 +117,17 @@ public sealed class ExitRouteTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task Counters_OfACampaignWithALimit_ReachPagesAndStatistics()
+    public async Task OccupancyAndCapacity_AppearInReaderPagesAndStatistics()
     {
         using var campaign = await api.NewCampaignAsync();
-        using var limited = await campaign.Staff.PutAsJsonAsync(
+        using var limited = await campaign.StaffClient.PutAsJsonAsync(
             $"/api/campaigns/{campaign.Slug}".ToUri(),
             new { name = "Expo", capacity = 1 },
             TestContext.Current.CancellationToken
         );
         Assert.Equal(1, (int)(await limited.ReadJsonAsync())["capacity"]!);
         var door = await campaign.NewReaderAsync(new { enable_tallying = true, gate = "Nord" });
-        await using var page = await ReaderPage.OpenAsync(api, door);
+        await using var page = await ReaderPage.ConnectAsync(api, door);
 
         Assert.Equal(
             "first",
@@ -138,7 +138,7 @@ public sealed class ExitRouteTests(SharedApiFactory api)
                 {
                     certificate = await campaign.NewCertificateAsync(),
                     @event = Guid.NewGuid(),
-                    timestamp = TallyCampaign.Now,
+                    timestamp = TallyCampaign.UnixSecondsNow,
                 }
             )
         );
@@ -146,13 +146,13 @@ public sealed class ExitRouteTests(SharedApiFactory api)
         JsonNode counters;
         do
         {
-            counters = await page.NextAsync("Counters");
+            counters = await page.WaitForPushAsync("Counters");
         } while ((int)counters["inside"]! == 0);
         Assert.Equal((1, 1), ((int)counters["inside"]!, (int)counters["limit"]!));
         Assert.Equal(("Nord", 1), ((string)counters["gates"]![0]!["gate"]!, (int)counters["gates"]![0]!["entries"]!));
         Assert.Equal(1, (int)(await campaign.SyncAsync(door, new { since = 0 }))["counters"]!["inside"]!);
 
-        using var csv = await campaign.Staff.GetAsync(
+        using var csv = await campaign.StaffClient.GetAsync(
             $"/api/campaigns/{campaign.Slug}/statistics.csv".ToUri(),
             TestContext.Current.CancellationToken
         );
@@ -163,19 +163,19 @@ public sealed class ExitRouteTests(SharedApiFactory api)
         );
 
         // Renaming the campaign keeps its capacity limit. Setting the capacity to 0 removes the limit.
-        using var renamed = await campaign.Staff.PutAsJsonAsync(
+        using var renamed = await campaign.StaffClient.PutAsJsonAsync(
             $"/api/campaigns/{campaign.Slug}".ToUri(),
             new { name = "Expo 2" },
             TestContext.Current.CancellationToken
         );
         Assert.Equal(1, (int)(await renamed.ReadJsonAsync())["capacity"]!);
-        using var unlimited = await campaign.Staff.PutAsJsonAsync(
+        using var unlimited = await campaign.StaffClient.PutAsJsonAsync(
             $"/api/campaigns/{campaign.Slug}".ToUri(),
             new { name = "Expo 2", capacity = 0 },
             TestContext.Current.CancellationToken
         );
         Assert.Null((await unlimited.ReadJsonAsync())["capacity"]);
-        using var wrong = await campaign.Staff.PutAsJsonAsync(
+        using var wrong = await campaign.StaffClient.PutAsJsonAsync(
             $"/api/campaigns/{campaign.Slug}".ToUri(),
             new { name = "Expo", capacity = -1 },
             TestContext.Current.CancellationToken
@@ -191,18 +191,18 @@ public sealed class ExitRouteTests(SharedApiFactory api)
         using var other = await api.NewCampaignAsync();
         var (certificate, door) = (await campaign.NewCertificateAsync(), await campaign.NewReaderAsync());
         var (later, earlier) = (Guid.NewGuid().ToString(), Guid.NewGuid().ToString());
-        await SendAsync(campaign, door, TallyCampaign.Scan(certificate, later));
+        await SendAsync(campaign, door, TallyCampaign.CreateScan(certificate, later));
         await SendAsync(
             campaign,
             await campaign.NewLegacyReaderAsync(),
-            TallyCampaign.Scan(certificate, earlier, TallyCampaign.Now - 600)
+            TallyCampaign.CreateScan(certificate, earlier, TallyCampaign.UnixSecondsNow - 600)
         );
 
         var resolve = new
         {
             certificate,
             @event = Guid.NewGuid(),
-            timestamp = TallyCampaign.Now,
+            timestamp = TallyCampaign.UnixSecondsNow,
             type = "resolve",
             related = later,
         };
@@ -221,7 +221,7 @@ public sealed class ExitRouteTests(SharedApiFactory api)
 
         async Task<HttpStatusCode> ResolveAsync(TallyCampaign of, string id)
         {
-            using var response = await of.Staff.PostAsync(
+            using var response = await of.StaffClient.PostAsync(
                 $"/api/campaigns/{of.Slug}/conflicts/{id}/resolve".ToUri(),
                 content: null,
                 token
@@ -231,7 +231,7 @@ public sealed class ExitRouteTests(SharedApiFactory api)
 
         async Task<JsonNode> ConflictAsync()
         {
-            using var response = await campaign.Staff.GetAsync(
+            using var response = await campaign.StaffClient.GetAsync(
                 $"/api/campaigns/{campaign.Slug}/conflicts".ToUri(),
                 token
             );

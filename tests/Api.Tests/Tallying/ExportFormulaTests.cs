@@ -25,7 +25,7 @@ public sealed class ExportFormulaTests(SharedApiFactory api)
         "a;@SUM(1)",
     ];
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Export_SplitAtAnySeparator_HasNoFormula()
@@ -33,7 +33,10 @@ public sealed class ExportFormulaTests(SharedApiFactory api)
         using var campaign = await api.NewCampaignAsync();
         await CheckInWithFormulasAsync(campaign);
 
-        var text = await campaign.Staff.GetStringAsync($"/api/campaigns/{campaign.Slug}/attendance.csv".ToUri(), Stop);
+        var text = await campaign.StaffClient.GetStringAsync(
+            $"/api/campaigns/{campaign.Slug}/attendance.csv".ToUri(),
+            Cancel
+        );
 
         // Check more strictly than LibreOffice needs. Other spreadsheet programs start formulas with more characters,
         // and some split cells even inside quotes.
@@ -52,12 +55,22 @@ public sealed class ExportFormulaTests(SharedApiFactory api)
         using var source = await api.NewCampaignAsync();
         using var target = await api.NewCampaignAsync();
         await CheckInAsync(source, new { data = new { name } });
-        var csv = await source.Staff.GetByteArrayAsync($"/api/campaigns/{source.Slug}/attendance.csv".ToUri(), Stop);
+        var csv = await source.StaffClient.GetByteArrayAsync(
+            $"/api/campaigns/{source.Slug}/attendance.csv".ToUri(),
+            Cancel
+        );
 
         using var file = new ByteArrayContent(csv);
-        using var imported = await target.Staff.PostAsync($"/api/campaigns/{target.Slug}/import".ToUri(), file, Stop);
+        using var imported = await target.StaffClient.PostAsync(
+            $"/api/campaigns/{target.Slug}/import".ToUri(),
+            file,
+            Cancel
+        );
 
-        var list = await target.Staff.GetFromJsonAsync<JsonNode>($"/api/campaigns/{target.Slug}/certificates", Stop);
+        var list = await target.StaffClient.GetFromJsonAsync<JsonNode>(
+            $"/api/campaigns/{target.Slug}/certificates",
+            Cancel
+        );
         Assert.Equal(name, (string?)Assert.Single(list!["items"]!.AsArray())!["name"]);
     }
 
@@ -70,7 +83,7 @@ public sealed class ExportFormulaTests(SharedApiFactory api)
 
     private static async Task CheckInAsync(TallyCampaign campaign, object ticket)
     {
-        var scan = TallyCampaign.Scan(await campaign.NewCertificateAsync(ticket));
+        var scan = TallyCampaign.CreateScan(await campaign.NewCertificateAsync(ticket));
         await campaign.SyncAsync(await campaign.NewReaderAsync(), new { events = new[] { scan } });
     }
 }

@@ -18,8 +18,8 @@ public sealed class HubTests(SharedApiFactory api)
             await campaign.NewReaderAsync(new { name = "North", enable_tallying = true }),
             await campaign.NewReaderAsync(new { name = "South", enable_tallying = true })
         );
-        await using var pageNorth = await ReaderPage.OpenAsync(api, north);
-        await using var pageSouth = await ReaderPage.OpenAsync(api, south);
+        await using var pageNorth = await ReaderPage.ConnectAsync(api, north);
+        await using var pageSouth = await ReaderPage.ConnectAsync(api, south);
         var (first, second) = (Guid.NewGuid().ToString(), Guid.NewGuid().ToString());
 
         var (seen, _) = await pageNorth.CallAsync(
@@ -28,12 +28,12 @@ public sealed class HubTests(SharedApiFactory api)
             {
                 certificate,
                 @event = first,
-                timestamp = TallyCampaign.Now,
-                now = TallyCampaign.Now,
+                timestamp = TallyCampaign.UnixSecondsNow,
+                now = TallyCampaign.UnixSecondsNow,
             }
         );
         Assert.Equal("first", (string?)seen!["outcome"]);
-        var pushed = await pageSouth.NextAsync("Events");
+        var pushed = await pageSouth.WaitForPushAsync("Events");
         Assert.Equal(
             (first, "North"),
             ((string)pushed["events"]![0]!["event"]!, (string)pushed["events"]![0]!["reader_name"]!)
@@ -45,15 +45,15 @@ public sealed class HubTests(SharedApiFactory api)
             {
                 certificate,
                 @event = second,
-                timestamp = TallyCampaign.Now,
+                timestamp = TallyCampaign.UnixSecondsNow,
             }
         );
         Assert.Equal(
             ("duplicate", await campaign.GetPublicIdAsync(north), "North"),
             ((string)again!["outcome"]!, (string)again["first"]!["reader"]!, (string)again["first"]!["readerName"]!)
         );
-        Assert.Equal(TallyCampaign.Now, (double)again["first"]!["time"]!, tolerance: 60);
-        var next = await pageSouth.NextAsync("Events");
+        Assert.Equal(TallyCampaign.UnixSecondsNow, (double)again["first"]!["time"]!, tolerance: 60);
+        var next = await pageSouth.WaitForPushAsync("Events");
         Assert.Equal(second, (string)next["events"]![0]!["event"]!);
     }
 
@@ -67,8 +67,8 @@ public sealed class HubTests(SharedApiFactory api)
             await campaign.NewReaderAsync()
         );
         var id = Guid.NewGuid().ToString();
-        await campaign.SyncAsync(other, new { events = new[] { TallyCampaign.Scan(certificate, id) } });
-        await using var page = await ReaderPage.OpenAsync(api, reader);
+        await campaign.SyncAsync(other, new { events = new[] { TallyCampaign.CreateScan(certificate, id) } });
+        await using var page = await ReaderPage.ConnectAsync(api, reader);
 
         var (response, _) = await page.CallAsync(
             "Sync",
@@ -76,7 +76,7 @@ public sealed class HubTests(SharedApiFactory api)
             {
                 events = Array.Empty<object>(),
                 cursor = (string?)null,
-                now = TallyCampaign.Now,
+                now = TallyCampaign.UnixSecondsNow,
             }
         );
         Assert.Equal(id, (string?)Assert.Single(response!["events"]!.AsArray())!["event"]);
@@ -94,8 +94,8 @@ public sealed class HubTests(SharedApiFactory api)
             await campaign.NewReaderAsync(),
             await campaign.NewReaderAsync()
         );
-        await using var pageOnline = await ReaderPage.OpenAsync(api, online);
-        await using var pageOffline = await ReaderPage.OpenAsync(api, offline);
+        await using var pageOnline = await ReaderPage.ConnectAsync(api, online);
+        await using var pageOffline = await ReaderPage.ConnectAsync(api, offline);
         var (late, early) = (Guid.NewGuid().ToString(), Guid.NewGuid().ToString());
         await pageOnline.CallAsync(
             "Scan",
@@ -103,13 +103,13 @@ public sealed class HubTests(SharedApiFactory api)
             {
                 certificate,
                 @event = late,
-                timestamp = TallyCampaign.Now,
+                timestamp = TallyCampaign.UnixSecondsNow,
             }
         );
 
         await campaign.SyncAsync(
             offline,
-            new { events = new[] { TallyCampaign.Scan(certificate, early, TallyCampaign.Now - 600) } }
+            new { events = new[] { TallyCampaign.CreateScan(certificate, early, TallyCampaign.UnixSecondsNow - 600) } }
         );
 
         // Check in a second ticket now. The test later scans it again with the offline flag set.
@@ -121,7 +121,7 @@ public sealed class HubTests(SharedApiFactory api)
             {
                 certificate = again,
                 @event = Guid.NewGuid(),
-                timestamp = TallyCampaign.Now,
+                timestamp = TallyCampaign.UnixSecondsNow,
             }
         );
 
@@ -133,7 +133,7 @@ public sealed class HubTests(SharedApiFactory api)
             }
         )
         {
-            var conflict = await page.NextAsync("Conflict");
+            var conflict = await page.WaitForPushAsync("Conflict");
             Assert.Equal(
                 (own, certificate, early, firstReader),
                 (
@@ -156,13 +156,13 @@ public sealed class HubTests(SharedApiFactory api)
                     {
                         certificate = again,
                         @event = offlineEventId,
-                        timestamp = TallyCampaign.Now,
+                        timestamp = TallyCampaign.UnixSecondsNow,
                         offline = true,
                     },
                 },
             }
         );
-        Assert.Equal(offlineEventId, (string)(await pageOffline.NextAsync("Conflict"))["event"]!);
+        Assert.Equal(offlineEventId, (string)(await pageOffline.WaitForPushAsync("Conflict"))["event"]!);
         Assert.True(
             (bool)syncResult["events"]!.AsArray().Single(row => (string)row!["event"]! == offlineEventId)!["offline"]!
         );
@@ -173,17 +173,17 @@ public sealed class HubTests(SharedApiFactory api)
     {
         using var campaign = await api.NewCampaignAsync();
         var reader = await campaign.NewReaderAsync();
-        await using var page = await ReaderPage.OpenAsync(api, reader);
+        await using var page = await ReaderPage.ConnectAsync(api, reader);
 
         await TallyCampaign.ReadDataAsync(
-            await campaign.Staff.PostAsync(
+            await campaign.StaffClient.PostAsync(
                 $"/qrcode/{campaign.Slug}/save-reader/{reader}".ToUri(),
-                TallyCampaign.Json("""{"name":"Renamed","enable_tallying":true}"""),
+                TallyCampaign.CreateJsonContent("""{"name":"Renamed","enable_tallying":true}"""),
                 TestContext.Current.CancellationToken
             )
         );
 
-        var configuration = await page.NextAsync("Configuration");
+        var configuration = await page.WaitForPushAsync("Configuration");
         Assert.Equal("Renamed", (string?)configuration["reader"]!["name"]);
     }
 
@@ -191,11 +191,11 @@ public sealed class HubTests(SharedApiFactory api)
     public async Task Call_Invalid_FailsWithAnErrorCode()
     {
         using var campaign = await api.NewCampaignAsync();
-        await using var nonTallying = await ReaderPage.OpenAsync(
+        await using var nonTallying = await ReaderPage.ConnectAsync(
             api,
             await campaign.NewReaderAsync(new { name = "Silent" })
         );
-        await using var page = await ReaderPage.OpenAsync(api, await campaign.NewReaderAsync());
+        await using var page = await ReaderPage.ConnectAsync(api, await campaign.NewReaderAsync());
 
         Assert.StartsWith(
             "reader_not_tallying: ",
@@ -226,8 +226,8 @@ public sealed class HubTests(SharedApiFactory api)
             {
                 certificate = Guid.NewGuid(),
                 @event = Guid.NewGuid(),
-                timestamp = TallyCampaign.Now,
-                now = now ?? TallyCampaign.Now,
+                timestamp = TallyCampaign.UnixSecondsNow,
+                now = now ?? TallyCampaign.UnixSecondsNow,
             };
     }
 
@@ -235,7 +235,7 @@ public sealed class HubTests(SharedApiFactory api)
     public async Task Message_TooLargeOrMalformed_ClosesTheConnectionWithAnErrorCode()
     {
         using var campaign = await api.NewCampaignAsync();
-        await using var other = await ReaderPage.OpenAsync(api, await campaign.NewReaderAsync());
+        await using var other = await ReaderPage.ConnectAsync(api, await campaign.NewReaderAsync());
 
         Assert.StartsWith(
             "too_large: ",
@@ -289,8 +289,8 @@ public sealed class HubTests(SharedApiFactory api)
     {
         using var campaign = await api.NewCampaignAsync();
         var (certificate, reader) = (await campaign.NewCertificateAsync(), await campaign.NewLegacyReaderAsync());
-        await using var page = await ReaderPage.OpenAsync(api, reader);
-        var now = TallyCampaign.Now;
+        await using var page = await ReaderPage.ConnectAsync(api, reader);
+        var now = TallyCampaign.UnixSecondsNow;
         var older = Guid.NewGuid().ToString();
 
         await page.CallAsync(
@@ -306,7 +306,11 @@ public sealed class HubTests(SharedApiFactory api)
         );
         var (response, _) = await page.CallAsync(
             "Sync",
-            new { events = new[] { TallyCampaign.Scan(certificate, older, now - 600) }, now = TallyCampaign.Now }
+            new
+            {
+                events = new[] { TallyCampaign.CreateScan(certificate, older, now - 600) },
+                now = TallyCampaign.UnixSecondsNow,
+            }
         );
 
         var tallied = response!["events"]!.AsArray().Single(e => (string?)e!["event"] == older);
@@ -349,7 +353,7 @@ public sealed class HubTests(SharedApiFactory api)
 
         async Task ShouldRefuseAsync(string query, HttpStatusCode status, string code)
         {
-            using var response = await campaign.Page.GetAsync(
+            using var response = await campaign.AnonymousClient.GetAsync(
                 $"/hubs/readers{query}".ToUri(),
                 TestContext.Current.CancellationToken
             );

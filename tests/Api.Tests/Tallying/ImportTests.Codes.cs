@@ -16,7 +16,7 @@ public sealed partial class ImportTests
     public void LabelFormat_LastLabel_LiesWithinHalfAMillimetreOfTheTemplate(string name, double left, double top)
     {
         var format = LabelFormat.GetByName(name);
-        var label = format.GetLabelBounds(format.PerSheet - 1);
+        var label = format.GetLabelBounds(format.LabelsPerSheet - 1);
         Assert.InRange(double.Hypot(label.X - left, label.Y - top) / LabelFormat.PointsPerMillimetre, 0, 0.5);
     }
 
@@ -30,7 +30,7 @@ public sealed partial class ImportTests
     public async Task PrintCodes_BadQuery_IsRefused(string query, HttpStatusCode status, string code)
     {
         await _campaign.NewCertificateAsync();
-        using var response = await _campaign.Staff.GetAsync(Route($"codes.pdf?{query}"), Stop);
+        using var response = await _campaign.StaffClient.GetAsync(GetCampaignUri($"codes.pdf?{query}"), Cancel);
         await response.ShouldBeProblemAsync(status, code);
     }
 
@@ -44,18 +44,24 @@ public sealed partial class ImportTests
     )
     {
         await ImportAsync("Name;Email\nAda;ada@example.org");
-        using var response = await _campaign.Staff.PostAsJsonAsync(
-            Route("mailing"),
+        using var response = await _campaign.StaffClient.PostAsJsonAsync(
+            GetCampaignUri("mailing"),
             new { subject, text = "Hello" },
-            Stop
+            Cancel
         );
 
         await response.ShouldBeProblemAsync(status, code);
         Assert.Equal(
             1,
-            (int)(await _campaign.Staff.GetFromJsonAsync<JsonNode>(Route("mailing"), Stop))!["counts"]!["unsent"]!
+            (int)
+                (await _campaign.StaffClient.GetFromJsonAsync<JsonNode>(GetCampaignUri("mailing"), Cancel))!["counts"]![
+                    "unsent"
+                ]!
         );
-        Assert.Equal(0, (int)(await _campaign.Staff.GetFromJsonAsync<JsonNode>(Route("mails"), Stop))!["total"]!);
+        Assert.Equal(
+            0,
+            (int)(await _campaign.StaffClient.GetFromJsonAsync<JsonNode>(GetCampaignUri("mails"), Cancel))!["total"]!
+        );
     }
 
     [Fact]
@@ -63,12 +69,12 @@ public sealed partial class ImportTests
     {
         var leases = Enumerable
             .Range(0, 13)
-            .Select(_ => api.Services.GetRequiredService<BulkLimiter>().AcquireAsync(rows: 0, Stop))
+            .Select(_ => api.Services.GetRequiredService<BulkLimiter>().AcquireAsync(rows: 0, Cancel))
             .ToList();
         var responses = await Task.WhenAll(
             PostAsync(new StringContent("Name\nAda"), ""),
             PostAsync(new StringContent("Name\nAda"), "preview=true"),
-            _campaign.Staff.GetAsync(Route("codes.pdf"), Stop)
+            _campaign.StaffClient.GetAsync(GetCampaignUri("codes.pdf"), Cancel)
         );
         foreach (var lease in leases)
         {

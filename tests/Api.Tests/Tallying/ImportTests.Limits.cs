@@ -14,7 +14,7 @@ public sealed partial class ImportTests
     private const string AdaRow = """<row><c t="inlineStr"><is><t>Ada</t></is></c></row>""";
 
     [Fact]
-    public async Task Import_OneCellInTheLastRow_IsRefusedAndSaysWhere()
+    public async Task Import_WithAValueInTheLastRow_IsRefusedWithTheCellPosition()
     {
         using var response = await PostAsync(new ByteArrayContent(Samples.Read("import/far-cell.xlsx")), "");
 
@@ -23,24 +23,24 @@ public sealed partial class ImportTests
     }
 
     [Fact]
-    public async Task Import_FormattedOutToTheLastColumn_IsImported()
+    public async Task Import_WithFormattingUpToTheLastColumn_Succeeds()
     {
         using var response = await PostAsync(new ByteArrayContent(Samples.Read("import/format-to-xfd.xlsx")), "");
 
-        Assert.Equal("1 new", await SummaryAsync(response));
+        Assert.Equal("1 new", await ReadSummaryAsync(response));
     }
 
     [Fact]
-    public async Task Import_FormattedOutToTheLastCell_IsImported()
+    public async Task Import_WithFormattingInTheLastCell_Succeeds()
     {
         const string LastRow = """<row r="1048576"><c r="XFD1048576" s="0"/></row>""";
 
         using var response = await PostAsync(
-            await WorkbookAsync(SheetPart, BuildSheet(HeaderRow + AdaRow + LastRow)),
+            await BuildWorkbookAsync(SheetPart, BuildSheet(HeaderRow + AdaRow + LastRow)),
             ""
         );
 
-        Assert.Equal("1 new", await SummaryAsync(response));
+        Assert.Equal("1 new", await ReadSummaryAsync(response));
     }
 
     [Theory]
@@ -66,7 +66,7 @@ public sealed partial class ImportTests
             end,
         ];
 
-        using var response = await PostAsync(await WorkbookAsync(SheetPart, BuildSheet(rows)), "");
+        using var response = await PostAsync(await BuildWorkbookAsync(SheetPart, BuildSheet(rows)), "");
 
         await response.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "too_large");
     }
@@ -77,24 +77,24 @@ public sealed partial class ImportTests
         var formats = new StringBuilder().Insert(0, "<xf/>", 2_000_000);
         var styles = $"<styleSheet {Namespace}><cellXfs>{formats}</cellXfs></styleSheet>";
 
-        using var response = await PostAsync(await WorkbookAsync("xl/styles.xml", styles), "");
+        using var response = await PostAsync(await BuildWorkbookAsync("xl/styles.xml", styles), "");
 
         await response.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "too_large");
     }
 
     [Fact]
-    public async Task Import_SharedTextWhoseRunsAreHiddenBetweenNestedItems_IsTooLarge()
+    public async Task Import_HugeSharedStringHiddenInNestedElements_IsTooLarge()
     {
         var runs = new StringBuilder().Insert(0, $"<t>{new string('x', 60)}</t><si/>", 5_000);
         var strings = $"<sst {Namespace}><si><t>Name</t></si><si><t>Ada</t></si><si>{runs}</si></sst>";
 
-        using var response = await PostAsync(await WorkbookAsync("xl/sharedStrings.xml", strings), "");
+        using var response = await PostAsync(await BuildWorkbookAsync("xl/sharedStrings.xml", strings), "");
 
         await response.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "too_large");
     }
 
     [Fact]
-    public async Task Import_FormattedSheetBesideALongHiddenOne_IsImported()
+    public async Task Import_OfAFormattedSheetWithALargeHiddenSheet_Succeeds()
     {
         using var book = new XLWorkbook();
         book.AddWorksheet().Hide().Cell("A300000").Value = "lookup";
@@ -106,7 +106,7 @@ public sealed partial class ImportTests
 
         using var response = await PostAsync(new ByteArrayContent(file.ToArray()), "");
 
-        Assert.Equal("1 new", await SummaryAsync(response));
+        Assert.Equal("1 new", await ReadSummaryAsync(response));
     }
 
     [Fact]
@@ -126,7 +126,7 @@ public sealed partial class ImportTests
     /// <summary>
     /// Builds an XLSX file with one attendee, and replaces one of its ZIP entries with the given XML chunks.
     /// </summary>
-    private static async Task<ByteArrayContent> WorkbookAsync(string part, params string[] xmlChunks)
+    private static async Task<ByteArrayContent> BuildWorkbookAsync(string part, params string[] xmlChunks)
     {
         using var book = new XLWorkbook();
         using var template = new MemoryStream();
@@ -140,15 +140,15 @@ public sealed partial class ImportTests
         {
             foreach (var entry in source.Entries.Where(entry => entry.FullName != part))
             {
-                await using var original = await entry.OpenAsync(Stop);
-                await using var copy = await zip.CreateEntry(entry.FullName).OpenAsync(Stop);
-                await original.CopyToAsync(copy, Stop);
+                await using var original = await entry.OpenAsync(Cancel);
+                await using var copy = await zip.CreateEntry(entry.FullName).OpenAsync(Cancel);
+                await original.CopyToAsync(copy, Cancel);
             }
 
-            await using var replaced = await zip.CreateEntry(part).OpenAsync(Stop);
+            await using var replaced = await zip.CreateEntry(part).OpenAsync(Cancel);
             foreach (var chunk in xmlChunks)
             {
-                await replaced.WriteAsync(Encoding.UTF8.GetBytes(chunk), Stop);
+                await replaced.WriteAsync(Encoding.UTF8.GetBytes(chunk), Cancel);
             }
         }
 

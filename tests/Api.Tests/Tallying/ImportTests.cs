@@ -5,28 +5,28 @@ namespace Actors.Api.Tests.Tallying;
 /// <summary>Tests importing attendees from files, and printing and mailing their codes.</summary>
 public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>, IAsyncLifetime
 {
-    private const string Pretix = """
+    private const string PretixCsv = """
         "Order code","Position ID","Status","Email","Product","Attendee name","Attendee name: Given name","Attendee email","Ticket secret"
         "AB3CD","1","paid","zoe@example.org","Plein","Zoé Müller","Zoé","","11"
         "AB3CD","2","paid","other@example.org","Plein","Léo Müller","Léo","zoe@example.org","12"
         "XY7ZW","1","canceled","max@example.org","Plein","Max Roy","Max","","13"
         """;
 
-    private const string FrenchPretix = """
+    private const string FrenchPretixCsv = """
         Statut,Courriel,Produit,Nom du participant,Adresse courriel du participant,État,Secret du billet
         payé,zoe@example.org,Plein,Zoé Müller,,QC,11
         payé,other@example.org,Plein,Léo Müller,zoe@example.org,QC,12
         annulé,max@example.org,Plein,Max Roy,,QC,13
         """;
 
-    private const string Eventbrite = """
+    private const string EventbriteCsv = """
         Order #,Order Date,First Name,Last Name,Email,Ticket Type,Attendee #,Attendee Status
         1,2026-11-02 10:00:00+01:00,Zoé,Müller,zoe@example.org,Plein,11,Attending
         1,2026-11-02 10:00:00+01:00,Léo,Müller,zoe@example.org,Plein,12,Checked In
         2,2026-11-02 11:00:00+01:00,Max,Roy,max@example.org,Plein,13,Not Attending
         """;
 
-    private const string HelloAsso = """
+    private const string HelloAssoCsv = """
         Participants, gala 2027
 
         Référence commande;Statut de la commande;Nom participant;Prénom participant;Nom payeur;Email payeur;Numéro de billet;Tarif;Montant tarif
@@ -36,7 +36,7 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         ;;;;;;;;
         """;
 
-    private const string Weezevent =
+    private const string WeezeventCsv =
         "N° billet\tTarif\tE-mail acheteur\tNom participant\tPrénom participant\tE-mail participant\tSupprimé\r\n"
         + "11\tPlein\tzoe@example.org\tMüller\tZoé\t\tNon\r\n"
         + "12\tPlein\tzoe@example.org\t\"Müller\n\"\tLéo\t\tNon\r\n"
@@ -44,7 +44,7 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
 
     private TallyCampaign _campaign = null!;
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     public async ValueTask InitializeAsync() => _campaign = await api.NewCampaignAsync();
 
@@ -55,20 +55,20 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
     }
 
     [Theory]
-    [InlineData(Pretix, "utf-8")]
-    [InlineData(FrenchPretix, "utf-8")]
-    [InlineData(Eventbrite, "utf-8")]
-    [InlineData(HelloAsso, "windows-1252")]
-    [InlineData(Weezevent, "utf-16")]
-    public async Task Import_ExportOfAShop_NeedsNoMapping(string file, string charset)
+    [InlineData(PretixCsv, "utf-8")]
+    [InlineData(FrenchPretixCsv, "utf-8")]
+    [InlineData(EventbriteCsv, "utf-8")]
+    [InlineData(HelloAssoCsv, "windows-1252")]
+    [InlineData(WeezeventCsv, "utf-16")]
+    public async Task Import_OfATicketShopExport_NeedsNoColumnMapping(string file, string charset)
     {
         Assert.Equal("2 new, 1 cancelled", await ImportAsync(file, "preview=true", charset));
-        Assert.Empty(await PeopleAsync());
+        Assert.Empty(await ListAttendeesAsync());
         Assert.Equal("2 new, 1 cancelled", await ImportAsync(file, charset: charset));
         Assert.Equal("2 unchanged, 1 cancelled", await ImportAsync(file, charset: charset));
         Assert.Equal(
             ["Léo Müller|Plein|zoe@example.org|12", "Zoé Müller|Plein|zoe@example.org|11"],
-            (await PeopleAsync()).Select(JoinFields)
+            (await ListAttendeesAsync()).Select(JoinFields)
         );
     }
 
@@ -86,7 +86,7 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
     public async Task Import_ColumnsOfOtherShops_CreatesTicketsOnlyForValidOrders(string file, string person)
     {
         await ImportAsync(file);
-        Assert.Equal([person], (await PeopleAsync()).Select(JoinFields));
+        Assert.Equal([person], (await ListAttendeesAsync()).Select(JoinFields));
     }
 
     [Fact]
@@ -120,12 +120,12 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
 
         using var response = await PostAsync(new ByteArrayContent(file.ToArray()), "keep=5&format=xlsx");
 
-        var ada = Assert.Single(await PeopleAsync());
+        var ada = Assert.Single(await ListAttendeesAsync());
         Assert.Equal(
             ("Ada|123456789012345|007", "2036-04-04 00:00"),
             (JoinFields(ada), FormatLocalTime(ada.ValidityEnd))
         );
-        using var refused = new XLWorkbook(await response.Content.ReadAsStreamAsync(Stop));
+        using var refused = new XLWorkbook(await response.Content.ReadAsStreamAsync(Cancel));
         Assert.Equal(
             "5|The name is missing.|||2||=1+1",
             string.Join('|', refused.Worksheet(1).Row(2).Cells(1, 7).Select(cell => cell.GetString()))
@@ -139,17 +139,17 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
     [InlineData("2036-04-03 18:30", "", "2036-04-03 18:30")]
     [InlineData("03/04/2036", "", null)]
     [InlineData("13/04/2036", "dates=monthFirst", null)]
-    public async Task Import_Date_IsReadInTheGivenOrderAndNeverGuessed(string date, string query, string? end)
+    public async Task Import_Date_UsesTheGivenDayMonthOrderAndNeverGuesses(string date, string query, string? end)
     {
         Assert.Equal(
             end is null ? "1 refused, line 2 date_invalid" : "1 new",
             await ImportAsync($"Name;Valid until\nAda;{date}", query)
         );
-        Assert.Equal(end, FormatLocalTime((await PeopleAsync()).SingleOrDefault()?.ValidityEnd));
+        Assert.Equal(end, FormatLocalTime((await ListAttendeesAsync()).SingleOrDefault()?.ValidityEnd));
     }
 
     [Fact]
-    public async Task Import_WrongRows_AreRefusedByLine() =>
+    public async Task Import_InvalidRows_AreReportedWithTheirLineNumbers() =>
         Assert.Equal(
             "2 new, 5 refused, line 4 duplicate, line 5 name_missing, line 6 email_invalid, "
                 + "line 7 number_rounded, line 8 too_many_cells",
@@ -162,7 +162,7 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
     public async Task Import_AgainWithOtherColumns_KeepsTheCertificateAndOmittedFields()
     {
         await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => ImportAsync("Zoé Roy;12", "columns=name:1&keep=2")));
-        var id = Assert.Single(await PeopleAsync()).Id;
+        var id = Assert.Single(await ListAttendeesAsync()).Id;
 
         Assert.Equal("1 updated, line 2 found_by_name", await ImportAsync("Name;Email\nZOE ROY;ZOE@example.org"));
         Assert.Equal(
@@ -174,7 +174,7 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
 
         Assert.Equal(
             "Ada Roy|12|zoe@example.org|7",
-            JoinFields((await PeopleAsync()).Single(person => person.Id == id))
+            JoinFields((await ListAttendeesAsync()).Single(person => person.Id == id))
         );
     }
 
@@ -183,7 +183,7 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
     [InlineData("Ada", "Ada;a@example.org\nAda;b@example.org", "2 refused, line 2 ambiguous, line 3 ambiguous")]
     [InlineData("Ada;;1\nAda;;2", "Ada;;;refunded", "1 refused, line 2 ambiguous")]
     [InlineData("Ada", "Ada;a@example.org\nAda", "1 new, 1 unchanged")]
-    public async Task Import_Namesakes_AreNotGuessed(string first, string second, string summary)
+    public async Task Import_PeopleWithTheSameName_AreNotMatchedByGuessing(string first, string second, string summary)
     {
         await ImportAsync($"Name;Email;Ticket #;Status\n{first}");
         Assert.Equal(summary, await ImportAsync($"Name;Email;Ticket #;Status\n{second}", "revoke=true"));
@@ -193,12 +193,12 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
     public async Task Import_AfterRevocations_UpdatesTheReplacementAndKeepsRevokedTicketsRevoked()
     {
         await ImportAsync("Name;Ticket #\nAda;1\nBob;2\nCy;");
-        var people = await PeopleAsync();
+        var people = await ListAttendeesAsync();
         await Task.WhenAll(people[1..].Select(person => _campaign.RevokeAsync($"{person.Id}")));
-        using var replaced = await _campaign.Staff.PostAsync(
-            Route($"certificates/{people[0].Id}/replace"),
+        using var replaced = await _campaign.StaffClient.PostAsync(
+            GetCampaignUri($"certificates/{people[0].Id}/replace"),
             content: null,
-            Stop
+            Cancel
         );
         var replacement = (await replaced.ReadJsonAsync())["uuid"];
 
@@ -206,7 +206,10 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
             "1 updated, 2 refused, line 3 certificate_revoked, line 4 certificate_revoked, line 2 renamed",
             await ImportAsync("Name;Ticket #\nAda King;1\nBob;2\nCy;3")
         );
-        Assert.Equal([$"{replacement} Ada King"], (await PeopleAsync()).Select(person => $"{person.Id} {person.Name}"));
+        Assert.Equal(
+            [$"{replacement} Ada King"],
+            (await ListAttendeesAsync()).Select(person => $"{person.Id} {person.Name}")
+        );
     }
 
     [Fact]
@@ -217,7 +220,7 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
 
         Assert.Equal("1 unchanged, 1 cancelled, 1 refused, line 2 cancelled_but_valid", await ImportAsync(Later));
         Assert.Equal("1 unchanged, 1 cancelled, 1 revoked", await ImportAsync(Later, "revoke=true"));
-        Assert.Equal("Bob", Assert.Single(await PeopleAsync()).Name);
+        Assert.Equal("Bob", Assert.Single(await ListAttendeesAsync()).Name);
     }
 
     [Theory]
@@ -232,44 +235,53 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
     [InlineData("Name\nAda", "dates=7", "invalid")]
     public async Task Import_BadFileOrQuery_IsRefused(string file, string query, string code)
     {
-        using var response = await PostAsync(HttpTestExtensions.Encode(file, "text/csv", "windows-1251"), query);
+        using var response = await PostAsync(
+            HttpTestExtensions.CreateEncodedContent(file, "text/csv", "windows-1251"),
+            query
+        );
         await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, code);
     }
 
     [Fact]
-    public async Task ImportMembers_GoodAndWrongRows_StoresTheGoodOnes()
+    public async Task ImportMembers_WithSomeInvalidRows_StoresTheValidOnes()
     {
-        using var file = HttpTestExtensions.Encode(
+        using var file = HttpTestExtensions.CreateEncodedContent(
             "Nom;N° d’adhérent;N° étudiant\nLefèvre;1\u00a0001;\nRoy;1 001;5\nDurand;;\nPetit;;5",
             "text/csv",
             "windows-1252"
         );
-        using var response = await _campaign.Staff.PostAsync("/api/print/members/import".ToUri(), file, Stop);
+        using var response = await _campaign.StaffClient.PostAsync("/api/print/members/import".ToUri(), file, Cancel);
 
-        Assert.Equal("2 accepted, 2 refused, line 3 duplicate, line 4 number_missing", await SummaryAsync(response));
+        Assert.Equal(
+            "2 accepted, 2 refused, line 3 duplicate, line 4 number_missing",
+            await ReadSummaryAsync(response)
+        );
 
         // The union number is kept, and a row-number column is not mistaken for it.
         foreach (
             var text in (string[])["Nom;N° adhérent;N° étudiant\nLefèvre;1001;077", "N°;Nom;N° étudiant\n1;Lefevre;77"]
         )
         {
-            using var again = await _campaign.Staff.PostAsync(
+            using var again = await _campaign.StaffClient.PostAsync(
                 "/api/print/members/import".ToUri(),
                 new StringContent(text),
-                Stop
+                Cancel
             );
-            Assert.Equal("1 accepted", await SummaryAsync(again));
+            Assert.Equal("1 accepted", await ReadSummaryAsync(again));
         }
 
         Assert.True(
-            await _campaign.Page.GetFromJsonAsync<bool>("/print/is_union_member?surname=lefevre&number=1001&v=1", Stop)
+            await _campaign.AnonymousClient.GetFromJsonAsync<bool>(
+                "/print/is_union_member?surname=lefevre&number=1001&v=1",
+                Cancel
+            )
         );
     }
 
     private static string JoinFields(Holder person) =>
         string.Join('|', person.Data.Concat(person.Metadata).Select(entry => entry.Value));
 
-    private static async Task<string> SummaryAsync(HttpResponseMessage response)
+    private static async Task<string> ReadSummaryAsync(HttpResponseMessage response)
     {
         var report = await response.ReadJsonAsync();
         Assert.True(response.IsSuccessStatusCode, report.ToJsonString());
@@ -286,20 +298,20 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
             ? $"{api.Services.GetRequiredService<PublicOptions>().Zone.ToLocalTime(known):yyyy-MM-dd HH:mm}"
             : null;
 
-    private Uri Route(string path) => $"/api/campaigns/{_campaign.Slug}/{path}".ToUri();
+    private Uri GetCampaignUri(string path) => $"/api/campaigns/{_campaign.Slug}/{path}".ToUri();
 
     private Task<HttpResponseMessage> PostAsync(HttpContent file, string query) =>
-        _campaign.Staff.PostAsync(Route($"import?{query}"), file, Stop);
+        _campaign.StaffClient.PostAsync(GetCampaignUri($"import?{query}"), file, Cancel);
 
     private async Task<string> ImportAsync(string file, string query = "", string charset = "utf-8")
     {
-        using var response = await PostAsync(HttpTestExtensions.Encode(file, "text/csv", charset), query);
-        return await SummaryAsync(response);
+        using var response = await PostAsync(HttpTestExtensions.CreateEncodedContent(file, "text/csv", charset), query);
+        return await ReadSummaryAsync(response);
     }
 
-    private async Task<Holder[]> PeopleAsync() =>
+    private async Task<Holder[]> ListAttendeesAsync() =>
         [
-            .. (await api.Services.GetRequiredService<HolderStore>().ListAsync(_campaign.Slug, since: null, Stop))
+            .. (await api.Services.GetRequiredService<HolderStore>().ListAsync(_campaign.Slug, since: null, Cancel))
                 .Where(person => !person.Revoked)
                 .OrderBy(person => person.Name, StringComparer.Ordinal),
         ];

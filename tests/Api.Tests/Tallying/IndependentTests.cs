@@ -5,7 +5,7 @@ public sealed class IndependentTests(SharedApiFactory api) : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("actors-independent-").FullName;
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("")]
@@ -22,7 +22,7 @@ public sealed class IndependentTests(SharedApiFactory api) : IDisposable
                 validity_end = "2033-05-18T03:33:20Z",
             }
         );
-        await SaveAsync(campaign, certificate, query, await KeysAsync(campaign));
+        await SaveQrCodeAndKeysAsync(campaign, certificate, query, await GetKeysAsync(campaign));
 
         var (code, output) = await VerifyAsync();
 
@@ -46,7 +46,7 @@ public sealed class IndependentTests(SharedApiFactory api) : IDisposable
     {
         using var campaign = await api.NewCampaignAsync();
         using var other = await api.NewCampaignAsync();
-        await SaveAsync(campaign, await campaign.NewCertificateAsync(), "", await KeysAsync(other));
+        await SaveQrCodeAndKeysAsync(campaign, await campaign.NewCertificateAsync(), "", await GetKeysAsync(other));
 
         Assert.Equal((1, "no key of this id"), await VerifyAsync());
     }
@@ -56,32 +56,32 @@ public sealed class IndependentTests(SharedApiFactory api) : IDisposable
     {
         using var campaign = await api.NewCampaignAsync();
         using var other = await api.NewCampaignAsync();
-        var keys = JsonNode.Parse(await KeysAsync(other))!;
-        keys["keys"]![0]!["kid"] = (string)JsonNode.Parse(await KeysAsync(campaign))!["keys"]![0]!["kid"]!;
-        await SaveAsync(campaign, await campaign.NewCertificateAsync(), "", keys.ToJsonString());
+        var keys = JsonNode.Parse(await GetKeysAsync(other))!;
+        keys["keys"]![0]!["kid"] = (string)JsonNode.Parse(await GetKeysAsync(campaign))!["keys"]![0]!["kid"]!;
+        await SaveQrCodeAndKeysAsync(campaign, await campaign.NewCertificateAsync(), "", keys.ToJsonString());
 
         Assert.Equal(1, (await VerifyAsync()).Code);
     }
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
-    private static Task<string> KeysAsync(TallyCampaign campaign) =>
-        campaign.Page.GetStringAsync($"/api/campaigns/{campaign.Slug}/keys".ToUri(), Stop);
+    private static Task<string> GetKeysAsync(TallyCampaign campaign) =>
+        campaign.AnonymousClient.GetStringAsync($"/api/campaigns/{campaign.Slug}/keys".ToUri(), Cancel);
 
-    private async Task SaveAsync(TallyCampaign campaign, string certificate, string query, string keys)
+    private async Task SaveQrCodeAndKeysAsync(TallyCampaign campaign, string certificate, string query, string keys)
     {
-        var picture = await campaign.Staff.GetByteArrayAsync(
+        var picture = await campaign.StaffClient.GetByteArrayAsync(
             $"/qrcode/{campaign.Slug}/get-qrcode/{certificate}{query}".ToUri(),
-            Stop
+            Cancel
         );
-        await File.WriteAllBytesAsync(Path.Combine(_folder, "code.png"), picture, Stop);
-        await File.WriteAllTextAsync(Path.Combine(_folder, "keys.json"), keys, Stop);
+        await File.WriteAllBytesAsync(Path.Combine(_folder, "code.png"), picture, Cancel);
+        await File.WriteAllTextAsync(Path.Combine(_folder, "keys.json"), keys, Cancel);
     }
 
     private Task<(int Code, string Output)> VerifyAsync() =>
         Node.RunAsync(
             "web/tests/independent/verify.mjs",
             [Path.Combine(_folder, "code.png"), Path.Combine(_folder, "keys.json")],
-            Stop
+            Cancel
         );
 }

@@ -11,14 +11,14 @@ public sealed class InterruptedCommandTests(InterruptedCommandTests.InterceptedA
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task RenameReader_EndedMeanwhile_StaysEnded()
+    public async Task RenameReader_WhileItIsBeingEnded_DoesNotReopenIt()
     {
         using var campaign = await api.NewCampaignAsync();
         var readers = $"/api/campaigns/{campaign.Slug}/readers";
         var reader = $"{readers}/{await campaign.NewReaderAsync()}";
         api.Commands.RunBeforeNext(() => PostAsync(campaign, $"{reader}/end"));
 
-        using var renamed = await campaign.Staff.PutAsJsonAsync(reader, new { name = "North" }, Cancel);
+        using var renamed = await campaign.StaffClient.PutAsJsonAsync(reader, new { name = "North" }, Cancel);
 
         var line = (await GetAsync(campaign, readers))["items"]![0]!;
         Assert.Equal("North", (string?)line["name"]);
@@ -26,12 +26,12 @@ public sealed class InterruptedCommandTests(InterruptedCommandTests.InterceptedA
     }
 
     [Fact]
-    public async Task CreateCampaign_CreatedMeanwhile_IsRefused()
+    public async Task CreateCampaign_WhenAnotherRequestCreatesItFirst_IsRefused()
     {
         using var campaign = await api.NewCampaignAsync();
         api.Commands.RunBeforeNext(() => PostAsync(campaign, "/api/campaigns", new { name = "Gala" }));
 
-        using var second = await campaign.Staff.PostAsJsonAsync("/api/campaigns", new { name = "GALA" }, Cancel);
+        using var second = await campaign.StaffClient.PostAsJsonAsync("/api/campaigns", new { name = "GALA" }, Cancel);
 
         Assert.Equal(HttpStatusCode.Conflict, second.StatusCode);
         Assert.Equal("Gala", (string?)(await GetAsync(campaign, "/api/campaigns/gala"))["name"]);
@@ -50,7 +50,11 @@ public sealed class InterruptedCommandTests(InterruptedCommandTests.InterceptedA
 
         await api.Commands.AllowOnlyOneAsync(async () =>
         {
-            using var response = await campaign.Staff.PutAsJsonAsync($"/api/campaigns/{campaign.Slug}", body, Cancel);
+            using var response = await campaign.StaffClient.PutAsJsonAsync(
+                $"/api/campaigns/{campaign.Slug}",
+                body,
+                Cancel
+            );
         });
 
         var saved = await api.Services.GetRequiredService<IGrainFactory>().GetCampaignGrain(campaign.Slug).GetAsync();
@@ -80,9 +84,9 @@ public sealed class InterruptedCommandTests(InterruptedCommandTests.InterceptedA
         var ada = await campaign.NewCertificateAsync();
         var edit = new { data = new { name = "Ada" }, metadata = new { seat = "14" } };
         api.Commands.RunBeforeNext(() => PostAsync(campaign, $"/qrcode/{campaign.Slug}/save-certificate/{ada}", edit));
-        using var file = TallyCampaign.Json("Name;E-mail\nAda;ada@example.org\n", "text/csv");
+        using var file = TallyCampaign.CreateJsonContent("Name;E-mail\nAda;ada@example.org\n", "text/csv");
 
-        using var imported = await campaign.Staff.PostAsync(
+        using var imported = await campaign.StaffClient.PostAsync(
             $"/api/campaigns/{campaign.Slug}/import".ToUri(),
             file,
             Cancel
@@ -93,11 +97,11 @@ public sealed class InterruptedCommandTests(InterruptedCommandTests.InterceptedA
     }
 
     private static async Task<JsonNode> GetAsync(TallyCampaign campaign, string path) =>
-        (await campaign.Staff.GetFromJsonAsync<JsonNode>(path, Cancel))!;
+        (await campaign.StaffClient.GetFromJsonAsync<JsonNode>(path, Cancel))!;
 
     private static async Task PostAsync(TallyCampaign campaign, string path, object? body = null)
     {
-        using var response = await campaign.Staff.PostAsJsonAsync(path, body, Cancel);
+        using var response = await campaign.StaffClient.PostAsJsonAsync(path, body, Cancel);
     }
 
     /// <summary>An API fixture in which a test can delay or fail the grain calls that change data.</summary>

@@ -13,7 +13,7 @@ public sealed class MetadataLimitTests(SharedApiFactory api)
         var tickets = await Task.WhenAll(Enumerable.Range(0, 120).Select(_ => campaign.NewCertificateAsync()));
         var excess = await campaign.NewCertificateAsync();
         // Scanning a ticket must not exempt it from the limit, because an attacker could submit fake scans in bulk.
-        await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.Scan(excess) } });
+        await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.CreateScan(excess) } });
         foreach (var ticket in tickets.Prepend(tickets[0]).Append(tickets[0]))
         {
             Assert.Equal("12", (string?)(await TallyCampaign.ReadDataAsync(await ReadAsync(reader, ticket)))["seat"]);
@@ -23,13 +23,16 @@ public sealed class MetadataLimitTests(SharedApiFactory api)
 
         Assert.Equal(HttpStatusCode.TooManyRequests, refused.StatusCode);
         Assert.InRange(refused.Headers.RetryAfter!.Delta!.Value.TotalSeconds, 1, 60);
-        await TallyCampaign.ShouldRefuseAsync(refused, HttpStatusCode.TooManyRequests, "too_many_reads");
+        await TallyCampaign.AssertErrorAsync(refused, HttpStatusCode.TooManyRequests, "too_many_reads");
         await TallyCampaign.ReadDataAsync(await ReadAsync(otherReader, excess));
-        var audit = (await campaign.Staff.WaitForAuditAsync("metadata")).ToJsonString();
+        var audit = (await campaign.StaffClient.WaitForAuditAsync("metadata")).ToJsonString();
         Assert.Contains(await campaign.GetPublicIdAsync(reader), audit, StringComparison.Ordinal);
         Assert.DoesNotContain(reader, audit, StringComparison.Ordinal);
 
         Task<HttpResponseMessage> ReadAsync(string by, string ticket) =>
-            campaign.Page.GetAsync($"/qrcode/{campaign.Slug}/read-metadata/{by}?certificate={ticket}".ToUri(), Cancel);
+            campaign.AnonymousClient.GetAsync(
+                $"/qrcode/{campaign.Slug}/read-metadata/{by}?certificate={ticket}".ToUri(),
+                Cancel
+            );
     }
 }

@@ -7,7 +7,7 @@ public sealed class PeerTests(SharedApiFactory api)
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Pass_IsSignedValidForTwelveHoursAndOmitsTheReaderSecret()
+    public async Task PeerPass_IsSigned_LastsTwelveHours_AndOmitsTheReaderSecret()
     {
         using var campaign = await api.NewCampaignAsync();
         using var phone = await Peer.OpenAsync(campaign, "Nord");
@@ -33,11 +33,11 @@ public sealed class PeerTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task Pass_ForAnotherPhonesKey_HasADifferentPhoneIdAndExpiresWithItsReader()
+    public async Task PeerPass_ForAnotherPhonesKey_HasADifferentPhoneIdAndExpiresWithItsReader()
     {
         using var campaign = await api.NewCampaignAsync();
         using var phone = await Peer.OpenAsync(campaign, "Nord");
-        var end = (long)TallyCampaign.Now + 600;
+        var end = (long)TallyCampaign.UnixSecondsNow + 600;
         var thief = await campaign.NewReaderAsync(
             new { enable_tallying = true, validity_end = DateTimeOffset.FromUnixTimeSeconds(end) }
         );
@@ -52,7 +52,7 @@ public sealed class PeerTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task Call_ToAPhone_ReachesItOnceAndOnlyInItsCampaign()
+    public async Task LinkCode_IsDeliveredOnceAndOnlyWithinTheCampaign()
     {
         using var campaign = await api.NewCampaignAsync();
         using var other = await api.NewCampaignAsync();
@@ -80,7 +80,7 @@ public sealed class PeerTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task Directory_FloodedByOneReader_StillListsOtherPhonesAndDeliversTheirCalls()
+    public async Task PeerDirectory_FloodedByOneReader_StillServesOtherPhones()
     {
         using var campaign = await api.NewCampaignAsync();
         var doors = new List<Peer>();
@@ -131,13 +131,13 @@ public sealed class PeerTests(SharedApiFactory api)
             .Replace("P256", Convert.ToBase64String(p256.ExportSubjectPublicKeyInfo()))
             .Replace("P384", Convert.ToBase64String(p384.ExportSubjectPublicKeyInfo()));
 
-        var response = await campaign.Page.PostAsync(
+        var response = await campaign.AnonymousClient.PostAsync(
             $"/pointage/{route}?uuid={await campaign.NewReaderAsync()}".ToUri(),
-            TallyCampaign.Json(json.ToString()),
+            TallyCampaign.CreateJsonContent(json.ToString()),
             Cancel
         );
 
-        await TallyCampaign.ShouldRefuseAsync(response, HttpStatusCode.BadRequest, "invalid");
+        await TallyCampaign.AssertErrorAsync(response, HttpStatusCode.BadRequest, "invalid");
     }
 
     [Fact]
@@ -148,7 +148,7 @@ public sealed class PeerTests(SharedApiFactory api)
         using var south = await Peer.OpenLegacyAsync(campaign, "Sud", ReaderDirection.Exit);
         using var carrier = await Peer.OpenAsync(campaign, "Est");
         var ada = await campaign.NewCertificateAsync();
-        var now = TallyCampaign.Now;
+        var now = TallyCampaign.UnixSecondsNow;
         JsonNode[] scans = [north.Sign(ada, now - 10), south.Sign(ada, now - 20, "exit"), north.Sign(ada, now - 30)];
 
         var outcomes = await carrier.RelayAsync([south.Pass, north.Pass], scans);
@@ -158,7 +158,7 @@ public sealed class PeerTests(SharedApiFactory api)
         var log = (
             await campaign.SyncAsync(
                 north.Reader,
-                new { events = new[] { TallyCampaign.Scan(ada, GetEventId(scans[0]), now - 10) } }
+                new { events = new[] { TallyCampaign.CreateScan(ada, GetEventId(scans[0]), now - 10) } }
             )
         )["events"]!.AsArray();
         Assert.Equal(["Nord", "Sud", "Nord"], log.Select(row => (string?)row!["reader_name"]));
@@ -168,7 +168,10 @@ public sealed class PeerTests(SharedApiFactory api)
         var contacts = await WaitForTextAsync(
             async () =>
                 (
-                    await campaign.Page.GetFromJsonAsync<JsonNode>($"/pointage/readers?uuid={north.Reader}", Cancel)
+                    await campaign.AnonymousClient.GetFromJsonAsync<JsonNode>(
+                        $"/pointage/readers?uuid={north.Reader}",
+                        Cancel
+                    )
                 )!.ToJsonString(),
             "Nord"
         );
@@ -176,13 +179,13 @@ public sealed class PeerTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task Relay_ExitOfAnEntryReader_IsRefusedWhateverTheCarriersDirection()
+    public async Task Relay_ExitFromAnEntryReader_IsRefusedWhicheverReaderRelaysIt()
     {
         using var campaign = await api.NewCampaignAsync();
         using var north = await Peer.OpenAsync(campaign, "Nord");
         using var carrier = await Peer.OpenAsync(campaign, "Est", "both");
         var ada = await campaign.NewCertificateAsync();
-        var now = TallyCampaign.Now;
+        var now = TallyCampaign.UnixSecondsNow;
         JsonNode[] scans = [north.Sign(ada, now), north.Sign(ada, now + 1, "exit")];
 
         var outcomes = await carrier.RelayAsync([north.Pass], scans);
@@ -200,7 +203,7 @@ public sealed class PeerTests(SharedApiFactory api)
         using var forger = await Peer.OpenAsync(campaign, "Faux");
         using var stranger = await Peer.OpenAsync(other, "Ailleurs");
         var ada = await campaign.NewCertificateAsync();
-        var now = TallyCampaign.Now;
+        var now = TallyCampaign.UnixSecondsNow;
         var genuine = north.Sign(ada, now - 5);
         var changed = north.Sign(ada, now - 9);
         var ownPass = ParsePayload(north.Pass);
@@ -238,33 +241,33 @@ public sealed class PeerTests(SharedApiFactory api)
     public async Task Relay_ScanOlderThanItsReader_IsClampedToTheReadersCreationTime()
     {
         using var campaign = await api.NewCampaignAsync();
-        var before = TallyCampaign.Now;
+        var before = TallyCampaign.UnixSecondsNow;
         using var north = await Peer.OpenAsync(campaign, "Nord");
 
         await north.RelayAsync([north.Pass], [north.Sign(await campaign.NewCertificateAsync(), 1e9)]);
 
         var logged = Assert.Single((await campaign.SyncAsync(north.Reader, new { }))["events"]!.AsArray())!;
-        Assert.InRange((double)logged["timestamp"]!, before, TallyCampaign.Now);
+        Assert.InRange((double)logged["timestamp"]!, before, TallyCampaign.UnixSecondsNow);
         Assert.Equal((decimal)logged["timestamp"]!, (decimal?)ParsePayload(north.Pass)["notBefore"]);
     }
 
     [Fact]
-    public async Task Reader_WhenEnded_GetsNoPassIsListedAsRevokedAndItsScansWaitUntilReopened()
+    public async Task Reader_WhenEnded_IsExcludedFromPeerPassesAndRelayingUntilReopened()
     {
         using var campaign = await api.NewCampaignAsync();
         using var lost = await Peer.OpenAsync(campaign, "Perdu");
         using var carrier = await Peer.OpenAsync(campaign, "Nord");
         var id = await campaign.GetPublicIdAsync(lost.Reader);
-        var scan = lost.Sign(await campaign.NewCertificateAsync(), TallyCampaign.Now);
+        var scan = lost.Sign(await campaign.NewCertificateAsync(), TallyCampaign.UnixSecondsNow);
 
-        using var ended = await campaign.Staff.PostAsync(
+        using var ended = await campaign.StaffClient.PostAsync(
             $"/api/campaigns/{campaign.Slug}/readers/{id}/end".ToUri(),
             content: null,
             Cancel
         );
         ended.EnsureSuccessStatusCode();
 
-        await TallyCampaign.ShouldRefuseAsync(
+        await TallyCampaign.AssertErrorAsync(
             await PostAsync(campaign, "peers", lost.Reader, new { key = lost.PublicKey }),
             HttpStatusCode.Forbidden,
             "reader_expired"
@@ -278,7 +281,7 @@ public sealed class PeerTests(SharedApiFactory api)
             )
         );
 
-        using var reopened = await campaign.Staff.PostAsync(
+        using var reopened = await campaign.StaffClient.PostAsync(
             $"/api/campaigns/{campaign.Slug}/readers/{id}/reopen".ToUri(),
             content: null,
             Cancel
@@ -290,12 +293,12 @@ public sealed class PeerTests(SharedApiFactory api)
     [Theory]
     [InlineData("peers")]
     [InlineData("relay")]
-    public async Task Reader_WithoutTallying_IsForbidden(string route)
+    public async Task Reader_WithoutCheckInPermission_IsForbidden(string route)
     {
         using var campaign = await api.NewCampaignAsync();
         var reader = await campaign.NewReaderAsync(new { enable_tallying = false });
 
-        await TallyCampaign.ShouldRefuseAsync(
+        await TallyCampaign.AssertErrorAsync(
             await PostAsync(campaign, route, reader, new { }),
             HttpStatusCode.Forbidden,
             "reader_not_tallying"
@@ -325,7 +328,7 @@ public sealed class PeerTests(SharedApiFactory api)
         string route,
         string reader,
         object body
-    ) => campaign.Page.PostAsJsonAsync($"/pointage/{route}?uuid={reader}".ToUri(), body, Cancel);
+    ) => campaign.AnonymousClient.PostAsJsonAsync($"/pointage/{route}?uuid={reader}".ToUri(), body, Cancel);
 
     /// <summary>
     /// A simulated phone with its own reader, a signing key and a peer pass (the credential that phones show each

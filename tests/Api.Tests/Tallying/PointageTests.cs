@@ -13,13 +13,16 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
             await campaign.NewReaderAsync(new { name = "South", enable_tallying = true })
         );
         var (first, second) = (Guid.NewGuid().ToString(), Guid.NewGuid().ToString());
-        var at = TallyCampaign.Now;
+        var at = TallyCampaign.UnixSecondsNow;
 
         var seen = await campaign.SyncAsync(
             north,
-            new { events = new[] { TallyCampaign.Scan(certificate, first, at) } }
+            new { events = new[] { TallyCampaign.CreateScan(certificate, first, at) } }
         );
-        var again = await campaign.SyncAsync(south, new { events = new[] { TallyCampaign.Scan(certificate, second) } });
+        var again = await campaign.SyncAsync(
+            south,
+            new { events = new[] { TallyCampaign.CreateScan(certificate, second) } }
+        );
 
         Assert.Equal("first", (string?)seen["outcomes"]![first]!["outcome"]);
         var outcome = again["outcomes"]![second]!;
@@ -59,26 +62,26 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
             certificate_uuid = certificate.Replace("-", "", StringComparison.Ordinal),
             event_uuid = id,
             sent = 0,
-            timestamp = (long)TallyCampaign.Now,
+            timestamp = (long)TallyCampaign.UnixSecondsNow,
         };
 
         var response = await campaign.SyncAsync(reader, new { events = new[] { scan }, since = 0 });
 
         Assert.Equal(System.Text.Json.JsonValueKind.Number, response["timestamp"]!.GetValueKind());
         var cursor = response["timestamp"]!.ToJsonString();
-        Assert.Equal(TallyCampaign.Now, double.Parse(cursor, CultureInfo.InvariantCulture), tolerance: 60);
+        Assert.Equal(TallyCampaign.UnixSecondsNow, double.Parse(cursor, CultureInfo.InvariantCulture), tolerance: 60);
         Assert.Equal(id, (string?)Assert.Single(response["events"]!.AsArray())!["event"]);
         using var later = await campaign.PostSyncAsync(reader, $$"""{"events":[],"since":{{cursor}}}""");
         Assert.Empty((await TallyCampaign.ReadDataAsync(later))["events"]!.AsArray());
         using var earlier = await campaign.PostSyncAsync(
             reader,
-            $$"""{"events":[],"since":{{(long)TallyCampaign.Now - 100}}}"""
+            $$"""{"events":[],"since":{{(long)TallyCampaign.UnixSecondsNow - 100}}}"""
         );
         Assert.Single((await TallyCampaign.ReadDataAsync(earlier))["events"]!.AsArray());
     }
 
     [Fact]
-    public async Task Sync_RepeatedOnTheOtherRoute_ReturnsTheSameOutcome()
+    public async Task Sync_SameScanOnTheTallyAndPointageRoutes_ReturnsTheSameOutcome()
     {
         using var campaign = await api.NewCampaignAsync();
         var (certificate, reader) = (await campaign.NewCertificateAsync(), await campaign.NewReaderAsync());
@@ -86,9 +89,9 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
         var body = $$"""{"events":[{"certificate":"{{certificate}}","event":"{{id}}","timestamp":1.5}]}""";
 
         var response = await TallyCampaign.ReadDataAsync(
-            await campaign.Page.PostAsync(
+            await campaign.AnonymousClient.PostAsync(
                 $"/qrcode/{campaign.Slug}/tally/{reader}".ToUri(),
-                TallyCampaign.Json(body),
+                TallyCampaign.CreateJsonContent(body),
                 TestContext.Current.CancellationToken
             )
         );
@@ -121,7 +124,7 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
 
         var response = await campaign.SyncAsync(
             reader,
-            new { events = scans.Select(s => TallyCampaign.Scan(s.Certificate, s.Id, s.At)).ToArray() }
+            new { events = scans.Select(s => TallyCampaign.CreateScan(s.Certificate, s.Id, s.At)).ToArray() }
         );
 
         Assert.All(scans, scan => Assert.Equal(scan.Outcome, (string?)response["outcomes"]![scan.Id]!["outcome"]));
@@ -129,14 +132,16 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
             scans.Select(s => s.Id).Order(StringComparer.Ordinal),
             response["events"]!.AsArray().Select(e => (string)e!["event"]!).Order(StringComparer.Ordinal)
         );
-        Assert.All(response["events"]!.AsArray(), e => Assert.True((double)e!["timestamp"]! <= TallyCampaign.Now + 1));
+        Assert.All(response["events"]!.AsArray(), e =>
+            Assert.True((double)e!["timestamp"]! <= TallyCampaign.UnixSecondsNow + 1)
+        );
     }
 
     [Theory]
     [InlineData(1, 100)]
     [InlineData(4, 400)]
     [InlineData(50, 1_000)]
-    public void FirstBatch_OfManyScans_HasAtMostAHundredPerCertificate(int certificates, int expected)
+    public void GetNextBatch_ReturnsAtMostAHundredScansPerCertificate(int certificates, int expected)
     {
         var ids = Enumerable.Range(0, certificates).Select(_ => Guid.NewGuid()).ToList();
         var scans = Enumerable
@@ -159,7 +164,7 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
         var ids = Enumerable.Range(0, 10_000).Select(_ => Guid.NewGuid().ToString()).ToList();
         // The first 250 scans are of one code, as if it had been left in front of the camera.
         var events = ids.Select(
-                (id, i) => TallyCampaign.Scan(certificates[i < 250 ? 0 : i % certificates.Length], id, at: 1_000)
+                (id, i) => TallyCampaign.CreateScan(certificates[i < 250 ? 0 : i % certificates.Length], id, at: 1_000)
             )
             .ToArray();
 
@@ -221,10 +226,10 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
     [InlineData("{\"limit\":0}", "invalid")]
     [InlineData("{\"limit\":1001}", "invalid")]
     [InlineData("{\"a\":[[[[[[[[[[]]]]]]]]]]}", "invalid")]
-    public async Task Sync_InvalidBody_IsRefusedInTheEnvelope(string body, string code)
+    public async Task Sync_WithAnInvalidBody_ReturnsAJsonError(string body, string code)
     {
         using var campaign = await api.NewCampaignAsync();
-        await TallyCampaign.ShouldRefuseAsync(
+        await TallyCampaign.AssertErrorAsync(
             await campaign.PostSyncAsync(await campaign.NewReaderAsync(), body),
             HttpStatusCode.BadRequest,
             code
@@ -232,11 +237,11 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
     }
 
     [Fact]
-    public async Task Sync_TooLarge_IsRefusedInTheEnvelope()
+    public async Task Sync_WithAnOversizedBody_ReturnsAJsonError()
     {
         using var campaign = await api.NewCampaignAsync();
         var reader = await campaign.NewReaderAsync();
-        await TallyCampaign.ShouldRefuseAsync(
+        await TallyCampaign.AssertErrorAsync(
             await campaign.PostSyncAsync(reader, new string(' ', 9 << 20)),
             HttpStatusCode.RequestEntityTooLarge,
             "too_large"
@@ -248,7 +253,7 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
                 10_001
             )
         );
-        await TallyCampaign.ShouldRefuseAsync(
+        await TallyCampaign.AssertErrorAsync(
             await campaign.PostSyncAsync(reader, $$"""{"events":[{{events}}]}"""),
             HttpStatusCode.BadRequest,
             "invalid"
@@ -256,7 +261,7 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
     }
 
     [Fact]
-    public async Task Sync_UnauthorizedReader_IsRefusedInTheEnvelope()
+    public async Task Sync_FromAnUnauthorizedReader_ReturnsAJsonError()
     {
         using var campaign = await api.NewCampaignAsync();
         var nonTallying = await campaign.NewReaderAsync(new { name = "Silent" });
@@ -265,49 +270,52 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
         );
         var early = await campaign.NewReaderAsync(new { enable_tallying = true, validity_start = "2200-01-01" });
 
-        await TallyCampaign.ShouldRefuseAsync(
+        await TallyCampaign.AssertErrorAsync(
             await campaign.PostSyncAsync(Guid.NewGuid().ToString(), "{}"),
             HttpStatusCode.NotFound,
             "reader_unknown"
         );
-        await TallyCampaign.ShouldRefuseAsync(
+        await TallyCampaign.AssertErrorAsync(
             await campaign.PostSyncAsync("x", "{}"),
             HttpStatusCode.NotFound,
             "reader_unknown"
         );
-        await TallyCampaign.ShouldRefuseAsync(
+        await TallyCampaign.AssertErrorAsync(
             await campaign.PostSyncAsync(nonTallying, "{}"),
             HttpStatusCode.Forbidden,
             "reader_not_tallying"
         );
-        await TallyCampaign.ShouldRefuseAsync(
+        await TallyCampaign.AssertErrorAsync(
             await campaign.PostSyncAsync(expired, "{}"),
             HttpStatusCode.Forbidden,
             "reader_expired"
         );
-        await TallyCampaign.ShouldRefuseAsync(
+        await TallyCampaign.AssertErrorAsync(
             await campaign.PostSyncAsync(early, "{}"),
             HttpStatusCode.Forbidden,
             "reader_early"
         );
-        await TallyCampaign.ShouldRefuseAsync(
-            await campaign.Page.GetAsync(
+        await TallyCampaign.AssertErrorAsync(
+            await campaign.AnonymousClient.GetAsync(
                 $"/pointage/configuration?uuid={expired}".ToUri(),
                 TestContext.Current.CancellationToken
             ),
             HttpStatusCode.Forbidden,
             "reader_expired"
         );
-        await TallyCampaign.ShouldRefuseAsync(
-            await campaign.Page.GetAsync(
+        await TallyCampaign.AssertErrorAsync(
+            await campaign.AnonymousClient.GetAsync(
                 $"/pointage/certificates?uuid={early}".ToUri(),
                 TestContext.Current.CancellationToken
             ),
             HttpStatusCode.Forbidden,
             "reader_early"
         );
-        await TallyCampaign.ShouldRefuseAsync(
-            await campaign.Page.GetAsync("/pointage/configuration".ToUri(), TestContext.Current.CancellationToken),
+        await TallyCampaign.AssertErrorAsync(
+            await campaign.AnonymousClient.GetAsync(
+                "/pointage/configuration".ToUri(),
+                TestContext.Current.CancellationToken
+            ),
             HttpStatusCode.NotFound,
             "reader_unknown"
         );
@@ -327,7 +335,7 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
             }
         );
 
-        using var response = await campaign.Page.GetAsync(
+        using var response = await campaign.AnonymousClient.GetAsync(
             $"/pointage/configuration?uuid={reader}".ToUri(),
             TestContext.Current.CancellationToken
         );
@@ -346,7 +354,7 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
                 ((string)configuration["keys"]![0]!["kid"]!).Length
             )
         );
-        Assert.Equal(TallyCampaign.Now, (double)configuration["now"]!, tolerance: 60);
+        Assert.Equal(TallyCampaign.UnixSecondsNow, (double)configuration["now"]!, tolerance: 60);
     }
 
     [Fact]
@@ -390,8 +398,8 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
             )
         );
         Assert.Equal("Grace", (string?)(await GetAsync(roster, ""))["certificates"]![0]!["data"]!["name"]);
-        await TallyCampaign.ShouldRefuseAsync(
-            await campaign.Page.GetAsync(
+        await TallyCampaign.AssertErrorAsync(
+            await campaign.AnonymousClient.GetAsync(
                 $"/pointage/certificates?uuid={plain}&cursor=x".ToUri(),
                 TestContext.Current.CancellationToken
             ),
@@ -401,7 +409,7 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
 
         async Task<JsonNode> GetAsync(string reader, string query) =>
             await TallyCampaign.ReadDataAsync(
-                await campaign.Page.GetAsync(
+                await campaign.AnonymousClient.GetAsync(
                     $"/pointage/certificates?uuid={reader}{query}".ToUri(),
                     TestContext.Current.CancellationToken
                 )
@@ -409,14 +417,14 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
     }
 
     [Fact]
-    public async Task Code_Typed_FindsItsCertificate()
+    public async Task ShortCode_FindsItsCertificate()
     {
         using var campaign = await api.NewCampaignAsync();
         var (certificate, reader) = (await campaign.NewCertificateAsync(), await campaign.NewReaderAsync());
-        var (code, _) = await campaign.GetLinksAsync(certificate);
+        var (code, _) = await campaign.GetShortCodeAndQrUrlAsync(certificate);
 
         var found = await TallyCampaign.ReadDataAsync(
-            await campaign.Page.GetAsync(
+            await campaign.AnonymousClient.GetAsync(
                 $"/pointage/code/{code.ToLowerInvariant()}?uuid={reader}".ToUri(),
                 TestContext.Current.CancellationToken
             )
@@ -426,24 +434,24 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
             (certificate, "Ada", false),
             ((string)found["certificate"]!, (string)found["data"]!["name"]!, (bool)found["revoked"]!)
         );
-        await TallyCampaign.ShouldRefuseAsync(
-            await campaign.Page.GetAsync(
+        await TallyCampaign.AssertErrorAsync(
+            await campaign.AnonymousClient.GetAsync(
                 $"/pointage/code/00000000?uuid={reader}".ToUri(),
                 TestContext.Current.CancellationToken
             ),
             HttpStatusCode.NotFound,
             "code_unknown"
         );
-        await TallyCampaign.ShouldRefuseAsync(
-            await campaign.Page.GetAsync(
+        await TallyCampaign.AssertErrorAsync(
+            await campaign.AnonymousClient.GetAsync(
                 $"/pointage/code/U?uuid={reader}".ToUri(),
                 TestContext.Current.CancellationToken
             ),
             HttpStatusCode.NotFound,
             "code_unknown"
         );
-        await TallyCampaign.ShouldRefuseAsync(
-            await campaign.Page.GetAsync(
+        await TallyCampaign.AssertErrorAsync(
+            await campaign.AnonymousClient.GetAsync(
                 $"/pointage/code/{code}?uuid={Guid.NewGuid()}".ToUri(),
                 TestContext.Current.CancellationToken
             ),
@@ -466,24 +474,24 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
         var metadata = await TallyCampaign.ReadDataAsync(await GetAsync(campaign.Slug, reader, certificate));
 
         Assert.Equal("""{"seat":"12"}""", metadata.ToJsonString());
-        await TallyCampaign.ShouldRefuseAsync(
+        await TallyCampaign.AssertErrorAsync(
             await GetAsync(campaign.Slug, reader, foreign),
             HttpStatusCode.NotFound,
             "certificate_unknown"
         );
-        await TallyCampaign.ShouldRefuseAsync(
+        await TallyCampaign.AssertErrorAsync(
             await GetAsync(campaign.Slug, reader, "x"),
             HttpStatusCode.NotFound,
             "certificate_unknown"
         );
-        await TallyCampaign.ShouldRefuseAsync(
+        await TallyCampaign.AssertErrorAsync(
             await GetAsync(other.Slug, reader, foreign),
             HttpStatusCode.NotFound,
             "reader_unknown"
         );
 
         Task<HttpResponseMessage> GetAsync(string slug, string by, string of) =>
-            campaign.Page.GetAsync(
+            campaign.AnonymousClient.GetAsync(
                 $"/qrcode/{slug}/read-metadata/{by}?certificate={of}".ToUri(),
                 TestContext.Current.CancellationToken
             );

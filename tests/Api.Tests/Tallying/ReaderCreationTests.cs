@@ -3,22 +3,26 @@ namespace Actors.Api.Tests.Tallying;
 /// <summary>Tests that a scan cannot be backdated to before its reader was created.</summary>
 public sealed class ReaderCreationTests(SharedApiFactory api)
 {
-    private const double In2001 = 1e9;
+    private const double UnixTimeIn2001 = 1e9;
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task Sync_NewReaderBackdatesAScan_DoesNotBecomeTheFirst(bool byClockOffset)
+    public async Task Sync_ScanBackdatedByANewReader_DoesNotBecomeTheFirstScan(bool byClockOffset)
     {
         using var campaign = await api.NewCampaignAsync();
         var ticket = await campaign.NewCertificateAsync();
         var (honest, backdated) = (Guid.NewGuid().ToString(), Guid.NewGuid().ToString());
         var door = await campaign.NewReaderAsync();
-        await campaign.SyncAsync(door, new { events = new[] { TallyCampaign.Scan(ticket, honest) } });
-        var scan = TallyCampaign.Scan(ticket, backdated, byClockOffset ? TallyCampaign.Now : In2001);
-        var now = byClockOffset ? TallyCampaign.Now + 8e8 : TallyCampaign.Now;
+        await campaign.SyncAsync(door, new { events = new[] { TallyCampaign.CreateScan(ticket, honest) } });
+        var scan = TallyCampaign.CreateScan(
+            ticket,
+            backdated,
+            byClockOffset ? TallyCampaign.UnixSecondsNow : UnixTimeIn2001
+        );
+        var now = byClockOffset ? TallyCampaign.UnixSecondsNow + 8e8 : TallyCampaign.UnixSecondsNow;
 
         var response = await campaign.SyncAsync(await campaign.NewReaderAsync(), new { events = new[] { scan }, now });
 
@@ -29,24 +33,24 @@ public sealed class ReaderCreationTests(SharedApiFactory api)
     public async Task SaveReader_Again_KeepsTheCreationTime()
     {
         using var campaign = await api.NewCampaignAsync();
-        var before = TallyCampaign.Now;
+        var before = TallyCampaign.UnixSecondsNow;
         var reader = await campaign.NewReaderAsync();
-        var after = TallyCampaign.Now;
+        var after = TallyCampaign.UnixSecondsNow;
 
-        await SaveAgainAsync(campaign, reader);
+        await SaveReaderAgainAsync(campaign, reader);
 
         Assert.InRange(await TimeOfBackdatedScanAsync(campaign, reader), before, after);
     }
 
     [Fact]
-    public async Task SaveReader_StoredWithoutACreationTime_GetsNoLimit()
+    public async Task SaveReader_WithoutACreationTime_CanStillBackdateScans()
     {
         using var campaign = await api.NewCampaignAsync();
         var reader = await campaign.NewLegacyReaderAsync();
 
-        await SaveAgainAsync(campaign, reader);
+        await SaveReaderAgainAsync(campaign, reader);
 
-        Assert.Equal(In2001, await TimeOfBackdatedScanAsync(campaign, reader));
+        Assert.Equal(UnixTimeIn2001, await TimeOfBackdatedScanAsync(campaign, reader));
     }
 
     [Fact]
@@ -54,21 +58,21 @@ public sealed class ReaderCreationTests(SharedApiFactory api)
     {
         using var campaign = await api.NewCampaignAsync();
         var lost = await campaign.NewLegacyReaderAsync();
-        var before = TallyCampaign.Now;
+        var before = TallyCampaign.UnixSecondsNow;
 
-        using var replaced = await campaign.Staff.PostAsync(
+        using var replaced = await campaign.StaffClient.PostAsync(
             $"/api/campaigns/{campaign.Slug}/readers/{lost}/replace".ToUri(),
             content: null,
             Cancel
         );
 
         var reader = new Uri((string)(await replaced.ReadJsonAsync())["url"]!).Segments[^1];
-        Assert.InRange(await TimeOfBackdatedScanAsync(campaign, reader), before, TallyCampaign.Now);
+        Assert.InRange(await TimeOfBackdatedScanAsync(campaign, reader), before, TallyCampaign.UnixSecondsNow);
     }
 
-    private static async Task SaveAgainAsync(TallyCampaign campaign, string reader) =>
+    private static async Task SaveReaderAgainAsync(TallyCampaign campaign, string reader) =>
         await TallyCampaign.ReadDataAsync(
-            await campaign.Staff.PostAsJsonAsync(
+            await campaign.StaffClient.PostAsJsonAsync(
                 $"/qrcode/{campaign.Slug}/save-reader/{reader}",
                 new { enable_tallying = true },
                 Cancel
@@ -77,7 +81,7 @@ public sealed class ReaderCreationTests(SharedApiFactory api)
 
     private static async Task<double> TimeOfBackdatedScanAsync(TallyCampaign campaign, string reader)
     {
-        var scan = TallyCampaign.Scan(await campaign.NewCertificateAsync(), at: In2001);
+        var scan = TallyCampaign.CreateScan(await campaign.NewCertificateAsync(), at: UnixTimeIn2001);
         var response = await campaign.SyncAsync(reader, new { events = new[] { scan } });
         return (double)Assert.Single(response["events"]!.AsArray())!["timestamp"]!;
     }

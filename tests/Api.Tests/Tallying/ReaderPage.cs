@@ -13,7 +13,7 @@ internal sealed class ReaderPage : IAsyncDisposable
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     /// <summary>Connects to the readers' hub and waits until the connection is subscribed to live updates.</summary>
-    public static async Task<ReaderPage> OpenAsync(TallyApi api, string reader)
+    public static async Task<ReaderPage> ConnectAsync(TallyApi api, string reader)
     {
         var page = new ReaderPage(
             await HubClient.ConnectAsync(
@@ -43,7 +43,7 @@ internal sealed class ReaderPage : IAsyncDisposable
     }
 
     /// <summary>Returns the next push for the given method. Other pushes are buffered for later calls.</summary>
-    public async Task<JsonNode> NextAsync(string method)
+    public async Task<JsonNode> WaitForPushAsync(string method)
     {
         if (_buffered.Find(push => push.Method == method) is { } buffered)
         {

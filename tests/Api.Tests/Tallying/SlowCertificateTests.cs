@@ -55,7 +55,7 @@ public sealed class SlowCertificateTests
         {
             var data = await PostAsync(
                 $"/pointage/?uuid={reader}",
-                new { events = new[] { TallyCampaign.Scan(certificate) } }
+                new { events = new[] { TallyCampaign.CreateScan(certificate) } }
             );
             return (string?)data["outcomes"]!.AsObject().Single().Value!["outcome"];
         }

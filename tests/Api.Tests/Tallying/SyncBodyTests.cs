@@ -9,7 +9,7 @@ namespace Actors.Api.Tests.Tallying;
 [SuppressMessage("Security", "CA5394", Justification = "Seeded, so that a failure can be repeated.")]
 public sealed class SyncBodyTests
 {
-    private const string Good = """
+    private const string ValidBody = """
         {"events":[{"certificate":"00112233-4455-6677-8899-aabbccddeeff","event":"ffeeddccbbaa99887766554433221100","timestamp":1706137620.5,"type":"seen"},
         {"certificate_uuid":"00112233-4455-6677-8899-aabbccddeeff","event_uuid":"ffeeddcc-bbaa-9988-7766-554433221101","sent":0,"timestamp":1e9}],
         "since":"p9zxyw1a","now":1706137621.25,"limit":100,"more":true}
@@ -18,7 +18,7 @@ public sealed class SyncBodyTests
     [Fact]
     public void TryParse_CurrentAndLegacyFieldNames_AreRead()
     {
-        Assert.True(SyncBody.TryParse(Bytes(Encoding.UTF8.GetBytes(Good)), out var request, out _));
+        Assert.True(SyncBody.TryParse(ToSequence(Encoding.UTF8.GetBytes(ValidBody)), out var request, out _));
         Assert.Equal([1706137620.5m, 1_000_000_000m], request.Scans.Select(scan => Times.ToSeconds(scan.ReaderTime)));
         Assert.Equal((100, true, false), (request.Limit, request.More, request.NumericCursor));
         Assert.Equal(1706137621.25m, Times.ToSeconds(request.ReaderNow!.Value));
@@ -28,12 +28,12 @@ public sealed class SyncBodyTests
     public void TryParse_FuzzedBodies_ReturnsARequestOrAnError()
     {
         var random = new Random(4);
-        var good = Encoding.UTF8.GetBytes(Good);
+        var good = Encoding.UTF8.GetBytes(ValidBody);
         var read = 0;
         for (var i = 0; i < 200_000; i++)
         {
-            var body = Damage(random, good);
-            if (SyncBody.TryParse(Bytes(body), out var request, out var error))
+            var body = Corrupt(random, good);
+            if (SyncBody.TryParse(ToSequence(body), out var request, out var error))
             {
                 read++;
                 Assert.InRange(request.Limit, 1, SyncRequest.MaxLimit);
@@ -75,7 +75,7 @@ public sealed class SyncBodyTests
     public void TryParse_InvalidCursors_AreRejected(string text) => Assert.False(Cursors.TryParse(text, out _));
 
     [Fact]
-    public void Format_AnyPosition_IsReadBack()
+    public void Cursor_ForAnyLogPosition_RoundTrips()
     {
         var random = new Random(5);
         for (var i = 0; i < 10_000; i++)
@@ -117,7 +117,7 @@ public sealed class SyncBodyTests
     public void TryParse_InvalidTimes_AreRejected(string text) =>
         Assert.False(Times.TryParse(text, TimeZoneInfo.Utc, out _));
 
-    private static byte[] Damage(Random random, byte[] good)
+    private static byte[] Corrupt(Random random, byte[] good)
     {
         const string Pieces = "{}[]\":,\\0123456789.eE+-unltrfasd \u00e9\ud83d\ude00\0";
         var pieces = Encoding.UTF8.GetBytes(Pieces);
@@ -148,5 +148,5 @@ public sealed class SyncBodyTests
         return [.. body];
     }
 
-    private static ReadOnlySequence<byte> Bytes(byte[] bytes) => new(bytes);
+    private static ReadOnlySequence<byte> ToSequence(byte[] bytes) => new(bytes);
 }

@@ -7,7 +7,7 @@ public class TallyApi : ApiFactory
     public async Task<TallyCampaign> NewCampaignAsync()
     {
         var campaign = new TallyCampaign(this, $"c{Guid.NewGuid():N}");
-        using var response = await campaign.Staff.PutAsJsonAsync(
+        using var response = await campaign.StaffClient.PutAsJsonAsync(
             $"/api/campaigns/{campaign.Slug}".ToUri(),
             new { name = "The fair" },
             TestContext.Current.CancellationToken
@@ -19,12 +19,12 @@ public class TallyApi : ApiFactory
     /// <summary>Creates a client whose token has the given scopes.</summary>
     public async Task<HttpClient> CreateClientWithScopesAsync(params string[] scopes)
     {
-        using var admin = CreateClientWith();
+        using var admin = CreateClientWithToken();
         using var response = await admin.PostAsJsonAsync(
             "/api/tokens".ToUri(),
             new { name = "test", scopes },
             TestContext.Current.CancellationToken
         );
-        return CreateClientWith((string)(await response.ReadJsonAsync())["token"]!);
+        return CreateClientWithToken((string)(await response.ReadJsonAsync())["token"]!);
     }
 }

@@ -8,17 +8,17 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
 {
     public string Slug { get; } = slug;
 
-    public HttpClient Staff { get; } = api.CreateClientWith();
+    public HttpClient StaffClient { get; } = api.CreateClientWithToken();
 
     /// <summary>A client without a token, like a reader page.</summary>
-    public HttpClient Page { get; } = api.CreateClient();
+    public HttpClient AnonymousClient { get; } = api.CreateClient();
 
-    public static double Now => (TimeProvider.System.GetUtcNow() - DateTimeOffset.UnixEpoch).TotalSeconds;
+    public static double UnixSecondsNow => (TimeProvider.System.GetUtcNow() - DateTimeOffset.UnixEpoch).TotalSeconds;
 
     public async Task<string> NewCertificateAsync(object? body = null)
     {
         body ??= new { data = new { name = "Ada" }, metadata = new { seat = "12", diet = "none" } };
-        var response = await Staff.PostAsJsonAsync(
+        var response = await StaffClient.PostAsJsonAsync(
             $"/qrcode/{Slug}/save-certificate/".ToUri(),
             body,
             TestContext.Current.CancellationToken
@@ -35,7 +35,7 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
             readable_metadatas = "seat, none",
             enable_tallying = true,
         };
-        var response = await Staff.PostAsJsonAsync(
+        var response = await StaffClient.PostAsJsonAsync(
             $"/qrcode/{Slug}/save-reader/".ToUri(),
             body,
             TestContext.Current.CancellationToken
@@ -63,9 +63,9 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
     }
 
     /// <summary>Returns a certificate's short code and the URL of its QR code, as staff see them.</summary>
-    public async Task<(string Code, Uri Picture)> GetLinksAsync(string certificate)
+    public async Task<(string Code, Uri Picture)> GetShortCodeAndQrUrlAsync(string certificate)
     {
-        using var response = await Staff.GetAsync(
+        using var response = await StaffClient.GetAsync(
             $"/api/campaigns/{Slug}/certificates/{certificate}".ToUri(),
             TestContext.Current.CancellationToken
         );
@@ -76,7 +76,7 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
     /// <summary>Returns the public ID by which other readers identify a reader.</summary>
     public async Task<string> GetPublicIdAsync(string reader)
     {
-        using var response = await Page.GetAsync(
+        using var response = await AnonymousClient.GetAsync(
             $"/pointage/configuration?uuid={reader}".ToUri(),
             TestContext.Current.CancellationToken
         );
@@ -85,7 +85,7 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
 
     public async Task RevokeAsync(string certificate)
     {
-        using var response = await Staff.PostAsync(
+        using var response = await StaffClient.PostAsync(
             $"/api/campaigns/{Slug}/certificates/{certificate}/revoke".ToUri(),
             content: null,
             TestContext.Current.CancellationToken
@@ -94,22 +94,30 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
     }
 
     public Task<HttpResponseMessage> PostSyncAsync(string reader, string json) =>
-        Page.PostAsync($"/pointage/?uuid={reader}".ToUri(), Json(json), TestContext.Current.CancellationToken);
+        AnonymousClient.PostAsync(
+            $"/pointage/?uuid={reader}".ToUri(),
+            CreateJsonContent(json),
+            TestContext.Current.CancellationToken
+        );
 
     public async Task<JsonNode> SyncAsync(string reader, object body) =>
         await ReadDataAsync(
-            await Page.PostAsJsonAsync($"/pointage/?uuid={reader}".ToUri(), body, TestContext.Current.CancellationToken)
+            await AnonymousClient.PostAsJsonAsync(
+                $"/pointage/?uuid={reader}".ToUri(),
+                body,
+                TestContext.Current.CancellationToken
+            )
         );
 
-    public static object Scan(string certificate, string? id = null, double? at = null) =>
+    public static object CreateScan(string certificate, string? id = null, double? at = null) =>
         new
         {
             certificate,
             @event = id ?? Guid.NewGuid().ToString(),
-            timestamp = at ?? Now,
+            timestamp = at ?? UnixSecondsNow,
         };
 
-    public static StringContent Json(string json, string type = "application/json") =>
+    public static StringContent CreateJsonContent(string json, string type = "application/json") =>
         new(json, Encoding.UTF8, MediaTypeHeaderValue.Parse(type));
 
     /// <summary>
@@ -130,7 +138,7 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
     /// <summary>
     /// Asserts that the response has the given HTTP status, and that its JSON body has the given error code.
     /// </summary>
-    public static async Task ShouldRefuseAsync(HttpResponseMessage response, HttpStatusCode status, string code)
+    public static async Task AssertErrorAsync(HttpResponseMessage response, HttpStatusCode status, string code)
     {
         using (response)
         {
@@ -147,7 +155,7 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
 
     public void Dispose()
     {
-        Staff.Dispose();
-        Page.Dispose();
+        StaffClient.Dispose();
+        AnonymousClient.Dispose();
     }
 }

@@ -9,16 +9,16 @@ namespace Actors.Api.Tests.Tallying;
 /// </summary>
 public sealed class TicketTests(SharedApiFactory api)
 {
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task ReaderLink_WithAListedUuid_CannotFetchTheTicket()
+    public async Task Reader_ThatKnowsACertificatesUuid_CannotFetchTheTicket()
     {
         using var campaign = await api.NewCampaignAsync();
         var certificate = await campaign.NewCertificateAsync();
         var reader = await campaign.NewReaderAsync(new { enable_tallying = true, offline_roster = true });
         var listed = await TallyCampaign.ReadDataAsync(
-            await campaign.Page.GetAsync($"/pointage/certificates?uuid={reader}".ToUri(), Stop)
+            await campaign.AnonymousClient.GetAsync($"/pointage/certificates?uuid={reader}".ToUri(), Cancel)
         );
         var uuid = (string)listed["certificates"]!.AsArray().Single()!["certificate"]!;
         Assert.Equal(certificate, uuid);
@@ -36,16 +36,22 @@ public sealed class TicketTests(SharedApiFactory api)
                 ]
         )
         {
-            await TallyCampaign.ShouldRefuseAsync(
-                await campaign.Page.GetAsync($"/qrcode/{campaign.Slug}/get-qrcode/{uuid}{query}".ToUri(), Stop),
+            await TallyCampaign.AssertErrorAsync(
+                await campaign.AnonymousClient.GetAsync(
+                    $"/qrcode/{campaign.Slug}/get-qrcode/{uuid}{query}".ToUri(),
+                    Cancel
+                ),
                 HttpStatusCode.Unauthorized,
                 "unauthenticated"
             );
         }
 
         // Short codes used to be a hash of the UUID. Such a code must no longer work.
-        await TallyCampaign.ShouldRefuseAsync(
-            await campaign.Page.GetAsync($"/pointage/code/{HashedCode(Guid.Parse(uuid))}?uuid={reader}".ToUri(), Stop),
+        await TallyCampaign.AssertErrorAsync(
+            await campaign.AnonymousClient.GetAsync(
+                $"/pointage/code/{ComputeLegacyShortCode(Guid.Parse(uuid))}?uuid={reader}".ToUri(),
+                Cancel
+            ),
             HttpStatusCode.NotFound,
             "code_unknown"
         );
@@ -60,20 +66,27 @@ public sealed class TicketTests(SharedApiFactory api)
             await campaign.NewReaderAsync(),
             await campaign.NewReaderAsync()
         );
-        await using var page = await ReaderPage.OpenAsync(api, reader);
-        var scan = TallyCampaign.Scan(certificate, at: TallyCampaign.Now - 60);
+        await using var page = await ReaderPage.ConnectAsync(api, reader);
+        var scan = TallyCampaign.CreateScan(certificate, at: TallyCampaign.UnixSecondsNow - 60);
         await campaign.SyncAsync(other, new { events = new[] { scan }, since = 0 });
         var received = new StringBuilder();
-        received.AppendLine((await page.NextAsync("Events")).ToJsonString());
+        received.AppendLine((await page.WaitForPushAsync("Events")).ToJsonString());
         received.AppendLine(
             (
-                await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.Scan(certificate) }, since = "" })
+                await campaign.SyncAsync(
+                    reader,
+                    new { events = new[] { TallyCampaign.CreateScan(certificate) }, since = "" }
+                )
             ).ToJsonString()
         );
-        received.AppendLine((await page.CallAsync("Scan", TallyCampaign.Scan(certificate))).Result!.ToJsonString());
+        received.AppendLine(
+            (await page.CallAsync("Scan", TallyCampaign.CreateScan(certificate))).Result!.ToJsonString()
+        );
         foreach (var path in (string[])["readers", "certificates", "configuration"])
         {
-            received.AppendLine(await campaign.Page.GetStringAsync($"/pointage/{path}?uuid={reader}".ToUri(), Stop));
+            received.AppendLine(
+                await campaign.AnonymousClient.GetStringAsync($"/pointage/{path}?uuid={reader}".ToUri(), Cancel)
+            );
         }
 
         Assert.Contains("\"first\"", received.ToString(), StringComparison.Ordinal);
@@ -85,7 +98,7 @@ public sealed class TicketTests(SharedApiFactory api)
         {
             Assert.DoesNotContain(
                 other,
-                await watcher.GetStringAsync($"/api/campaigns/{campaign.Slug}/{path}".ToUri(), Stop),
+                await watcher.GetStringAsync($"/api/campaigns/{campaign.Slug}/{path}".ToUri(), Cancel),
                 StringComparison.OrdinalIgnoreCase
             );
         }
@@ -101,7 +114,7 @@ public sealed class TicketTests(SharedApiFactory api)
         var address = (string)saved["qrcode_url"]!;
         Assert.Equal(address, (string)again["qrcode_url"]!);
 
-        using var picture = await campaign.Page.GetAsync(address.ToUri(), Stop);
+        using var picture = await campaign.AnonymousClient.GetAsync(address.ToUri(), Cancel);
         Assert.Equal(
             (HttpStatusCode.OK, "image/png"),
             (picture.StatusCode, picture.Content.Headers.ContentType?.MediaType)
@@ -118,7 +131,7 @@ public sealed class TicketTests(SharedApiFactory api)
                 ]
         )
         {
-            using var refused = await campaign.Page.GetAsync(path.ToUri(), Stop);
+            using var refused = await campaign.AnonymousClient.GetAsync(path.ToUri(), Cancel);
             Assert.Equal(HttpStatusCode.Unauthorized, refused.StatusCode);
         }
     }
@@ -131,15 +144,15 @@ public sealed class TicketTests(SharedApiFactory api)
         var path = $"/qrcode/{campaign.Slug}/get-qrcode/{certificate}".ToUri();
         using var writer = await api.CreateClientWithScopesAsync("tally.write");
         using var watcher = await api.CreateClientWithScopesAsync("tally.read");
-        using var seen = await writer.GetAsync(path, Stop);
+        using var seen = await writer.GetAsync(path, Cancel);
         Assert.Equal(HttpStatusCode.OK, seen.StatusCode);
-        using var refused = await watcher.GetAsync(path, Stop);
+        using var refused = await watcher.GetAsync(path, Cancel);
         Assert.Equal(HttpStatusCode.Forbidden, refused.StatusCode);
 
         var shown = (
             await watcher.GetFromJsonAsync<JsonObject>(
                 $"/api/campaigns/{campaign.Slug}/certificates/{certificate}".ToUri(),
-                Stop
+                Cancel
             )
         )!;
         Assert.Equal((null, null), ((string?)shown["code"], (string?)shown["qrcodeUrl"]));
@@ -148,14 +161,14 @@ public sealed class TicketTests(SharedApiFactory api)
     private static async Task<JsonObject> SaveAsync(TallyCampaign campaign, Guid uuid, string name) =>
         (JsonObject)
             await TallyCampaign.ReadDataAsync(
-                await campaign.Staff.PostAsync(
+                await campaign.StaffClient.PostAsync(
                     $"/qrcode/{campaign.Slug}/save-certificate/{uuid}".ToUri(),
-                    TallyCampaign.Json($$$"""{"data":{"name":"{{{name}}}"}}"""),
-                    Stop
+                    TallyCampaign.CreateJsonContent($$$"""{"data":{"name":"{{{name}}}"}}"""),
+                    Cancel
                 )
             );
 
-    private static string HashedCode(Guid certificate)
+    private static string ComputeLegacyShortCode(Guid certificate)
     {
         const string Alphabet = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
         var bits =

@@ -17,7 +17,7 @@ public sealed class WebhookRouteTests(PushApi api)
         "it@example.org"
     );
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("http://example.org/")]
@@ -32,7 +32,7 @@ public sealed class WebhookRouteTests(PushApi api)
         AssertCreateRejectedAsync(s_body with { Url = url }, HttpStatusCode.BadRequest, "address_refused");
 
     [Fact]
-    public async Task Create_WithWrongValues_IsRefused()
+    public async Task Create_WithInvalidValues_IsRefused()
     {
         WebhookBody[] bodies =
         [
@@ -114,7 +114,7 @@ public sealed class WebhookRouteTests(PushApi api)
         {
             Content = body is null ? null : JsonContent.Create(body),
         };
-        using var response = await api.Portal.SendAsync(request, Stop);
+        using var response = await api.Portal.SendAsync(request, Cancel);
         return response.StatusCode is HttpStatusCode.NoContent ? new JsonObject() : await response.ReadJsonAsync();
     }
 }

@@ -5,10 +5,10 @@ namespace Actors.Browser.Tests.Administration;
 public sealed class AccessConsoleTests
 {
     [Fact]
-    public async Task Task16_Token_IsCreatedAndShowsItsLastUse_AndRevokingItSignsOutItsOpenPage()
+    public async Task Token_IsCreatedAndShowsItsLastUse_AndRevokingItSignsOutItsOpenPage()
     {
         await using var api = await TestApi.StartAsync();
-        await using var desk = await Desk.OpenAsync(api.BaseAddress, "/console/tokens");
+        await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console/tokens");
         await desk.ClickAsync("New token");
         await desk.Field("Name").FillAsync("Zoé Auditor");
         await desk.Field("Expires on").FillAsync("2999-01-31");
@@ -27,7 +27,7 @@ public sealed class AccessConsoleTests
         await desk.SubmitAsync();
         var token = await desk.Main.Locator("code").InnerTextAsync();
 
-        await using var colleague = await Desk.OpenAsync(api.BaseAddress, "/console/audit", token);
+        await using var colleague = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console/audit", token);
         await Expect(colleague.Page.Locator("#menu a")).ToHaveTextAsync(["Start", "Security log"]);
         await colleague.Page.EvaluateAsync("Blazor.navigateTo('/console/tokens')");
         await Expect(colleague.Main.Locator("h1")).ToHaveTextAsync("This page is restricted");
@@ -43,14 +43,14 @@ public sealed class AccessConsoleTests
         await Expect(desk.Notice).ToContainTextAsync("The token is revoked.");
         await Expect(desk.Row("Zoé")).ToHaveCountAsync(0);
         await Expect(colleague.Main.Locator("h1")).ToHaveTextAsync("Sign in to the console");
-        await desk.GoAsync("Security log");
+        await desk.ClickMenuAsync("Security log");
         await Expect(desk.Main.Locator("h1")).ToHaveTextAsync("Security log");
         await desk.Field("Search").FillAsync("create Zoé");
         await Expect(desk.Row("Create /console/tokens")).ToContainTextAsync("admin");
     }
 
     [Fact]
-    public async Task Task18_SecurityLog_IsSearchedSortedAndPaged_InFrench()
+    public async Task SecurityLog_IsSearchedSortedAndPaged_InFrench()
     {
         await using var api = await TestApi.StartAsync();
         using var client = api.CreateClient();
@@ -62,7 +62,7 @@ public sealed class AccessConsoleTests
             );
         }
 
-        await using var desk = await Desk.OpenAsync(api.BaseAddress, "/console/audit", locale: "fr-FR");
+        await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console/audit", locale: "fr-FR");
         await desk.Field("Rechercher").FillAsync("delete LOST-");
         await desk.Field("Seulement les refus").CheckAsync();
         await Expect(desk.Main).ToContainTextAsync("1–20 sur 25");

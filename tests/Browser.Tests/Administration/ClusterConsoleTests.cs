@@ -5,7 +5,7 @@ namespace Actors.Browser.Tests.Administration;
 public sealed class ClusterConsoleTests
 {
     [Fact]
-    public async Task Console_WithPageAndSocketOnDifferentApiProcesses_OpensEverySection_UntilSignedOutOnTheOther()
+    public async Task Console_WithPageAndWebSocketOnDifferentApiProcesses_WorksUntilSignOut()
     {
         Prerequisites.Require(Prerequisite.PostgreSql);
         await using var cluster = await ProcessCluster.StartAsync(
@@ -14,7 +14,7 @@ public sealed class ClusterConsoleTests
             TestContext.Current.CancellationToken
         );
         var other = cluster.Apis[1].Process.BaseAddress;
-        await using var desk = await Desk.OpenAsync(cluster.Apis[0].Process.BaseAddress, "/console/sign-in");
+        await using var desk = await ConsoleBrowser.OpenAsync(cluster.Apis[0].Process.BaseAddress, "/console/sign-in");
         var fromOther = await desk.Page.APIRequest.GetAsync($"{other}console");
         await desk.Page.RouteAsync(
             "**/console",
@@ -32,7 +32,7 @@ public sealed class ClusterConsoleTests
 
         foreach (var place in await desk.Main.Locator("a.card strong").AllTextContentsAsync())
         {
-            await desk.GoAsync(place);
+            await desk.ClickMenuAsync(place);
             await Expect(desk.Main.Locator("h1")).ToContainTextAsync(place, new() { IgnoreCase = true });
             await Expect(desk.Main.Locator(".empty, tbody tr, .card, form").First).ToBeVisibleAsync();
             await Expect(desk.Main.Locator("[aria-busy], [role=alert]")).ToHaveCountAsync(0);

@@ -9,12 +9,12 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site)
 {
     private const string Password = "planted-password";
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Task17_Settings_ShowSourcesButNoSecrets_AndTheConnectionTestsSend()
+    public async Task Settings_ShowSourcesButNoSecrets_AndConnectionTestsReportTheirResults()
     {
-        await using var desk = await Desk.OpenAsync(site.Api.BaseAddress, "/console/settings");
+        await using var desk = await ConsoleBrowser.OpenAsync(site.Api.BaseAddress, "/console/settings");
         await desk.Field("Search").FillAsync("mail:");
         await Expect(desk.Row("Mail:Host").Locator("td"))
             .ToContainTextAsync(["Mail:Host", "127.0.0.1", "command line --MAIL_HOST"]);
@@ -44,10 +44,10 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site)
             "Bearer",
             (await desk.Main.GetByText("Open this page").GetAttributeAsync("href"))!.Split("#token=")[1]
         );
-        using var subscribed = await browser.PostAsJsonAsync("/push/subscriptions", device.ToJson(), Stop);
+        using var subscribed = await browser.PostAsJsonAsync("/push/subscriptions", device.ToJson(), Cancel);
         subscribed.EnsureSuccessStatusCode();
         await PressAsync("Send a test notification", "The push service took the notification.");
-        Assert.Contains("This device receives", (await push.NextAsync(Stop)).Text, StringComparison.Ordinal);
+        Assert.Contains("This device receives", (await push.NextAsync(Cancel)).Text, StringComparison.Ordinal);
         push.Unsubscribe(device);
         await PressAsync("Send a test notification", "The subscription has ended");
         await desk.Page.CheckAppearanceAsync("console-settings-tests");
@@ -60,7 +60,7 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site)
     }
 
     [Fact]
-    public async Task Task19_Status_ShowsRemedies_UntilAllProblemsAreResolved()
+    public async Task Status_ShowsRemedies_UntilAllProblemsAreResolved()
     {
         // Seed the rows that a crashed process and a rejected mail leave in the database.
         await using var storage = new ServiceCollection()
@@ -81,11 +81,11 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site)
             null,
             SendsMail: true
         );
-        await storage.GetRequiredService<ProcessStore>().WriteAsync(lost, [], Stop);
-        await mails.EnqueueAsync("late", [1], now.AddHours(1), Stop);
-        await mails.MarkFailedAsync("late", "451", now.AddHours(1), Stop);
+        await storage.GetRequiredService<ProcessStore>().WriteAsync(lost, [], Cancel);
+        await mails.EnqueueAsync("late", [1], now.AddHours(1), Cancel);
+        await mails.MarkFailedAsync("late", "451", now.AddHours(1), Cancel);
 
-        await using var desk = await Desk.OpenAsync(site.Api.BaseAddress, "/console/status", locale: "fr-FR");
+        await using var desk = await ConsoleBrowser.OpenAsync(site.Api.BaseAddress, "/console/status", locale: "fr-FR");
         await Expect(desk.Main.Locator(".note"))
             .ToContainTextAsync(["relancez-le", "Envoyez un courriel d’essai", "Aucune sauvegarde"]);
         await Expect(desk.Value("Courriels")).ToHaveTextAsync("1 en attente, 1 à réessayer");
@@ -102,9 +102,9 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site)
                 $"--Data:Path={site.Api.DataPath}",
             ]
         );
-        await script.WaitForExitAsync(Stop);
+        await script.WaitForExitAsync(Cancel);
         Assert.Equal(0, script.ExitCode);
-        await mails.MarkSentAsync("late", Stop);
+        await mails.MarkSentAsync("late", Cancel);
         await desk.ClickAsync("Oublier");
         await desk.SubmitAsync();
         await Expect(desk.Main).ToContainTextAsync("Tout va bien.");

@@ -4,12 +4,12 @@ namespace Actors.Browser.Tests.Administration;
 
 public sealed class SignInTests
 {
-    private const string WithAccount = "Sign in with your work account";
+    private const string OidcSignInLabel = "Sign in with your work account";
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Task15_SignIn_WithOidc_GrantsTheScopesOfTheMappedRoles()
+    public async Task SignIn_WithOidc_GrantsTheScopesOfTheMappedRoles()
     {
         await using var provider = new IdentityProvider();
         var authority = provider.Issuer;
@@ -20,8 +20,8 @@ public sealed class SignInTests
             "--Oidc:Roles:0=events=tallying",
             "--Oidc:Roles:1=security=audit.read"
         );
-        await using var desk = await Desk.OpenAsync(api.BaseAddress, "/console/audit", token: null);
-        await desk.ClickAsync(WithAccount);
+        await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console/audit", token: null);
+        await desk.ClickAsync(OidcSignInLabel);
         await Expect(desk.Main).ToContainTextAsync("Signing in with your account failed");
         await desk.Page.CheckAppearanceAsync("console-sign-in");
 
@@ -34,7 +34,7 @@ public sealed class SignInTests
 
         await Expect(desk.Page.Locator("#menu a")).ToHaveTextAsync(["Start", "Campaigns", "Security log"]);
         await Expect(desk.Row("Mallory (oidc:id-Mallory)")).ToContainTextAsync("refused");
-        await using var admin = await Desk.OpenAsync(api.BaseAddress, "/console/tokens");
+        await using var admin = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console/tokens");
         await admin.ClickAsync("End session", admin.Row("oidc:id-Ada"));
         await admin.SubmitAsync();
         await Expect(desk.Main).ToContainTextAsync("Sign in to the console");
@@ -42,7 +42,7 @@ public sealed class SignInTests
         async Task SignInAsync(string name, string roles)
         {
             await desk.Page.GotoAsync("/console/audit");
-            await desk.ClickAsync(WithAccount);
+            await desk.ClickAsync(OidcSignInLabel);
             await desk.Field("Name").FillAsync(name);
             await desk.Field("Roles").FillAsync(roles);
             await desk.ClickAsync("Continue");
@@ -50,7 +50,7 @@ public sealed class SignInTests
     }
 
     [Fact]
-    public async Task SignOut_HereOrAtTheProvider_EndsBothSessions()
+    public async Task SignOut_InTheConsoleOrAtTheIdentityProvider_EndsBothSessions()
     {
         await using var provider = new IdentityProvider { PushedRequests = true };
         await using var api = await TestApi.StartAsync(
@@ -61,10 +61,10 @@ public sealed class SignInTests
             "--Oidc:ReturnAfterSignOut=true"
         );
         await provider.StartAsync(api.BaseAddress);
-        await using var desk = await Desk.OpenAsync(api.BaseAddress, token: null);
+        await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, token: null);
 
         await SignInAsync("Ada");
-        await desk.GoAsync("Sign out");
+        await desk.ClickMenuAsync("Sign out");
         await desk.ClickAsync("Sign out");
         await Expect(desk.Page).ToHaveURLAsync($"{api.BaseAddress}console/sign-in");
         Assert.DoesNotContain(await desk.Page.Context.CookiesAsync(), cookie => cookie.Name == "_session");
@@ -77,7 +77,7 @@ public sealed class SignInTests
 
         async Task SignInAsync(string name)
         {
-            await desk.ClickAsync(WithAccount);
+            await desk.ClickAsync(OidcSignInLabel);
             await desk.Field("Name").FillAsync(name);
             await desk.Field("Roles").FillAsync("staff");
             await desk.ClickAsync("Continue");
@@ -86,11 +86,11 @@ public sealed class SignInTests
     }
 
     [Fact]
-    public async Task OpenPage_PostponesTheIdleTimeoutByInteraction_ButNotByPolling()
+    public async Task IdleTimeout_IsResetByUserInteraction_ButNotByPolling()
     {
         await using var api = await TestApi.StartAsync("--Sessions:IdleTimeout=00:00:20");
         using var admin = api.CreateClient();
-        await using var desk = await Desk.OpenAsync(api.BaseAddress, "/console/tokens");
+        await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console/tokens");
 
         var initial = await ReadIdleDeadlineAsync();
         while (await ReadIdleDeadlineAsync() == initial)
@@ -102,16 +102,16 @@ public sealed class SignInTests
 
         async Task<DateTimeOffset> ReadIdleDeadlineAsync()
         {
-            var sessions = await admin.GetFromJsonAsync<JsonNode>("/api/sessions", Stop);
+            var sessions = await admin.GetFromJsonAsync<JsonNode>("/api/sessions", Cancel);
             return (DateTimeOffset)Assert.Single(sessions!["items"]!.AsArray())!["idleExpiresAt"]!;
         }
     }
 
     [Fact]
-    public async Task Task20_StartPage_OnAPhone_LeadsStaffToTheConsole()
+    public async Task StartPage_OnAPhone_LeadsStaffToTheConsole()
     {
         await using var api = await TestApi.StartAsync();
-        await using var desk = await Desk.OpenAsync(api.BaseAddress, "/", token: null);
+        await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/", token: null);
         await desk.Page.SetViewportSizeAsync(360, 740);
         await desk.ClickAsync("Open the console");
         await desk.Field("Token").FillAsync("act_wrong");
@@ -125,16 +125,16 @@ public sealed class SignInTests
         await desk.ClickAsync("Français", desk.Page.Locator("header"));
         await Expect(desk.Main.Locator("h1")).ToHaveTextAsync("Que voulez-vous faire ?");
         await desk.ClickAsync("Menu", desk.Page.Locator("header"));
-        await desk.GoAsync("Se déconnecter");
+        await desk.ClickMenuAsync("Se déconnecter");
         await Expect(desk.Main.Locator("h1")).ToHaveTextAsync("Connexion à la console");
     }
 
     [Fact]
     public async Task Form_PartlyFilledByKeyboard_SurvivesANetworkOutageAndAnApiCrash()
     {
-        await using var api = await ApiProcess.StartAsync(Stop);
+        await using var api = await ApiProcess.StartAsync(Cancel);
         using var network = TcpRelay.Start(new IPEndPoint(IPAddress.Loopback, api.BaseAddress.Port));
-        await using var desk = await Desk.OpenAsync(new Uri($"http://{network.Endpoint}"), "/console/tokens");
+        await using var desk = await ConsoleBrowser.OpenAsync(new Uri($"http://{network.Endpoint}"), "/console/tokens");
         var keyboard = desk.Page.Keyboard;
         var banner = desk.Page.Locator("#connection");
         await Expect(desk.Main).ToBeFocusedAsync();
@@ -154,7 +154,7 @@ public sealed class SignInTests
             if (fault == "server")
             {
                 await api.KillAsync();
-                await api.RestartAsync(Stop);
+                await api.RestartAsync(Cancel);
             }
 
             network.Heal();

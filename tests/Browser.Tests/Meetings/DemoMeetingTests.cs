@@ -6,13 +6,13 @@ namespace Actors.Browser.Tests.Meetings;
 /// <summary>Joins the demo meeting from two phones.</summary>
 public sealed class DemoMeetingTests
 {
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Demo_UserFromTheLobbyAndAgent_MeetInTheSimulatedRoom()
     {
         await using var api = await TestApi.StartAsync();
-        var links = await DemoAsync(api);
+        var links = await RunDemoCommandAsync(api);
         await using var user = await Phone.CreateAsync();
         await user.OpenAsync("fr-FR", cameras: 0);
         await using var agent = await Phone.CreateAsync();
@@ -46,7 +46,7 @@ public sealed class DemoMeetingTests
         await Expect(user.Page.Locator("#enter-button")).ToBeVisibleAsync();
     }
 
-    private static async Task<IReadOnlyList<string>> DemoAsync(ApiServer api)
+    private static async Task<IReadOnlyList<string>> RunDemoCommandAsync(ApiServer api)
     {
         var start = new ProcessStartInfo("dotnet", [Programs.PathOf(Programs.Api), "demo", "--Data:Path", api.DataPath])
         {
@@ -54,8 +54,8 @@ public sealed class DemoMeetingTests
             RedirectStandardOutput = true,
         };
         using var demo = Process.Start(start)!;
-        var output = await demo.StandardOutput.ReadToEndAsync(Token);
-        await demo.WaitForExitAsync(Token);
+        var output = await demo.StandardOutput.ReadToEndAsync(Cancel);
+        await demo.WaitForExitAsync(Cancel);
         Assert.Equal(0, demo.ExitCode);
         return
         [

@@ -5,10 +5,10 @@ namespace Actors.Browser.Tests.Meetings;
 /// <summary>Tests the meeting lobby on a phone, and joining the conference from it.</summary>
 public sealed class LobbyPageTests
 {
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task User_WaitsInTheLobby_AndBothArriveWhenTheAgentHasStarted()
+    public async Task User_WaitsInTheLobby_AndJoinsOnceTheAgentStartsTheMeeting()
     {
         await using var bbb = await BbbDouble.StartAsync();
         await using var api = await TestApi.StartAsync(
@@ -16,7 +16,7 @@ public sealed class LobbyPageTests
             $"--Bbb:Servers:visio:Secret={bbb.Secret}",
             "--Bbb:PollInterval=00:00:00.3"
         );
-        var meeting = await CreateAsync(api, hours: 48);
+        var meeting = await CreateMeetingAsync(api, hours: 48);
         await using var user = await Phone.CreateAsync();
         await user.BlockSiteDataAsync();
         await user.OpenAsync("fr-FR", cameras: 0);
@@ -56,7 +56,7 @@ public sealed class LobbyPageTests
             $"--Bbb:Servers:visio:Url={bbb.Address}",
             $"--Bbb:Servers:visio:Secret={bbb.Secret}"
         );
-        var over = await CreateAsync(api, hours: -5, closed: true);
+        var over = await CreateMeetingAsync(api, hours: -5, closed: true);
         await using var user = await Phone.CreateAsync();
         await user.OpenAsync("en-GB", cameras: 0);
 
@@ -83,7 +83,7 @@ public sealed class LobbyPageTests
             $"--Bbb:Servers:visio:Secret={bbb.Secret}",
             "--Bbb:PollInterval=00:00:00.3"
         );
-        var meeting = await CreateAsync(api, hours: 0);
+        var meeting = await CreateMeetingAsync(api, hours: 0);
         var link = await AddLinkAsync(
             api,
             meeting,
@@ -124,7 +124,7 @@ public sealed class LobbyPageTests
             $"--Bbb:Servers:visio:Url={bbb.Address}",
             $"--Bbb:Servers:visio:Secret={bbb.Secret}"
         );
-        var meeting = await CreateAsync(api, hours: 0);
+        var meeting = await CreateMeetingAsync(api, hours: 0);
         var opens = clock.GetUtcNow() + wait;
         var link = await AddLinkAsync(
             api,
@@ -160,15 +160,15 @@ public sealed class LobbyPageTests
         using var made = await admin.PostAsJsonAsync(
             new Uri(meeting.GetProperty("url").GetString() + "links/"),
             body,
-            Token
+            Cancel
         );
-        return (await made.Content.ReadFromJsonAsync<JsonElement>(Token))
+        return (await made.Content.ReadFromJsonAsync<JsonElement>(Cancel))
             .GetProperty("data")
             .GetProperty("url")
             .GetString()!;
     }
 
-    private static async Task<JsonElement> CreateAsync(ApiServer api, double hours, bool closed = false)
+    private static async Task<JsonElement> CreateMeetingAsync(ApiServer api, double hours, bool closed = false)
     {
         using var admin = api.CreateClient();
         var start = TimeProvider.System.GetUtcNow().AddHours(hours);
@@ -187,10 +187,10 @@ public sealed class LobbyPageTests
                     prepare = (string[])["Une pièce d'identité", "Un justificatif"],
                 },
             },
-            Token
+            Cancel
         );
         made.EnsureSuccessStatusCode();
-        return (await made.Content.ReadFromJsonAsync<JsonElement>(Token)).GetProperty("data").Clone();
+        return (await made.Content.ReadFromJsonAsync<JsonElement>(Cancel)).GetProperty("data").Clone();
     }
 
     private static string Format(DateTimeOffset time) => time.ToString("O", CultureInfo.InvariantCulture);

@@ -7,7 +7,7 @@ public sealed class MeetingConsoleTests
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Task11_Meeting_AfterAddingAServer_IsCreatedJoinedAndEnded()
+    public async Task Meeting_AfterAddingAServer_IsCreatedJoinedAndEnded()
     {
         await using var bbb = await BbbDouble.StartAsync();
         await using var smtp = await MailServer.StartAsync();
@@ -18,7 +18,7 @@ public sealed class MeetingConsoleTests
             "--Mail:Security=None",
             "--Mail:From=a@example.org"
         );
-        await using var desk = await Desk.OpenAsync(api.BaseAddress, "/console/meetings");
+        await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console/meetings");
         await AddServerAsync(desk, bbb);
         await InviteAsync(desk);
         var mail = await smtp.NextMailAsync();
@@ -60,11 +60,11 @@ public sealed class MeetingConsoleTests
         await desk.ClickAsync("Remove");
         await desk.SubmitAsync();
         await Expect(desk.Main).ToContainTextAsync("No server yet.");
-        await desk.GoAsync("Security log");
+        await desk.ClickMenuAsync("Security log");
         await Expect(desk.Row("host admin")).ToContainTextAsync("AddLink /console/meetings/1");
     }
 
-    private static async Task AddServerAsync(Desk desk, BbbDouble bbb)
+    private static async Task AddServerAsync(ConsoleBrowser desk, BbbDouble bbb)
     {
         await Expect(desk.Main).ToContainTextAsync("No BigBlueButton server takes new meetings.");
         await desk.ClickAsync("Servers");
@@ -85,7 +85,7 @@ public sealed class MeetingConsoleTests
         await desk.Page.CheckAppearanceAsync("console-meeting-servers");
     }
 
-    private static async Task InviteAsync(Desk desk)
+    private static async Task InviteAsync(ConsoleBrowser desk)
     {
         await desk.ClickAsync("Meetings");
         await desk.ClickAsync("New meeting");

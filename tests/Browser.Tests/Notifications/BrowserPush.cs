@@ -8,7 +8,7 @@ namespace Actors.Browser.Tests.Notifications;
 /// </summary>
 internal sealed class BrowserPush
 {
-    private const string Subscribe = """
+    private const string SubscribeScript = """
         (subscription) => {
           const key = 'test.subscribed';
           const bytes = (buffer) => Array.from(new Uint8Array(buffer));
@@ -30,7 +30,7 @@ internal sealed class BrowserPush
         }
         """;
 
-    private const string Activated = """
+    private const string WaitForActivationScript = """
         async () => {
           const { active } = await navigator.serviceWorker.ready;
           while (active.state !== 'activated') await new Promise((resolve) => active.addEventListener('statechange', resolve, { once: true }));
@@ -38,7 +38,7 @@ internal sealed class BrowserPush
         """;
 
     private readonly IPage _page;
-    private readonly ICDPSession _tools;
+    private readonly ICDPSession _devTools;
     private readonly TaskCompletionSource<string> _registration = new();
     private readonly Channel<string> _completedEvents = Channel.CreateUnbounded<string>();
     private readonly string _origin;
@@ -46,9 +46,9 @@ internal sealed class BrowserPush
     private BrowserPush(IPage page, ICDPSession tools, string origin)
     {
         _page = page;
-        _tools = tools;
+        _devTools = tools;
         _origin = origin;
-        _tools.Event("ServiceWorker.workerRegistrationUpdated").OnEvent += (_, update) =>
+        _devTools.Event("ServiceWorker.workerRegistrationUpdated").OnEvent += (_, update) =>
         {
             foreach (var registration in update!.Value.GetProperty("registrations").EnumerateArray())
             {
@@ -58,7 +58,7 @@ internal sealed class BrowserPush
                 }
             }
         };
-        _tools.Event("BackgroundService.backgroundServiceEventReceived").OnEvent += (_, message) =>
+        _devTools.Event("BackgroundService.backgroundServiceEventReceived").OnEvent += (_, message) =>
         {
             var recorded = message!.Value.GetProperty("backgroundServiceEvent");
             if (recorded.GetProperty("eventName").GetString() == "Push event completed")
@@ -73,14 +73,14 @@ internal sealed class BrowserPush
     {
         var origin = server.GetLeftPart(UriPartial.Authority);
         await phone.Browser.GrantPermissionsAsync(["notifications"], new() { Origin = origin });
-        await phone.Page.AddInitScriptAsync($"({Subscribe})({JsonSerializer.Serialize(device.ToJson())})");
+        await phone.Page.AddInitScriptAsync($"({SubscribeScript})({JsonSerializer.Serialize(device.ToJson())})");
         var push = new BrowserPush(phone.Page, await phone.Browser.NewCDPSessionAsync(phone.Page), origin);
-        await push._tools.SendAsync("ServiceWorker.enable");
-        await push._tools.SendAsync(
+        await push._devTools.SendAsync("ServiceWorker.enable");
+        await push._devTools.SendAsync(
             "BackgroundService.setRecording",
             new() { ["service"] = "pushMessaging", ["shouldRecord"] = true }
         );
-        await push._tools.SendAsync("BackgroundService.startObserving", new() { ["service"] = "pushMessaging" });
+        await push._devTools.SendAsync("BackgroundService.startObserving", new() { ["service"] = "pushMessaging" });
         return push;
     }
 
@@ -93,8 +93,8 @@ internal sealed class BrowserPush
     /// </remarks>
     public async Task DeliverAsync(PushedMessage message)
     {
-        await _page.EvaluateAsync(Activated);
-        await _tools.SendAsync(
+        await _page.EvaluateAsync(WaitForActivationScript);
+        await _devTools.SendAsync(
             "ServiceWorker.deliverPushMessage",
             new Dictionary<string, object>
             {

@@ -10,10 +10,10 @@ public sealed class NotificationConsoleTests(NotificationConsoleTests.Server ser
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Task12_Notification_IsPreviewedAndSentToAGroupAndAPerson_AndShowsItsDelivery()
+    public async Task Notification_IsPreviewedAndSentToAGroupAndAPerson_AndShowsItsDelivery()
     {
         using var device = await _portal.SubscribeAsync("ada");
-        await using var desk = await Desk.OpenAsync(_portal.Api.BaseAddress, "/console/notifications/groups");
+        await using var desk = await ConsoleBrowser.OpenAsync(_portal.Api.BaseAddress, "/console/notifications/groups");
         await desk.ClickAsync("New group");
         await desk.Field("Name").FillAsync("Parents 6/B");
         await desk.Field("People").FillAsync("ada\ngrace\nomar");
@@ -49,13 +49,13 @@ public sealed class NotificationConsoleTests(NotificationConsoleTests.Server ser
         await desk.ClickAsync("Messages");
         await Expect(desk.Row("School closed")).ToContainTextAsync("sent · 2 people");
         await desk.Page.CheckAppearanceAsync("console-push-messages");
-        await desk.GoAsync("Security log");
+        await desk.ClickMenuAsync("Security log");
         await Expect(desk.Row("Send /console/notifications/write"))
             .ToContainTextAsync(["user ada", "group Parents 6/B"]);
     }
 
     [Fact]
-    public async Task Task13_UserMessages_ShowWhyTheyWereNotDelivered_InFrench()
+    public async Task UserMessages_ShowWhyTheyWereNotDelivered_InFrench()
     {
         await using var service = await PushServiceDouble.StartAsync();
         service.OnRequest = static (_, response) => Task.FromResult(response.StatusCode = 400);
@@ -76,7 +76,7 @@ public sealed class NotificationConsoleTests(NotificationConsoleTests.Server ser
         await SendAsync("Rendez-vous demain", "mairie");
         await _portal.SetPreferencesAsync("lina", new { quiet });
 
-        await using var desk = await Desk.OpenAsync(
+        await using var desk = await ConsoleBrowser.OpenAsync(
             _portal.Api.BaseAddress,
             "/console/notifications/people",
             locale: "fr-FR"
@@ -119,7 +119,7 @@ public sealed class NotificationConsoleTests(NotificationConsoleTests.Server ser
             }
         );
 
-        await using var desk = await Desk.OpenAsync(_portal.Api.BaseAddress, "/push-services");
+        await using var desk = await ConsoleBrowser.OpenAsync(_portal.Api.BaseAddress, "/push-services");
 
         await Expect(desk.Main.GetByLabel(service.Origin)).ToContainTextAsync("1 waiting, the oldest for");
         await Expect(desk.Main.GetByLabel(service.Origin)).ToContainTextAsync("503 · out of order: we try again");

@@ -8,7 +8,7 @@ public sealed class NotificationPageTests
     private static readonly TimeSpan s_waitTimeout = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(100);
 
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Push_AfterSubscribing_IsShownAndDisappearsOnceRead()
@@ -40,7 +40,7 @@ public sealed class NotificationPageTests
                 locale = "fr",
             }
         );
-        await DeliverAsync(phone, push, await portal.Service.NextAsync(Token), shown => shown.Length > 0);
+        await DeliverAsync(phone, push, await portal.Service.NextAsync(Cancel), shown => shown.Length > 0);
         Assert.Equal(
             [$"Votre permis est prêt|Apportez une pièce d’identité.|{id}"],
             await BrowserPush.GetShownAsync(phone)
@@ -49,12 +49,12 @@ public sealed class NotificationPageTests
         await Expect(page.Locator("#items h3")).ToHaveTextAsync(["Votre permis est prêt"]);
         Assert.Equal("(1) Notifications", await page.TitleAsync());
         await page.Locator("#device-items").GetByRole(AriaRole.Button, new() { Name = "Essayer" }).ClickAsync();
-        await DeliverAsync(phone, push, await portal.Service.NextAsync(Token), shown => shown.Length == 2);
+        await DeliverAsync(phone, push, await portal.Service.NextAsync(Cancel), shown => shown.Length == 2);
         await Expect(page.Locator("#device-items .help")).ToHaveTextAsync(["L’appareil l’affiche."]);
         await page.CheckAppearanceAsync("notifications-list");
 
         await page.GetByRole(AriaRole.Button, new() { Name = "J’ai lu: Votre permis est prêt" }).ClickAsync();
-        await DeliverAsync(phone, push, await portal.Service.NextAsync(Token), shown =>
+        await DeliverAsync(phone, push, await portal.Service.NextAsync(Cancel), shown =>
             !shown.Any(text => text.EndsWith(id, StringComparison.Ordinal))
         );
         await Expect(page.Locator("#items h3")).ToHaveTextAsync(["Essai"]);
@@ -125,7 +125,7 @@ public sealed class NotificationPageTests
     }
 
     [Fact]
-    public async Task Push_WhileTheApiIsDown_IsReportedAsShownLater()
+    public async Task Push_ShownWhileTheApiIsDown_IsReportedToTheApiLater()
     {
         await using var portal = await Portal.StartAsync();
         await using var phone = await Phone.CreateAsync();
@@ -144,7 +144,7 @@ public sealed class NotificationPageTests
                 summary = "Ready",
             }
         );
-        var message = await portal.Service.NextAsync(Token);
+        var message = await portal.Service.NextAsync(Cancel);
         await Expect(phone.Page.Locator("#items h3")).ToHaveTextAsync(["Ready"]);
 
         // The API is down when the push arrives.
@@ -160,7 +160,7 @@ public sealed class NotificationPageTests
 
         using var http = portal.Api.CreateClient();
         await UntilAsync(async () =>
-            (await http.GetStringAsync(new Uri($"/api/notifications/{id}", UriKind.Relative), Token)).Contains(
+            (await http.GetStringAsync(new Uri($"/api/notifications/{id}", UriKind.Relative), Cancel)).Contains(
                 "\"shown\":\"",
                 StringComparison.Ordinal
             )
@@ -215,7 +215,7 @@ public sealed class NotificationPageTests
 
     private static async Task UntilAsync(Func<Task<bool>> condition)
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Token);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
         timeout.CancelAfter(s_waitTimeout);
         while (!await condition())
         {

@@ -23,7 +23,7 @@ internal sealed class Portal : IAsyncDisposable
 
     public PushServiceDouble Service { get; }
 
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     public static async Task<Portal> StartAsync(params string[] settings)
     {
@@ -37,9 +37,9 @@ internal sealed class Portal : IAsyncDisposable
         using var response = await _http.PostAsync(
             new Uri($"/api/users/{user}/tokens", UriKind.Relative),
             content: null,
-            Token
+            Cancel
         );
-        return (await response.Content.ReadFromJsonAsync<JsonElement>(Token)).GetProperty("token").GetString()!;
+        return (await response.Content.ReadFromJsonAsync<JsonElement>(Cancel)).GetProperty("token").GetString()!;
     }
 
     /// <summary>Returns the URL of a user's notification page, with a new token.</summary>
@@ -52,10 +52,10 @@ internal sealed class Portal : IAsyncDisposable
         using var response = await _http.PostAsJsonAsync(
             new Uri("/api/notifications", UriKind.Relative),
             message,
-            Token
+            Cancel
         );
         response.EnsureSuccessStatusCode();
-        return (await response.Content.ReadFromJsonAsync<JsonElement>(Token)).GetProperty("id").GetString()!;
+        return (await response.Content.ReadFromJsonAsync<JsonElement>(Cancel)).GetProperty("id").GetString()!;
     }
 
     /// <summary>Subscribes a new device of the push service double for a user.</summary>
@@ -81,7 +81,7 @@ internal sealed class Portal : IAsyncDisposable
     }
 
     /// <summary>Marks a user's notification as read (verb "ack") or dismissed (verb "forget").</summary>
-    public async Task MarkAsync(string user, string notification, string verb)
+    public async Task MarkNotificationAsync(string user, string notification, string verb)
     {
         using var response = await SendAsUserAsync(
             HttpMethod.Post,
@@ -116,7 +116,7 @@ internal sealed class Portal : IAsyncDisposable
     {
         using var response = await SendAsUserAsync(HttpMethod.Get, path, user, content: null);
         response.EnsureSuccessStatusCode();
-        return (await response.Content.ReadFromJsonAsync<JsonNode>(Token))!;
+        return (await response.Content.ReadFromJsonAsync<JsonNode>(Cancel))!;
     }
 
     /// <summary>Polls as a user until the response meets the condition.</summary>
@@ -126,7 +126,7 @@ internal sealed class Portal : IAsyncDisposable
     /// <summary>Polls as the portal's back end until the response meets the condition.</summary>
     public Task UntilAsync(string path, Predicate<JsonNode> condition) =>
         UntilAsync(
-            async () => (await _http.GetFromJsonAsync<JsonNode>(new Uri(path, UriKind.Relative), Token))!,
+            async () => (await _http.GetFromJsonAsync<JsonNode>(new Uri(path, UriKind.Relative), Cancel))!,
             condition
         );
 
@@ -139,12 +139,12 @@ internal sealed class Portal : IAsyncDisposable
 
     private static async Task UntilAsync(Func<Task<JsonNode>> fetch, Predicate<JsonNode> condition)
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Token);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
         timeout.CancelAfter(s_waitTimeout);
         while (await fetch() is var response && !condition(response))
         {
             Assert.False(timeout.IsCancellationRequested, response.ToJsonString());
-            await Task.Delay(s_pause, TimeProvider.System, Token);
+            await Task.Delay(s_pause, TimeProvider.System, Cancel);
         }
     }
 
@@ -157,6 +157,6 @@ internal sealed class Portal : IAsyncDisposable
     {
         using var request = new HttpRequestMessage(method, new Uri(path, UriKind.Relative)) { Content = content };
         request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", await CreateTokenAsync(user));
-        return await _http.SendAsync(request, Token);
+        return await _http.SendAsync(request, Cancel);
     }
 }

@@ -18,7 +18,7 @@ internal sealed class PortalSite : IAsyncDisposable
     /// <summary>Starts the site.</summary>
     /// <param name="server">The origin of the API.</param>
     /// <param name="token">A token for the user who is signed in to the portal.</param>
-    public async Task OpenAsync(string server, string token)
+    public async Task StartAsync(string server, string token)
     {
         var builder = WebApplication.CreateSlimBuilder(["--Logging:LogLevel:Default=None"]);
         builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, _port));

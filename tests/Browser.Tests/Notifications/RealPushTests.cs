@@ -14,14 +14,14 @@ public sealed class RealPushTests
         new { action = "forget", title = "No more" },
     ];
 
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Notification_IsShown_AndUserActionsReachTheApiAndOtherDevices()
     {
         await using var portal = await Portal.StartAsync();
         await using var service = await BrowserPushService.StartAsync();
-        await using var firefox = await SubscribedAsync(portal, service);
+        await using var firefox = await StartSubscribedFirefoxAsync(portal, service);
         using var desk = await portal.SubscribeAsync("ada");
 
         var ready = await portal.SendAsync(
@@ -38,11 +38,11 @@ public sealed class RealPushTests
         await portal.UntilAsync($"/api/notifications/{ready}", body =>
             body["deliveries"]!.AsArray().Count(delivery => delivery!["shown"] is not null) == 1
         );
-        Assert.Equal(ready, (string?)(await portal.Service.NextAsync(Token)).Json["id"]);
+        Assert.Equal(ready, (string?)(await portal.Service.NextAsync(Cancel)).Json["id"]);
 
         // The action button marks the notification as read, and removes it from the user's other device.
         await firefox.ClickNotificationAsync("Ready", "ack");
-        var removal = (await portal.Service.NextAsync(Token)).Json;
+        var removal = (await portal.Service.NextAsync(Cancel)).Json;
         Assert.Equal((ready, true), ((string?)removal["id"], (bool)removal["remove"]!));
         await UntilShownAsync(firefox);
 
@@ -75,7 +75,7 @@ public sealed class RealPushTests
             }
         );
         await UntilShownAsync(firefox, "Elsewhere|");
-        await portal.MarkAsync("ada", elsewhere, "ack");
+        await portal.MarkNotificationAsync("ada", elsewhere, "ack");
         await UntilShownAsync(firefox);
         var last = await portal.SendAsync(
             new
@@ -92,12 +92,12 @@ public sealed class RealPushTests
 
         // Subscribe without a user agent, so that the API cannot recognise Firefox. The API then sends a push to remove
         // the notification. Firefox must display something for every push, so a placeholder appears.
-        var subscription = await firefox.RunAsync(
+        var subscription = await firefox.EvaluateAsync(
             "navigator.serviceWorker.ready.then((worker) => worker.pushManager.getSubscription()).then(JSON.stringify)"
         );
         await firefox.GoToAsync("about:blank");
         await portal.SubscribeAsync("ada", JsonNode.Parse(subscription!)!);
-        await portal.MarkAsync("ada", last, "ack");
+        await portal.MarkNotificationAsync("ada", last, "ack");
         await UntilShownAsync(firefox, "Notification read|");
         Assert.Empty(service.Errors);
     }
@@ -107,11 +107,11 @@ public sealed class RealPushTests
     {
         await using var portal = await Portal.StartAsync();
         await using var service = await BrowserPushService.StartAsync();
-        await using var firefox = await SubscribedAsync(portal, service);
+        await using var firefox = await StartSubscribedFirefoxAsync(portal, service);
 
         // No page is open, and the browser is disconnected when the notification is sent.
         await firefox.GoToAsync("about:blank");
-        service.CutOff();
+        service.BlockConnections();
         var late = await portal.SendAsync(
             new
             {
@@ -123,7 +123,7 @@ public sealed class RealPushTests
         );
         await UntilAsync(() => Task.FromResult(service.AcceptedCount == 1));
         Assert.Empty(await firefox.GetNotificationsAsync());
-        service.Connect();
+        service.AllowConnections();
         await UntilShownAsync(firefox, "Late|");
 
         // The user dismisses the notification while the API is down.
@@ -154,11 +154,11 @@ public sealed class RealPushTests
     {
         await using var portal = await Portal.StartAsync();
         await using var service = await BrowserPushService.StartAsync();
-        await using var firefox = await SubscribedAsync(portal, service);
+        await using var firefox = await StartSubscribedFirefoxAsync(portal, service);
         var before = (await portal.GetAsync("ada", "/push/subscriptions"))["items"]![0]!;
         await firefox.GoToAsync("about:blank");
 
-        service.Forget();
+        service.DropSubscriptions();
         await portal.UntilAsync("ada", "/push/subscriptions", body =>
             (string?)body["items"]![0]!["endpointHash"] != (string?)before["endpointHash"]
         );
@@ -183,8 +183,8 @@ public sealed class RealPushTests
         await using var site = new PortalSite();
         await using var portal = await Portal.StartAsync($"--Cors:Origins:0={site.Origin}");
         await using var service = await BrowserPushService.StartAsync();
-        await using var firefox = await Firefox.StartAsync(service.Port, Token);
-        await site.OpenAsync(GetOrigin(portal), await portal.CreateTokenAsync("ada"));
+        await using var firefox = await Firefox.StartAsync(service.Port, Cancel);
+        await site.StartAsync(GetOrigin(portal), await portal.CreateTokenAsync("ada"));
         await firefox.AllowNotificationsAsync(site.Origin);
         await firefox.GoToAsync(site.Origin + "/");
         await firefox.UntilAsync("document.querySelector('#state').textContent", "off");
@@ -204,7 +204,7 @@ public sealed class RealPushTests
         await UntilShownAsync(firefox, "Ready|");
         Assert.Equal(
             "the portal's own",
-            await firefox.RunAsync(
+            await firefox.EvaluateAsync(
                 "new Promise((resolve) => { navigator.serviceWorker.onmessage = (event) => resolve(event.data); navigator.serviceWorker.ready.then((worker) => worker.active.postMessage('who')); })"
             )
         );
@@ -235,9 +235,9 @@ public sealed class RealPushTests
     private static string GetOrigin(Portal portal) => $"http://localhost:{portal.Api.BaseAddress.Port}";
 
     /// <summary>Starts a Firefox in which the user "ada" has subscribed on the notification page.</summary>
-    private static async Task<Firefox> SubscribedAsync(Portal portal, BrowserPushService service)
+    private static async Task<Firefox> StartSubscribedFirefoxAsync(Portal portal, BrowserPushService service)
     {
-        var firefox = await Firefox.StartAsync(service.Port, Token);
+        var firefox = await Firefox.StartAsync(service.Port, Cancel);
         try
         {
             await firefox.AllowNotificationsAsync(GetOrigin(portal));
@@ -261,7 +261,7 @@ public sealed class RealPushTests
 
     private static async Task UntilAsync(Func<Task<bool>> condition, Func<Task<string>>? describe = null)
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Token);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
         timeout.CancelAfter(s_waitTimeout);
         while (!await condition())
         {
@@ -271,7 +271,7 @@ public sealed class RealPushTests
                 throw new TimeoutException($"The condition was not met in time. {state}");
             }
 
-            await Task.Delay(s_pause, TimeProvider.System, Token);
+            await Task.Delay(s_pause, TimeProvider.System, Cancel);
         }
     }
 }

@@ -5,15 +5,25 @@ namespace Actors.Browser.Tests.Permits;
 /// <summary>Tests the permit check page on a phone.</summary>
 public sealed class PermitPageTests
 {
-    private const int Number = 378335;
+    private const int DossierNumber = 378335;
     private static readonly (string, string) s_paris = ("75", "Paris");
 
     [Fact]
     public async Task Employer_TypesNumberAndDate_LearnsWhetherThePermitIsValid_AndSharesIt()
     {
-        await using var office = await Office.OpenAsync();
-        await office.AcceptAsync(Number, s_paris, office.Today.AddDays(-30), office.Today.AddDays(60));
-        await office.AcceptAsync(Number + 1, s_paris, office.Today.AddDays(-60), office.Today.AddDays(-1));
+        await using var office = await PermitOfficeFixture.OpenAsync();
+        await office.AddAcceptedDossierAsync(
+            DossierNumber,
+            s_paris,
+            office.Today.AddDays(-30),
+            office.Today.AddDays(60)
+        );
+        await office.AddAcceptedDossierAsync(
+            DossierNumber + 1,
+            s_paris,
+            office.Today.AddDays(-60),
+            office.Today.AddDays(-1)
+        );
         await using var phone = await Phone.CreateAsync();
         // Use a dedicated browser, so that no other test writes to its clipboard.
         phone.UsesFullBrowser = true;
@@ -28,7 +38,7 @@ public sealed class PermitPageTests
         await Expect(page.Locator("#number-problem")).ToContainTextAsync("six chiffres");
         await Expect(page.Locator("#born-problem")).ToContainTextAsync("une date qui existe");
 
-        await CheckAsync(page, $"n° {Number}", "10 12 1990");
+        await CheckAsync(page, $"n° {DossierNumber}", "10 12 1990");
         await Expect(page.Locator("#verdict")).ToHaveTextAsync("Valable");
         await Expect(page.Locator("#verdict")).ToBeFocusedAsync();
         await Expect(page.Locator("#facts dd").First).ToHaveTextAsync("*d* *o******");
@@ -44,13 +54,13 @@ public sealed class PermitPageTests
         await page.Locator("#share").ClickAsync();
         await Expect(page.Locator("#shared")).ToContainTextAsync("Link copied");
         var link = await page.EvaluateAsync<string>("() => navigator.clipboard.readText()");
-        Assert.Equal(office.GetUrl($"/permit#{Number}/1990-12-10"), link);
+        Assert.Equal(office.GetUrl($"/permit#{DossierNumber}/1990-12-10"), link);
 
         // An expired permit is not valid, and neither is a permit with the wrong date of birth.
-        await CheckAsync(page, $"{Number + 1}", "10/12/1990");
+        await CheckAsync(page, $"{DossierNumber + 1}", "10/12/1990");
         await Expect(page.Locator("#verdict")).ToHaveTextAsync("Not valid");
         await phone.SaveScreenshotAsync("permit-invalid");
-        await CheckAsync(page, $"{Number}", "11/12/1990");
+        await CheckAsync(page, $"{DossierNumber}", "11/12/1990");
         await Expect(page.Locator("#meaning")).ToContainTextAsync("somebody born on 11 December 1990");
         await Expect(page.Locator("#verdict")).ToHaveTextAsync("Not valid");
 
@@ -66,8 +76,13 @@ public sealed class PermitPageTests
     [Fact]
     public async Task Check_WhenRateLimitedOrOffline_DoesNotReportThePermitAsInvalid()
     {
-        await using var office = await Office.OpenAsync("--Limits:Misses=2");
-        await office.AcceptAsync(Number, s_paris, office.Today.AddDays(-30), office.Today.AddDays(60));
+        await using var office = await PermitOfficeFixture.OpenAsync("--Limits:Misses=2");
+        await office.AddAcceptedDossierAsync(
+            DossierNumber,
+            s_paris,
+            office.Today.AddDays(-30),
+            office.Today.AddDays(60)
+        );
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync("en-GB", cameras: 0);
         var page = phone.Page;
@@ -76,11 +91,11 @@ public sealed class PermitPageTests
 
         foreach (var guess in new[] { "01/01/1980", "02/01/1980" })
         {
-            await CheckAsync(page, $"{Number}", guess);
+            await CheckAsync(page, $"{DossierNumber}", guess);
             await Expect(page.Locator("#verdict")).ToHaveTextAsync("Not valid");
         }
 
-        await CheckAsync(page, $"{Number}", "10/12/1990");
+        await CheckAsync(page, $"{DossierNumber}", "10/12/1990");
         await Expect(page.Locator("#verdict")).ToHaveTextAsync("Too many tries");
         await Expect(page.Locator("#meaning")).ToContainTextAsync("This says nothing about the permit.");
         await Expect(page.Locator("#steps")).ToContainTextAsync("Try again from");

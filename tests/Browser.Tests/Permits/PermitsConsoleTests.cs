@@ -8,27 +8,34 @@ public sealed class PermitsConsoleTests
     private static readonly (string, string) s_nord = ("59", "Nord");
 
     [Fact]
-    public async Task Task14_Staff_HandlesAlerts_SeesImportProblems_RunsASchedule_AndReadsReports()
+    public async Task Staff_HandlesAlerts_SeesImportProblems_RunsASchedule_AndReadsReports()
     {
-        await using var office = await Office.OpenAsync();
-        await using var desk = await Desk.OpenAsync(office.Api.BaseAddress, "/permits", locale: "fr-FR");
+        await using var office = await PermitOfficeFixture.OpenAsync();
+        await using var desk = await ConsoleBrowser.OpenAsync(office.Api.BaseAddress, "/permits", locale: "fr-FR");
         await Expect(desk.Main).ToContainTextAsync("Aucun dossier pour l’instant");
         var lastMonth = new DateOnly(office.Today.Year, office.Today.Month, 1).AddDays(-5);
         var decided = new DateTimeOffset(lastMonth, new TimeOnly(10, 0), TimeSpan.Zero);
-        await office.AcceptAsync(378400, s_paris, starts: null, office.Today.AddDays(60), decided, born: "1990-02-31");
-        await office.AcceptAsync(378401, s_nord, starts: null, office.Today.AddDays(60));
-        await office.AcceptAsync(378402, s_nord, office.Today, office.Today.AddDays(700));
-        await office.AcceptAsync(378403, s_paris, lastMonth, lastMonth.AddDays(200), decided);
+        await office.AddAcceptedDossierAsync(
+            378400,
+            s_paris,
+            starts: null,
+            office.Today.AddDays(60),
+            decided,
+            born: "1990-02-31"
+        );
+        await office.AddAcceptedDossierAsync(378401, s_nord, starts: null, office.Today.AddDays(60));
+        await office.AddAcceptedDossierAsync(378402, s_nord, office.Today, office.Today.AddDays(700));
+        await office.AddAcceptedDossierAsync(378403, s_paris, lastMonth, lastMonth.AddDays(200), decided);
 
         await desk.ClickAsync("Problèmes d’import");
         await Expect(desk.Row("123-378400")).ToContainTextAsync("Date de naissance");
         await desk.Page.CheckAppearanceAsync("console-permits-problems");
         await ReadReportsAsync(desk, lastMonth);
         await HandleAlertsAsync(desk, office);
-        await desk.GoAsync("Journal de sécurité");
+        await desk.ClickMenuAsync("Journal de sécurité");
         await Expect(desk.Row("123-378401/100")).ToContainTextAsync(["woken", "snoozed until", "comment", "handled"]);
 
-        await using var reader = await Desk.OpenAsync(
+        await using var reader = await ConsoleBrowser.OpenAsync(
             office.Api.BaseAddress,
             "/console/permits",
             await office.CreateTokenAsync("permits.read")
@@ -40,7 +47,7 @@ public sealed class PermitsConsoleTests
         await Expect(reader.Main.Locator("button")).ToHaveCountAsync(0);
     }
 
-    private static async Task ReadReportsAsync(Desk desk, DateOnly lastMonth)
+    private static async Task ReadReportsAsync(ConsoleBrowser desk, DateOnly lastMonth)
     {
         await desk.ClickAsync("Tâches planifiées");
         var schedule = desk.Main.GetByLabel("Rapports mensuels");
@@ -63,7 +70,7 @@ public sealed class PermitsConsoleTests
         await desk.Page.CheckAppearanceAsync("console-permits-departments");
     }
 
-    private static async Task HandleAlertsAsync(Desk desk, Office office)
+    private static async Task HandleAlertsAsync(ConsoleBrowser desk, PermitOfficeFixture office)
     {
         await desk.ClickAsync("Alertes ouvertes, Nord, 2");
         await Expect(desk.Field("Département")).ToHaveValueAsync("59");
@@ -89,7 +96,7 @@ public sealed class PermitsConsoleTests
         await desk.ClickAsync("Reprendre");
         await desk.Field("Montrer aussi celles reportées (0)").UncheckAsync();
 
-        await office.AcceptAsync(378401, s_nord, office.Today, office.Today.AddDays(60));
+        await office.AddAcceptedDossierAsync(378401, s_nord, office.Today, office.Today.AddDays(60));
         await desk.Field("État").SelectOptionAsync("Fermées");
         await Expect(alert).ToContainTextAsync("les dates de l'APT ont été corrigées");
         Assert.Equal("PK"u8.ToArray(), (await desk.DownloadAsync("Télécharger les alertes ouvertes (XLSX)"))[..2]);

@@ -8,65 +8,65 @@ public sealed class AnyFileTests
     /// <summary>
     /// A script that samples the preview's colour at three points: 2 %, 10 % and 90 % of the way down.
     /// </summary>
-    private const string Colours = """
+    private const string SampleColoursScript = """
         canvas => [0.02, 0.1, 0.9].map(part => {
           const [red, green, blue] = canvas.getContext('2d').getImageData(canvas.width * 0.6, canvas.height * part, 1, 1).data;
           return red > 240 && blue > 240 ? 'white' : blue > green ? 'sky' : 'grass';
         }).join()
         """;
 
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task RotatedPhotoAndSpreadsheet_ArePreviewedBeforeTheyGetAPin()
     {
         Prerequisites.Require(Prerequisite.Converter, Prerequisite.LibreOffice);
-        await using var api = await PrintHall.StartAsync();
-        await PrintHall.PrepareAsync(api);
+        await using var api = await PrintTestSetup.StartAsync();
+        await PrintTestSetup.CreateMemberAndTerminalAsync(api);
         await using var phone = await Phone.CreateAsync();
         var page = await PrintPage.OpenAsync(phone, api);
         var proof = phone.Page.Locator(".is-proof canvas");
         await page.FillOwnerAsync("Ivanov", "1015000");
 
-        await page.ChooseAsync(Sample("photo.jpg"));
-        Assert.Equal("white,sky,grass", await proof.EvaluateAsync<string>(Colours));
+        await page.ChooseFilesAsync(Sample("photo.jpg"));
+        Assert.Equal("white,sky,grass", await proof.EvaluateAsync<string>(SampleColoursScript));
         await Expect(page.Pins).ToHaveCountAsync(0);
         await phone.Page.CheckAppearanceAsync("print-photo");
         await phone.Page.GetByRole(AriaRole.Button, new() { Name = "Fill the page" }).ClickAsync();
         await phone.Page.GetByRole(AriaRole.Button, new() { Name = "Whole photo" }).WaitForAsync();
         await phone.Page.WaitForFunctionAsync(
-            $"() => [...document.querySelectorAll('.is-proof canvas')].some(canvas => ({Colours})(canvas) === 'sky,sky,grass')"
+            $"() => [...document.querySelectorAll('.is-proof canvas')].some(canvas => ({SampleColoursScript})(canvas) === 'sky,sky,grass')"
         );
         await phone.Page.GetByRole(AriaRole.Button, new() { Name = "Get the PIN" }).ClickAsync();
         await Expect(page.Pins).ToHaveCountAsync(1);
 
-        await page.ChooseAsync(Sample("table.xlsx"));
+        await page.ChooseFilesAsync(Sample("table.xlsx"));
         await proof.WaitForAsync();
         await phone.Page.CheckAppearanceAsync("print-table");
         await phone.Page.GetByRole(AriaRole.Button, new() { Name = "Get the PIN" }).ClickAsync();
-        await page.ExpectAsync("#selection-words", "Files: 2");
+        await page.ExpectTextAsync("#selection-words", "Files: 2");
 
-        await page.ChooseAsync(("broken.jpg", [0xFF, 0xD8, 0xFF, 0]));
-        await page.ExpectFirstAsync(".problem", "Save it as PDF");
+        await page.ChooseFilesAsync(("broken.jpg", [0xFF, 0xD8, 0xFF, 0]));
+        await page.ExpectNewestFileAsync(".problem", "Save it as PDF");
         using var staff = api.CreateClient();
-        Assert.Equal(2, (int)(await staff.GetFromJsonAsync<JsonNode>("/api/print/desk/files", Token))!["total"]!);
+        Assert.Equal(2, (int)(await staff.GetFromJsonAsync<JsonNode>("/api/print/desk/files", Cancel))!["total"]!);
     }
 
     [Fact]
     public async Task Printer_AddedByUrl_ShowsThePinOnThePageAndOnALinkedPhone()
     {
         Prerequisites.Require(Prerequisite.Converter, Prerequisite.Cups);
-        await using var api = await PrintHall.StartAsync();
-        await PrintHall.PrepareAsync(api);
+        await using var api = await PrintTestSetup.StartAsync();
+        await PrintTestSetup.CreateMemberAndTerminalAsync(api);
         await using var phone = await Phone.CreateAsync();
         var page = await PrintPage.OpenAsync(phone, api);
         phone.Page.Dialog += (_, dialog) => _ = dialog.AcceptAsync();
         await phone.Page.GetByText("Print from any program").ClickAsync();
         await phone.Page.Locator("#printer-create").ClickAsync();
-        await page.ExpectAsync("#owner-problem", "first");
+        await page.ExpectTextAsync("#owner-problem", "first");
         await page.FillOwnerAsync("Ivanov", "1015000");
         await phone.Page.Locator("#printer-create").ClickAsync();
-        await page.ExpectAsync("#printer-owner", "IVANOV");
+        await page.ExpectTextAsync("#printer-owner", "IVANOV");
         var address = await phone.Page.Locator("#printer-address").InnerTextAsync();
         var secret = (await phone.Page.Locator("#printer-code").GetAttributeAsync("src"))!.Split('/')[^2];
         await phone.Page.Locator("#printer").EvaluateAsync("panel => panel.scrollIntoView()");
@@ -76,7 +76,7 @@ public sealed class AnyFileTests
         await Expect(page.Pins).ToHaveCountAsync(1);
         var pin = await page.Pins.InnerTextAsync();
         await PrintAsync("make.sh");
-        await page.ExpectAsync("#printer-refused", "files can be printed here");
+        await page.ExpectTextAsync("#printer-refused", "files can be printed here");
 
         await phone.Page.Locator("#forget").ClickAsync();
         await Expect(phone.Page.Locator("#owner")).ToBeVisibleAsync();
@@ -84,7 +84,7 @@ public sealed class AnyFileTests
         await phone.Page.GotoAsync(new Uri(api.BaseAddress, $"/print#printer={secret}").ToString());
         await Expect(page.Pins).ToHaveTextAsync(pin);
         await phone.Page.Locator("#printer-notify").ClickAsync();
-        await page.ExpectAsync("main", $"PIN {pin}");
+        await page.ExpectTextAsync("main", $"PIN {pin}");
 
         await phone.Page.GoBackAsync();
         await phone.Page.Locator("#printer:not([hidden])").EvaluateAsync("panel => panel.open = true");
@@ -94,15 +94,15 @@ public sealed class AnyFileTests
         Task PrintAsync(string sample) =>
             new Shell().RunAsync(
                 $"ipptool -f tests/samples/{sample} -d filetype=application/octet-stream {address} print-job.test",
-                Token
+                Cancel
             );
     }
 
     [Fact]
     public async Task PrinterLink_OnADeviceThatHasAPrinter_DoesNotReplaceIt()
     {
-        await using var api = await PrintHall.StartAsync();
-        await PrintHall.PrepareAsync(api);
+        await using var api = await PrintTestSetup.StartAsync();
+        await PrintTestSetup.CreateMemberAndTerminalAsync(api);
         await using var phone = await Phone.CreateAsync();
         var page = await PrintPage.OpenAsync(phone, api);
         phone.Page.Dialog += (_, dialog) => _ = dialog.AcceptAsync();
@@ -110,21 +110,21 @@ public sealed class AnyFileTests
         var address = await phone.Page.Locator("#printer-address").InnerTextAsync();
         using var stranger = api.CreateClient(admin: false);
         var owner = new { surname = "Ivanov", number = "1015000" };
-        using var created = await stranger.PostAsJsonAsync("/api/print/printers", owner, Token);
+        using var created = await stranger.PostAsJsonAsync("/api/print/printers", owner, Cancel);
         created.EnsureSuccessStatusCode();
-        var secret = (await created.Content.ReadFromJsonAsync<JsonNode>(Token))!["secret"];
+        var secret = (await created.Content.ReadFromJsonAsync<JsonNode>(Cancel))!["secret"];
 
         await phone.Page.GotoAsync(new Uri(api.BaseAddress, $"/print#printer={secret}").ToString());
 
-        await page.ExpectAsync("#printer-problem", "already has a printer");
-        await page.ExpectAsync("#printer-address", address);
+        await page.ExpectTextAsync("#printer-problem", "already has a printer");
+        await page.ExpectTextAsync("#printer-address", address);
     }
 
     [Fact]
-    public async Task MailAddress_IsBoundByItsCode_ButNotToAPrinterFromALink()
+    public async Task MailAddress_IsBoundByConfirmationCode_ButNotToAnAttackersPrinter()
     {
         await using var smtp = await MailServer.StartAsync();
-        await using var api = await PrintHall.StartAsync(
+        await using var api = await PrintTestSetup.StartAsync(
             "--Mailbox:Host=127.0.0.1",
             "--Mailbox:Address=print@counter.test",
             "--Mailbox:Password=unused",
@@ -136,7 +136,7 @@ public sealed class AnyFileTests
             "--Mail:Security=none",
             "--Mail:From=a@counter.test"
         );
-        await PrintHall.PrepareAsync(api);
+        await PrintTestSetup.CreateMemberAndTerminalAsync(api);
         await using var phone = await Phone.CreateAsync();
         var page = await PrintPage.OpenAsync(phone, api);
         await CreatePrinterAsync(phone, page);
@@ -147,13 +147,13 @@ public sealed class AnyFileTests
         var field = phone.Page.GetByLabel("Enter the code sent to ivanov@example.org");
         await field.FillAsync("1");
         await field.PressAsync("Enter");
-        await page.ExpectAsync("#mail-problem", "The code is wrong");
+        await page.ExpectTextAsync("#mail-problem", "The code is wrong");
         await phone.Page.Locator("#printer-mail").EvaluateAsync("section => section.scrollIntoView()");
         await phone.Page.CheckAppearanceAsync("print-mail-code");
         await field.FillAsync(code);
         await field.PressAsync("Enter");
 
-        await page.ExpectAsync("#printer-mail-help", "from ivanov@example.org to print@counter.test");
+        await page.ExpectTextAsync("#printer-mail-help", "from ivanov@example.org to print@counter.test");
         await Expect(phone.Page.Locator("#mail-confirm")).ToBeHiddenAsync();
         await phone.Page.CheckAppearanceAsync("print-mail-bound");
 
@@ -161,14 +161,14 @@ public sealed class AnyFileTests
         // victim a link to that printer.
         using var stranger = api.CreateClient(admin: false);
         var owner = new { surname = "Ivanov", number = "1015000" };
-        using var created = await stranger.PostAsJsonAsync("/api/print/printers", owner, Token);
+        using var created = await stranger.PostAsJsonAsync("/api/print/printers", owner, Cancel);
         created.EnsureSuccessStatusCode();
-        var secret = (await created.Content.ReadFromJsonAsync<JsonNode>(Token))!["secret"];
+        var secret = (await created.Content.ReadFromJsonAsync<JsonNode>(Cancel))!["secret"];
         var address = new { address = "ivanov@example.org" };
         using var requested = await stranger.PostAsJsonAsync(
             $"/api/print/printers/{secret}/mail/codes",
             address,
-            Token
+            Cancel
         );
         requested.EnsureSuccessStatusCode();
         phone.Page.Dialog += (_, dialog) => _ = dialog.AcceptAsync();
@@ -176,7 +176,7 @@ public sealed class AnyFileTests
         await Expect(phone.Page.Locator("#owner")).ToBeVisibleAsync();
         await phone.Page.GotoAsync(new Uri(api.BaseAddress, $"/print#printer={secret}").ToString());
 
-        await page.ExpectAsync("#printer-mail-help", "on the device where you created this printer");
+        await page.ExpectTextAsync("#printer-mail-help", "on the device where you created this printer");
         await Expect(phone.Page.Locator("#mail-confirm")).ToBeHiddenAsync();
         await Expect(phone.Page.Locator("#mail-request")).ToBeHiddenAsync();
     }
@@ -186,7 +186,7 @@ public sealed class AnyFileTests
         await page.FillOwnerAsync("Ivanov", "1015000");
         await phone.Page.Locator("#printer summary").ClickAsync();
         await phone.Page.Locator("#printer-create").ClickAsync();
-        await page.ExpectAsync("#printer-owner", "IVANOV");
+        await page.ExpectTextAsync("#printer-owner", "IVANOV");
     }
 
     private static (string Name, byte[] Content) Sample(string name) =>

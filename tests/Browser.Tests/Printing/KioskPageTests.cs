@@ -8,12 +8,12 @@ public sealed partial class KioskPageTests
 {
     private static readonly TimeSpan s_waitTimeout = TimeSpan.FromMinutes(4);
 
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Kiosk_PairedByStaff_PrintsByPinOrShowsTheError()
     {
-        await using var api = await PrintHall.StartAsync(
+        await using var api = await PrintTestSetup.StartAsync(
             "--Print:MonthlySheets",
             "3",
             "--Print:TerminalPinMisses",
@@ -26,19 +26,19 @@ public sealed partial class KioskPageTests
         await kiosk.OpenAsync("en-GB", cameras: 0);
         await kiosk.Page.SetViewportSizeAsync(1280, 800);
         await kiosk.Page.GotoAsync(new Uri(api.BaseAddress, "/terminal#simulate").ToString());
-        await Expect(kiosk.Page.Locator("#pairing-code")).ToHaveTextAsync(Code());
+        await Expect(kiosk.Page.Locator("#pairing-code")).ToHaveTextAsync(CodePattern());
         await kiosk.Page.CheckAppearanceAsync("kiosk-pairing");
         using var confirmed = await admin.PostAsJsonAsync(
             "/api/print/terminals/pair",
             new { code = await kiosk.Page.Locator("#pairing-code").InnerTextAsync(), name = "Hall" },
-            Token
+            Cancel
         );
         confirmed.EnsureSuccessStatusCode();
 
         await Expect(kiosk.Page.Locator("#name")).ToHaveTextAsync("Hall");
         await kiosk.Page.ReloadAsync();
         await Expect(kiosk.Page.Locator("#connection")).ToHaveAttributeAsync("data-state", "connected");
-        await Expect(kiosk.Page.Locator("#qr")).ToHaveAttributeAsync("data-token", Link());
+        await Expect(kiosk.Page.Locator("#qr")).ToHaveAttributeAsync("data-token", LinkPattern());
         await Expect(kiosk.Page.Locator("#keys")).ToHaveTextAsync("23456789ABCDEFGHJKLMNPQRSTUVWXYZ");
 
         // Press keys on Russian, Greek, AZERTY and QWERTZ keyboards. The last key is "0", which only legacy PINs
@@ -68,19 +68,19 @@ public sealed partial class KioskPageTests
         var answer = kiosk.Page.Locator("#pin-answer");
         await Expect(answer).ToContainTextAsync("There is no file with this PIN");
         await kiosk.Page.CheckAppearanceAsync("kiosk-refused");
-        await EnterAsync(kiosk.Page, tooLong);
+        await EnterPinAsync(kiosk.Page, tooLong);
         await Expect(answer).ToContainTextAsync("Your sheets of this month are used up");
-        await EnterAsync(kiosk.Page, await RegisterAsync(admin, options: new { }));
+        await EnterPinAsync(kiosk.Page, await RegisterFileAsync(admin, options: new { }));
         await Expect(answer).ToContainTextAsync("has not been uploaded yet");
 
         await using var phone = await Phone.CreateAsync();
         var page = await PrintPage.OpenAsync(phone, api);
         await page.FillOwnerAsync("Ada", "1815");
-        await page.ChooseAsync(("essay.pdf", PdfBuilder.Pages(3)));
-        await page.ExpectAsync("#selection-words", "Sheets: 3");
+        await page.ChooseFilesAsync(("essay.pdf", PdfBuilder.Pages(3)));
+        await page.ExpectTextAsync("#selection-words", "Sheets: 3");
         var print = kiosk.Page.Locator("#print");
         var idle = await print.BoundingBoxAsync();
-        await EnterAsync(kiosk.Page, await page.Pins.InnerTextAsync());
+        await EnterPinAsync(kiosk.Page, await page.Pins.InnerTextAsync());
         await Expect(kiosk.Page.Locator("#now")).ToBeVisibleAsync();
         await Expect(kiosk.Page.Locator("#keys button")).ToHaveCountAsync(32);
         Assert.Equal(idle!.Y, (await print.BoundingBoxAsync())!.Y);
@@ -96,7 +96,7 @@ public sealed partial class KioskPageTests
 
         await kiosk.Page.CheckAppearanceAsync("kiosk-printing");
         await Expect(kiosk.Page.Locator("#tray-sheets > li")).ToHaveCountAsync(3);
-        await page.ExpectAsync(".job", "Printed at Hall");
+        await page.ExpectTextAsync(".job", "Printed at Hall");
         await Expect(phone.Page.Locator("#selection")).ToBeHiddenAsync();
 
         for (
@@ -105,14 +105,14 @@ public sealed partial class KioskPageTests
             i++
         )
         {
-            await EnterAsync(kiosk.Page, "NOSUCH");
+            await EnterPinAsync(kiosk.Page, "NOSUCH");
             await Expect(answer).ToContainTextAsync("PIN");
         }
 
         await Expect(answer).ToContainTextAsync("Too many wrong PINs");
         Assert.DoesNotContain(kiosk.BrowserLog, line => line.StartsWith("error:", StringComparison.Ordinal));
         await api.StopAsync();
-        await EnterAsync(kiosk.Page, "NOSUCH");
+        await EnterPinAsync(kiosk.Page, "NOSUCH");
         await Expect(answer).ToContainTextAsync("No connection");
     }
 
@@ -120,28 +120,28 @@ public sealed partial class KioskPageTests
     public async Task Kiosk_StartedByTheLauncher_PrintsWithoutADialogAndExecutesCommands()
     {
         Prerequisites.Require(Prerequisite.Browser, Prerequisite.Display, Prerequisite.Shell);
-        await using var api = await PrintHall.StartAsync();
+        await using var api = await PrintTestSetup.StartAsync();
         using var admin = api.CreateClient();
         var pin = await NewFileAsync(admin, pages: 4, options: new { pages = "4,2", copies = 2 });
-        using var made = await admin.PostAsJsonAsync("/api/print/terminals", new { name = "Hall" }, Token);
-        var terminal = await made.Content.ReadFromJsonAsync<JsonElement>(Token);
+        using var made = await admin.PostAsJsonAsync("/api/print/terminals", new { name = "Hall" }, Cancel);
+        var terminal = await made.Content.ReadFromJsonAsync<JsonElement>(Cancel);
         var token = terminal.GetProperty("token").GetString()!;
-        await QueueAsync(api, admin, token, pin);
+        await QueueJobAsync(api, admin, token, pin);
 
         await using var kiosk = new KioskProcess(api.BaseAddress, token);
-        await UntilStateAsync(admin, pin, "done", () => kiosk.Output);
-        await UntilAsync(() => Task.FromResult(kiosk.Printed.Count == 1), () => "nothing came out of the printer");
-        var paper = Encoding.Latin1.GetString(await File.ReadAllBytesAsync(kiosk.Printed[0], Token));
-        Assert.Equal(4, Pages().Count(paper));
+        await WaitForPrintStateAsync(admin, pin, "done", () => kiosk.Output);
+        await UntilAsync(() => Task.FromResult(kiosk.PrintedFiles.Count == 1), () => "nothing came out of the printer");
+        var paper = Encoding.Latin1.GetString(await File.ReadAllBytesAsync(kiosk.PrintedFiles[0], Cancel));
+        Assert.Equal(4, PdfPagePattern().Count(paper));
 
         using var sent = await admin.PostAsJsonAsync(
             $"/api/print/terminals/{terminal.GetProperty("id").GetString()}/commands",
             new { command = "reboot" },
-            Token
+            Cancel
         );
         sent.EnsureSuccessStatusCode();
         await UntilAsync(
-            () => Task.FromResult(File.Exists(kiosk.Rebooted)),
+            () => Task.FromResult(File.Exists(kiosk.RebootMarkerPath)),
             () => $"the machine was not restarted: {kiosk.Output}"
         );
     }
@@ -150,50 +150,50 @@ public sealed partial class KioskPageTests
     public async Task Kiosk_OutOfPaper_IsShownAsStoppedOnThePhone()
     {
         Prerequisites.Require(Prerequisite.Browser, Prerequisite.Display, Prerequisite.Shell);
-        await using var api = await PrintHall.StartAsync();
-        var token = await PrintHall.PrepareAsync(api);
+        await using var api = await PrintTestSetup.StartAsync();
+        var token = await PrintTestSetup.CreateMemberAndTerminalAsync(api);
         await using var phone = await Phone.CreateAsync();
         var page = await PrintPage.OpenAsync(phone, api);
         await page.FillOwnerAsync("Ivanov", "1015000");
-        await page.ChooseAsync(("essay.pdf", PdfBuilder.Pages(2)));
-        await page.ExpectAsync("#selection-words", "Sheets: 2");
-        await using (var before = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Token))
+        await page.ChooseFilesAsync(("essay.pdf", PdfBuilder.Pages(2)));
+        await page.ExpectTextAsync("#selection-words", "Sheets: 2");
+        await using (var before = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Cancel))
         {
-            await page.PrintAsync((string)(await before.ReadUntilAsync("qr_token", Token))["qr_token"]!);
-            await page.ExpectAsync(".job", "Sent to Hall");
+            await page.PrintAsync((string)(await before.ReadUntilAsync("qr_token", Cancel))["qr_token"]!);
+            await page.ExpectTextAsync(".job", "Sent to Hall");
         }
 
         await using var kiosk = new KioskProcess(api.BaseAddress, token);
-        kiosk.SetPrinter("media-empty-report media-needed-report", jobs: 1);
-        await page.ExpectAsync(".job", "Hall has stopped: no paper");
-        kiosk.SetPrinter("none", jobs: 0);
-        await page.ExpectAsync(".job", "Printed at Hall");
+        kiosk.SetPrinterStatus("media-empty-report media-needed-report", jobs: 1);
+        await page.ExpectTextAsync(".job", "Hall has stopped: no paper");
+        kiosk.SetPrinterStatus("none", jobs: 0);
+        await page.ExpectTextAsync(".job", "Printed at Hall");
     }
 
     /// <summary>
     /// Connects as a legacy terminal, sends it a print job, and disconnects without fetching the job, so that the job
     /// stays queued.
     /// </summary>
-    private static async Task QueueAsync(ApiServer api, HttpClient client, string token, string pin)
+    private static async Task QueueJobAsync(ApiServer api, HttpClient client, string token, string pin)
     {
-        await using var before = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Token);
-        var code = (string)(await before.ReadUntilAsync("qr_token", Token))["qr_token"]!;
+        await using var before = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Cancel);
+        var code = (string)(await before.ReadUntilAsync("qr_token", Cancel))["qr_token"]!;
         using var printed = await client.PostAsJsonAsync(
             "/print/qr",
             new { qr_token = code, files = new[] { pin } },
-            Token
+            Cancel
         );
         printed.EnsureSuccessStatusCode();
     }
 
-    private static async Task EnterAsync(IPage kiosk, string pin)
+    private static async Task EnterPinAsync(IPage kiosk, string pin)
     {
         await kiosk.Locator("#clear").ClickAsync();
         await kiosk.Keyboard.TypeAsync(pin.ToLowerInvariant());
         await kiosk.Keyboard.PressAsync("Enter");
     }
 
-    private static async Task<string> RegisterAsync(HttpClient admin, object options)
+    private static async Task<string> RegisterFileAsync(HttpClient admin, object options)
     {
         using var registered = await admin.PostAsJsonAsync(
             "/print/file",
@@ -204,9 +204,9 @@ public sealed partial class KioskPageTests
                 filename = "a.pdf",
                 options,
             },
-            Token
+            Cancel
         );
-        return (await registered.Content.ReadFromJsonAsync<JsonElement>(Token)).GetProperty("pin").GetString()!;
+        return (await registered.Content.ReadFromJsonAsync<JsonElement>(Cancel)).GetProperty("pin").GetString()!;
     }
 
     private static async Task<string> NewFileAsync(HttpClient admin, int pages, object options)
@@ -225,27 +225,32 @@ public sealed partial class KioskPageTests
                     },
                 },
             },
-            Token
+            Cancel
         );
         put.EnsureSuccessStatusCode();
-        var pin = await RegisterAsync(admin, options);
+        var pin = await RegisterFileAsync(admin, options);
         using var part = new ByteArrayContent(PdfBuilder.Pages(pages))
         {
             Headers = { ContentType = MediaTypeHeaderValue.Parse("application/pdf") },
         };
         using var body = new MultipartFormDataContent { { part, "file", "a.pdf" } };
-        using var uploaded = await admin.PostAsync($"/print/file/{pin}", body, Token);
+        using var uploaded = await admin.PostAsync($"/print/file/{pin}", body, Cancel);
         uploaded.EnsureSuccessStatusCode();
         return pin;
     }
 
-    private static async Task UntilStateAsync(HttpClient client, string pin, string state, Func<string>? more = null)
+    private static async Task WaitForPrintStateAsync(
+        HttpClient client,
+        string pin,
+        string state,
+        Func<string>? more = null
+    )
     {
         var job = default(JsonElement);
         await UntilAsync(
             async () =>
             {
-                var file = await client.GetFromJsonAsync<JsonElement>($"/api/print/files/{pin}", Token);
+                var file = await client.GetFromJsonAsync<JsonElement>($"/api/print/files/{pin}", Cancel);
                 job = file.GetProperty("job").Clone();
                 return job.ValueKind is JsonValueKind.Object && job.GetProperty("state").GetString() == state;
             },
@@ -255,22 +260,22 @@ public sealed partial class KioskPageTests
 
     private static async Task UntilAsync(Func<Task<bool>> condition, Func<string> describeFailure)
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Token);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
         timeout.CancelAfter(s_waitTimeout);
         while (!await condition())
         {
             Assert.False(timeout.IsCancellationRequested, timeout.IsCancellationRequested ? describeFailure() : "");
-            await Task.Delay(TimeSpan.FromMilliseconds(200), TimeProvider.System, Token);
+            await Task.Delay(TimeSpan.FromMilliseconds(200), TimeProvider.System, Cancel);
         }
     }
 
     // The browser evaluates these patterns, so they must also be valid in JavaScript.
     [GeneratedRegex("^[0-9A-Z]{4}-[0-9A-Z]{4}$", RegexOptions.None, 1_000)]
-    private static partial Regex Code();
+    private static partial Regex CodePattern();
 
     [GeneratedRegex("^http://[^/]+/print#qr=[A-Z2-9]{6}$", RegexOptions.None, 1_000)]
-    private static partial Regex Link();
+    private static partial Regex LinkPattern();
 
     [GeneratedRegex(@"/Type\s*/Page[^s]", RegexOptions.NonBacktracking)]
-    private static partial Regex Pages();
+    private static partial Regex PdfPagePattern();
 }

@@ -14,7 +14,7 @@ internal sealed class KioskProcess : IAsyncDisposable
         """;
 
     // A fake CUPS lpstat that reports the configured alerts and jobs. Each printed file counts as a completed job.
-    private const string Lpstat = """
+    private const string FakeLpstatScript = """
         #!/bin/sh
         cd "$(dirname "$0")"
         case $* in
@@ -34,10 +34,10 @@ internal sealed class KioskProcess : IAsyncDisposable
         var profile = _folder.CreateSubdirectory("profile").CreateSubdirectory("Default");
         File.WriteAllText(
             Path.Combine(profile.FullName, "Preferences"),
-            Preferences.Replace("FOLDER", Paper, StringComparison.Ordinal)
+            Preferences.Replace("FOLDER", PrintedFolder, StringComparison.Ordinal)
         );
-        Directory.CreateDirectory(Paper);
-        File.WriteAllText(Path.Combine(_folder.FullName, "lpstat"), Lpstat);
+        Directory.CreateDirectory(PrintedFolder);
+        File.WriteAllText(Path.Combine(_folder.FullName, "lpstat"), FakeLpstatScript);
         if (!OperatingSystem.IsWindows())
         {
             File.SetUnixFileMode(
@@ -46,7 +46,7 @@ internal sealed class KioskProcess : IAsyncDisposable
             );
         }
 
-        SetPrinter("none", jobs: 0);
+        SetPrinterStatus("none", jobs: 0);
         _process = Process.Start(
             new ProcessStartInfo("xvfb-run", ["-a", "-s", "-screen 0 1080x1920x24", Repository.PathOf(Launcher)])
             {
@@ -61,7 +61,7 @@ internal sealed class KioskProcess : IAsyncDisposable
                     ["ACTORS_URL"] = server.ToString(),
                     ["ACTORS_TOKEN"] = token,
                     ["ACTORS_PROFILE"] = profile.Parent!.FullName,
-                    ["ACTORS_REBOOT"] = $"touch {Rebooted}",
+                    ["ACTORS_REBOOT"] = $"touch {RebootMarkerPath}",
                     ["ACTORS_OPTIONS"] = "--no-sandbox --disable-gpu",
                 },
             }
@@ -73,18 +73,18 @@ internal sealed class KioskProcess : IAsyncDisposable
     }
 
     /// <summary>The path of a file that exists once a reboot was requested.</summary>
-    public string Rebooted => Path.Combine(_folder.FullName, "rebooted");
+    public string RebootMarkerPath => Path.Combine(_folder.FullName, "rebooted");
 
     /// <summary>The output of the launcher and the browser.</summary>
     public string Output => string.Join('\n', _output);
 
-    private string Paper => Path.Combine(_folder.FullName, "paper");
+    private string PrintedFolder => Path.Combine(_folder.FullName, "paper");
 
     /// <summary>The paths of the files printed so far.</summary>
-    public IReadOnlyList<string> Printed => Directory.GetFiles(Paper, "*.pdf");
+    public IReadOnlyList<string> PrintedFiles => Directory.GetFiles(PrintedFolder, "*.pdf");
 
     /// <summary>Sets the alerts and the number of pending jobs that the printer reports.</summary>
-    public void SetPrinter(string alerts, int jobs)
+    public void SetPrinterStatus(string alerts, int jobs)
     {
         File.WriteAllText(Path.Combine(_folder.FullName, "alerts"), alerts);
         File.WriteAllLines(

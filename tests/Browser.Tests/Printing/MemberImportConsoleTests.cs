@@ -5,10 +5,14 @@ namespace Actors.Browser.Tests.Printing;
 public sealed class MemberImportConsoleTests
 {
     [Fact]
-    public async Task Task09_ImportMembers_FromACyrillicFile_LetsThemPrint()
+    public async Task ImportMembers_FromACyrillicFile_LetsThemPrint()
     {
         await using var api = await TestApi.StartAsync();
-        await using var desk = await Desk.OpenAsync(api.BaseAddress, "/console/print/members/import", locale: "fr-FR");
+        await using var desk = await ConsoleBrowser.OpenAsync(
+            api.BaseAddress,
+            "/console/print/members/import",
+            locale: "fr-FR"
+        );
         await desk.ChooseFileAsync(
             "members.csv",
             CodePagesEncodingProvider.Instance.GetEncoding(1251)!.GetBytes("Фамилия;Номер\nЧайковский;7730001\nГлинка;")

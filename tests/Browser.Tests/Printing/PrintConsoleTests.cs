@@ -10,7 +10,7 @@ public sealed class PrintConsoleTests : IAsyncLifetime
     private Uri _site = null!;
     private HttpClient _admin = null!;
 
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     public async ValueTask InitializeAsync()
     {
@@ -26,20 +26,20 @@ public sealed class PrintConsoleTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Task08_File_IsFoundByName_ItsPinIsShown_ItsPrintIsCancelledAndRefunded()
+    public async Task File_IsFoundByName_ItsPinIsShown_ItsPrintIsCancelledAndRefunded()
     {
         var member = await PostAsync("/api/print/members", new { surname = "Lefèvre", unionNumber = "8000042" }, "id");
         using var limited = await _admin.PutAsJsonAsync(
             $"/api/print/members/by-id/{member}/limit",
             new { monthlySheets = 3 },
-            Token
+            Cancel
         );
         await UploadAsync("Lefèvre", "8000042", "thesis.pdf");
         var letter = await UploadAsync("Lefèvre", "8000042", "letter.pdf");
         await using var kiosk = await ConnectAsync(
             await PostAsync("/api/print/terminals", new { name = "Library" }, "token")
         );
-        await using var desk = await Desk.OpenAsync(_site, "/console/print/files");
+        await using var desk = await ConsoleBrowser.OpenAsync(_site, "/console/print/files");
         var thesis = desk.Row("thesis.pdf");
 
         await desk.Field("Search").FillAsync("lefevre");
@@ -76,12 +76,12 @@ public sealed class PrintConsoleTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Task09_Member_IsAddedAndFound_AndSheetsAreGrantedAndDeducted_InFrenchAndRussian()
+    public async Task Member_IsAddedAndFound_AndSheetsAreGrantedAndDeducted_InFrenchAndRussian()
     {
         await using var kiosk = await ConnectAsync(
             await PostAsync("/api/print/terminals", new { name = "Cafeteria" }, "token")
         );
-        await using var desk = await Desk.OpenAsync(_site, "/console/print/members", locale: "fr-FR");
+        await using var desk = await ConsoleBrowser.OpenAsync(_site, "/console/print/members", locale: "fr-FR");
         await desk.ClickAsync("Ajouter un membre");
         await desk.Field("Nom de famille").FillAsync("N’Guessan");
         await desk.Field("Numéro de carte syndicale").FillAsync("9000017");
@@ -113,28 +113,28 @@ public sealed class PrintConsoleTests : IAsyncLifetime
         await desk.ClickAsync("Русский", desk.Page.Locator("header"));
         await Expect(desk.Row("9000017")).ToContainTextAsync("остаток: 2 листа");
         await desk.Page.CheckAppearanceAsync("console-print-members-ru");
-        await desk.GoAsync("Файлы");
+        await desk.ClickMenuAsync("Файлы");
         await Expect(desk.Row("cv.pdf").First)
             .ToContainTextAsync(new Regex(@"\d\d\.\d\d\.\d{4}", RegexOptions.None, TimeSpan.FromSeconds(1)));
-        await desk.GoAsync("Security log");
+        await desk.ClickMenuAsync("Security log");
         await Expect(desk.Main).ToHaveAttributeAsync("lang", "en");
         await Expect(desk.Field("Search")).ToBeVisibleAsync();
-        await using var visitor = await Desk.OpenAsync(_site, token: null, locale: "ru-RU");
+        await using var visitor = await ConsoleBrowser.OpenAsync(_site, token: null, locale: "ru-RU");
         await Expect(visitor.Main).ToContainTextAsync("Вход в консоль");
 
-        await desk.GoAsync("Пользователи");
+        await desk.ClickMenuAsync("Пользователи");
         await desk.ClickAsync("Удалить", desk.Row("9000017"));
         await desk.SubmitAsync();
         Assert.False(
-            await _admin.GetFromJsonAsync<bool>("/print/is_union_member?surname=Nguessan&number=9000017&v=1", Token)
+            await _admin.GetFromJsonAsync<bool>("/print/is_union_member?surname=Nguessan&number=9000017&v=1", Cancel)
         );
     }
 
     [Fact]
-    public async Task Task10_Terminals_AreAddedRenamedCommandedAndRemoved_AndShowPaperAndStatistics()
+    public async Task Terminals_AreAddedRenamedCommandedAndRemoved_AndShowPaperAndStatistics()
     {
-        await using var desk = await Desk.OpenAsync(_site, "/terminals");
-        await using var kiosk = await Desk.OpenAsync(_site, token: null);
+        await using var desk = await ConsoleBrowser.OpenAsync(_site, "/terminals");
+        await using var kiosk = await ConsoleBrowser.OpenAsync(_site, token: null);
         await kiosk.Page.GotoAsync("/terminal#simulate");
         var code = kiosk.Page.Locator("#pairing-code");
         await Expect(code).ToContainTextAsync("-");
@@ -197,11 +197,11 @@ public sealed class PrintConsoleTests : IAsyncLifetime
     /// <summary>Prints a PIN at a kiosk and reports the job's state.</summary>
     private static async Task PrintAsync(HubClient kiosk, string pin, string state = "done", string? reason = null)
     {
-        var id = (await kiosk.InvokeAsync("Print", Token, pin)).GetProperty("id").GetString();
-        await kiosk.InvokeAsync("Acknowledge", Token, id);
+        var id = (await kiosk.InvokeAsync("Print", Cancel, pin)).GetProperty("id").GetString();
+        await kiosk.InvokeAsync("Acknowledge", Cancel, id);
         await kiosk.InvokeAsync(
             "Progress",
-            Token,
+            Cancel,
             new
             {
                 id,
@@ -212,7 +212,7 @@ public sealed class PrintConsoleTests : IAsyncLifetime
     }
 
     private Task<HubClient> ConnectAsync(string token) =>
-        HubClient.ConnectAsync(new Uri(_site, $"/hubs/terminals?access_token={token}"), Token);
+        HubClient.ConnectAsync(new Uri(_site, $"/hubs/terminals?access_token={token}"), Cancel);
 
     /// <summary>Uploads a three-page file and returns its PIN.</summary>
     private async Task<string> UploadAsync(string? surname, string? number, string filename)
@@ -232,15 +232,15 @@ public sealed class PrintConsoleTests : IAsyncLifetime
             Headers = { ContentType = new("application/pdf") },
         };
         using var body = new MultipartFormDataContent { { part, "file", filename } };
-        using var uploaded = await _admin.PostAsync($"/print/file/{pin}", body, Token);
+        using var uploaded = await _admin.PostAsync($"/print/file/{pin}", body, Cancel);
         uploaded.EnsureSuccessStatusCode();
         return pin;
     }
 
     private async Task<string> PostAsync(string path, object body, string property)
     {
-        using var response = await _admin.PostAsJsonAsync(path, body, Token);
-        return (await response.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<JsonElement>(Token))
+        using var response = await _admin.PostAsJsonAsync(path, body, Cancel);
+        return (await response.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<JsonElement>(Cancel))
             .GetProperty(property)
             .ToString();
     }

@@ -6,12 +6,12 @@ namespace Actors.Browser.Tests.Printing;
 /// <summary>Tests the messages that the page shows when a quota or rate limit prevents printing.</summary>
 public sealed partial class PrintLimitTests
 {
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task File_OverTheMonthlyQuota_ShowsTheRemainingSheets()
     {
-        await using var api = await PrintHall.StartAsync(
+        await using var api = await PrintTestSetup.StartAsync(
             "--Print:MonthlySheets",
             "5",
             "--Print:MemberFiles",
@@ -19,67 +19,67 @@ public sealed partial class PrintLimitTests
             "--QR_TOKEN_PREFIX",
             "https://app.example/qr/"
         );
-        var token = await PrintHall.PrepareAsync(api);
-        await using var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Token);
+        var token = await PrintTestSetup.CreateMemberAndTerminalAsync(api);
+        await using var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Cancel);
         await using var phone = await Phone.CreateAsync();
         var page = await PrintPage.OpenAsync(phone, api);
         await page.FillOwnerAsync("Ivanov", "1015000");
-        await page.ChooseAsync(("essay.pdf", PdfBuilder.Pages(4)));
-        await page.ExpectAsync("#selection-words", "Sheets: 4");
-        await page.PrintAsync((string)(await terminal.ReadUntilAsync("qr_token", Token))["qr_token"]!);
-        var job = await terminal.ReadUntilAsync("files", Token);
+        await page.ChooseFilesAsync(("essay.pdf", PdfBuilder.Pages(4)));
+        await page.ExpectTextAsync("#selection-words", "Sheets: 4");
+        await page.PrintAsync((string)(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"]!);
+        var job = await terminal.ReadUntilAsync("files", Cancel);
         Assert.StartsWith("https://app.example/qr/", (string)job["qr_token"]!, StringComparison.Ordinal);
-        await terminal.FetchAsync(job, Token);
-        await page.ExpectAsync(".job", "Hall");
+        await terminal.DownloadFilesAsync(job, Cancel);
+        await page.ExpectTextAsync(".job", "Hall");
 
         await phone.Page.GetByLabel("Print “essay.pdf”").CheckAsync();
         await page.PrintAsync((string)job["qr_token"]!);
-        await page.ExpectAsync("#print-problem", "more sheets than you have left this month: 1");
-        await page.PictureAsync("print-quota");
+        await page.ExpectTextAsync("#print-problem", "more sheets than you have left this month: 1");
+        await page.SaveScreenshotAsync("print-quota");
 
         await phone.Page.Locator("#print-close").ClickAsync();
-        await page.ChooseAsync(("second.pdf", PdfBuilder.Pages(1)));
-        await page.ExpectFirstAsync(".problem", "too many files here already");
+        await page.ChooseFilesAsync(("second.pdf", PdfBuilder.Pages(1)));
+        await page.ExpectNewestFileAsync(".problem", "too many files here already");
     }
 
     [Fact]
     public async Task Page_WhenRateLimitedForWrongPins_ShowsHowLongToWait()
     {
-        await using var api = await PrintHall.StartAsync(new ServerClock(), "--Print:PinMisses", "3");
-        var token = await PrintHall.PrepareAsync(api);
-        await using var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Token);
+        await using var api = await PrintTestSetup.StartAsync(new ServerClock(), "--Print:PinMisses", "3");
+        var token = await PrintTestSetup.CreateMemberAndTerminalAsync(api);
+        await using var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Cancel);
         await using var phone = await Phone.CreateAsync();
         var page = await PrintPage.OpenAsync(phone, api);
         await page.FillOwnerAsync("Ivanov", "1015000");
-        await page.ChooseAsync(("essay.pdf", PdfBuilder.Pages(4)));
-        await page.ExpectAsync("#selection-words", "Sheets: 4");
-        await GuessAsync(api);
+        await page.ChooseFilesAsync(("essay.pdf", PdfBuilder.Pages(4)));
+        await page.ExpectTextAsync("#selection-words", "Sheets: 4");
+        await GuessUntilRateLimitedAsync(api);
 
-        await page.PrintAsync((string)(await terminal.ReadUntilAsync("qr_token", Token))["qr_token"]!);
-        await page.ExpectAsync("#print-problem", "Too many wrong PINs or codes from your network");
+        await page.PrintAsync((string)(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"]!);
+        await page.ExpectTextAsync("#print-problem", "Too many wrong PINs or codes from your network");
         // The page shows the wait in minutes or seconds, depending on how much of the rate-limit window remains.
-        await Expect(phone.Page.Locator("#print-problem")).ToContainTextAsync(Time());
-        await page.PictureAsync("print-too-many");
+        await Expect(phone.Page.Locator("#print-problem")).ToContainTextAsync(WaitTimePattern());
+        await page.SaveScreenshotAsync("print-too-many");
         await phone.Page.Locator("#print-close").ClickAsync();
 
         // An upload is rate limited too, and the page offers to retry it.
-        await GuessAsync(api);
-        await page.ChooseAsync(("letter.pdf", PdfBuilder.Pages(1)));
-        await page.ExpectFirstAsync(".problem", "Too many wrong PINs or codes from your network");
-        await page.ExpectFirstAsync("> .commands", "Try again");
+        await GuessUntilRateLimitedAsync(api);
+        await page.ChooseFilesAsync(("letter.pdf", PdfBuilder.Pages(1)));
+        await page.ExpectNewestFileAsync(".problem", "Too many wrong PINs or codes from your network");
+        await page.ExpectNewestFileAsync("> .commands", "Try again");
     }
 
     [GeneratedRegex(@"in [0-9]+ minutes?,|Wait [0-9]+ s ", RegexOptions.None, 1_000)]
-    private static partial Regex Time();
+    private static partial Regex WaitTimePattern();
 
     /// <summary>Guesses PINs from the same IP address until the rate limit applies.</summary>
-    private static async Task GuessAsync(ApiServer api)
+    private static async Task GuessUntilRateLimitedAsync(ApiServer api)
     {
         using var client = api.CreateClient(admin: false);
         HttpStatusCode status;
         do
         {
-            using var response = await client.GetAsync("/print/file/NONE00", Token);
+            using var response = await client.GetAsync("/print/file/NONE00", Cancel);
             status = response.StatusCode;
         } while (status is HttpStatusCode.NotFound);
         Assert.Equal(HttpStatusCode.TooManyRequests, status);

@@ -35,7 +35,7 @@ internal sealed class PrintPage(Phone phone)
     }
 
     /// <summary>Selects files in the file picker.</summary>
-    public Task ChooseAsync(params (string Name, byte[] Content)[] files) =>
+    public Task ChooseFilesAsync(params (string Name, byte[] Content)[] files) =>
         Page.Locator("#picker")
             .SetInputFilesAsync(
                 files.Select(file => new FilePayload
@@ -79,17 +79,17 @@ internal sealed class PrintPage(Phone phone)
     public async Task PrintAsync(string code)
     {
         await Page.Locator("#print-now").ClickAsync();
-        await RetypeAsync(code);
+        await EnterTerminalCodeAsync(code);
     }
 
     /// <summary>Enters a terminal code in the open dialog.</summary>
-    public async Task RetypeAsync(string code)
+    public async Task EnterTerminalCodeAsync(string code)
     {
         await Page.Locator("#code").FillAsync(code);
         await Page.Keyboard.PressAsync("Enter");
     }
 
-    public async Task ExpectAsync(string selector, string text)
+    public async Task ExpectTextAsync(string selector, string text)
     {
         try
         {
@@ -97,14 +97,15 @@ internal sealed class PrintPage(Phone phone)
         }
         catch (PlaywrightException exception)
         {
-            await PictureAsync("print-missing");
+            await SaveScreenshotAsync("print-missing");
             throw new InvalidOperationException($"Browser log:\n{string.Join('\n', phone.BrowserLog)}", exception);
         }
     }
 
     /// <summary>Waits for text in the entry of the newest file.</summary>
-    public Task ExpectFirstAsync(string selector, string text) => ExpectAsync($".file:first-child {selector}", text);
+    public Task ExpectNewestFileAsync(string selector, string text) =>
+        ExpectTextAsync($".file:first-child {selector}", text);
 
     /// <summary>Saves a screenshot with the test results.</summary>
-    public Task PictureAsync(string name) => phone.SaveScreenshotAsync(name);
+    public Task SaveScreenshotAsync(string name) => phone.SaveScreenshotAsync(name);
 }

@@ -4,54 +4,54 @@ namespace Actors.Browser.Tests.Printing;
 
 public sealed class PrintPageTests
 {
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task File_UploadedAndPrintedWithATypedCode_ShowsProgressUntilPrinted()
     {
-        await using var api = await PrintHall.StartAsync();
-        var token = await PrintHall.PrepareAsync(api);
+        await using var api = await PrintTestSetup.StartAsync();
+        var token = await PrintTestSetup.CreateMemberAndTerminalAsync(api);
         await using var phone = await Phone.CreateAsync();
         var page = await PrintPage.OpenAsync(phone, api, cameras: 2);
         await phone.Page.CheckAppearanceAsync("print-empty");
         await page.FillOwnerAsync("ivanov", "1015000");
-        await page.ChooseAsync(("essay.pdf", PdfBuilder.Pages(12)));
+        await page.ChooseFilesAsync(("essay.pdf", PdfBuilder.Pages(12)));
         await Expect(page.Pins).ToHaveCountAsync(1);
         Assert.Equal(6, (await page.Pins.InnerTextAsync()).Length);
-        await page.ExpectAsync("#known-owner", "ivanov · 1015000");
-        await page.ExpectAsync(".expiry", "in 6 days");
+        await page.ExpectTextAsync("#known-owner", "ivanov · 1015000");
+        await page.ExpectTextAsync(".expiry", "in 6 days");
         Assert.Matches(@"\(\d+ \w+ \d{4}, \d\d:\d\d\)", await phone.Page.Locator(".expiry").InnerTextAsync());
-        await page.ExpectAsync("#selection-words", "Sheets: 12");
+        await page.ExpectTextAsync("#selection-words", "Sheets: 12");
 
         await page.OpenOptionsAsync();
         await page.SetPagesAsync("5-1");
-        await page.ExpectAsync(".file .problem", "Write them like 1-5, 8");
+        await page.ExpectTextAsync(".file .problem", "Write them like 1-5, 8");
         await page.SetPagesAsync("1-4,2,13");
-        await page.ExpectAsync(".file .problem", "it has 12");
+        await page.ExpectTextAsync(".file .problem", "it has 12");
         await page.SetPagesAsync("1-4, 2, 12");
         await phone.Page.GetByLabel("On both sides").CheckAsync();
-        await page.ExpectAsync("#selection-words", "Sheets: 3");
-        await page.PictureAsync("print-options");
+        await page.ExpectTextAsync("#selection-words", "Sheets: 3");
+        await page.SaveScreenshotAsync("print-options");
 
-        await using var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Token);
-        await terminal.SendAsync("""{"hello":{"ack":true,"progress":true}}""", Token);
-        var code = (string)(await terminal.ReadUntilAsync("qr_token", Token))["qr_token"]!;
+        await using var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Cancel);
+        await terminal.SendAsync("""{"hello":{"ack":true,"progress":true}}""", Cancel);
+        var code = (string)(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"]!;
         await page.PrintAsync("NOCODE");
-        await page.ExpectAsync("#print-problem", "changes every half minute");
+        await page.ExpectTextAsync("#print-problem", "changes every half minute");
         await phone.Page.CheckAppearanceAsync("print-dialog");
-        await page.RetypeAsync($" {code[^6..^3].ToLowerInvariant()}-{code[^3..]}");
-        var job = await terminal.ReadUntilAsync("files", Token);
+        await page.EnterTerminalCodeAsync($" {code[^6..^3].ToLowerInvariant()}-{code[^3..]}");
+        var job = await terminal.ReadUntilAsync("files", Cancel);
         Assert.Equal(
             """{"pages":"1-4,2,12","copies":1,"two_sided":true}""",
             job["files"]![0]!["options"]!.ToJsonString()
         );
-        await page.ExpectAsync(".job", "Sent to Hall");
-        await page.PictureAsync("print-queued");
+        await page.ExpectTextAsync(".job", "Sent to Hall");
+        await page.SaveScreenshotAsync("print-queued");
 
         var id = (string)job["id"]!;
-        await terminal.SendAsync(Message(new { ack = id }), Token);
+        await terminal.SendAsync(ToJson(new { ack = id }), Cancel);
         await terminal.SendAsync(
-            Message(
+            ToJson(
                 new
                 {
                     id,
@@ -60,11 +60,11 @@ public sealed class PrintPageTests
                     of = 3,
                 }
             ),
-            Token
+            Cancel
         );
-        await page.ExpectAsync(".job", "Hall is printing: sheet 2 of 3");
+        await page.ExpectTextAsync(".job", "Hall is printing: sheet 2 of 3");
         await terminal.SendAsync(
-            Message(
+            ToJson(
                 new
                 {
                     id,
@@ -72,66 +72,66 @@ public sealed class PrintPageTests
                     reason = "paper-out",
                 }
             ),
-            Token
+            Cancel
         );
-        await page.ExpectAsync(".job", "Hall has stopped: no paper");
+        await page.ExpectTextAsync(".job", "Hall has stopped: no paper");
         await phone.Page.CheckAppearanceAsync("print-stopped");
-        await terminal.SendAsync(Message(new { id, state = "done" }), Token);
-        await page.ExpectAsync(".job", "Printed at Hall");
+        await terminal.SendAsync(ToJson(new { id, state = "done" }), Cancel);
+        await page.ExpectTextAsync(".job", "Printed at Hall");
 
         await phone.Page.ReloadAsync();
-        await page.ExpectAsync(".job", "Printed at Hall");
-        await page.ExpectAsync(".name", "essay.pdf");
+        await page.ExpectTextAsync(".job", "Printed at Hall");
+        await page.ExpectTextAsync(".name", "essay.pdf");
     }
 
     [Fact]
     public async Task File_ThatCannotBePrinted_ShowsTheRemedy()
     {
         Prerequisites.Require(Prerequisite.Converter);
-        await using var api = await PrintHall.StartAsync("--Print:MAX_PAGE_COUNT", "5");
-        await PrintHall.PrepareAsync(api);
+        await using var api = await PrintTestSetup.StartAsync("--Print:MAX_PAGE_COUNT", "5");
+        await PrintTestSetup.CreateMemberAndTerminalAsync(api);
         await using var phone = await Phone.CreateAsync();
         var page = await PrintPage.OpenAsync(phone, api);
 
-        await page.ChooseAsync(("a.pdf", PdfBuilder.Pages(1)));
-        await page.ExpectAsync("#owner-problem", "Fill in your surname");
+        await page.ChooseFilesAsync(("a.pdf", PdfBuilder.Pages(1)));
+        await page.ExpectTextAsync("#owner-problem", "Fill in your surname");
         await page.FillOwnerAsync("Petrov", "1");
-        await page.ExpectAsync(".file .problem", "No union member with this surname");
+        await page.ExpectTextAsync(".file .problem", "No union member with this surname");
         await page.TryAgainAsync();
         await page.FillOwnerAsync("Ivanov", "1015000");
         await Expect(page.Pins).ToHaveCountAsync(1);
         await Expect(page.Pins.First).Not.ToBeEmptyAsync();
 
-        await page.ChooseAsync(("letter.doc", "PK"u8.ToArray()));
-        await page.ExpectFirstAsync(".problem", "Only PDF, JPEG, PNG");
-        await page.ChooseAsync(("locked.pdf", PdfBuilder.Encrypted()));
-        await page.ExpectFirstAsync(".problem", "damaged or has a password");
-        await page.ChooseAsync(("broken.pdf", "%PDF-1.4 no"u8.ToArray()));
-        await page.ExpectFirstAsync(".problem", "damaged or has a password");
+        await page.ChooseFilesAsync(("letter.doc", "PK"u8.ToArray()));
+        await page.ExpectNewestFileAsync(".problem", "Only PDF, JPEG, PNG");
+        await page.ChooseFilesAsync(("locked.pdf", PdfBuilder.Encrypted()));
+        await page.ExpectNewestFileAsync(".problem", "damaged or has a password");
+        await page.ChooseFilesAsync(("broken.pdf", "%PDF-1.4 no"u8.ToArray()));
+        await page.ExpectNewestFileAsync(".problem", "damaged or has a password");
         await phone.Page.CheckAppearanceAsync("print-refused");
-        await page.ChooseAsync(("long.pdf", PdfBuilder.Pages(12)));
-        await page.ExpectFirstAsync(".problem", "more than 5 sheets");
+        await page.ChooseFilesAsync(("long.pdf", PdfBuilder.Pages(12)));
+        await page.ExpectNewestFileAsync(".problem", "more than 5 sheets");
         await page.OpenOptionsAsync();
         await page.SetPagesAsync("1-3");
-        await page.ExpectFirstAsync("summary", "Sheets of paper: 3");
+        await page.ExpectNewestFileAsync("summary", "Sheets of paper: 3");
     }
 
     [Fact]
     public async Task Files_PrintedByScanningTheCode_CanBeCancelledAndDeleted()
     {
-        await using var api = await PrintHall.StartAsync();
-        var token = await PrintHall.PrepareAsync(api);
-        await using var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Token);
-        await terminal.SendAsync("""{"hello":{"ack":true,"progress":true}}""", Token);
-        var code = (string)(await terminal.ReadUntilAsync("qr_token", Token))["qr_token"]!;
+        await using var api = await PrintTestSetup.StartAsync();
+        var token = await PrintTestSetup.CreateMemberAndTerminalAsync(api);
+        await using var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Cancel);
+        await terminal.SendAsync("""{"hello":{"ack":true,"progress":true}}""", Cancel);
+        var code = (string)(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"]!;
         await using var phone = await Phone.CreateAsync();
-        Film.Write(phone.FilmPath, new FilmedScene(code, 3));
+        CameraVideo.Write(phone.VideoPath, new CameraScene(code, 3));
         var page = await PrintPage.OpenAsync(phone, api, "ru-RU", cameras: 1);
         phone.Page.Dialog += (_, dialog) => _ = dialog.AcceptAsync();
         await page.FillOwnerAsync("Ivanov", "1015000");
-        await page.ChooseAsync(("реферат.pdf", PdfBuilder.Pages(14)), ("план.pdf", PdfBuilder.Pages(1)));
-        await page.ExpectAsync("#selection-words", "Листов: 15");
-        await page.PictureAsync("print-russian");
+        await page.ChooseFilesAsync(("реферат.pdf", PdfBuilder.Pages(14)), ("план.pdf", PdfBuilder.Pages(1)));
+        await page.ExpectTextAsync("#selection-words", "Листов: 15");
+        await page.SaveScreenshotAsync("print-russian");
 
         await phone.Page.Locator(".file:last-child summary").ClickAsync();
         var pages = phone.Page.Locator(".file:last-child .thumbnail");
@@ -141,22 +141,22 @@ public sealed class PrintPageTests
         await phone.Page.Locator(".file:last-child").GetByText("Следующие страницы").ClickAsync();
         await Expect(pages).ToHaveCountAsync(2);
         await pages.Last.ClickAsync();
-        await page.ExpectAsync("#selection-words", "Листов: 13");
+        await page.ExpectTextAsync("#selection-words", "Листов: 13");
         await phone.Page.Locator(".file:last-child").GetByText("Предыдущие страницы").ClickAsync();
         await Expect(pages.Last.Locator("canvas")).ToBeVisibleAsync();
         await pages.First.ScrollIntoViewIfNeededAsync();
         await phone.Page.CheckAppearanceAsync("print-preview");
 
         await phone.Page.Locator("#print-now").ClickAsync();
-        await page.PictureAsync("print-scan");
-        var job = await terminal.ReadUntilAsync("files", Token);
+        await page.SaveScreenshotAsync("print-scan");
+        var job = await terminal.ReadUntilAsync("files", Cancel);
         Assert.Equal(
             ["1", "1,3-13"],
             job["files"]!.AsArray().Select(file => (string)file!["options"]!["pages"]!).Order()
         );
-        await page.ExpectAsync(".file:first-child .job", "Сейчас начнётся");
+        await page.ExpectTextAsync(".file:first-child .job", "Сейчас начнётся");
         await phone.Page.Locator(".file:first-child").GetByText("Отменить печать").ClickAsync();
-        await page.ExpectAsync(".file:first-child .job", "Отменено, ничего не печатается");
+        await page.ExpectTextAsync(".file:first-child .job", "Отменено, ничего не печатается");
 
         await phone.Page.Locator(".file:first-child").GetByText("Удалить").ClickAsync();
         await Expect(phone.Page.Locator(".file")).ToHaveCountAsync(1);
@@ -168,30 +168,30 @@ public sealed class PrintPageTests
     [Fact]
     public async Task File_DroppedOnAPageOpenedFromATerminalLink_IsPrintedThereWithOneTap()
     {
-        await using var api = await PrintHall.StartAsync();
-        var token = await PrintHall.PrepareAsync(api);
-        await using var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Token);
-        var code = (string)(await terminal.ReadUntilAsync("qr_token", Token))["qr_token"]!;
+        await using var api = await PrintTestSetup.StartAsync();
+        var token = await PrintTestSetup.CreateMemberAndTerminalAsync(api);
+        await using var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Cancel);
+        var code = (string)(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"]!;
         await using var phone = await Phone.CreateAsync();
         await phone.BlockSiteDataAsync();
         var page = await PrintPage.OpenAsync(phone, api, "fr-FR", path: code);
-        await page.ExpectAsync("#linked", "Lieu d’impression : Hall");
-        Assert.NotEqual(code, (string)(await terminal.ReadUntilAsync("qr_token", Token))["qr_token"]!);
+        await page.ExpectTextAsync("#linked", "Lieu d’impression : Hall");
+        Assert.NotEqual(code, (string)(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"]!);
         await phone.Page.ReloadAsync();
         await Expect(phone.Page.Locator("#picker")).ToBeEnabledAsync();
-        await page.ExpectAsync("#linked", "Hall");
+        await page.ExpectTextAsync("#linked", "Hall");
         await page.FillOwnerAsync("Ivanov", "1015000");
         await page.DropAsync("mémoire.pdf", PdfBuilder.Pages(2));
-        await page.ExpectAsync("#selection-words", "Feuilles : 2");
+        await page.ExpectTextAsync("#selection-words", "Feuilles : 2");
         await Expect(phone.Page.Locator("#no-storage")).ToBeVisibleAsync();
         Assert.DoesNotContain(phone.BrowserLog, line => line.StartsWith("error:", StringComparison.Ordinal));
         await phone.Page.CheckAppearanceAsync("print-french");
 
         await phone.Page.Locator("#print-now").ClickAsync();
-        var job = await terminal.ReadUntilAsync("files", Token);
-        Assert.Single(await terminal.FetchAsync(job, Token));
+        var job = await terminal.ReadUntilAsync("files", Cancel);
+        Assert.Single(await terminal.DownloadFilesAsync(job, Cancel));
         await Expect(phone.Page.Locator("#linked")).ToBeHiddenAsync();
-        await page.ExpectAsync(".job", "Hall");
+        await page.ExpectTextAsync(".job", "Hall");
 
         // Use one Playwright route for both status codes. Replacing the route could let a request through to the API.
         var refusal = 0;
@@ -209,14 +209,14 @@ public sealed class PrintPageTests
 
         await phone.Page.UnrouteAsync("**/api/print/claims");
         await phone.Page.ReloadAsync();
-        await page.ExpectAsync("#page-problem", "Scannez-le de nouveau");
+        await page.ExpectTextAsync("#page-problem", "Scannez-le de nouveau");
 
         await page.FillOwnerAsync("Ivanov", "1015000");
         await page.DropAsync("lettre.pdf", PdfBuilder.Pages(1));
-        await page.ExpectAsync("#selection-words", "Feuilles : 1");
-        using var typed = await terminal.SubmitPinAsync(await page.Pins.First.InnerTextAsync(), Token);
-        await page.ExpectFirstAsync(".job", "Hall l’a reçu");
+        await page.ExpectTextAsync("#selection-words", "Feuilles : 1");
+        using var typed = await terminal.SubmitPinAsync(await page.Pins.First.InnerTextAsync(), Cancel);
+        await page.ExpectNewestFileAsync(".job", "Hall l’a reçu");
     }
 
-    private static string Message(object message) => JsonSerializer.Serialize(message);
+    private static string ToJson(object message) => JsonSerializer.Serialize(message);
 }

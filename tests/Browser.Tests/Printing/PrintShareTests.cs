@@ -6,48 +6,48 @@ namespace Actors.Browser.Tests.Printing;
 public sealed class PrintShareTests
 {
     [Fact]
-    public async Task File_SharedByAnotherApp_IsSentOnceItsOwnerIsKnown()
+    public async Task File_SharedByAnotherApp_IsUploadedOnceTheMemberDetailsAreEntered()
     {
-        await using var api = await PrintHall.StartAsync();
-        await PrintHall.PrepareAsync(api);
+        await using var api = await PrintTestSetup.StartAsync();
+        await PrintTestSetup.CreateMemberAndTerminalAsync(api);
         await using var phone = await Phone.CreateAsync();
         var page = await PrintPage.OpenAsync(phone, api, "ru-RU");
-        var target = await ShareTargetAsync(phone.Page);
+        var target = await GetManifestAsync(phone.Page);
         Assert.Equal("Печать", target.GetProperty("name").GetString());
         await phone.Page.EvaluateAsync("() => navigator.serviceWorker.ready.then(() => true)");
 
         await ShareAsync(phone.Page, target.GetProperty("share_target"), "письмо.pdf", PdfBuilder.Pages(3));
         await phone.Page.WaitForURLAsync("**/print");
-        await page.ExpectAsync(".name", "письмо.pdf");
-        await page.ExpectAsync("#owner-problem", "Укажите фамилию и номер");
-        await page.PictureAsync("print-shared");
+        await page.ExpectTextAsync(".name", "письмо.pdf");
+        await page.ExpectTextAsync("#owner-problem", "Укажите фамилию и номер");
+        await page.SaveScreenshotAsync("print-shared");
         await page.FillOwnerAsync("Ivanov", "1015000");
-        await page.ExpectAsync("#selection-words", "Листов: 3");
+        await page.ExpectTextAsync("#selection-words", "Листов: 3");
 
         // A reload does not add the shared file again.
         await phone.Page.ReloadAsync();
-        await page.ExpectAsync(".expiry", "Удалится");
+        await page.ExpectTextAsync(".expiry", "Удалится");
         await Expect(phone.Page.Locator(".file")).ToHaveCountAsync(1);
     }
 
     [Fact]
     public async Task File_SharedWithoutAServiceWorker_PromptsToChooseItAgain()
     {
-        await using var api = await PrintHall.StartAsync();
+        await using var api = await PrintTestSetup.StartAsync();
         await using var phone = await Phone.CreateAsync();
         var page = await PrintPage.OpenAsync(phone, api);
-        var target = await ShareTargetAsync(phone.Page);
+        var target = await GetManifestAsync(phone.Page);
         await phone.Page.EvaluateAsync("() => navigator.serviceWorker.ready.then((worker) => worker.unregister())");
 
         await ShareAsync(phone.Page, target.GetProperty("share_target"), "letter.pdf", PdfBuilder.Pages(3));
-        await page.ExpectAsync("#page-problem", "The shared file did not arrive. Choose it here.");
+        await page.ExpectTextAsync("#page-problem", "The shared file did not arrive. Choose it here.");
     }
 
     [Fact]
     public async Task Pin_OfAFile_IsCopiedAndSharedWithItsName()
     {
-        await using var api = await PrintHall.StartAsync();
-        await PrintHall.PrepareAsync(api);
+        await using var api = await PrintTestSetup.StartAsync();
+        await PrintTestSetup.CreateMemberAndTerminalAsync(api);
         await using var phone = await Phone.CreateAsync();
         // Use a dedicated browser, so that no other test writes to its clipboard.
         phone.UsesFullBrowser = true;
@@ -61,19 +61,19 @@ public sealed class PrintShareTests
         await Expect(phone.Page.Locator("#picker")).ToBeEnabledAsync();
         var page = new PrintPage(phone);
         await page.FillOwnerAsync("Ivanov", "1015000");
-        await page.ChooseAsync(("essay.pdf", PdfBuilder.Pages(1)));
+        await page.ChooseFilesAsync(("essay.pdf", PdfBuilder.Pages(1)));
         await Expect(page.Pins).ToHaveCountAsync(1);
         var pin = await page.Pins.InnerTextAsync();
 
         await phone.Page.GetByText("Share", new() { Exact = true }).ClickAsync();
         Assert.Equal($"essay.pdf: PIN {pin}", await phone.Page.EvaluateAsync<string>("() => window.shared.text"));
         await phone.Page.GetByText("Copy", new() { Exact = true }).ClickAsync();
-        await page.ExpectAsync(".pin-row", "Copied");
+        await page.ExpectTextAsync(".pin-row", "Copied");
         Assert.Equal(pin, await phone.Page.EvaluateAsync<string>("() => navigator.clipboard.readText()"));
     }
 
     /// <summary>Returns the web app manifest as the browser parsed it.</summary>
-    private static async Task<JsonElement> ShareTargetAsync(IPage page)
+    private static async Task<JsonElement> GetManifestAsync(IPage page)
     {
         var session = await page.Context.NewCDPSessionAsync(page);
         var manifest = (await session.SendAsync("Page.getAppManifest"))!.Value;

@@ -8,7 +8,7 @@ namespace Actors.Browser.Tests.Printing;
 /// </summary>
 public sealed class UnusualPdfTests
 {
-    private const string IsCentreBlack = """
+    private const string IsCentreBlackScript = """
         async (picture) => {
           await picture.decode?.();
           const context = new OffscreenCanvas(9, 9).getContext('2d');
@@ -18,21 +18,21 @@ public sealed class UnusualPdfTests
         """;
 
     [Fact]
-    public async Task Files_EncryptedOrPartlyDamaged_ArePreviewedAndPrintedUnlessCutOff()
+    public async Task Files_EncryptedOrPartlyDamaged_ArePreviewedAndPrintedUnlessTruncated()
     {
-        await using var api = await PrintHall.StartAsync();
-        var token = await PrintHall.PrepareAsync(api);
+        await using var api = await PrintTestSetup.StartAsync();
+        var token = await PrintTestSetup.CreateMemberAndTerminalAsync(api);
         await using var phone = await Phone.CreateAsync();
         var page = await PrintPage.OpenAsync(phone, api);
         await page.FillOwnerAsync("Ivanov", "1015000");
-        await page.ChooseAsync(("cut.pdf", PdfBuilder.Updated()[..^2_000]));
-        await page.ExpectFirstAsync(".problem", "download was probably cut off");
-        await page.ChooseAsync(("damaged.pdf", PdfBuilder.FirstPageDamaged()));
+        await page.ChooseFilesAsync(("cut.pdf", PdfBuilder.IncrementallyUpdated()[..^2_000]));
+        await page.ExpectNewestFileAsync(".problem", "download was probably cut off");
+        await page.ChooseFilesAsync(("damaged.pdf", PdfBuilder.FirstPageDamaged()));
         await Expect(page.Pins).ToHaveCountAsync(1);
-        await page.ChooseAsync(("encrypted.pdf", PdfBuilder.Encrypted(password: "")));
+        await page.ChooseFilesAsync(("encrypted.pdf", PdfBuilder.Encrypted(password: "")));
         await Expect(page.Pins).ToHaveCountAsync(2);
         await page.OpenOptionsAsync();
-        Assert.True(await phone.Page.Locator(".thumbnail canvas").First.EvaluateAsync<bool>(IsCentreBlack));
+        Assert.True(await phone.Page.Locator(".thumbnail canvas").First.EvaluateAsync<bool>(IsCentreBlackScript));
         var pins = await page.Pins.AllInnerTextsAsync();
 
         await phone.Page.SetViewportSizeAsync(1080, 1920);
@@ -40,7 +40,7 @@ public sealed class UnusualPdfTests
         await Expect(phone.Page.Locator("#connection")).ToHaveAttributeAsync("data-state", "connected");
         var sheets = phone.Page.Locator("#tray-sheets img");
         await phone.Page.Keyboard.TypeAsync($"{pins[0]}\n");
-        Assert.True(await sheets.EvaluateAsync<bool>(IsCentreBlack));
+        Assert.True(await sheets.EvaluateAsync<bool>(IsCentreBlackScript));
         await phone.Page.Keyboard.TypeAsync($"{pins[1]}\n");
         await Expect(sheets).ToHaveCountAsync(3);
     }

@@ -2,23 +2,23 @@ namespace Actors.Browser.Tests.Tallying;
 
 public sealed class BackgroundSyncTests
 {
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task OfflineScan_WhenThePageClosesBeforeReconnecting_IsSentByTheServiceWorker()
     {
         await using var api = await TestApi.StartAsync();
-        using var door = await api.OpenDoorAsync("concert");
-        var (certificate, code) = await door.AddCertificateAsync("Ada Lovelace", Token);
+        using var door = await api.CreateCampaignAsync("concert");
+        var (certificate, code) = await door.AddCertificateAsync("Ada Lovelace", Cancel);
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync(cameras: 0);
         var page = new ReaderPage(phone);
-        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Token));
+        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancel));
         await page.WaitUntilInstalledAsync();
         await page.WaitUntilSynchronisedAsync();
         await api.StopAsync();
-        await page.ScanByWedgeAsync(code);
-        await page.ExpectAnswerAsync("first");
+        await page.ScanWithHandScannerAsync(code);
+        await page.ExpectResultAsync("first");
         await page.ExpectTextAsync("#pending", "1 scan");
 
         var empty = await phone.Browser.NewPageAsync();
@@ -32,9 +32,9 @@ public sealed class BackgroundSyncTests
         Assert.Equal("first", seen.GetProperty("outcome").GetString());
     }
 
-    private static async Task<JsonElement> WaitForEventAsync(Door door)
+    private static async Task<JsonElement> WaitForEventAsync(CampaignClient door)
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Token);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
         timeout.CancelAfter(TimeSpan.FromMinutes(4));
         while (true)
         {

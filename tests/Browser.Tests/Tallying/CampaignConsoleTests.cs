@@ -5,18 +5,18 @@ namespace Actors.Browser.Tests.Tallying;
 
 public sealed class CampaignConsoleTests : IAsyncLifetime
 {
-    private readonly string _slug = TestApi.NewCampaign();
+    private readonly string _slug = TestApi.NewCampaignSlug();
     private ApiServer _api = null!;
-    private Door _door = null!;
+    private CampaignClient _door = null!;
 
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     public async ValueTask InitializeAsync()
     {
         // Use a dedicated API. A test opens a reader link that is no longer valid, which would use up the shared API's
         // rate limit for failed attempts.
         _api = await TestApi.StartAsync();
-        _door = await _api.OpenDoorAsync(_slug);
+        _door = await _api.CreateCampaignAsync(_slug);
     }
 
     public ValueTask DisposeAsync()
@@ -26,9 +26,9 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Task01_Campaign_IsConfiguredWithALimitGatesAndReaderFields()
+    public async Task Campaign_IsConfiguredWithALimitGatesAndReaderFields()
     {
-        await using var desk = await Desk.OpenAsync(_api.BaseAddress, "/console/campaigns");
+        await using var desk = await ConsoleBrowser.OpenAsync(_api.BaseAddress, "/console/campaigns");
         await desk.Page.CheckAppearanceAsync("console-campaigns");
         await desk.ClickAsync("New campaign");
         await desk.Field("Name").FillAsync("Fête d’été");
@@ -59,36 +59,36 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
         await desk.Field("Name").FillAsync("Marie");
         await desk.Field("Gate").SelectOptionAsync("South");
         await desk.SubmitAsync();
-        var reader = await TakeLinkAsync(desk);
+        var reader = await ReadLinkAndCloseAsync(desk);
 
         using var client = _api.CreateClient();
         var shown = await client.GetFromJsonAsync<JsonNode>(
             $"/qrcode/fete-d-ete/read-metadata/{reader.Segments[^1]}?certificate={ada}",
-            Token
+            Cancel
         );
         Assert.Equal("""{"reference":"T-1"}""", shown!["data"]!.ToJsonString());
-        await _door.ScanAsync(reader, ada, Token);
+        await _door.ScanAsync(reader, ada, Cancel);
         await desk.ClickAsync("Live");
         await Expect(desk.Value("Inside")).ToHaveTextAsync("1 of 800");
         await Expect(desk.Row("South").Locator("td")).ToHaveTextAsync(["South", "1", "0"]);
     }
 
     [Fact]
-    public async Task Task04_Reader_IsOpenedOnAPhone_RenamedReplacedAndEnded()
+    public async Task Reader_CanBeOpenedOnAPhone_ThenRenamedReplacedAndRevoked()
     {
-        var (ada, _) = await _door.AddCertificateAsync("Ada Lovelace", Token);
+        var (ada, _) = await _door.AddCertificateAsync("Ada Lovelace", Cancel);
         await using var desk = await OpenAsync("/readers");
         await desk.ClickAsync("New reader");
         await desk.Field("Name").FillAsync("Marie");
         await desk.SubmitAsync();
         await desk.Page.CheckAppearanceAsync("console-reader-link");
-        var link = await TakeLinkAsync(desk);
+        var link = await ReadLinkAndCloseAsync(desk);
         await Expect(desk.Row("Marie")).ToContainTextAsync("Not opened yet");
 
         await using var browser = await desk.Page.Context.Browser!.NewContextAsync();
         var phone = await browser.NewPageAsync();
         await phone.GotoAsync(link.ToString());
-        await _door.ScanAsync(await _door.AddReaderAsync("Paul", Token, gate: "North"), ada, Token, unsent: 7);
+        await _door.ScanAsync(await _door.AddReaderAsync("Paul", Cancel, gate: "North"), ada, Cancel, unsent: 7);
         await Expect(desk.Row("Online").Locator("[data-title=Unsent]")).ToHaveTextAsync(["0", "7"]);
 
         await desk.ClickAsync("Edit", desk.Row("Marie"));
@@ -98,7 +98,7 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
 
         await desk.ClickAsync("Replace", desk.Row("Marie"));
         await desk.SubmitAsync();
-        Assert.Equal("duplicate", await _door.ScanAsync(await TakeLinkAsync(desk), ada, Token));
+        Assert.Equal("duplicate", await _door.ScanAsync(await ReadLinkAndCloseAsync(desk), ada, Cancel));
         await Expect(phone.Locator("#opening")).ToBeVisibleAsync();
         await desk.ClickAsync("End", desk.Row("Paul"));
         await desk.SubmitAsync();
@@ -107,20 +107,20 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Task05_Campaign_IsMonitoredLive_AndAConflictIsResolved_InFrench()
+    public async Task Campaign_IsMonitoredLive_AndAConflictIsResolved_InFrench()
     {
-        await _door.SetCapacityAsync(1, Token);
-        var north = await _door.AddReaderAsync("Marie", Token, gate: "Nord");
-        var south = await _door.AddReaderAsync("Paul", Token, gate: "Sud", direction: "both");
-        var (ada, _) = await _door.AddCertificateAsync("Ada Lovelace", Token);
-        var (grace, _) = await _door.AddCertificateAsync("Grace Hopper", Token);
-        await using var desk = await Desk.OpenAsync(_api.BaseAddress, $"/campaign/{_slug}", locale: "fr-FR");
+        await _door.SetCapacityAsync(1, Cancel);
+        var north = await _door.AddReaderAsync("Marie", Cancel, gate: "Nord");
+        var south = await _door.AddReaderAsync("Paul", Cancel, gate: "Sud", direction: "both");
+        var (ada, _) = await _door.AddCertificateAsync("Ada Lovelace", Cancel);
+        var (grace, _) = await _door.AddCertificateAsync("Grace Hopper", Cancel);
+        await using var desk = await ConsoleBrowser.OpenAsync(_api.BaseAddress, $"/campaign/{_slug}", locale: "fr-FR");
         await Expect(desk.Value("Déjà venus")).ToHaveTextAsync("0 sur 2");
 
-        await _door.ScanAsync(north, ada, Token);
-        await _door.ScanAsync(south, ada, Token, offline: true);
-        await _door.ScanAsync(north, grace, Token);
-        await _door.ScanAsync(south, grace, Token, type: "exit");
+        await _door.ScanAsync(north, ada, Cancel);
+        await _door.ScanAsync(south, ada, Cancel, offline: true);
+        await _door.ScanAsync(north, grace, Cancel);
+        await _door.ScanAsync(south, grace, Cancel, type: "exit");
 
         await Expect(desk.Value("Déjà venus")).ToHaveTextAsync("2 sur 2");
         await Expect(desk.Value("À l’intérieur")).ToHaveTextAsync("1 sur 1");
@@ -137,18 +137,18 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
 
         await desk.ClickAsync("Traité");
         await Expect(desk.Main).ToContainTextAsync("Aucun conflit à traiter");
-        Assert.Equal("resolved", (await _door.ReadEventsAsync(Token))[^1].GetProperty("outcome").GetString());
+        Assert.Equal("resolved", (await _door.ReadEventsAsync(Cancel))[^1].GetProperty("outcome").GetString());
     }
 
     [Fact]
-    public async Task Task06_Person_IsFound_AScanUndone_TheCodeReplacedAndRevoked()
+    public async Task Staff_CanFindAPerson_UndoAScan_AndReplaceAndRevokeTheCode()
     {
-        var reader = await _door.AddReaderAsync("Marie", Token, gate: "North");
-        var (zoe, _) = await _door.AddCertificateAsync("Zoé Müler", Token);
-        var (grace, _) = await _door.AddCertificateAsync("Grace Hopper", Token);
-        await _door.ScanAsync(reader, zoe, Token);
+        var reader = await _door.AddReaderAsync("Marie", Cancel, gate: "North");
+        var (zoe, _) = await _door.AddCertificateAsync("Zoé Müler", Cancel);
+        var (grace, _) = await _door.AddCertificateAsync("Grace Hopper", Cancel);
+        await _door.ScanAsync(reader, zoe, Cancel);
         await using var desk = await OpenAsync("/people");
-        await desk.Field("Search").FillAsync(await _door.ReadCodeAsync(grace, Token));
+        await desk.Field("Search").FillAsync(await _door.ReadShortCodeAsync(grace, Cancel));
         await Expect(desk.Row().Locator("a")).ToHaveTextAsync(["Grace Hopper"]);
         await desk.Field("Search").FillAsync("muler zoe");
         await desk.ClickAsync("Zoé Müler");
@@ -159,7 +159,7 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
         await desk.ClickAsync("Undo");
         await desk.SubmitAsync();
         await Expect(desk.Value("Status")).ToHaveTextAsync("Expected");
-        Assert.Equal("first", await _door.ScanAsync(reader, zoe, Token));
+        Assert.Equal("first", await _door.ScanAsync(reader, zoe, Cancel));
 
         await desk.ClickAsync("Replace the code");
         await desk.SubmitAsync();
@@ -167,28 +167,28 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
         using var client = _api.CreateClient();
         var code = await desk.Main.Locator("code").InnerTextAsync();
         var typed = (
-            await client.GetFromJsonAsync<JsonNode>($"/pointage/code/{code}?uuid={reader.Segments[^1]}", Token)
+            await client.GetFromJsonAsync<JsonNode>($"/pointage/code/{code}?uuid={reader.Segments[^1]}", Cancel)
         )!["data"]!;
         Assert.Equal("Zoé Müller", (string?)typed["data"]!["name"]);
-        Assert.Equal("revoked", await _door.ScanAsync(reader, zoe, Token));
-        Assert.Equal("duplicate", await _door.ScanAsync(reader, (string)typed["certificate"]!, Token));
+        Assert.Equal("revoked", await _door.ScanAsync(reader, zoe, Cancel));
+        Assert.Equal("duplicate", await _door.ScanAsync(reader, (string)typed["certificate"]!, Cancel));
         await Expect(desk.Value("seat")).ToHaveTextAsync("A 12");
         await desk.Page.CheckAppearanceAsync("console-person");
 
         await desk.ClickAsync("Revoke");
         await desk.SubmitAsync();
         await Expect(desk.Value("Status")).ToHaveTextAsync("Code revoked");
-        Assert.Equal("revoked", await _door.ScanAsync(reader, (string)typed["certificate"]!, Token));
+        Assert.Equal("revoked", await _door.ScanAsync(reader, (string)typed["certificate"]!, Cancel));
     }
 
     [Fact]
-    public async Task Task07_Attendance_IsExportedAsCsvAndExcel()
+    public async Task Attendance_IsExportedAsCsvAndExcel()
     {
-        await _door.AddCertificateAsync("Grace Hopper", Token);
+        await _door.AddCertificateAsync("Grace Hopper", Cancel);
         await _door.ScanAsync(
-            await _door.AddReaderAsync("Marie", Token, gate: "North"),
-            (await _door.AddCertificateAsync("Zoé Müller", Token)).Id,
-            Token
+            await _door.AddReaderAsync("Marie", Cancel, gate: "North"),
+            (await _door.AddCertificateAsync("Zoé Müller", Cancel)).Id,
+            Cancel
         );
         await using var desk = await OpenAsync("/people");
         await Expect(desk.Row()).ToHaveCountAsync(2);
@@ -198,20 +198,21 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
 
         var csv = Encoding.UTF8.GetString(await desk.DownloadAsync("Who came (CSV)"));
         await using var book = new ZipArchive(new MemoryStream(await desk.DownloadAsync("Who came (Excel)")));
-        using var sheet = new StreamReader(await book.GetEntry("xl/worksheets/sheet1.xml")!.OpenAsync(Token));
-        foreach (var file in new[] { csv, WebUtility.HtmlDecode(await sheet.ReadToEndAsync(Token)) })
+        using var sheet = new StreamReader(await book.GetEntry("xl/worksheets/sheet1.xml")!.OpenAsync(Cancel));
+        foreach (var file in new[] { csv, WebUtility.HtmlDecode(await sheet.ReadToEndAsync(Cancel)) })
         {
             Assert.Matches("Zoé Müller.+North.+Inside.+A 12", file);
             Assert.DoesNotContain("Grace", file, StringComparison.Ordinal);
         }
     }
 
-    private static async Task<Uri> TakeLinkAsync(Desk desk)
+    private static async Task<Uri> ReadLinkAndCloseAsync(ConsoleBrowser desk)
     {
         var link = new Uri(await desk.Dialog.Locator("code").InnerTextAsync());
         await desk.ClickAsync("Close");
         return link;
     }
 
-    private Task<Desk> OpenAsync(string page) => Desk.OpenAsync(_api.BaseAddress, $"/console/campaigns/{_slug}{page}");
+    private Task<ConsoleBrowser> OpenAsync(string page) =>
+        ConsoleBrowser.OpenAsync(_api.BaseAddress, $"/console/campaigns/{_slug}{page}");
 }

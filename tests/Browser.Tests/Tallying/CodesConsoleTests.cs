@@ -14,15 +14,15 @@ public sealed class CodesConsoleTests
         Roy;Max;max@example.org;4;Annulé;03/04/2036;B 2
         """;
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Task02_ImportPeople_MapsPreviewsReturnsRefusedRowsAndUpdates()
+    public async Task ImportPeople_MapsColumns_ShowsAPreview_ReturnsRejectedRows_AndUpdatesPeople()
     {
         var api = await SharedServer.GetAsync();
-        var slug = TestApi.NewCampaign();
-        using var door = await api.OpenDoorAsync(slug);
-        await using var desk = await Desk.OpenAsync(api.BaseAddress, $"/console/campaigns/{slug}/codes");
+        var slug = TestApi.NewCampaignSlug();
+        using var door = await api.CreateCampaignAsync(slug);
+        await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, $"/console/campaigns/{slug}/codes");
         await desk.ClickAsync("Import people first.");
         var file = CodePagesEncodingProvider.Instance.GetEncoding(1252)!.GetBytes(People);
         await ChooseAndMapAsync("gala.csv", file);
@@ -55,7 +55,7 @@ public sealed class CodesConsoleTests
         await desk.ClickAsync("Import, and revoke 1");
         await desk.ClickAsync("Print or send the codes");
         await Expect(desk.Main).ToContainTextAsync("No mail server is set");
-        var printed = await new Printout(await desk.DownloadAsync("Download PDF")).ReadPagesAsync();
+        var printed = await new Printout(await desk.DownloadAsync("Download PDF")).ReadPageTextsAsync();
         Assert.Matches(@"^Concert Inès Lefèvre \S+ Concert Zoé Roy \S+ $", Assert.Single(printed));
 
         async Task ChooseAndMapAsync(string name, byte[] content, string column = "A – Invité")
@@ -67,7 +67,7 @@ public sealed class CodesConsoleTests
     }
 
     [Fact]
-    public async Task Task03_Codes_ArePrintedAndMailedOnce_DespiteAnApiCrash()
+    public async Task Codes_ArePrintedAndMailedOnce_DespiteAnApiCrash()
     {
         await using var smtp = await MailServer.StartAsync();
         string[] settings =
@@ -77,17 +77,17 @@ public sealed class CodesConsoleTests
             "--Mail:Security=none",
             "--Mail:From=desk@example.org",
         ];
-        await using var api = await ApiProcess.StartAsync(Stop, [.. settings, "--Mail:Enabled=false"]);
-        using var door = await Door.OpenAsync(api, "gala", Stop);
-        var (_, withoutAddress) = await door.AddCertificateAsync("Ada Lovelace", Stop);
+        await using var api = await ApiProcess.StartAsync(Cancel, [.. settings, "--Mail:Enabled=false"]);
+        using var door = await CampaignClient.OpenAsync(api, "gala", Cancel);
+        var (_, withoutAddress) = await door.AddCertificateAsync("Ada Lovelace", Cancel);
         using var client = api.CreateClient();
         await ImportAsync("Zoé Müller;Zoe@example.org\nMax Roy;nobody@example.org\nLéo Petit;nobody.else@example.org");
-        await using var desk = await Desk.OpenAsync(api.BaseAddress, "/console/campaigns/gala/codes");
+        await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console/campaigns/gala/codes");
         await desk.Field("Format").SelectOptionAsync("Label printer, 100 × 62 mm");
         await Expect(desk.Value("Pages")).ToHaveTextAsync("4");
         Assert.Equal(
             [withoutAddress],
-            await new Printout(await desk.DownloadAsync("Download PDF")).ScanAsync("console-label")
+            await new Printout(await desk.DownloadAsync("Download PDF")).ReadQrCodesAsync("console-label")
         );
 
         await desk.ClickAsync("Write the mail");
@@ -99,12 +99,12 @@ public sealed class CodesConsoleTests
         await Expect(desk.Main.GetByRole(AriaRole.Progressbar)).ToHaveAttributeAsync("max", "3");
         await desk.Page.GotoAsync("about:blank");
         await api.KillAsync();
-        await api.RestartAsync(Stop, settings);
+        await api.RestartAsync(Cancel, settings);
 
         var mail = await smtp.NextMailAsync();
         Assert.Equal("Concert: entry code for Zoé Müller", (string?)mail["subject"]);
         using var guest = api.CreateClient(admin: false);
-        var picture = await guest.GetByteArrayAsync(new Uri(((string)mail["text"]!).Trim().Split('\n')[^1]), Stop);
+        var picture = await guest.GetByteArrayAsync(new Uri(((string)mail["text"]!).Trim().Split('\n')[^1]), Cancel);
         Assert.Equal(picture.Length, (int)mail["attachments"]![0]!["size"]!);
         await desk.Page.GotoAsync("/console/campaigns/gala/codes");
         await Expect(desk.Value("Failed")).ToHaveTextAsync("2");
@@ -128,7 +128,7 @@ public sealed class CodesConsoleTests
             using var response = await client.PostAsync(
                 new Uri("/api/campaigns/gala/import", UriKind.Relative),
                 new StringContent($"Name;Email\n{rows}"),
-                Stop
+                Cancel
             );
             response.EnsureSuccessStatusCode();
         }

@@ -4,14 +4,14 @@ namespace Actors.Browser.Tests.Tallying;
 
 public sealed class DevicesTests
 {
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task OneCameraWithoutATorch_HidesTheSwitchAndTorchButtons()
     {
         var api = await SharedServer.GetAsync();
         await using var phone = await Phone.CreateAsync();
-        Film.Write(phone.FilmPath, new FilmedScene(null, 1));
+        CameraVideo.Write(phone.VideoPath, new CameraScene(null, 1));
         await phone.OpenAsync();
         await OpenReaderAsync(api, phone);
 
@@ -30,7 +30,7 @@ public sealed class DevicesTests
         await OpenReaderAsync(api, phone);
 
         await Expect(phone.Page.Locator("#switch")).ToBeVisibleAsync();
-        var before = await CameraAsync(phone);
+        var before = await GetCameraIdAsync(phone);
         await phone.Page.Locator("#switch").ClickAsync();
         await phone.Page.WaitForFunctionAsync(
             "before => { const id = document.getElementById('video').srcObject?.getVideoTracks()[0]?.getSettings().deviceId; return id && id !== before; }",
@@ -49,18 +49,18 @@ public sealed class DevicesTests
 
         await phone.Page.Locator("#start").ClickAsync();
         await page.ExpectTextAsync("#camera-message", "caméra");
-        await page.PictureAsync("no-camera");
+        await page.SaveScreenshotAsync("no-camera");
     }
 
     private static async Task<ReaderPage> OpenReaderAsync(ApiServer api, Phone phone)
     {
-        using var door = await api.OpenDoorAsync();
+        using var door = await api.CreateCampaignAsync();
         var page = new ReaderPage(phone);
-        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Token));
+        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancel));
         return page;
     }
 
-    private static Task<string> CameraAsync(Phone phone) =>
+    private static Task<string> GetCameraIdAsync(Phone phone) =>
         phone.Page.EvaluateAsync<string>(
             "() => document.getElementById('video').srcObject.getVideoTracks()[0].getSettings().deviceId"
         );

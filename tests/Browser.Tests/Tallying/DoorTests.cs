@@ -6,22 +6,22 @@ namespace Actors.Browser.Tests.Tallying;
 public sealed class DoorTests : IAsyncLifetime
 {
     private ApiServer _api = null!;
-    private Door _door = null!;
+    private CampaignClient _door = null!;
     private Phone _phone = null!;
     private ReaderPage _reader = null!;
     private Uri _address = null!;
 
     public DoorTests() => Phone.RequireChromium();
 
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     private IPage Page => _phone.Page;
 
     public async ValueTask InitializeAsync()
     {
         _api = await SharedServer.GetAsync();
-        _door = await _api.OpenDoorAsync();
-        _address = await _door.AddReaderAsync("Porte nord", Token, direction: "both");
+        _door = await _api.CreateCampaignAsync();
+        _address = await _door.AddReaderAsync("Porte nord", Cancel, direction: "both");
         _phone = await Phone.CreateAsync();
         _reader = new ReaderPage(_phone);
     }
@@ -35,8 +35,8 @@ public sealed class DoorTests : IAsyncLifetime
     [Fact]
     public async Task SiteDataBlocked_StillScansAndShowsAWarning()
     {
-        var (_, ada) = await _door.AddCertificateAsync("Ada Lovelace", Token);
-        var (_, grace) = await _door.AddCertificateAsync("Grace Hopper", Token);
+        var (_, ada) = await _door.AddCertificateAsync("Ada Lovelace", Cancel);
+        var (_, grace) = await _door.AddCertificateAsync("Grace Hopper", Cancel);
         await _phone.BlockSiteDataAsync();
         await _phone.OpenAsync(cameras: 0);
         await _reader.OpenAsync(_address);
@@ -47,13 +47,13 @@ public sealed class DoorTests : IAsyncLifetime
         await _phone.Browser.SetOfflineAsync(true);
         await _reader.ScanAsync(grace, "first");
         await _reader.ExpectTextAsync("#notices", "gardez cette page ouverte");
-        await _reader.PictureAsync("site-data-blocked");
+        await _reader.SaveScreenshotAsync("site-data-blocked");
         await ReconnectAsync();
-        Assert.Equal(2, (await _door.ReadEventsAsync(Token)).Count);
+        Assert.Equal(2, (await _door.ReadEventsAsync(Cancel)).Count);
     }
 
     [Fact]
-    public async Task Clock_ChangedWhileOpen_RejectsNoValidCertificate()
+    public async Task PhoneClock_ChangedWhileThePageIsOpen_ValidCertificatesAreStillAccepted()
     {
         await _phone.OpenAsync(cameras: 0);
         await Page.AddInitScriptAsync(
@@ -65,7 +65,7 @@ public sealed class DoorTests : IAsyncLifetime
         await ScanAtAsync(-3, 0, -2);
         await ReconnectAsync();
 
-        var log = await _door.ReadEventsAsync(Token);
+        var log = await _door.ReadEventsAsync(Cancel);
         Assert.Equal(Enumerable.Repeat("first", 6), log.Select(row => row.GetProperty("outcome").GetString()));
 
         async Task ScanAtAsync(params int[] hoursOff)
@@ -74,7 +74,7 @@ public sealed class DoorTests : IAsyncLifetime
             {
                 var (_, code) = await _door.AddCertificateAsync(
                     "Ada Lovelace",
-                    Token,
+                    Cancel,
                     validAround: TimeSpan.FromHours(1)
                 );
                 await Page.EvaluateAsync("hours => self.hoursOff = hours", hours);
@@ -84,9 +84,9 @@ public sealed class DoorTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Clock_CorrectedWhileClosed_KeepsTheTimeOfUnsentScans()
+    public async Task PhoneClock_CorrectedWhileThePageIsClosed_UnsentScansKeepTheirTime()
     {
-        var (_, code) = await _door.AddCertificateAsync("Ada Lovelace", Token, validAround: TimeSpan.FromHours(1));
+        var (_, code) = await _door.AddCertificateAsync("Ada Lovelace", Cancel, validAround: TimeSpan.FromHours(1));
         await _phone.OpenAsync(cameras: 0);
         await Page.AddInitScriptAsync(
             "if (!sessionStorage.corrected) { const now = Date.now; Date.now = () => now() - 3 * 3_600_000; }"
@@ -101,13 +101,13 @@ public sealed class DoorTests : IAsyncLifetime
         await _reader.ScanAsync(code, "first");
         await Page.EvaluateAsync("sessionStorage.corrected = true");
         await Page.GotoAsync("about:blank");
-        Assert.Empty(await _door.ReadEventsAsync(Token));
+        Assert.Empty(await _door.ReadEventsAsync(Cancel));
 
         network.Heal();
         await _reader.OpenAsync(address);
         await ReconnectAsync();
 
-        var scan = Assert.Single(await _door.ReadEventsAsync(Token));
+        var scan = Assert.Single(await _door.ReadEventsAsync(Cancel));
         Assert.Equal(
             TimeProvider.System.GetUtcNow(),
             scan.GetProperty("readerTime").GetDateTimeOffset(),
@@ -118,13 +118,13 @@ public sealed class DoorTests : IAsyncLifetime
     [Fact]
     public async Task HandScanner_AtAReaderThatHasExpired_RecordsNothing()
     {
-        var (_, code) = await _door.AddCertificateAsync("Ada Lovelace", Token);
+        var (_, code) = await _door.AddCertificateAsync("Ada Lovelace", Cancel);
         await _phone.OpenAsync(cameras: 0);
         await _reader.OpenAsync(_address);
         await EndAtAsync("2020-01-01");
         await Expect(Page.Locator("#app")).ToBeHiddenAsync();
 
-        await _reader.ScanByWedgeAsync(code);
+        await _reader.ScanWithHandScannerAsync(code);
 
         await EndAtAsync("2200-01-01");
         await _reader.OpenAsync(_address);
@@ -142,7 +142,7 @@ public sealed class DoorTests : IAsyncLifetime
                     enable_tallying = true,
                     validity_end = day,
                 },
-                Token
+                Cancel
             );
             saved.EnsureSuccessStatusCode();
         }
@@ -154,7 +154,7 @@ public sealed class DoorTests : IAsyncLifetime
         var code = "";
         while (!code.Contains('+', StringComparison.Ordinal))
         {
-            (_, code) = await _door.AddCertificateAsync("Ada Lovelace", Token);
+            (_, code) = await _door.AddCertificateAsync("Ada Lovelace", Cancel);
         }
 
         await _phone.OpenAsync(cameras: 0);
@@ -178,7 +178,7 @@ public sealed class DoorTests : IAsyncLifetime
                 code
             );
 
-        await _reader.ExpectAnswerAsync("first");
+        await _reader.ExpectResultAsync("first");
         await Expect(Page.Locator("#search")).ToHaveValueAsync("ada");
         await Page.EvaluateAsync("document.getElementById('answer').close()");
         await _reader.ExpectTextAsync("#search-results", "Ada Lovelace");
@@ -205,10 +205,10 @@ public sealed class DoorTests : IAsyncLifetime
     [Fact]
     public async Task Offline_KeepsCounting_AndUndoResolvesAConflict_AtEveryScreenSize()
     {
-        await _door.SetCapacityAsync(800, Token);
-        var (_, ada) = await _door.AddCertificateAsync("Ada Lovelace", Token);
-        var (certificate, grace) = await _door.AddCertificateAsync("Grace Hopper", Token);
-        Film.Write(_phone.FilmPath, new FilmedScene(null, 1));
+        await _door.SetCapacityAsync(800, Cancel);
+        var (_, ada) = await _door.AddCertificateAsync("Ada Lovelace", Cancel);
+        var (certificate, grace) = await _door.AddCertificateAsync("Grace Hopper", Cancel);
+        CameraVideo.Write(_phone.VideoPath, new CameraScene(null, 1));
         await _phone.OpenAsync();
         await _reader.OpenAsync(_address);
         await _reader.ScanAsync(ada, "first");
@@ -229,7 +229,7 @@ public sealed class DoorTests : IAsyncLifetime
         foreach (var (width, height) in ((int, int)[])[(320, 568), (568, 320), (740, 360), (360, 740)])
         {
             await Page.SetViewportSizeAsync(width, height);
-            await _reader.PictureAsync($"camera-{width}x{height}");
+            await _reader.SaveScreenshotAsync($"camera-{width}x{height}");
             var camera = (await Page.Locator("#video").BoundingBoxAsync())!;
             Assert.True(
                 Math.Min(camera.Width, camera.Height) >= 240,
@@ -244,15 +244,15 @@ public sealed class DoorTests : IAsyncLifetime
         await ReconnectAsync();
         await _reader.ExpectTextAsync("#notices", "vu deux fois");
         await Page.Locator("#last-scan-undo").ClickAsync();
-        await Expect(_reader.Review).Not.ToBeVisibleAsync();
+        await Expect(_reader.ReviewButton).Not.ToBeVisibleAsync();
         await Expect(Page.Locator("#notices")).Not.ToContainTextAsync("vu deux fois");
 
-        await _reader.ScanByWedgeAsync(ada);
-        await _reader.ExpectAnswerAsync("seen");
+        await _reader.ScanWithHandScannerAsync(ada);
+        await _reader.ExpectResultAsync("seen");
         await Page.CheckAppearanceAsync("reader-answer");
         await _reader.DismissAsync();
         await ScanAtAnotherDoorAsync(certificate);
-        await _reader.Review.ClickAsync();
+        await _reader.ReviewButton.ClickAsync();
         await _reader.ExpectTextAsync("#review-list", "Grace Hopper");
         await Page.CheckAppearanceAsync("reader-conflict");
     }
@@ -265,7 +265,7 @@ public sealed class DoorTests : IAsyncLifetime
 
     private async Task ScanAtAnotherDoorAsync(string certificate)
     {
-        var other = await _door.AddReaderAsync("Porte sud", Token);
+        var other = await _door.AddReaderAsync("Porte sud", Cancel);
         var scan = new
         {
             certificate,
@@ -277,7 +277,7 @@ public sealed class DoorTests : IAsyncLifetime
         using var response = await client.PostAsJsonAsync(
             $"/pointage/?uuid={other.Segments[^1]}",
             new { events = new[] { scan } },
-            Token
+            Cancel
         );
         response.EnsureSuccessStatusCode();
     }

@@ -4,36 +4,36 @@ namespace Actors.Browser.Tests.Tallying;
 
 public sealed class ExitTests
 {
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task EntriesAndExits_UpdateTheOccupancyOnEveryPage()
     {
         var api = await SharedServer.GetAsync();
-        using var door = await api.OpenDoorAsync();
-        await door.SetCapacityAsync(2, Token);
-        var (_, ada) = await door.AddCertificateAsync("Ada Lovelace", Token);
-        var (_, grace) = await door.AddCertificateAsync("Grace Hopper", Token);
+        using var door = await api.CreateCampaignAsync();
+        await door.SetCapacityAsync(2, Cancel);
+        var (_, ada) = await door.AddCertificateAsync("Ada Lovelace", Cancel);
+        var (_, grace) = await door.AddCertificateAsync("Grace Hopper", Cancel);
         await using var north = await Phone.CreateAsync();
         await using var south = await Phone.CreateAsync();
-        var entrance = await OpenAsync(north, await door.AddReaderAsync("Porte nord", Token, gate: "Nord"));
+        var entrance = await OpenAsync(north, await door.AddReaderAsync("Porte nord", Cancel, gate: "Nord"));
         var exit = await OpenAsync(
             south,
-            await door.AddReaderAsync("Porte sud", Token, gate: "Sud", direction: "both")
+            await door.AddReaderAsync("Porte sud", Cancel, gate: "Sud", direction: "both")
         );
 
         await entrance.ScanAsync(ada, "first");
         await exit.ExpectTextAsync("#counter", "1 sur 2");
         await entrance.ScanAsync(grace, "first");
         await exit.ExpectTextAsync("#notices", "Capacité atteinte");
-        await exit.PictureAsync("full");
+        await exit.SaveScreenshotAsync("full");
 
         await south.Page.Locator("#direction-exit").ClickAsync();
         await exit.ScanAsync(ada, "left");
         await exit.ScanAsync(ada, "refused");
         await entrance.ExpectTextAsync("#counter", "1 sur 2");
         await Expect(south.Page.Locator("#notices")).Not.ToContainTextAsync("Capacité");
-        await exit.PictureAsync("exit");
+        await exit.SaveScreenshotAsync("exit");
 
         // Ada's ticket is scanned in again by mistake, and the scan is undone.
         await entrance.ScanAsync(ada, "first");
@@ -52,9 +52,9 @@ public sealed class ExitTests
         await exit.ExpectTextAsync("#counter-body", "Nord");
         await exit.ExpectTextAsync("#counter-readers", "Porte nord");
         await exit.ExpectTextAsync("#counter-readers", "en contact");
-        await exit.PictureAsync("gates");
+        await exit.SaveScreenshotAsync("gates");
 
-        var log = await door.ReadEventsAsync(Token);
+        var log = await door.ReadEventsAsync(Cancel);
         Assert.Equal(
             ["first", "first", "left", "absent", "first", "undone", "first"],
             log.Select(row => row.GetProperty("outcome").GetString())
@@ -62,17 +62,17 @@ public sealed class ExitTests
     }
 
     [Fact]
-    public async Task Kiosk_WhenLocked_OnlyScans_AndUnlocksWithItsCode()
+    public async Task KioskMode_AllowsOnlyScanning_UntilUnlockedWithItsCode()
     {
         var api = await SharedServer.GetAsync();
-        using var door = await api.OpenDoorAsync();
-        var (_, ada) = await door.AddCertificateAsync("Ada Lovelace", Token);
+        using var door = await api.CreateCampaignAsync();
+        var (_, ada) = await door.AddCertificateAsync("Ada Lovelace", Cancel);
         await using var phone = await Phone.CreateAsync();
-        var page = await OpenAsync(phone, await door.AddReaderAsync("Borne", Token));
+        var page = await OpenAsync(phone, await door.AddReaderAsync("Borne", Cancel));
         await phone.Page.Locator("#tab-search").ClickAsync();
         await phone.Page.Locator("#kiosk").ClickAsync();
         await phone.Page.Locator("#kiosk-code").FillAsync("4711");
-        await page.PictureAsync("kiosk-lock");
+        await page.SaveScreenshotAsync("kiosk-lock");
         await phone.Page.Locator("#kiosk-submit").ClickAsync();
         await Expect(phone.Page.Locator("#tab-code")).Not.ToBeVisibleAsync();
         await Expect(phone.Page.Locator("#search")).Not.ToBeVisibleAsync();
@@ -84,13 +84,13 @@ public sealed class ExitTests
         await Expect(phone.Page.Locator("#app")).ToBeVisibleAsync();
         await Expect(phone.Page.Locator("#tab-code")).Not.ToBeVisibleAsync();
         await page.WaitUntilSynchronisedAsync();
-        await page.ScanByWedgeAsync(ada);
-        await page.ExpectAnswerAsync("first");
-        await Expect(page.Answer).Not.ToBeVisibleAsync();
-        await page.ScanByWedgeAsync(ada);
-        await page.ExpectAnswerAsync("seen");
-        await Expect(page.Answer).Not.ToBeVisibleAsync();
-        await page.PictureAsync("kiosk");
+        await page.ScanWithHandScannerAsync(ada);
+        await page.ExpectResultAsync("first");
+        await Expect(page.ScanResult).Not.ToBeVisibleAsync();
+        await page.ScanWithHandScannerAsync(ada);
+        await page.ExpectResultAsync("seen");
+        await Expect(page.ScanResult).Not.ToBeVisibleAsync();
+        await page.SaveScreenshotAsync("kiosk");
 
         await phone.Page.Locator("#kiosk").ClickAsync();
         await phone.Page.Locator("#kiosk-code").FillAsync("0000");
@@ -103,7 +103,7 @@ public sealed class ExitTests
 
     private static async Task<ReaderPage> OpenAsync(Phone phone, Uri address)
     {
-        Film.Write(phone.FilmPath, new FilmedScene(null, 1));
+        CameraVideo.Write(phone.VideoPath, new CameraScene(null, 1));
         await phone.OpenAsync();
         var page = new ReaderPage(phone);
         await page.OpenAsync(address);

@@ -5,17 +5,17 @@ namespace Actors.Browser.Tests.Tallying;
 /// <summary>Tests an organiser's complete workflow through the user interface only.</summary>
 public sealed class FirstEventTests
 {
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task EmptyInstallation_FiveHundredPeopleFromAFile_ArePrintedScannedAndListed()
     {
-        await using var api = await ApiProcess.StartWithoutTokenAsync(Stop);
-        await using var desk = await Desk.OpenAsync(api.BaseAddress, token: null);
+        await using var api = await ApiProcess.StartWithoutTokenAsync(Cancel);
+        await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, token: null);
         await desk.Field("Token")
-            .FillAsync((await File.ReadAllTextAsync(Path.Combine(api.DataPath, "admin-token"), Stop)).Trim());
+            .FillAsync((await File.ReadAllTextAsync(Path.Combine(api.DataPath, "admin-token"), Cancel)).Trim());
         await desk.ClickAsync("Sign in");
-        await desk.GoAsync("Campaigns");
+        await desk.ClickMenuAsync("Campaigns");
         await desk.ClickAsync("New campaign");
         await desk.Field("Name").FillAsync("Saturday’s conference");
         await desk.SubmitAsync();
@@ -32,7 +32,7 @@ public sealed class FirstEventTests
         await desk.ClickAsync("Import", desk.Main.Locator("form"));
         await desk.ClickAsync("Print or send the codes");
         var badges = new Printout(await desk.DownloadAsync("Download PDF"));
-        Assert.Equal(50, (await badges.ReadPagesAsync()).Length);
+        Assert.Equal(50, (await badges.ReadPageTextsAsync()).Length);
 
         await desk.ClickAsync("Readers");
         await using var marie = await Phone.CreateAsync("badge.mjpeg");
@@ -48,7 +48,7 @@ public sealed class FirstEventTests
     }
 
     /// <summary>Creates a reader and opens its link on a phone whose camera sees a printed badge.</summary>
-    private static async Task ScanAsync(Desk desk, Phone phone, string volunteer, byte[] badge, string holder)
+    private static async Task ScanAsync(ConsoleBrowser desk, Phone phone, string volunteer, byte[] badge, string holder)
     {
         await desk.ClickAsync("New reader");
         await desk.Field("Name").FillAsync(volunteer);
@@ -56,7 +56,7 @@ public sealed class FirstEventTests
         var link = new Uri(await desk.Dialog.Locator("code").InnerTextAsync());
         await desk.ClickAsync("Close");
 
-        await File.WriteAllBytesAsync(phone.FilmPath, badge, Stop);
+        await File.WriteAllBytesAsync(phone.VideoPath, badge, Cancel);
         await phone.OpenAsync();
         var reader = new ReaderPage(phone);
         await reader.OpenAsync(link);

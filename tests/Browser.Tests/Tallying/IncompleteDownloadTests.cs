@@ -5,18 +5,18 @@ namespace Actors.Browser.Tests.Tallying;
 /// <summary>Tests that a phone warns when it has not downloaded all scans or revocations.</summary>
 public sealed class IncompleteDownloadTests
 {
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Reader_NetworkCutAfterTwoPagesOfTheLog_WarnsUntilItHasEverything()
     {
         var api = await SharedServer.GetAsync();
-        using var door = await api.OpenDoorAsync();
-        var (usedId, used) = await door.AddCertificateAsync("Ada Lovelace", Token);
-        var (_, unused) = await door.AddCertificateAsync("Grace Hopper", Token);
-        var otherDoor = await door.AddReaderAsync("Porte sud", Token);
+        using var door = await api.CreateCampaignAsync();
+        var (usedId, used) = await door.AddCertificateAsync("Ada Lovelace", Cancel);
+        var (_, unused) = await door.AddCertificateAsync("Grace Hopper", Cancel);
+        var otherDoor = await door.AddReaderAsync("Porte sud", Cancel);
         await FillLogAsync(api, otherDoor, 1_100);
-        await door.ScanAsync(otherDoor, usedId, Token);
+        await door.ScanAsync(otherDoor, usedId, Cancel);
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync(cameras: 0);
         var pagesLeft = 2;
@@ -26,7 +26,7 @@ public sealed class IncompleteDownloadTests
         await phone.Browser.RouteWebSocketAsync("**/hubs/**", socket => _ = socket.CloseAsync());
         var page = new ReaderPage(phone);
 
-        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Token));
+        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancel));
         await page.WaitUntilInstalledAsync();
         await page.ExpectTextAsync("#link", "Hors ligne");
         await page.ExpectTextAsync("#last-sync", "incomplètes");
@@ -34,18 +34,18 @@ public sealed class IncompleteDownloadTests
         await phone.Page.ReloadAsync();
 
         await page.ExpectTextAsync("#last-sync", "incomplètes");
-        await page.PictureAsync("incomplete-status");
-        await page.ScanByWedgeAsync(used);
+        await page.SaveScreenshotAsync("incomplete-status");
+        await page.ScanWithHandScannerAsync(used);
         await page.ExpectTextAsync("#answer-word", "Vérification incomplète");
         await page.ExpectTextAsync("#answer-reason", "déjà utilisé ou révoqué");
-        await page.PictureAsync("incomplete-answer");
+        await page.SaveScreenshotAsync("incomplete-answer");
         await page.DismissAsync();
 
         Interlocked.Exchange(ref pagesLeft, int.MaxValue);
         await phone.Browser.SetOfflineAsync(false);
         await page.ExpectTextAsync("#last-sync", "Dernière synchronisation");
         await phone.Browser.SetOfflineAsync(true);
-        await page.ScanByWedgeAsync(unused);
+        await page.ScanWithHandScannerAsync(unused);
         await page.ExpectTextAsync("#answer-word", "Première fois sur cet appareil");
 
         // The warning returns if a later download of missed scans is interrupted.
@@ -56,19 +56,19 @@ public sealed class IncompleteDownloadTests
     }
 
     [Fact]
-    public async Task VerifyingReader_WithoutTheRevocations_DoesNotCallATicketValid()
+    public async Task VerifyOnlyReader_BeforeRevocationsAreDownloaded_DoesNotShowATicketAsValid()
     {
         var api = await SharedServer.GetAsync();
-        var campaign = TestApi.NewCampaign();
-        using var door = await api.OpenDoorAsync(campaign);
-        var (id, code) = await door.AddCertificateAsync("Ada Lovelace", Token);
-        await door.RevokeAsync(id, Token);
-        var address = await door.AddReaderAsync("Accueil", Token);
+        var campaign = TestApi.NewCampaignSlug();
+        using var door = await api.CreateCampaignAsync(campaign);
+        var (id, code) = await door.AddCertificateAsync("Ada Lovelace", Cancel);
+        await door.RevokeCertificateAsync(id, Cancel);
+        var address = await door.AddReaderAsync("Accueil", Cancel);
         using var staff = api.CreateClient();
         using var saved = await staff.PostAsJsonAsync(
             $"/qrcode/{campaign}/save-reader/{address.Segments[^1]}",
             new { enable_tallying = false },
-            Token
+            Cancel
         );
         saved.EnsureSuccessStatusCode();
         await using var phone = await Phone.CreateAsync();
@@ -77,10 +77,10 @@ public sealed class IncompleteDownloadTests
         var page = new ReaderPage(phone);
 
         await page.OpenAsync(address);
-        await page.ScanByWedgeAsync(code);
+        await page.ScanWithHandScannerAsync(code);
 
         await page.ExpectTextAsync("#answer-word", "Not fully checked");
-        await page.PictureAsync("incomplete-verifying");
+        await page.SaveScreenshotAsync("incomplete-verifying");
         await page.DismissAsync();
         await Expect(phone.Page.Locator("#last-sync")).ToBeVisibleAsync();
     }
@@ -101,7 +101,7 @@ public sealed class IncompleteDownloadTests
         using var response = await client.PostAsJsonAsync(
             $"/pointage/?uuid={reader.Segments[^1]}",
             new { events },
-            Token
+            Cancel
         );
         response.EnsureSuccessStatusCode();
     }

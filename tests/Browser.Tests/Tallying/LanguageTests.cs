@@ -4,7 +4,7 @@ namespace Actors.Browser.Tests.Tallying;
 
 public sealed class LanguageTests
 {
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("en-GB", "en", "Reader link")]
@@ -42,10 +42,10 @@ public sealed class LanguageTests
     public async Task StartPage_LinksTheReadersOfThisDevice()
     {
         var api = await SharedServer.GetAsync();
-        using var door = await api.OpenDoorAsync();
+        using var door = await api.CreateCampaignAsync();
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync(cameras: 0);
-        var address = await door.AddReaderAsync("Porte nord", Token);
+        var address = await door.AddReaderAsync("Porte nord", Cancel);
         await new ReaderPage(phone).OpenAsync(address);
 
         await phone.Page.GotoAsync(api.BaseAddress.ToString());

@@ -5,26 +5,26 @@ namespace Actors.Browser.Tests.Tallying;
 /// </summary>
 public sealed class LinkedPhonesTests
 {
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task ThreePhones_LinkedInAChain_PreventDoubleEntry_AndOneUploadsAllScans()
     {
-        await using var api = await ApiProcess.StartAsync(Token);
+        await using var api = await ApiProcess.StartAsync(Cancel);
         await using var venue = await Venue.OpenAsync(api.BaseAddress, api.CreateClient());
-        var guests = await venue.InviteAsync(4);
+        var guests = await venue.CreateTicketsAsync(4);
         // The access point isolates A and C from each other.
         var a = await venue.AddPhoneAsync("Door A", isIsolated: true);
         var b = await venue.AddPhoneAsync("Door B", isFirefox: true);
         var c = await venue.AddPhoneAsync("Door C", isIsolated: true, direction: "both");
         await Task.WhenAll(
-            a.ExpectAsync("doors", "Connected with Door B"),
-            c.ExpectAsync("doors", "Connected with Door B")
+            a.ExpectTextAsync("doors", "Connected with Door B"),
+            c.ExpectTextAsync("doors", "Connected with Door B")
         );
         await a.SaveScreenshotAsync("links-1-online");
 
         // At first the API only stops responding, as it would behind a router that has lost its uplink.
-        await a.ExpectAsync("doors", "Door C");
+        await a.ExpectTextAsync("doors", "Door C");
         await api.FreezeAsync();
         DoorPhone[] doors = [a, b, c];
         for (var door = 0; door < doors.Length; door++)
@@ -35,7 +35,7 @@ public sealed class LinkedPhonesTests
                 StringComparison.Ordinal
             );
             await api.KillAsync();
-            await Task.WhenAll(doors.Select(phone => phone.ExpectAsync("counter", $"Inside: about {door + 1} ")));
+            await Task.WhenAll(doors.Select(phone => phone.ExpectTextAsync("counter", $"Inside: about {door + 1} ")));
             foreach (var other in doors.Where(phone => phone != doors[door]))
             {
                 Assert.Matches(
@@ -45,29 +45,29 @@ public sealed class LinkedPhonesTests
             }
         }
 
-        await a.ExpectAsync("doors", "Door C: relayed");
+        await a.ExpectTextAsync("doors", "Door C: relayed");
         await a.Chromium!.Page.CheckAppearanceAsync("links-4-chain");
-        await a.TouchAsync("doors-list");
-        await a.ExpectAsync("doors-dialog", "come through another phone");
+        await a.TapAsync("doors-list");
+        await a.ExpectTextAsync("doors-dialog", "come through another phone");
         await a.Chromium.Page.CheckAppearanceAsync("links-5-doors");
-        await a.TouchAsync("doors-close");
+        await a.TapAsync("doors-close");
 
         // A mistaken scan is undone, and the first guest leaves through another door.
         Assert.StartsWith("first", await a.ScanAsync(guests[3]), StringComparison.Ordinal);
-        await c.ExpectAsync("counter", "about 4 ");
-        await a.TouchAsync("last-scan-undo");
-        await c.ExpectAsync("counter", "about 3 ");
-        await c.TouchAsync("direction-exit");
+        await c.ExpectTextAsync("counter", "about 4 ");
+        await a.TapAsync("last-scan-undo");
+        await c.ExpectTextAsync("counter", "about 3 ");
+        await c.TapAsync("direction-exit");
         Assert.StartsWith("left", await c.ScanAsync(guests[0]), StringComparison.Ordinal);
-        await a.ExpectAsync("counter", "about 2 ");
+        await a.ExpectTextAsync("counter", "about 2 ");
 
         // Only C comes back online.
         await a.Chromium.CloseAsync();
         await venue.RemovePhoneAsync(b);
-        await api.RestartAsync(Token);
-        await c.TouchAsync("sync");
-        await c.ExpectAsync("pending", "Everything is sent");
-        await c.ExpectAsync("counter", "Inside: 2");
+        await api.RestartAsync(Cancel);
+        await c.TapAsync("sync");
+        await c.ExpectTextAsync("pending", "Everything is sent");
+        await c.ExpectTextAsync("counter", "Inside: 2");
         string[] all =
         [
             "Door A seen first",
@@ -80,34 +80,34 @@ public sealed class LinkedPhonesTests
         Assert.Equal(all, await venue.ReadLogAsync());
 
         await a.RestartAsync();
-        await a.ExpectAsync("pending", "Everything is sent");
-        await a.ExpectAsync("counter", "Inside: 2");
+        await a.ExpectTextAsync("pending", "Everything is sent");
+        await a.ExpectTextAsync("counter", "Inside: 2");
         Assert.Equal(all, await venue.ReadLogAsync());
     }
 
     [Fact]
-    public async Task Phones_OfAnotherEventOrAnEndedReader_AreRejectedAndReceiveNoScans()
+    public async Task Phones_OfAnotherCampaignOrARevokedReader_AreRejectedAndReceiveNoScans()
     {
         await using var api = await TestApi.StartAsync();
         await using var venue = await Venue.OpenAsync(api.BaseAddress, api.CreateClient());
-        var guests = await venue.InviteAsync(1);
-        using var other = await api.OpenDoorAsync("other");
-        var stranger = await venue.AddPhoneAsync(await other.AddReaderAsync("Stranger", Token));
-        var lostAddress = await venue.Door.AddReaderAsync("Lost", Token);
+        var guests = await venue.CreateTicketsAsync(1);
+        using var other = await api.CreateCampaignAsync("other");
+        var stranger = await venue.AddPhoneAsync(await other.AddReaderAsync("Stranger", Cancel));
+        var lostAddress = await venue.Door.AddReaderAsync("Lost", Cancel);
         var lost = await venue.AddPhoneAsync(lostAddress);
         var a = await venue.AddPhoneAsync("Door A");
-        await a.ExpectAsync("doors", "Connected with Lost");
+        await a.ExpectTextAsync("doors", "Connected with Lost");
 
         // A second tab takes over the connections to the other phones.
         var second = await a.Chromium!.Browser.NewPageAsync();
         await second.GotoAsync(a.Chromium.Page.Url);
         await Assertions.Expect(second.Locator("#doors")).ToContainTextAsync("Connected with Lost");
         await a.RestartAsync();
-        await a.ExpectAsync("doors", "Connected with Lost");
+        await a.ExpectTextAsync("doors", "Connected with Lost");
 
         // Close the lost phone's browser first, so that it is not notified when its reader is revoked.
         await lost.Chromium!.CloseAsync();
-        await venue.Door.EndReaderAsync(lostAddress, Token);
+        await venue.Door.RevokeReaderAsync(lostAddress, Cancel);
         await a.UntilAsync("document.getElementById('doors').hidden");
         await api.StopAsync();
         await Task.WhenAll(a.RestartAsync(), lost.RestartAsync());
@@ -115,22 +115,22 @@ public sealed class LinkedPhonesTests
 
         await a.PairWithAsync(stranger);
         await Task.WhenAll(
-            a.ExpectAsync("pairing", "not a reader of this event"),
-            stranger.ExpectAsync("pairing", "not a reader of this event")
+            a.ExpectTextAsync("pairing", "not a reader of this event"),
+            stranger.ExpectTextAsync("pairing", "not a reader of this event")
         );
         await a.SaveScreenshotAsync("refused-stranger");
-        await a.TouchAsync("pairing-close");
+        await a.TapAsync("pairing-close");
         await a.PairWithAsync(lost);
         await Task.WhenAll(
-            a.ExpectAsync("pairing", "reader was ended"),
-            lost.ExpectAsync("pairing", "refuses this reader")
+            a.ExpectTextAsync("pairing", "reader was ended"),
+            lost.ExpectTextAsync("pairing", "refuses this reader")
         );
 
         foreach (var refused in (DoorPhone[])[stranger, lost])
         {
             Assert.Equal(
                 "0",
-                await refused.RunAsync(
+                await refused.EvaluateAsync(
                     """
                     new Promise(resolve => indexedDB.open('actors').onsuccess = ({ target }) =>
                       target.result.transaction('pointage').objectStore('pointage').count().onsuccess = ({ target }) => resolve(target.result))

@@ -4,51 +4,51 @@ namespace Actors.Browser.Tests.Tallying;
 
 public sealed class OfflineTests
 {
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task TwoReaders_ScanningTheSameTicketOffline_BothShowTheConflictAfterReconnecting()
     {
         await using var api = await TestApi.StartAsync();
-        using var door = await api.OpenDoorAsync("concert");
-        var (certificate, code) = await door.AddCertificateAsync("Ada Lovelace", Token);
+        using var door = await api.CreateCampaignAsync("concert");
+        var (certificate, code) = await door.AddCertificateAsync("Ada Lovelace", Cancel);
         await using var north = await Phone.CreateAsync();
         await using var south = await Phone.CreateAsync();
-        var northAddress = await door.AddReaderAsync("Porte nord", Token);
-        var southAddress = await door.AddReaderAsync("Porte sud", Token);
-        await InstallAsync(north, northAddress);
-        await InstallAsync(south, southAddress);
+        var northAddress = await door.AddReaderAsync("Porte nord", Cancel);
+        var southAddress = await door.AddReaderAsync("Porte sud", Cancel);
+        await InstallForOfflineUseAsync(north, northAddress);
+        await InstallForOfflineUseAsync(south, southAddress);
 
         await api.StopAsync();
         var northPage = await ScanOfflineAsync(north, northAddress, code);
-        await northPage.PictureAsync("answer-offline");
+        await northPage.SaveScreenshotAsync("answer-offline");
         await north.CloseAsync();
         var southPage = await ScanOfflineAsync(south, southAddress, code);
         await southPage.StopCameraAsync();
 
         // A phone that was closed reopens while the API is down, with its scan still pending.
-        Film.Write(north.FilmPath, new FilmedScene(null, 1));
+        CameraVideo.Write(north.VideoPath, new CameraScene(null, 1));
         await north.OpenAsync();
         northPage = new ReaderPage(north);
         await northPage.OpenAsync(northAddress);
         await northPage.ExpectTextAsync("#pending", "1 scan");
-        await northPage.PictureAsync("reader-offline");
+        await northPage.SaveScreenshotAsync("reader-offline");
 
         await api.RestartAsync();
-        await Expect(northPage.Review).ToBeVisibleAsync();
-        await Expect(southPage.Review).ToBeVisibleAsync();
+        await Expect(northPage.ReviewButton).ToBeVisibleAsync();
+        await Expect(southPage.ReviewButton).ToBeVisibleAsync();
         await northPage.OpenReviewAsync();
         await southPage.OpenReviewAsync();
         await northPage.ExpectTextAsync("#review-list", "Porte sud");
         await southPage.ExpectTextAsync("#review-list", "Porte nord");
-        await northPage.PictureAsync("conflict-north");
-        await southPage.PictureAsync("conflict-south");
+        await northPage.SaveScreenshotAsync("conflict-north");
+        await southPage.SaveScreenshotAsync("conflict-south");
 
         await north.Page.Locator("#review-list button").ClickAsync();
         await Expect(south.Page.Locator("#review-empty")).ToBeVisibleAsync();
-        await Expect(northPage.Review).Not.ToBeVisibleAsync();
+        await Expect(northPage.ReviewButton).Not.ToBeVisibleAsync();
 
-        var events = await door.ReadEventsAsync(Token);
+        var events = await door.ReadEventsAsync(Cancel);
         var seen = events.Where(row => row.GetProperty("type").GetString() == "seen").ToList();
         Assert.Equal(2, seen.Count);
         Assert.All(seen, row => Assert.Equal(certificate, row.GetProperty("certificateId").GetString()));
@@ -59,13 +59,13 @@ public sealed class OfflineTests
     public async Task FirstLoad_WhenADownloadFails_StillInstallsForOfflineUse()
     {
         var api = await SharedServer.GetAsync();
-        using var door = await api.OpenDoorAsync();
+        using var door = await api.CreateCampaignAsync();
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync(cameras: 0);
         // Fail one of the service worker's downloads. The page itself never requests this file.
         await phone.Browser.RouteAsync("**/index.html", route => route.AbortAsync(), new() { Times = 1 });
 
-        await new ReaderPage(phone).OpenAsync(await door.AddReaderAsync("Porte nord", Token));
+        await new ReaderPage(phone).OpenAsync(await door.AddReaderAsync("Porte nord", Cancel));
 
         await phone.Page.WaitForFunctionAsync("() => navigator.serviceWorker.controller !== null");
         Assert.Contains(phone.BrowserLog, line =>
@@ -77,50 +77,50 @@ public sealed class OfflineTests
     public async Task TypedCode_WhileOffline_ShowsThatItNeedsTheNetwork()
     {
         await using var api = await TestApi.StartAsync();
-        using var door = await api.OpenDoorAsync("concert");
-        var (certificate, _) = await door.AddCertificateAsync("Ada Lovelace", Token);
-        var code = await door.ReadCodeAsync(certificate, Token);
+        using var door = await api.CreateCampaignAsync("concert");
+        var (certificate, _) = await door.AddCertificateAsync("Ada Lovelace", Cancel);
+        var code = await door.ReadShortCodeAsync(certificate, Cancel);
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync(cameras: 0);
         var page = new ReaderPage(phone);
-        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Token));
+        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancel));
         await page.TypeCodeAsync(code);
-        await page.ExpectAnswerAsync("first");
+        await page.ExpectResultAsync("first");
         await page.DismissAsync();
 
         await api.StopAsync();
         await page.TypeCodeAsync(code);
         await page.ExpectTextAsync("#code-error", "besoin du réseau");
-        await page.PictureAsync("typed-code-offline");
+        await page.SaveScreenshotAsync("typed-code-offline");
     }
 
     [Fact]
     public async Task Server_KilledAfterScan_ScanIsSentAgainAndCountsOnce()
     {
-        await using var api = await ApiProcess.StartAsync(Token);
-        using var door = await Door.OpenAsync(api, "concert", Token);
-        var (_, code) = await door.AddCertificateAsync("Ada Lovelace", Token);
+        await using var api = await ApiProcess.StartAsync(Cancel);
+        using var door = await CampaignClient.OpenAsync(api, "concert", Cancel);
+        var (_, code) = await door.AddCertificateAsync("Ada Lovelace", Cancel);
         await using var phone = await Phone.CreateAsync();
-        Film.Write(phone.FilmPath, new(null, 1), new(code, 2));
+        CameraVideo.Write(phone.VideoPath, new(null, 1), new(code, 2));
         await phone.OpenAsync();
         var page = new ReaderPage(phone);
-        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Token));
+        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancel));
 
-        await page.Answer.WaitForAsync();
+        await page.ScanResult.WaitForAsync();
         await api.KillAsync();
         await page.StopCameraAsync();
-        await api.RestartAsync(Token);
+        await api.RestartAsync(Cancel);
 
-        await Expect(page.Pending).ToContainTextAsync("Tout est envoyé");
-        var events = await door.ReadEventsAsync(Token);
+        await Expect(page.PendingStatus).ToContainTextAsync("Tout est envoyé");
+        var events = await door.ReadEventsAsync(Cancel);
         Assert.Single(events, row => row.GetProperty("outcome").GetString() == "first");
         Assert.Equal(events.Count, events.Select(row => row.GetProperty("eventId").GetString()).Distinct().Count());
     }
 
     /// <summary>Loads the reader once while online, with no code in front of the camera.</summary>
-    private static async Task InstallAsync(Phone phone, Uri address)
+    private static async Task InstallForOfflineUseAsync(Phone phone, Uri address)
     {
-        Film.Write(phone.FilmPath, new FilmedScene(null, 1));
+        CameraVideo.Write(phone.VideoPath, new CameraScene(null, 1));
         await phone.OpenAsync();
         var page = new ReaderPage(phone);
         await page.OpenAsync(address);
@@ -130,12 +130,12 @@ public sealed class OfflineTests
 
     private static async Task<ReaderPage> ScanOfflineAsync(Phone phone, Uri address, string code)
     {
-        Film.Write(phone.FilmPath, new FilmedScene(code, 2));
+        CameraVideo.Write(phone.VideoPath, new CameraScene(code, 2));
         await phone.OpenAsync();
         var page = new ReaderPage(phone);
         await page.OpenAsync(address);
-        await page.ExpectAnswerAsync("first");
-        Assert.Equal("true", await page.Answer.GetAttributeAsync("data-local"));
+        await page.ExpectResultAsync("first");
+        Assert.Equal("true", await page.ScanResult.GetAttributeAsync("data-local"));
         return page;
     }
 }

@@ -4,19 +4,19 @@ namespace Actors.Browser.Tests.Tallying;
 
 public sealed class OnlineDuplicateTests
 {
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task OnlineDuplicate_AtASecondReader_IsNotAConflictForTheFirst()
     {
         var api = await SharedServer.GetAsync();
-        using var door = await api.OpenDoorAsync();
-        var (certificate, code) = await door.AddCertificateAsync("Ada Lovelace", Token);
+        using var door = await api.CreateCampaignAsync();
+        var (certificate, code) = await door.AddCertificateAsync("Ada Lovelace", Cancel);
         await using var north = await Phone.CreateAsync();
         await north.OpenAsync(cameras: 0);
         var northPage = new ReaderPage(north);
-        await northPage.OpenAsync(await door.AddReaderAsync("Porte nord", Token));
-        var southReader = await door.AddReaderAsync("Porte sud", Token);
+        await northPage.OpenAsync(await door.AddReaderAsync("Porte nord", Cancel));
+        var southReader = await door.AddReaderAsync("Porte sud", Cancel);
         await northPage.ScanAsync(code, "first");
 
         // Post a duplicate scan from a second reader directly to the API, as a legacy client would.
@@ -33,15 +33,15 @@ public sealed class OnlineDuplicateTests
                 },
             },
         };
-        using var response = await client.PostAsJsonAsync($"/pointage/?uuid={southReader.Segments[^1]}", body, Token);
+        using var response = await client.PostAsJsonAsync($"/pointage/?uuid={southReader.Segments[^1]}", body, Cancel);
         response.EnsureSuccessStatusCode();
 
         // Create a real conflict and wait for the page to list it. This proves that the page has also processed the
         // earlier duplicate.
-        var (later, laterCode) = await door.AddCertificateAsync("Grace Hopper", Token);
+        var (later, laterCode) = await door.AddCertificateAsync("Grace Hopper", Cancel);
         await northPage.ScanAsync(laterCode, "first");
-        await door.ScanAsync(southReader, later, Token, offline: true);
-        await northPage.Review.ClickAsync();
+        await door.ScanAsync(southReader, later, Cancel, offline: true);
+        await northPage.ReviewButton.ClickAsync();
         await northPage.ExpectTextAsync("#review-list", "Grace Hopper");
         await Expect(north.Page.Locator("#review-list .review-name")).ToHaveTextAsync(["Grace Hopper"]);
     }

@@ -8,13 +8,13 @@ public sealed class ReaderPage(Phone phone)
     private IPage Page => phone.Page;
 
     /// <summary>The full-screen scan result.</summary>
-    public ILocator Answer => Page.Locator("#answer[open]");
+    public ILocator ScanResult => Page.Locator("#answer[open]");
 
     /// <summary>The button that shows the number of items to review.</summary>
-    public ILocator Review => Page.Locator("#review");
+    public ILocator ReviewButton => Page.Locator("#review");
 
     /// <summary>The element that shows whether any scans are still unsent.</summary>
-    public ILocator Pending => Page.Locator("#pending");
+    public ILocator PendingStatus => Page.Locator("#pending");
 
     /// <summary>
     /// Opens the reader and waits until it is ready. The camera starts automatically because permission was granted.
@@ -33,18 +33,18 @@ public sealed class ReaderPage(Phone phone)
     }
 
     /// <summary>Types a code at the speed of a handheld barcode scanner.</summary>
-    public Task ScanByWedgeAsync(string code) => Page.EvaluateAsync(Phone.TypeAsScanner, code);
+    public Task ScanWithHandScannerAsync(string code) => Page.EvaluateAsync(Phone.TypeAsScannerScript, code);
 
     /// <summary>
-    /// Scans a code, waits for the expected kind of result (see <see cref="ExpectAnswerAsync"/>), and dismisses it if
+    /// Scans a code, waits for the expected kind of result (see <see cref="ExpectResultAsync"/>), and dismisses it if
     /// it is still open.
     /// </summary>
     public async Task ScanAsync(string code, string tone)
     {
-        await ScanByWedgeAsync(code);
-        await ExpectAnswerAsync(tone);
+        await ScanWithHandScannerAsync(code);
+        await ExpectResultAsync(tone);
         await Page.Keyboard.PressAsync("Escape");
-        await Expect(Answer).Not.ToBeVisibleAsync();
+        await Expect(ScanResult).Not.ToBeVisibleAsync();
     }
 
     /// <summary>Enters the short code that is printed under a QR code.</summary>
@@ -62,7 +62,7 @@ public sealed class ReaderPage(Phone phone)
     public async Task DismissAsync()
     {
         await Page.Locator("#answer-dismiss").ClickAsync();
-        await Expect(Answer).Not.ToBeVisibleAsync();
+        await Expect(ScanResult).Not.ToBeVisibleAsync();
     }
 
     /// <summary>Dismisses the scan result and stops the camera.</summary>
@@ -79,7 +79,7 @@ public sealed class ReaderPage(Phone phone)
 
     /// <summary>Waits until the page shows a scan result of the given kind.</summary>
     /// <param name="tone">The kind of result: first, seen, refused, unconfirmed or valid.</param>
-    public async Task ExpectAnswerAsync(string tone)
+    public async Task ExpectResultAsync(string tone)
     {
         try
         {
@@ -87,7 +87,7 @@ public sealed class ReaderPage(Phone phone)
         }
         catch (TimeoutException exception)
         {
-            await PictureAsync("missing-" + tone);
+            await SaveScreenshotAsync("missing-" + tone);
             throw new TimeoutException(
                 $"No scan result with tone '{tone}'. Browser log:\n{string.Join('\n', phone.BrowserLog)}",
                 exception
@@ -99,5 +99,5 @@ public sealed class ReaderPage(Phone phone)
         Expect(Page.Locator(selector)).ToContainTextAsync(text);
 
     /// <summary>Saves a screenshot with the test results.</summary>
-    public Task PictureAsync(string name) => phone.SaveScreenshotAsync(name);
+    public Task SaveScreenshotAsync(string name) => phone.SaveScreenshotAsync(name);
 }

@@ -2,29 +2,29 @@ namespace Actors.Browser.Tests.Tallying;
 
 public sealed class ScanTests
 {
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Camera_SeesACertificateTwice_ShowsFirstThenSeen()
+    public async Task Camera_SeesACertificateTwice_ShowsFirstScanThenAlreadySeen()
     {
         var api = await SharedServer.GetAsync();
-        using var door = await api.OpenDoorAsync();
-        var (_, code) = await door.AddCertificateAsync("Ada Lovelace", Token);
+        using var door = await api.CreateCampaignAsync();
+        var (_, code) = await door.AddCertificateAsync("Ada Lovelace", Cancel);
         await using var phone = await Phone.CreateAsync();
-        Film.Write(phone.FilmPath, new(null, 1), new(code, 2), new(null, 3));
+        CameraVideo.Write(phone.VideoPath, new(null, 1), new(code, 2), new(null, 3));
         await phone.OpenAsync();
         var page = new ReaderPage(phone);
-        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Token, "seat"));
+        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancel, "seat"));
         await page.ExpectTextAsync("#reader-name", "Porte nord");
-        await page.PictureAsync("reader-ready");
-        await page.ExpectAnswerAsync("first");
+        await page.SaveScreenshotAsync("reader-ready");
+        await page.ExpectResultAsync("first");
         await page.ExpectTextAsync("#answer-name", "Ada Lovelace");
         await page.ExpectTextAsync("#answer-metadata", "A 12");
-        await page.PictureAsync("answer-first");
+        await page.SaveScreenshotAsync("answer-first");
 
-        await page.ExpectAnswerAsync("seen");
-        await page.PictureAsync("answer-seen");
-        var events = await door.ReadEventsAsync(Token);
+        await page.ExpectResultAsync("seen");
+        await page.SaveScreenshotAsync("answer-seen");
+        var events = await door.ReadEventsAsync(Cancel);
         Assert.Equal("first", events[0].GetProperty("outcome").GetString());
     }
 
@@ -32,19 +32,19 @@ public sealed class ScanTests
     public async Task Camera_SeesACodeOfAnotherCampaign_RejectsIt()
     {
         var api = await SharedServer.GetAsync();
-        using var elsewhere = await api.OpenDoorAsync();
-        var (_, foreign) = await elsewhere.AddCertificateAsync("Mallory", Token);
+        using var elsewhere = await api.CreateCampaignAsync();
+        var (_, foreign) = await elsewhere.AddCertificateAsync("Mallory", Cancel);
 
-        await AssertRejectedAsync(api, TestApi.NewCampaign(), foreign, "foreign");
+        await AssertRejectedAsync(api, TestApi.NewCampaignSlug(), foreign, "foreign");
     }
 
     [Fact]
     public async Task Camera_SeesAForgedCode_RejectsIt()
     {
         var api = await SharedServer.GetAsync();
-        var campaign = TestApi.NewCampaign();
-        using var door = await api.OpenDoorAsync(campaign);
-        var (_, code) = await door.AddCertificateAsync("Ada Lovelace", Token);
+        var campaign = TestApi.NewCampaignSlug();
+        using var door = await api.CreateCampaignAsync(campaign);
+        var (_, code) = await door.AddCertificateAsync("Ada Lovelace", Cancel);
 
         // Corrupt the signature by changing a character near the end of the code.
         var forged = code[..^6] + (code[^6] == '0' ? '1' : '0') + code[^5..];
@@ -53,16 +53,16 @@ public sealed class ScanTests
 
     private static async Task AssertRejectedAsync(ApiServer api, string campaign, string code, string reason)
     {
-        using var door = await api.OpenDoorAsync(campaign);
+        using var door = await api.CreateCampaignAsync(campaign);
         await using var phone = await Phone.CreateAsync();
-        Film.Write(phone.FilmPath, new FilmedScene(code, 2));
+        CameraVideo.Write(phone.VideoPath, new CameraScene(code, 2));
         await phone.OpenAsync();
         var page = new ReaderPage(phone);
-        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Token));
-        await page.ExpectAnswerAsync("refused");
-        Assert.Equal(reason, await page.Answer.GetAttributeAsync("data-reason"));
-        await page.PictureAsync("answer-" + reason);
-        Assert.DoesNotContain(await door.ReadEventsAsync(Token), seen =>
+        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancel));
+        await page.ExpectResultAsync("refused");
+        Assert.Equal(reason, await page.ScanResult.GetAttributeAsync("data-reason"));
+        await page.SaveScreenshotAsync("answer-" + reason);
+        Assert.DoesNotContain(await door.ReadEventsAsync(Cancel), seen =>
             seen.GetProperty("outcome").GetString() == "first"
         );
     }

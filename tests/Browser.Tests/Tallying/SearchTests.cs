@@ -4,26 +4,26 @@ namespace Actors.Browser.Tests.Tallying;
 
 public sealed class SearchTests
 {
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Search_WhileOpen_ListsANewlyScannedCertificate_AndChecksItByKeyboard()
+    public async Task Search_ListsANewlyScannedCertificate_WhichCanBeSelectedByKeyboard()
     {
         var api = await SharedServer.GetAsync();
-        using var door = await api.OpenDoorAsync();
-        var (_, code) = await door.AddCertificateAsync("Ada Lovelace, Jean-Pierre O’Brien", Token);
+        using var door = await api.CreateCampaignAsync();
+        var (_, code) = await door.AddCertificateAsync("Ada Lovelace, Jean-Pierre O’Brien", Cancel);
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync(cameras: 0);
         var page = new ReaderPage(phone);
-        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Token));
+        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancel));
         await phone.Page.Locator("#tab-search").ClickAsync();
         await phone.Page.Locator("#search").FillAsync("love");
         await page.ExpectTextAsync("#search-status", "ne connaît encore aucun certificat");
 
-        await page.ScanByWedgeAsync(code);
-        await page.ExpectAnswerAsync("first");
+        await page.ScanWithHandScannerAsync(code);
+        await page.ExpectResultAsync("first");
         await phone.Page.Keyboard.PressAsync("Enter");
-        await Expect(page.Answer).Not.ToBeVisibleAsync();
+        await Expect(page.ScanResult).Not.ToBeVisibleAsync();
         await page.ExpectTextAsync("#search-results", "Ada Lovelace");
         foreach (var typed in (string[])["Jean-Pierre", "O'Brien", "Lovelace, Ada"])
         {
@@ -37,8 +37,8 @@ public sealed class SearchTests
         await phone.Page.Keyboard.PressAsync("Tab");
         await Expect(phone.Page.Locator("#search-results button")).ToBeFocusedAsync();
         await phone.Page.Keyboard.PressAsync("Enter");
-        await page.ExpectAnswerAsync("seen");
-        await page.PictureAsync("answer-seen-by-name");
+        await page.ExpectResultAsync("seen");
+        await page.SaveScreenshotAsync("answer-seen-by-name");
         await phone.Page.Keyboard.PressAsync("Escape");
         await Expect(phone.Page.Locator("#search-results button")).ToBeFocusedAsync();
     }

@@ -2,30 +2,30 @@ namespace Actors.Browser.Tests.Tallying;
 
 public sealed class SilentServerTests
 {
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Scan_WhenTheApiDoesNotRespond_IsUnconfirmedUntilTheResponseArrives()
     {
-        await using var api = await ApiProcess.StartAsync(Token);
-        using var door = await Door.OpenAsync(api, "concert", Token);
-        var (_, code) = await door.AddCertificateAsync("Ada Lovelace", Token);
+        await using var api = await ApiProcess.StartAsync(Cancel);
+        using var door = await CampaignClient.OpenAsync(api, "concert", Cancel);
+        var (_, code) = await door.AddCertificateAsync("Ada Lovelace", Cancel);
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync(cameras: 0);
         var page = new ReaderPage(phone);
-        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Token));
+        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancel));
         await page.WaitUntilSynchronisedAsync();
 
         await api.FreezeAsync();
-        await page.ScanByWedgeAsync(code);
-        await page.ExpectAnswerAsync("unconfirmed");
-        await page.PictureAsync("answer-unconfirmed");
+        await page.ScanWithHandScannerAsync(code);
+        await page.ExpectResultAsync("unconfirmed");
+        await page.SaveScreenshotAsync("answer-unconfirmed");
         await api.ThawAsync();
         // The late response replaces the unconfirmed result.
-        await page.ExpectAnswerAsync("first");
+        await page.ExpectResultAsync("first");
         await page.ExpectTextAsync("#answer-reason", "votre scan");
 
-        var events = await door.ReadEventsAsync(Token);
+        var events = await door.ReadEventsAsync(Cancel);
         Assert.Single(events);
         Assert.Equal("first", events[0].GetProperty("outcome").GetString());
     }

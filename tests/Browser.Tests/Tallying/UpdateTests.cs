@@ -4,28 +4,32 @@ namespace Actors.Browser.Tests.Tallying;
 
 public sealed class UpdateTests
 {
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task NewVersion_WhileScanning_IsOfferedAndReloadsOnlyWhenAgreed()
     {
-        await using var api = await ApiProcess.StartCopyAsync(Token);
-        using var door = await Door.OpenAsync(api, "concert", Token);
-        var (_, code) = await door.AddCertificateAsync("Ada Lovelace", Token);
+        await using var api = await ApiProcess.StartCopyAsync(Cancel);
+        using var door = await CampaignClient.OpenAsync(api, "concert", Cancel);
+        var (_, code) = await door.AddCertificateAsync("Ada Lovelace", Cancel);
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync(cameras: 0);
         var page = new ReaderPage(phone);
-        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Token));
+        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancel));
         await page.WaitUntilInstalledAsync();
         await phone.Page.EvaluateAsync("() => { globalThis.sameDocument = true; }");
 
-        await File.AppendAllTextAsync(Path.Combine(api.ProgramPath, "wwwroot", "sw.js"), "\n// a newer version", Token);
+        await File.AppendAllTextAsync(
+            Path.Combine(api.ProgramPath, "wwwroot", "sw.js"),
+            "\n// a newer version",
+            Cancel
+        );
         await phone.Page.EvaluateAsync("async () => { await (await navigator.serviceWorker.ready).update(); }");
         var notice = phone.Page.Locator("[data-notice=update]");
         await Expect(notice).ToBeVisibleAsync();
-        await page.PictureAsync("update");
-        await page.ScanByWedgeAsync(code);
-        await page.ExpectAnswerAsync("first");
+        await page.SaveScreenshotAsync("update");
+        await page.ScanWithHandScannerAsync(code);
+        await page.ExpectResultAsync("first");
         Assert.True(await phone.Page.EvaluateAsync<bool>("() => globalThis.sameDocument === true"));
         await page.DismissAsync();
 

@@ -6,28 +6,28 @@ internal sealed class Venue : IAsyncDisposable
     private readonly List<DoorPhone> _phones = [];
     private readonly Wifi _wifi;
 
-    private Venue(Door door, Wifi wifi)
+    private Venue(CampaignClient door, Wifi wifi)
     {
         Door = door;
         _wifi = wifi;
     }
 
-    public Door Door { get; }
+    public CampaignClient Door { get; }
 
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     public static async Task<Venue> OpenAsync(Uri server, HttpClient admin)
     {
-        var door = await Door.OpenAsync(admin, "concert", Token);
+        var door = await CampaignClient.OpenAsync(admin, "concert", Cancel);
         return new Venue(door, await Wifi.OpenAsync(server));
     }
 
-    public async Task<List<string>> InviteAsync(int count)
+    public async Task<List<string>> CreateTicketsAsync(int count)
     {
         string[] names = ["Ada Lovelace", "Grace Hopper", "Alan Turing", "Edsger Dijkstra"];
         return
         [
-            .. (await Task.WhenAll(names[..count].Select(name => Door.AddCertificateAsync(name, Token)))).Select(
+            .. (await Task.WhenAll(names[..count].Select(name => Door.AddCertificateAsync(name, Cancel)))).Select(
                 guest => guest.QrText
             ),
         ];
@@ -38,7 +38,7 @@ internal sealed class Venue : IAsyncDisposable
         bool isFirefox = false,
         bool isIsolated = false,
         string direction = "entry"
-    ) => await AddPhoneAsync(await Door.AddReaderAsync(name, Token, direction: direction), isFirefox, isIsolated);
+    ) => await AddPhoneAsync(await Door.AddReaderAsync(name, Cancel, direction: direction), isFirefox, isIsolated);
 
     public async Task<DoorPhone> AddPhoneAsync(Uri address, bool isFirefox = false, bool isIsolated = false)
     {
@@ -50,7 +50,7 @@ internal sealed class Venue : IAsyncDisposable
 
     public async Task<string[]> ReadLogAsync() =>
         [
-            .. (await Door.ReadEventsAsync(Token))
+            .. (await Door.ReadEventsAsync(Cancel))
                 .Select(row =>
                     $"{row.GetProperty("readerName")} {row.GetProperty("type")} {row.GetProperty("outcome")}"
                 )

@@ -5,34 +5,34 @@ namespace Actors.Browser.Tests.Webhooks;
 
 public sealed class WebhookConsoleTests
 {
-    private const string Setting = "--Webhooks:InternalHosts=127.0.0.1";
+    private const string InternalHostsSetting = "--Webhooks:InternalHosts=127.0.0.1";
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Webhook_IsRegisteredTestedAndRepaired_AndItsEventSurvivesAnApiCrash()
     {
         await using var receiver = await WebhookReceiver.StartAsync();
-        await using var api = await ApiProcess.StartAsync(Stop, Setting);
+        await using var api = await ApiProcess.StartAsync(Cancel, InternalHostsSetting);
         var (page, secret) = await RegisterAsync(api, receiver);
 
         receiver.Status = null;
         using var client = api.CreateClient();
         var dossier = new SampleDossier().WithDates(new DateOnly(2026, 1, 1), ends: null);
-        using var saved = await client.PutAsJsonAsync($"/api/dossiers/{dossier.Key}", dossier.Json, Stop);
+        using var saved = await client.PutAsJsonAsync($"/api/dossiers/{dossier.Key}", dossier.Json, Cancel);
         saved.EnsureSuccessStatusCode();
         var unanswered = await receiver.NextAsync();
         await api.KillAsync();
         receiver.Status = 401;
-        await api.RestartAsync(Stop, Setting);
-        await using var desk = await Desk.OpenAsync(api.BaseAddress, page, locale: "fr-FR");
+        await api.RestartAsync(Cancel, InternalHostsSetting);
+        await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, page, locale: "fr-FR");
         var repeated = await receiver.NextAsync();
         Assert.Equal((unanswered.Id, unanswered.Body, "alert.opened"), (repeated.Id, repeated.Body, repeated.Type));
 
         await Expect(desk.Main).ToContainTextAsync("HTTP 401. Vérifiez l’adresse");
         Assert.Matches(
             "A webhook cannot deliver",
-            await client.GetStringAsync(new Uri("/api/status", UriKind.Relative), Stop)
+            await client.GetStringAsync(new Uri("/api/status", UriKind.Relative), Cancel)
         );
         await desk.Row("Alerte ouverte").Locator("summary").ClickAsync();
         await desk.Page.CheckAppearanceAsync("console-webhook");
@@ -55,7 +55,7 @@ public sealed class WebhookConsoleTests
             resent.IsSignedWith(await desk.Main.Locator(".copyable code").InnerTextAsync())
                 && !resent.IsSignedWith(secret)
         );
-        await desk.GoAsync("Webhooks");
+        await desk.ClickMenuAsync("Webhooks");
         await desk.ClickAsync("Supprimer");
         await desk.SubmitAsync();
         await Expect(desk.Main).ToContainTextAsync("Aucun webhook.");
@@ -64,7 +64,7 @@ public sealed class WebhookConsoleTests
 
     private static async Task<(string Page, string Secret)> RegisterAsync(ApiProcess api, WebhookReceiver receiver)
     {
-        await using var desk = await Desk.OpenAsync(api.BaseAddress, "/console/webhooks");
+        await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console/webhooks");
         await desk.ClickAsync("New webhook");
         await desk.Field("Name").FillAsync("Case management");
         await desk.Field("Address").FillAsync("https://192.168.1.1/in");
@@ -85,13 +85,13 @@ public sealed class WebhookConsoleTests
             .AddCapabilityStores()
             .BuildServiceProvider();
         var hooks = storage.GetRequiredService<WebhookStore>();
-        await hooks.SetFailuresAsync(
-            (await hooks.ListAsync(Stop))[0] with
+        await hooks.SaveRetryStateAsync(
+            (await hooks.ListAsync(Cancel))[0] with
             {
                 Failures = 11,
                 RetryAt = TimeProvider.System.GetUtcNow().AddHours(7),
             },
-            Stop
+            Cancel
         );
         await desk.ClickAsync("Case management");
         await desk.ClickAsync("Send a test");

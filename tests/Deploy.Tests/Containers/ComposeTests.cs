@@ -13,7 +13,7 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
     private static readonly Uri s_site = new("https://localhost");
 
     private readonly Guid _reader = Guid.NewGuid();
-    private readonly List<Guid> _admitted = [];
+    private readonly List<Guid> _admittedCertificates = [];
     private HttpClient? _client;
     private bool _mayProxyFail;
 
@@ -32,11 +32,11 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
         guide.Replacements["5080"] = $"{LoopbackPorts.Next()}";
         Assert.Contains(
             "write a password",
-            (await engine.Shell.TryAsync($"ACTORS_NAME=localhost {Compose} config", Cancel)).Output,
+            (await engine.Shell.TryRunAsync($"ACTORS_NAME=localhost {Compose} config", Cancel)).Output,
             StringComparison.Ordinal
         );
 
-        await StepAsync("built and started", async () =>
+        await RunStepAsync("built and started", async () =>
         {
             var token = (await guide.RunSectionAsync("Start", Cancel))
                 .Split('\n')
@@ -47,12 +47,12 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
                 DefaultRequestHeaders = { Authorization = new("Bearer", token) },
             };
         });
-        await StepAsync("confined", CheckContainersAsync);
-        await StepAsync("a scan, a print, badges, the console", UseAsync);
-        await StepAsync("a table and a photo, converted", ConvertAsync);
-        await StepAsync("the client's address", CheckAddressAsync);
-        await StepAsync("a silo killed", () => KillAsync("actors-silo-2"));
-        await StepAsync("an API process and Redis killed", async () =>
+        await RunStepAsync("confined", CheckContainersAsync);
+        await RunStepAsync("a scan, a print, badges, the console", CheckBasicFeaturesAsync);
+        await RunStepAsync("a table and a photo, converted", CheckConversionAsync);
+        await RunStepAsync("the client's address", CheckClientAddressAsync);
+        await RunStepAsync("a silo killed", () => KillAsync("actors-silo-2"));
+        await RunStepAsync("an API process and Redis killed", async () =>
         {
             // Allow 502 responses during this step, because Debian's Caddy drops the request body when it retries at
             // another upstream: https://github.com/caddyserver/caddy/issues/7546
@@ -60,41 +60,41 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
             await KillAsync("actors-api-1 actors-redis-1");
             _mayProxyFail = false;
         });
-        await StepAsync("scaled", async () =>
+        await RunStepAsync("scaled", async () =>
             Assert.EndsWith(
                 "4 active silos",
                 await guide.RunSectionAsync("Inspect and scale", Cancel),
                 StringComparison.Ordinal
             )
         );
-        await StepAsync("stopped and started", async () =>
+        await RunStepAsync("stopped and started", async () =>
         {
-            await StopAsync();
+            await CheckGracefulStopAsync();
             await engine.RunAsync($"{Compose} up --wait --no-recreate");
-            await ScanAsync();
+            await CheckScansAsync();
         });
-        await StepAsync("backed up and restored", async () =>
+        await RunStepAsync("backed up and restored", async () =>
         {
             await guide.RunNextAsync("Backup and restore", Cancel);
             await PostAsync("/api/campaigns", new { name = "Later" });
             await guide.RunSectionAsync("Backup and restore", Cancel);
-            await ScanAsync();
+            await CheckScansAsync();
             Assert.DoesNotContain(
                 "Later",
                 await Client.GetStringAsync("/api/campaigns", Cancel),
                 StringComparison.Ordinal
             );
         });
-        await StepAsync("all killed and recreated", async () =>
+        await RunStepAsync("all killed and recreated", async () =>
         {
             // After this stop, the membership table still lists the old silos as active, and the new silos get
             // different IP addresses. The cluster must recover anyway.
             await engine.RunAsync($"docker stop --time 0 $({Compose} ps -q)");
             await guide.RunSectionAsync("Upgrade or stop", Cancel);
-            await ScanAsync();
-            await PrintAsync();
+            await CheckScansAsync();
+            await CheckPrintingAsync();
         });
-        await StepAsync("the API image alone", async () =>
+        await RunStepAsync("the API image alone", async () =>
             Assert.Contains("act_", await guide.RunToEndAsync(Cancel), StringComparison.Ordinal)
         );
     }
@@ -130,14 +130,14 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
         Assert.True(int.Parse(connections, CultureInfo.InvariantCulture) > (8 * 18) + (4 * 10), connections);
     }
 
-    private async Task UseAsync()
+    private async Task CheckBasicFeaturesAsync()
     {
         await PostAsync("/api/campaigns", new { name = "Fair" });
         await PostAsync($"/qrcode/fair/save-reader/{_reader}", new { name = "Door", tally = true });
-        await ScanAsync();
-        await PrintAsync();
+        await CheckScansAsync();
+        await CheckPrintingAsync();
         await File.WriteAllBytesAsync(
-            Path.Combine(engine.Clone, "badges.pdf"),
+            Path.Combine(engine.RepositoryCopyPath, "badges.pdf"),
             await Client.GetByteArrayAsync("/api/campaigns/fair/codes.pdf", Cancel),
             Cancel
         );
@@ -149,7 +149,7 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
             await Client.GetStringAsync("/api/settings?search=Public", Cancel),
             StringComparison.Ordinal
         );
-        await using var desk = await Desk.OpenAsync(
+        await using var desk = await ConsoleBrowser.OpenAsync(
             s_site,
             "/console/campaigns",
             Client.DefaultRequestHeaders.Authorization!.Parameter
@@ -157,13 +157,13 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
         await desk.Row("Fair").WaitForAsync();
     }
 
-    private async Task ConvertAsync()
+    private async Task CheckConversionAsync()
     {
         foreach (var name in (string[])["table.xlsx", "photo.heic"])
         {
             var pin = (string?)(await PostAsync("/print/file", new { filename = name }))["pin"];
             using var content = new ByteArrayContent(
-                await File.ReadAllBytesAsync(Path.Combine(engine.Clone, "tests/samples", name), Cancel)
+                await File.ReadAllBytesAsync(Path.Combine(engine.RepositoryCopyPath, "tests/samples", name), Cancel)
             );
             using var response = await Client.PutAsync($"/api/print/files/{pin}/document", content, Cancel);
             Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync(Cancel));
@@ -178,7 +178,7 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
     /// Checks that a failed authentication is attributed to the client's real address, not to the proxy or a forged
     /// X-Forwarded-For address.
     /// </summary>
-    private async Task CheckAddressAsync()
+    private async Task CheckClientAddressAsync()
     {
         var route = (
             await engine.InspectAsync("actors-proxy-1", "{{range .NetworkSettings.Networks}}{{.Gateway}}{{end}}")
@@ -198,14 +198,14 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
         var killed = await engine.InspectAsync(containers, "{{.State.Pid}}");
         await engine.RunAsync($"kill -9 {string.Join(' ', killed)}");
 
-        await ScanAsync();
-        await PrintAsync();
+        await CheckScansAsync();
+        await CheckPrintingAsync();
         await engine.UntilAsync($"docker exec {containers.Split(' ')[0]} healthcheck");
         Assert.Empty(killed.Append("0").Intersect(await engine.InspectAsync(containers, "{{.State.Pid}}")));
         await engine.UntilAsync("docker exec actors-silo-1 silo status | grep -x '3 active silos'");
     }
 
-    private async Task StopAsync()
+    private async Task CheckGracefulStopAsync()
     {
         await engine.RunAsync($"{Compose} stop api silo");
 
@@ -225,23 +225,23 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
     /// Checks that every certificate scanned earlier is now a duplicate, and that ten new certificates are admitted.
     /// Ten are enough to involve every silo.
     /// </summary>
-    private async Task ScanAsync()
+    private async Task CheckScansAsync()
     {
         await engine.UntilAsync($"curl --cacert deploy/root.crt {s_site}healthz");
-        foreach (var certificate in _admitted)
+        foreach (var certificate in _admittedCertificates)
         {
-            Assert.Equal("duplicate", await ScanAsync(certificate));
+            Assert.Equal("duplicate", await CheckScansAsync(certificate));
         }
 
         foreach (var certificate in Enumerable.Range(0, 10).Select(_ => Guid.NewGuid()))
         {
             await PostAsync($"/qrcode/fair/save-certificate/{certificate}", new { data = new { name = "Zoé" } });
-            Assert.Equal("first", await ScanAsync(certificate));
-            _admitted.Add(certificate);
+            Assert.Equal("first", await CheckScansAsync(certificate));
+            _admittedCertificates.Add(certificate);
         }
     }
 
-    private async Task<string?> ScanAsync(Guid certificate)
+    private async Task<string?> CheckScansAsync(Guid certificate)
     {
         var scan = new
         {
@@ -259,7 +259,7 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
         return outcome;
     }
 
-    private async Task PrintAsync()
+    private async Task CheckPrintingAsync()
     {
         var content = PdfBuilder.OfLength(5_000_000);
         await PostAsync(
@@ -301,7 +301,7 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
 
         Assert.Equal(
             content,
-            Assert.Single(await terminal.FetchAsync(await terminal.ReadUntilAsync("files", Cancel), Cancel))
+            Assert.Single(await terminal.DownloadFilesAsync(await terminal.ReadUntilAsync("files", Cancel), Cancel))
         );
     }
 
@@ -331,7 +331,7 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
             TrustMode = X509ChainTrustMode.CustomRootTrust,
             RevocationMode = X509RevocationMode.NoCheck,
         };
-        policy.CustomTrustStore.ImportFromPemFile(Path.Combine(engine.Clone, "deploy/root.crt"));
+        policy.CustomTrustStore.ImportFromPemFile(Path.Combine(engine.RepositoryCopyPath, "deploy/root.crt"));
         return new SocketsHttpHandler
         {
             SslOptions = { CertificateChainPolicy = policy },
@@ -339,7 +339,7 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
         };
     }
 
-    private async Task StepAsync(string name, Func<Task> step)
+    private async Task RunStepAsync(string name, Func<Task> step)
     {
         var startedAt = TimeProvider.System.GetTimestamp();
         await step();

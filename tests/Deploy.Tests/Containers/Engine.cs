@@ -19,9 +19,9 @@ public sealed class Engine : IAsyncLifetime
 
     private readonly Shell _shell;
 
-    public Engine() => _shell = new Shell(Clone);
+    public Engine() => _shell = new Shell(RepositoryCopyPath);
 
-    public string Clone { get; } = Directory.CreateTempSubdirectory("actors-containers-").FullName;
+    public string RepositoryCopyPath { get; } = Directory.CreateTempSubdirectory("actors-containers-").FullName;
 
     /// <summary>A shell in the repository copy, in which <c>docker</c> uses this engine.</summary>
     public Shell Shell
@@ -56,7 +56,7 @@ public sealed class Engine : IAsyncLifetime
         }
 
         await new Shell().RunAsync(
-            $"git ls-files -zco --exclude-standard | tar -c --null --ignore-failed-read -T - | tar -xC '{Clone}'",
+            $"git ls-files -zco --exclude-standard | tar -c --null --ignore-failed-read -T - | tar -xC '{RepositoryCopyPath}'",
             Cancel
         );
         var variables = await new Shell().RunAsync($"{Script} start", Cancel);
@@ -73,13 +73,13 @@ public sealed class Engine : IAsyncLifetime
             await new Shell().RunAsync($"{Script} stop", CancellationToken.None);
         }
 
-        Directory.Delete(Clone, recursive: true);
+        Directory.Delete(RepositoryCopyPath, recursive: true);
     }
 
     public Document Open(string name)
     {
         Prerequisites.Require(s_prerequisites);
-        var document = new Document(name, Clone);
+        var document = new Document(name, RepositoryCopyPath);
         foreach (var variable in Shell.Variables)
         {
             document.Variables.Add(variable);
@@ -92,7 +92,7 @@ public sealed class Engine : IAsyncLifetime
 
     /// <summary>Retries commands until they succeed.</summary>
     public Task UntilAsync(string commands) =>
-        UntilAsync(commands, async () => (await Shell.TryAsync(commands, Cancel)).Code == 0);
+        UntilAsync(commands, async () => (await Shell.TryRunAsync(commands, Cancel)).Code == 0);
 
     /// <summary>Runs <c>docker container inspect</c> and returns one line per container.</summary>
     public async Task<string[]> InspectAsync(string containers, string format) =>

@@ -15,10 +15,10 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Manifests_AppliedAsTheGuideSays_MakePodsThatServe()
+    public async Task Manifests_AppliedAsDocumented_CreateWorkingPods()
     {
-        engine.Shell.Variables["KUBECONFIG"] = $"{engine.Clone}/plane/kubeconfig";
-        engine.Shell.Variables["KUBECACHEDIR"] = $"{engine.Clone}/plane/cache";
+        engine.Shell.Variables["KUBECONFIG"] = $"{engine.RepositoryCopyPath}/plane/kubeconfig";
+        engine.Shell.Variables["KUBECACHEDIR"] = $"{engine.RepositoryCopyPath}/plane/cache";
         await engine.RunAsync(
             """
             tests/Deploy.Tests/Containers/control-plane.sh plane
@@ -27,7 +27,7 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
         );
         await using var guide = engine.Open("docs/operate/kubernetes.md");
         guide.Replacements["docker push"] = "docker image exists";
-        await guide.TypeAsync(
+        await guide.RunCommandsAsync(
             """
             REGISTRY=localhost TAG=test NAME=counter.test INGRESS_NAMESPACE=default INGRESS_NETWORK=10.42.0.0/16
             DATABASE='Host=db;Database=actors;Username=actors;Password=secret'
@@ -45,12 +45,12 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
         var silos = await GetPodsAsync(Silos);
         var api = (await GetPodsAsync(Apis))[0];
         await CheckReferencesAsync(silos[0], api);
-        await CheckRoleAsync(silos[0], silos[1]);
-        await StartAsync(api);
+        await CheckSiloPermissionsAsync(silos[0], silos[1]);
+        await StartPodAsync(api);
         var apiAddress = await GetAddressAsync(api.Name());
         Assert.Contains(
             "https://counter.test",
-            await guide.TypeAsync(
+            await guide.RunCommandsAsync(
                 $"curl -H \"Authorization: Bearer $TOKEN\" http://{apiAddress}:8080/api/settings?search=Public",
                 Cancel
             ),
@@ -81,7 +81,7 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
             }
         )
         {
-            var (code, output) = await engine.Shell.TryAsync(
+            var (code, output) = await engine.Shell.TryRunAsync(
                 $"kubectl kustomize deploy/kubernetes | sed '{mistake}' | {Validate}",
                 Cancel
             );
@@ -138,11 +138,11 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
     /// Checks that a silo has the Kubernetes permissions that it needs, and no more. The test deletes the first silo's
     /// pod but leaves its process running, so the second silo can learn of the deletion only from Kubernetes.
     /// </summary>
-    private async Task CheckRoleAsync(V1Pod first, V1Pod second)
+    private async Task CheckSiloPermissionsAsync(V1Pod first, V1Pod second)
     {
-        await StartAsync(first);
+        await StartPodAsync(first);
         await engine.RunAsync($"kubectl delete pod {first.Name()}");
-        await StartAsync(second);
+        await StartPodAsync(second);
 
         await Engine.UntilAsync("the silo without a pod to exit", async () =>
             await engine.InspectAsync(first.Name(), "{{.State.Running}}") is ["false"]
@@ -162,10 +162,14 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
     /// <summary>
     /// Starts a pod's container as a kubelet would, and waits until its probes succeed and each declared port is open.
     /// </summary>
-    private async Task StartAsync(V1Pod pod)
+    private async Task StartPodAsync(V1Pod pod)
     {
         var container = pod.Spec.Containers.Single();
-        await File.WriteAllLinesAsync(Path.Combine(engine.Clone, "pod.env"), await GetEnvironmentAsync(pod), Cancel);
+        await File.WriteAllLinesAsync(
+            Path.Combine(engine.RepositoryCopyPath, "pod.env"),
+            await GetEnvironmentAsync(pod),
+            Cancel
+        );
         var mounts = container.VolumeMounts.Select(mount =>
             pod.Spec.Volumes.Single(volume => volume.Name == mount.Name).EmptyDir is null
                 ? $"-v $PWD/account:{mount.MountPath}:ro"

@@ -17,7 +17,7 @@ public sealed class BackupGuideTests
                 ["ASPNETCORE_URLS"] = $"http://127.0.0.1:{LoopbackPorts.Next()}",
             },
         };
-        await guide.TypeAsync(
+        await guide.RunCommandsAsync(
             $$$"""
             export GNUPGHOME=$PWD ACTORS=$ASPNETCORE_URLS CERT={{{Guid.NewGuid()}}} READER={{{Guid.NewGuid()}}}
             AUTH="Authorization: Bearer $(api token create --name test --scope admin)"
@@ -31,7 +31,7 @@ public sealed class BackupGuideTests
         Assert.Equal("first", await ScanAsync());
 
         await guide.RunUntilAsync("Restore", Cancel);
-        await guide.TypeAsync(
+        await guide.RunCommandsAsync(
             """curl -H "$AUTH" $ACTORS/api/status | jq -e .stored.lastBackup.at; gpgconf --kill all""",
             Cancel
         );
@@ -41,7 +41,7 @@ public sealed class BackupGuideTests
 
         await guide.StopServersAsync(Cancel);
         await guide.RunToEndAsync(Cancel);
-        await guide.TypeAsync(
+        await guide.RunCommandsAsync(
             "export ConnectionStrings__Actors=$DATABASE Data__Path=moved\nsilo\napi\n"
                 + "curl --retry 60 --retry-delay 1 $ACTORS/readyz",
             Cancel
@@ -49,7 +49,7 @@ public sealed class BackupGuideTests
         Assert.Equal("duplicate", await ScanAsync());
 
         Task<string> ScanAsync() =>
-            guide.TypeAsync(
+            guide.RunCommandsAsync(
                 $$"""
                 SCAN='{"events":[{"certificate":"'$CERT'","event":"{{Guid.NewGuid()}}","timestamp":'$EPOCHSECONDS'}]}'
                 until curl --retry 20 $ACTORS/pointage/?uuid=$READER --json $SCAN |

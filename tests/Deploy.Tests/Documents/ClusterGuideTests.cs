@@ -11,7 +11,7 @@ public sealed class ClusterGuideTests
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Programs_StartedByHand_FindEachOther()
+    public async Task ApiAndSilo_StartedManually_FormACluster()
     {
         Prerequisites.Require(Prerequisite.Shell);
         await using var database = await PostgresServer.StartAsync();
@@ -34,14 +34,14 @@ public sealed class ClusterGuideTests
             StringComparison.Ordinal
         );
 
-        await guide.TypeAsync($"curl --retry 60 --retry-delay 1 http://127.0.0.1:{port}/readyz", Cancel);
+        await guide.RunCommandsAsync($"curl --retry 60 --retry-delay 1 http://127.0.0.1:{port}/readyz", Cancel);
     }
 
     /// <summary>
     /// This is one long scenario, because a cluster is slow to start. The reports are saved in artifacts/test-results.
     /// </summary>
     [Fact]
-    public async Task Cluster_UpgradedBrokenScaledAndRestored_LosesNothing()
+    public async Task Cluster_AfterUpgradeFaultsScalingAndRestore_HasLostNoScan()
     {
         // Check the prerequisites first, or local-cluster.sh would install them. Prerequisite.Converter is included
         // because it provides socat.
@@ -65,7 +65,7 @@ public sealed class ClusterGuideTests
         try
         {
             // PostgreSQL does not run as root, so it needs permission to enter the folder.
-            await guide.TypeAsync($"chmod go+x {folder}", Cancel);
+            await guide.RunCommandsAsync($"chmod go+x {folder}", Cancel);
             Assert.Contains(
                 "\n3 active silos",
                 await guide.RunSectionAsync("On one machine", Cancel),
@@ -83,15 +83,15 @@ public sealed class ClusterGuideTests
 
             const string Campaigns =
                 """curl -H "Authorization: Bearer $ACTORS_TOKEN" --retry 20 $URL/api/campaigns | grep -o '"slug":"[^"]*"' | sort""";
-            var before = await guide.TypeAsync(Campaigns, Cancel);
+            var before = await guide.RunCommandsAsync(Campaigns, Cancel);
             await guide.RunSectionAsync("Restore", Cancel);
             Assert.Equal(3, before.Split('\n').Length);
-            Assert.Equal(before, await guide.TypeAsync(Campaigns, Cancel));
+            Assert.Equal(before, await guide.RunCommandsAsync(Campaigns, Cancel));
 
             // Clear the program paths, so that the script builds the programs itself, as it does for someone following
             // the guide.
-            await guide.TypeAsync("CLUSTER_API= CLUSTER_SILO= deploy/local-cluster.sh upgrade", Cancel);
-            Assert.Equal(before, await guide.TypeAsync(Campaigns, Cancel));
+            await guide.RunCommandsAsync("CLUSTER_API= CLUSTER_SILO= deploy/local-cluster.sh upgrade", Cancel);
+            Assert.Equal(before, await guide.RunCommandsAsync(Campaigns, Cancel));
             await guide.RunSectionAsync("Stop", Cancel);
         }
         finally
@@ -106,7 +106,7 @@ public sealed class ClusterGuideTests
 
     private static async Task<string[]> GetVersionsAsync(Document guide) =>
         (
-            await guide.TypeAsync(
+            await guide.RunCommandsAsync(
                 """curl -H "Authorization: Bearer $ACTORS_TOKEN" $URL/api/status | jq -r '.processes[].version' | sort -u""",
                 Cancel
             )

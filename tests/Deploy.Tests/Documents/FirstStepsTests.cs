@@ -30,7 +30,7 @@ public sealed class FirstStepsTests : IDisposable
         await readme.StopServersAsync(Cancel);
         await readme.RunSectionAsync("Run it", Cancel);
 
-        await readme.TypeAsync(
+        await readme.RunCommandsAsync(
             """
             curl -o /dev/null http://localhost:5080/ca
             curl --cacert "$Data__Path/https/ca.crt" https://localhost:5443/healthz

@@ -6,7 +6,7 @@ public sealed class InstalledCluster : InstalledMachine
     protected override async Task ConfigureAsync()
     {
         await using var guide = Open("deploy/README.md");
-        await guide.TypeAsync(
+        await guide.RunCommandsAsync(
             """
             pg_createcluster "$(ls /usr/lib/postgresql | sort -V | tail -n 1)" main
             systemctl daemon-reload && systemctl start postgresql
@@ -17,7 +17,7 @@ public sealed class InstalledCluster : InstalledMachine
             Cancel
         );
         await guide.RunSectionAsync("A silo", Cancel);
-        await guide.TypeAsync(Ready, Cancel);
+        await guide.RunCommandsAsync(WaitUntilReadyCommand, Cancel);
         await CreateTokenAsync(guide);
     }
 }

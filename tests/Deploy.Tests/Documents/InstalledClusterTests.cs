@@ -16,33 +16,33 @@ public sealed class InstalledClusterTests(InstalledCluster machine) : IClassFixt
         const string Processes = "systemctl show actors actors-silo -p MainPID";
         await using var guide = machine.Open("docs/operate/faults.md");
         await guide.RunSectionAsync("First look", Cancel);
-        var before = await guide.TypeAsync(Processes, Cancel);
-        await guide.TypeAsync(
-            $"systemctl stop 'postgresql@*'\n{Until("[[ $(curl -s $ACTORS/readyz) == *reached* ]]")}",
+        var before = await guide.RunCommandsAsync(Processes, Cancel);
+        await guide.RunCommandsAsync(
+            $"systemctl stop 'postgresql@*'\n{BuildRetryCommand("[[ $(curl -s $ACTORS/readyz) == *reached* ]]")}",
             Cancel
         );
 
         await guide.RunSectionAsync("Database down", Cancel);
 
-        Assert.Equal(before, await guide.TypeAsync(Processes, Cancel));
+        Assert.Equal(before, await guide.RunCommandsAsync(Processes, Cancel));
     }
 
     [Fact]
     public async Task WrongClock_IsReported_UntilItIsCorrected()
     {
-        await machine.InstallAsync("libfaketime systemd-timesyncd");
+        await machine.InstallPackagesAsync("libfaketime systemd-timesyncd");
         await using var guide = machine.Open("docs/operate/faults.md");
         await guide.RunSectionAsync("First look", Cancel);
-        await guide.TypeAsync(
+        await guide.RunCommandsAsync(
             $$"""
             printf '%s\n' LD_PRELOAD=$(ls /usr/lib/*/faketime/libfaketimeMT.so.1) \
                 FAKETIME{=-2h,_DONT_FAKE_MONOTONIC=1,_FORCE_MONOTONIC_FIX=0} |
                 tee -a /etc/actors{,-silo}/secrets.env
             systemctl restart actors actors-silo
-            {{Until("journalctl -u actors-silo -o cat | grep '^The clock is .* behind the last start'")}}
+            {{BuildRetryCommand("journalctl -u actors-silo -o cat | grep '^The clock is .* behind the last start'")}}
             sed -i s/:11111/:11112/ /etc/actors-silo/secrets.env && systemctl restart actors-silo
-            {{Ready}}
-            {{Until("findings | grep -E 'is (7200|719.) s behind'")}}
+            {{WaitUntilReadyCommand}}
+            {{BuildRetryCommand("findings | grep -E 'is (7200|719.) s behind'")}}
             curl -H "$AUTH" -X PUT $ACTORS/api/campaigns/clock --json '{"name":"Clock"}'
             CERT={{Guid.NewGuid()}} READER={{Guid.NewGuid()}}
             curl -H "$AUTH" $ACTORS/qrcode/clock/save-reader/$READER --json '{"enable_tallying":true}'
@@ -56,17 +56,17 @@ public sealed class InstalledClusterTests(InstalledCluster machine) : IClassFixt
         await guide.RunNextAsync("Clock wrong", Cancel);
         await guide.RunNextAsync("Clock wrong", Cancel);
         // Simulate an NTP correction by removing libfaketime, because the container cannot set the real clock.
-        await guide.TypeAsync("sed -i /faketime/Id /etc/actors{,-silo}/secrets.env", Cancel);
+        await guide.RunCommandsAsync("sed -i /faketime/Id /etc/actors{,-silo}/secrets.env", Cancel);
         await guide.RunSectionAsync("Clock wrong", Cancel);
 
         Assert.Equal("first", await ScanAsync());
-        await guide.TypeAsync(Until("! findings | grep clock"), Cancel);
+        await guide.RunCommandsAsync(BuildRetryCommand("! findings | grep clock"), Cancel);
 
         Task<string> ScanAsync() =>
-            guide.TypeAsync(
+            guide.RunCommandsAsync(
                 $$"""
                 SCAN='{"now":'$EPOCHSECONDS',"since":"","events":[{"certificate":"'$CERT'","event":"{{Guid.NewGuid()}}","timestamp":'$EPOCHSECONDS'}]}'
-                {{Until(
+                {{BuildRetryCommand(
                     "curl -s $ACTORS/pointage/?uuid=$READER --json $SCAN | jq -r '.data.outcomes[]?.outcome' | grep -v unconfirmed"
                 )}}
                 """,
@@ -79,10 +79,10 @@ public sealed class InstalledClusterTests(InstalledCluster machine) : IClassFixt
     {
         await using var guide = machine.Open("docs/operate/faults.md");
         await guide.RunSectionAsync("First look", Cancel);
-        await guide.TypeAsync(
+        await guide.RunCommandsAsync(
             $"""
             sed -i s/=right/=wrong/ /etc/actors-silo/secrets.env && systemctl restart actors-silo
-            {Until(
+            {BuildRetryCommand(
                 "[ $(systemctl show actors-silo -P NRestarts) -ge 2 ] && findings | grep 'The silo does not answer'"
             )}
             """,
@@ -90,7 +90,7 @@ public sealed class InstalledClusterTests(InstalledCluster machine) : IClassFixt
         );
 
         await guide.RunNextAsync("Silo keeps restarting", Cancel);
-        await guide.TypeAsync("sed -i s/=wrong/=right/ /etc/actors-silo/secrets.env", Cancel);
+        await guide.RunCommandsAsync("sed -i s/=wrong/=right/ /etc/actors-silo/secrets.env", Cancel);
 
         Assert.EndsWith(
             "\n1 active silos",
@@ -110,6 +110,6 @@ public sealed class InstalledClusterTests(InstalledCluster machine) : IClassFixt
             StringComparison.Ordinal
         );
 
-        await guide.TypeAsync(Ready, Cancel);
+        await guide.RunCommandsAsync(WaitUntilReadyCommand, Cancel);
     }
 }

@@ -7,7 +7,7 @@ namespace Actors.Deploy.Tests.Documents;
 /// </summary>
 public class InstalledMachine : IAsyncLifetime
 {
-    public const string Ready =
+    public const string WaitUntilReadyCommand =
         "curl -fs --retry 90 --retry-delay 1 --retry-all-errors localhost:5080/readyz "
         + "|| { journalctl -n 20 -u 'actors*'; false; }";
 
@@ -34,7 +34,7 @@ public class InstalledMachine : IAsyncLifetime
     /// <summary>
     /// Wraps a shell command so that it is retried for up to 90 seconds. On timeout, the systemd journal is printed.
     /// </summary>
-    public static string Until(string command) =>
+    public static string BuildRetryCommand(string command) =>
         $"SECONDS=0; until {command}; do [ $SECONDS -lt 90 ] || {{ journalctl -n 20; false; }}; sleep 0.5; done";
 
     public async ValueTask InitializeAsync()
@@ -66,7 +66,7 @@ public class InstalledMachine : IAsyncLifetime
 
         await using var guide = Open("deploy/README.md");
         await guide.RunSectionAsync("Install", Cancel);
-        await guide.TypeAsync(Until("[ -f /var/lib/actors/admin-token ]"), Cancel);
+        await guide.RunCommandsAsync(BuildRetryCommand("[ -f /var/lib/actors/admin-token ]"), Cancel);
         await CreateTokenAsync(guide);
         await ConfigureAsync();
     }
@@ -76,10 +76,10 @@ public class InstalledMachine : IAsyncLifetime
     /// token.
     /// </summary>
     public Document Open(string name) =>
-        new(name) { Bash = GetEnterCommand("--all"), Variables = { ["TOKEN"] = _token } };
+        new(name) { BashCommand = GetEnterCommand("--all"), Variables = { ["TOKEN"] = _token } };
 
     /// <summary>Runs apt-get in the container, using the host's network.</summary>
-    public Task InstallAsync(string packages) =>
+    public Task InstallPackagesAsync(string packages) =>
         new Shell().RunAsync(
             $"{GetEnterCommand("--mount --pid --ipc --uts --cgroup")} "
                 + $"-c 'apt-get update -qq; apt-get install -qq --no-install-recommends {packages}'",
@@ -103,7 +103,7 @@ public class InstalledMachine : IAsyncLifetime
     protected virtual Task ConfigureAsync() => Task.CompletedTask;
 
     protected async Task CreateTokenAsync(Document guide) =>
-        _token = await guide.TypeAsync("api token create --name tests --scope admin", Cancel);
+        _token = await guide.RunCommandsAsync("api token create --name tests --scope admin", Cancel);
 
     // Drops the capability to set the clock, because the container shares the host's clock.
     private string GetEnterCommand(string namespaces)

@@ -14,7 +14,7 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
     public async Task SettingsAndData_SurviveAnUpgrade()
     {
         await using var guide = machine.Open("deploy/README.md");
-        await guide.TypeAsync(
+        await guide.RunCommandsAsync(
             "echo 'urls=http://localhost:5080;http://localhost:443' >>/etc/actors/secrets.env",
             Cancel
         );
@@ -22,8 +22,8 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
         await guide.RunSectionAsync("Settings", Cancel);
         await guide.RunSectionAsync("Upgrade", Cancel);
 
-        await guide.TypeAsync(Ready, Cancel);
-        var settings = await guide.TypeAsync(
+        await guide.RunCommandsAsync(WaitUntilReadyCommand, Cancel);
+        var settings = await guide.RunCommandsAsync(
             """curl -H "Authorization: Bearer $TOKEN" http://localhost:443/api/settings?given=true""",
             Cancel
         );
@@ -31,15 +31,17 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
     }
 
     [Fact]
-    public async Task Converter_AsAService_ConvertsAndSeesNothingOfTheMachine()
+    public async Task Converter_AsASystemdService_ConvertsAndIsIsolatedFromTheHost()
     {
         await using var guide = machine.Open("deploy/README.md");
-        await machine.InstallAsync("--download-only fonts-liberation2 fonts-crosextra-carlito fonts-crosextra-caladea");
+        await machine.InstallPackagesAsync(
+            "--download-only fonts-liberation2 fonts-crosextra-carlito fonts-crosextra-caladea"
+        );
         await guide.RunSectionAsync("Photos and office files", Cancel);
 
-        await guide.TypeAsync(
+        await guide.RunCommandsAsync(
             $$"""
-            {{Ready}}
+            {{WaitUntilReadyCommand}}
             for name in letter.docx photo.heic; do
                 PIN=$(curl -H "Authorization: Bearer $TOKEN" localhost:5080/print/file --json '{"filename":"a"}' |
                     jq -r .pin)
@@ -58,7 +60,7 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
     public async Task LostToken_IsReplacedAndRevoked()
     {
         await using var guide = machine.Open("docs/operate/faults.md");
-        await guide.TypeAsync(
+        await guide.RunCommandsAsync(
             "LOST=$(cat /var/lib/actors/admin-token) TOKEN=act_forgotten; rm /var/lib/actors/admin-token",
             Cancel
         );
@@ -66,7 +68,7 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
 
         await guide.RunSectionAsync("Lost administrator token", Cancel);
 
-        var refusal = await guide.TypeAsync(
+        var refusal = await guide.RunCommandsAsync(
             """curl -H "Authorization: Bearer $LOST" $ACTORS/api/tokens # fails""",
             Cancel
         );
@@ -79,7 +81,7 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
         const string Write = """curl -H "$AUTH" -X PUT $ACTORS/api/campaigns/disk --json '{"name":"Disk"}'""";
         await using var guide = machine.Open("docs/operate/faults.md");
         await guide.RunSectionAsync("First look", Cancel);
-        await guide.TypeAsync(
+        await guide.RunCommandsAsync(
             $"""
             systemctl stop actors
             mount -t tmpfs -o size=64m disk /srv
@@ -88,15 +90,19 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
             systemctl start actors && ready
             BEFORE=$(systemctl show actors -p MainPID)
             cat /dev/zero >/var/cache/apt/archives/old.deb # fails
-            {Until("! curl -s $ACTORS/readyz")}
+            {BuildRetryCommand("! curl -s $ACTORS/readyz")}
             """,
             Cancel
         );
-        Assert.Contains("error: 503", await guide.TypeAsync($"{Write} # fails", Cancel), StringComparison.Ordinal);
+        Assert.Contains(
+            "error: 503",
+            await guide.RunCommandsAsync($"{Write} # fails", Cancel),
+            StringComparison.Ordinal
+        );
 
         await guide.RunSectionAsync("Full disk", Cancel);
 
-        await guide.TypeAsync(
+        await guide.RunCommandsAsync(
             $"umount /var/cache/apt/archives\n{Write}\n[ $BEFORE = $(systemctl show actors -p MainPID) ]",
             Cancel
         );
@@ -107,27 +113,31 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
     {
         await using var guide = machine.Open("docs/operate/faults.md");
         await guide.RunSectionAsync("First look", Cancel);
-        await guide.TypeAsync(
+        await guide.RunCommandsAsync(
             $$"""
             sleep infinity | /opt/node /mnt/tests/node/mail-server.mjs \
                 '{"user":"counter","password":"right","disabled":["STARTTLS"]}' >/tmp/inbox &
-            {{Until("[ -s /tmp/inbox ]")}}
+            {{BuildRetryCommand("[ -s /tmp/inbox ]")}}
             printf 'Mail__%s\n' Host=127.0.0.1 Port=$(jq .port /tmp/inbox) Security=none \
                 From=counter@example.org User=counter Password=wrong >>/etc/actors/secrets.env
             systemctl restart actors && ready
             curl -H "$AUTH" -X PUT $ACTORS/api/campaigns/mail --json '{"name":"Mail"}'
             curl -H "$AUTH" $ACTORS/api/campaigns/mail/import --data-binary $'Name;E-mail\nCurie;marie@example.org\n'
             curl -H "$AUTH" $ACTORS/api/campaigns/mail/mailing --json '{"subject":"Your code","text":"Hello"}'
-            {{Until("findings | grep mails")}}
+            {{BuildRetryCommand("findings | grep mails")}}
             """,
             Cancel
         );
 
         await guide.RunNextAsync("Mail not leaving", Cancel);
-        await guide.TypeAsync("sed -i s/Password=wrong/Password=right/ /etc/actors/secrets.env", Cancel);
+        await guide.RunCommandsAsync("sed -i s/Password=wrong/Password=right/ /etc/actors/secrets.env", Cancel);
         await guide.RunSectionAsync("Mail not leaving", Cancel);
 
-        Assert.Contains("you@example.org", await guide.TypeAsync("cat /tmp/inbox", Cancel), StringComparison.Ordinal);
+        Assert.Contains(
+            "you@example.org",
+            await guide.RunCommandsAsync("cat /tmp/inbox", Cancel),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -135,24 +145,24 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
     {
         const string Connected =
             """curl -H "Authorization: Bearer $TOKEN" localhost:5080/api/print/terminals | jq -e '.terminals[0].connected' >/dev/null""";
-        await machine.InstallAsync("avahi-daemon cups-ipp-utils dbus-user-session xvfb");
-        await machine.InstallAsync("--download-only chromium chromium-sandbox cups curl sudo");
+        await machine.InstallPackagesAsync("avahi-daemon cups-ipp-utils dbus-user-session xvfb");
+        await machine.InstallPackagesAsync("--download-only chromium chromium-sandbox cups curl sudo");
         await using var kiosk = machine.Open("deploy/kiosk/README.md");
         kiosk.Replacements["printer.example.org"] = "localhost:8631";
         kiosk.Replacements["https://print.example.org"] = "http://localhost:5080";
-        await kiosk.TypeAsync(
+        await kiosk.RunCommandsAsync(
             $"""
             cd /opt/actors/deploy/kiosk
             mkdir /tmp/paper && systemctl start avahi-daemon
             systemd-run ippeveprinter -p 8631 -2 -k -d /tmp/paper -c /bin/true -f application/pdf,image/pwg-raster Hall
             systemd-run Xvfb :0
             useradd --create-home kiosk && loginctl enable-linger kiosk
-            {Until("systemctl --user -M kiosk@ set-environment DISPLAY=:0")}
+            {BuildRetryCommand("systemctl --user -M kiosk@ set-environment DISPLAY=:0")}
             """,
             Cancel
         );
         await kiosk.RunSectionAsync("Install", Cancel);
-        await kiosk.TypeAsync(
+        await kiosk.RunCommandsAsync(
             """
             sudo --list --other-user kiosk systemctl reboot
             curl -H "Authorization: Bearer $TOKEN" localhost:5080/api/print/terminals --json '{"name":"Hall"}' |
@@ -161,31 +171,34 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
             Cancel
         );
         await kiosk.RunToEndAsync(Cancel);
-        await kiosk.TypeAsync($"{Until("ls /tmp/paper/* 2>/dev/null")}\n{Until(Connected)}", Cancel);
+        await kiosk.RunCommandsAsync(
+            $"{BuildRetryCommand("ls /tmp/paper/* 2>/dev/null")}\n{BuildRetryCommand(Connected)}",
+            Cancel
+        );
 
         await using var guide = machine.Open("docs/operate/faults.md");
         await guide.RunSectionAsync("First look", Cancel);
-        await guide.TypeAsync(
+        await guide.RunCommandsAsync(
             $"""
             cupsdisable Hall
             sed -i s/:5080/:5081/ ~kiosk/.config/actors-kiosk && systemctl --user -M kiosk@ restart actors-kiosk
-            {Until($"! {Connected} && journalctl -t actors-kiosk | grep 'port 5081'")}
+            {BuildRetryCommand($"! {Connected} && journalctl -t actors-kiosk | grep 'port 5081'")}
             """,
             Cancel
         );
         await guide.RunNextAsync("Terminal silent", Cancel);
         await guide.RunNextAsync("Terminal silent", Cancel);
-        await guide.TypeAsync("sed -i s/:5081/:5080/ ~kiosk/.config/actors-kiosk", Cancel);
+        await guide.RunCommandsAsync("sed -i s/:5081/:5080/ ~kiosk/.config/actors-kiosk", Cancel);
         await guide.RunSectionAsync("Terminal silent", Cancel);
 
-        await guide.TypeAsync(
+        await guide.RunCommandsAsync(
             $"""
-            {Until(Connected)}
+            {BuildRetryCommand(Connected)}
             lpstat -p | grep enabled
             # a second machine with the same token
             curl -o /dev/null $ACTORS/qr -H "Authorization: $(sed -n s/ACTORS_TOKEN=//p ~kiosk/.config/actors-kiosk)" -H 'Connection: Upgrade' \
                 -H 'Upgrade: websocket' -H 'Sec-WebSocket-Version: 13' -H 'Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==' || true &
-            {Until("journalctl -u actors | grep 'is connected already'")}
+            {BuildRetryCommand("journalctl -u actors | grep 'is connected already'")}
             systemctl --user -M kiosk@ stop actors-kiosk
             """,
             Cancel

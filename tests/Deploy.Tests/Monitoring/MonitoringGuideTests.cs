@@ -17,7 +17,7 @@ public sealed class MonitoringGuideTests
 
         await guide.RunToEndAsync(TestContext.Current.CancellationToken);
 
-        var second = await guide.TypeAsync(
+        var second = await guide.RunCommandsAsync(
             "timeout 60 api --Data:Path other --Prometheus:Listen 127.0.0.1:9464 # fails",
             TestContext.Current.CancellationToken
         );

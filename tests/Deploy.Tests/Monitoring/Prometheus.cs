@@ -53,14 +53,14 @@ internal sealed partial class Prometheus : IAsyncDisposable
         RegexOptions.ExplicitCapture,
         matchTimeoutMilliseconds: 10_000
     )]
-    private static partial Regex Selector { get; }
+    private static partial Regex SelectorPattern { get; }
 
     [GeneratedRegex(
         @"\b(by|on) \(((?<label>\w+)(, )?)+\)|\{\{( \$labels\.)?(?<label>\w+)",
         RegexOptions.ExplicitCapture,
         matchTimeoutMilliseconds: 10_000
     )]
-    private static partial Regex UsedLabels { get; }
+    private static partial Regex UsedLabelsPattern { get; }
 
     public static string Read(string file) =>
         File.ReadAllText(Path.Combine(Repository.Root, "deploy/monitoring", file));
@@ -86,16 +86,16 @@ internal sealed partial class Prometheus : IAsyncDisposable
     /// Returns the labels that a query or its legend refers to but that Prometheus does not have for those series. If a
     /// selector matches no series, all its labels are returned.
     /// </summary>
-    public async Task<List<string>> FindUnknownAsync(string query, string legend)
+    public async Task<List<string>> FindMissingLabelsAsync(string query, string legend)
     {
         var unknown = new List<string>();
-        Assert.Matches(Selector, query);
-        foreach (var selector in Selector.Matches(query).AsEnumerable())
+        Assert.Matches(SelectorPattern, query);
+        foreach (var selector in SelectorPattern.Matches(query).AsEnumerable())
         {
             var known = (await GetAsync($"labels?match[]={Uri.EscapeDataString(selector.Value)}"))
                 .AsArray()
                 .Select(label => (string)label!);
-            var used = UsedLabels
+            var used = UsedLabelsPattern
                 .Matches(query + legend)
                 .Append(selector)
                 .SelectMany(match => match.Groups["label"].Captures)

@@ -23,7 +23,7 @@ public sealed class RecurringJobTests
     }
 
     [Fact]
-    public async Task Retention_OverdueAtTheStart_DoesNotWaitForAnInterval()
+    public async Task RetentionJob_OverdueAtStartup_RunsWithoutWaitingAFullInterval()
     {
         await using var cluster = await StartAsync();
         var startedAt = cluster.Clock.GetUtcNow();

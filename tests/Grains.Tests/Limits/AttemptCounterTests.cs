@@ -23,7 +23,7 @@ public sealed class AttemptCounterTests
     }
 
     [Fact]
-    public async Task Grain_ForAClient_IsOneOfSixteenShardsAndNeverTheGlobalOne()
+    public async Task Clients_AreSpreadOverSixteenGrains_SeparateFromTheGlobalCounter()
     {
         await using var cluster = await GrainCluster.StartAsync();
         var grains = Enumerable

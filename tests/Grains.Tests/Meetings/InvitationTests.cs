@@ -3,21 +3,21 @@ namespace Actors.Grains.Tests.Meetings;
 /// <summary>Tests that each invitation is mailed exactly once, despite failures.</summary>
 public sealed class InvitationTests
 {
-    private static readonly LinkContent s_marie = MeetingWorld.Link(email: "marie@example.org");
+    private static readonly LinkContent s_marie = MeetingWorld.CreateLinkContent(email: "marie@example.org");
 
     [Fact]
     public async Task Invite_Repeated_SendsOneMailEvenAfterTheQueueIsPurged()
     {
         await using var world = await MeetingWorld.StartAsync();
 
-        await world.AddAsync(s_marie, invites: true);
-        await world.AddAsync(s_marie, invites: true);
+        await world.AddLinkAsync(s_marie, invites: true);
+        await world.AddLinkAsync(s_marie, invites: true);
         await world.InviteAgainAsync();
         Assert.Equal(["PUBLISH 0"], await world.TakeMailsAsync());
 
         world.AdvanceDays(40);
         await world.DeleteSentMailsAsync();
-        await world.AddAsync(s_marie, invites: true);
+        await world.AddLinkAsync(s_marie, invites: true);
         Assert.Empty(await world.TakeMailsAsync());
     }
 
@@ -25,10 +25,10 @@ public sealed class InvitationTests
     public async Task Invite_ResentThenRevoked_IncrementsTheSequenceNumber()
     {
         await using var world = await MeetingWorld.StartAsync();
-        await world.AddAsync(s_marie);
+        await world.AddLinkAsync(s_marie);
         Assert.Empty(await world.TakeMailsAsync());
 
-        await world.AddAsync(s_marie, invites: true);
+        await world.AddLinkAsync(s_marie, invites: true);
         world.Advance(TimeSpan.FromMinutes(1));
         await world.InviteAgainAsync();
         Assert.Equal(["PUBLISH 0", "PUBLISH 1"], await world.TakeMailsAsync());
@@ -45,7 +45,7 @@ public sealed class InvitationTests
     public async Task Revoke_UninvitedLink_SendsNoMail()
     {
         await using var world = await MeetingWorld.StartAsync();
-        await world.AddAsync(s_marie);
+        await world.AddLinkAsync(s_marie);
 
         await world.Meeting.RevokeLinkAsync("marie");
 
@@ -59,22 +59,22 @@ public sealed class InvitationTests
     {
         await using var world = await MeetingWorld.StartAsync();
         world.MailFaults.FailsEnqueue = true;
-        await Assert.ThrowsAnyAsync<Exception>(() => world.AddAsync(s_marie, invites: true));
+        await Assert.ThrowsAnyAsync<Exception>(() => world.AddLinkAsync(s_marie, invites: true));
         await world.Cluster.RestartAsync(graceful: false);
         world.MailFaults.FailsEnqueue = false;
 
         if (isRepeated)
         {
-            await world.AddAsync(s_marie, invites: true);
+            await world.AddLinkAsync(s_marie, invites: true);
         }
         else
         {
-            await RemindAsync(world);
+            await RunDailyReminderAsync(world);
         }
 
-        await world.UntilMailAsync();
+        await world.WaitForQueuedMailAsync();
         Assert.Equal(["PUBLISH 0"], await world.TakeMailsAsync());
-        await RemindAsync(world);
+        await RunDailyReminderAsync(world);
         Assert.Empty(await world.TakeMailsAsync());
     }
 
@@ -83,18 +83,18 @@ public sealed class InvitationTests
     {
         await using var world = await MeetingWorld.StartAsync();
         world.MailFaults.LosesResponses = true;
-        await Assert.ThrowsAnyAsync<Exception>(() => world.AddAsync(s_marie, invites: true));
+        await Assert.ThrowsAnyAsync<Exception>(() => world.AddLinkAsync(s_marie, invites: true));
         world.MailFaults.LosesResponses = false;
 
-        await world.AddAsync(s_marie, invites: true);
+        await world.AddLinkAsync(s_marie, invites: true);
 
         Assert.Equal(["PUBLISH 0"], await world.TakeMailsAsync());
     }
 
-    private static async Task RemindAsync(MeetingWorld world)
+    private static async Task RunDailyReminderAsync(MeetingWorld world)
     {
-        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingWorld.Expiry);
+        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingWorld.ExpiryReminder);
         world.AdvanceDays(1);
-        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingWorld.Expiry);
+        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingWorld.ExpiryReminder);
     }
 }

@@ -8,7 +8,7 @@ public sealed class LinkTests
     {
         await using var world = await MeetingWorld.StartAsync();
         var (opens, closes) = (world.Now.AddHours(1), world.Now.AddHours(2));
-        var link = await world.AddAsync(MeetingWorld.Link(opens: opens, closes: closes));
+        var link = await world.AddLinkAsync(MeetingWorld.CreateLinkContent(opens: opens, closes: closes));
 
         world.Advance(TimeSpan.FromHours(1) - TimeSpan.FromSeconds(1));
         Assert.Equal((MeetingStatus.TooEarly, opens), await TryJoinAsync());
@@ -18,7 +18,7 @@ public sealed class LinkTests
         Assert.Equal((MeetingStatus.Done, null), await TryJoinAsync());
         world.AdvanceSeconds(1);
         Assert.Equal((MeetingStatus.TooLate, closes), await TryJoinAsync());
-        Assert.Equal(2, (await world.OnlyLinkAsync()).Joined);
+        Assert.Equal(2, (await world.GetSingleLinkAsync()).Joined);
 
         async Task<(MeetingStatus, DateTimeOffset?)> TryJoinAsync()
         {
@@ -31,7 +31,7 @@ public sealed class LinkTests
     public async Task Join_SingleUseLink_CanBeRetriedByTheSameBrowserForTwoMinutes()
     {
         await using var world = await MeetingWorld.StartAsync();
-        var link = await world.AddAsync(MeetingWorld.Link(single: true));
+        var link = await world.AddLinkAsync(MeetingWorld.CreateLinkContent(single: true));
 
         Assert.Equal(MeetingStatus.NeedsConfirmation, (await world.JoinAsync(link, "a", confirms: false)).Status);
         world.AdvanceDays(1);
@@ -41,14 +41,14 @@ public sealed class LinkTests
         Assert.Equal(MeetingStatus.Done, (await world.JoinAsync(link, "a")).Status);
         world.AdvanceSeconds(1);
         Assert.Equal(MeetingStatus.Used, (await world.JoinAsync(link, "a")).Status);
-        Assert.Equal(2, (await world.OnlyLinkAsync()).Joined);
+        Assert.Equal(2, (await world.GetSingleLinkAsync()).Joined);
     }
 
     [Fact]
     public async Task Join_BigBlueButtonUnavailable_DoesNotConsumeTheLink()
     {
         await using var world = await MeetingWorld.StartAsync();
-        var link = await world.AddAsync(MeetingWorld.Link(single: true));
+        var link = await world.AddLinkAsync(MeetingWorld.CreateLinkContent(single: true));
         world.AdvanceSeconds(5);
         world.Bbb.IsUnavailable = true;
 
@@ -56,7 +56,7 @@ public sealed class LinkTests
             MeetingStatus.Unavailable,
             (await world.AdvanceUntilCompletedAsync(world.JoinAsync(link, "a"))).Status
         );
-        Assert.Null((await world.OnlyLinkAsync()).FirstUsed);
+        Assert.Null((await world.GetSingleLinkAsync()).FirstUsed);
 
         world.Bbb.IsUnavailable = false;
         world.AdvanceSeconds(2);
@@ -67,11 +67,11 @@ public sealed class LinkTests
     public async Task Join_StateWriteFails_FailsWithoutConsumingTheLink()
     {
         await using var world = await MeetingWorld.StartAsync();
-        var link = await world.AddAsync(MeetingWorld.Link(single: true));
+        var link = await world.AddLinkAsync(MeetingWorld.CreateLinkContent(single: true));
 
-        world.StateFaults.State = "meeting";
+        world.StateFaults.FailingState = "meeting";
         await Assert.ThrowsAnyAsync<Exception>(() => world.JoinAsync(link, "a"));
-        world.StateFaults.State = null;
+        world.StateFaults.FailingState = null;
 
         Assert.Equal(MeetingStatus.Done, (await world.JoinAsync(link, "b")).Status);
         Assert.Equal(MeetingStatus.Used, (await world.JoinAsync(link, "a")).Status);
@@ -81,7 +81,7 @@ public sealed class LinkTests
     public async Task Join_ResponseLost_CanBeRetriedOnlyByTheSameBrowser()
     {
         await using var world = await MeetingWorld.StartAsync();
-        var link = await world.AddAsync(MeetingWorld.Link(single: true));
+        var link = await world.AddLinkAsync(MeetingWorld.CreateLinkContent(single: true));
 
         world.StateFaults.LostWriteResponses = "meeting";
         await Assert.ThrowsAnyAsync<Exception>(() => world.JoinAsync(link, "a"));
@@ -95,13 +95,13 @@ public sealed class LinkTests
     public async Task Revoke_DuringAJoin_RejectsOnlyLaterJoins()
     {
         await using var world = await MeetingWorld.StartAsync();
-        var link = await world.AddAsync(MeetingWorld.Link());
+        var link = await world.AddLinkAsync(MeetingWorld.CreateLinkContent());
         world.AdvanceSeconds(5);
-        var (created, held) = (world.Bbb.Creates, new TaskCompletionSource());
+        var (created, held) = (world.Bbb.CreateCalls, new TaskCompletionSource());
         world.Bbb.CreateGate = held;
 
         var before = world.JoinAsync(link, "a");
-        await MeetingWorld.UntilAsync(() => Task.FromResult(world.Bbb.Creates > created));
+        await MeetingWorld.WaitUntilAsync(() => Task.FromResult(world.Bbb.CreateCalls > created));
         var revoked = world.Meeting.RevokeLinkAsync("marie");
         Assert.False(revoked.IsCompleted);
         held.SetResult();
@@ -109,14 +109,14 @@ public sealed class LinkTests
         Assert.Equal(MeetingStatus.Done, (await before).Status);
         Assert.NotNull((await revoked).Link!.Revoked);
         Assert.Equal(MeetingStatus.Revoked, (await world.JoinAsync(link, "b")).Status);
-        Assert.Equal(1, (await world.OnlyLinkAsync()).Joined);
+        Assert.Equal(1, (await world.GetSingleLinkAsync()).Joined);
     }
 
     [Fact]
-    public async Task Revoke_DuringConcurrentJoins_CountsTheEarlierOnes()
+    public async Task Revoke_DuringConcurrentJoins_ReportsHowManySucceeded()
     {
         await using var world = await MeetingWorld.StartAsync();
-        var link = await world.AddAsync(MeetingWorld.Link());
+        var link = await world.AddLinkAsync(MeetingWorld.CreateLinkContent());
 
         var joins = Enumerable.Range(0, 40).Select(i => Task.Run(() => world.JoinAsync(link, $"v{i}"))).ToList();
         var revoked = (await Task.Run(() => world.Meeting.RevokeLinkAsync("marie"))).Link!;

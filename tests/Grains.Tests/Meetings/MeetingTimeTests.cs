@@ -7,20 +7,20 @@ public sealed class MeetingTimeTests
     public async Task Meeting_Unused_ExpiresWithItsLinks()
     {
         await using var world = await MeetingWorld.StartAsync(keepFor: TimeSpan.FromDays(3));
-        var link = await world.AddAsync(MeetingWorld.Link());
+        var link = await world.AddLinkAsync(MeetingWorld.CreateLinkContent());
         await AdvanceDaysAsync(world, 2);
         Assert.Equal(MeetingStatus.Done, (await world.JoinAsync(link)).Status);
 
         await AdvanceDaysAsync(world, 2);
         Assert.NotNull(await world.Meeting.GetAsync());
 
-        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingWorld.Expiry);
+        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingWorld.ExpiryReminder);
         world.AdvanceDays(2);
-        await MeetingWorld.UntilAsync(async () => await world.Meeting.GetAsync() is null);
+        await MeetingWorld.WaitUntilAsync(async () => await world.Meeting.GetAsync() is null);
         Assert.Equal(MeetingStatus.Unknown, (await world.JoinAsync(link)).Status);
 
         await world.CreateAsync();
-        var newLink = await world.AddAsync(MeetingWorld.Link());
+        var newLink = await world.AddLinkAsync(MeetingWorld.CreateLinkContent());
         Assert.NotEqual(link.Key, newLink.Key);
         Assert.Equal(MeetingStatus.Unknown, (await world.JoinAsync(link)).Status);
     }
@@ -39,7 +39,7 @@ public sealed class MeetingTimeTests
     public async Task Close_Interrupted_CancelsTheInvitationsAMinuteLater()
     {
         await using var world = await MeetingWorld.StartAsync();
-        await world.AddAsync(MeetingWorld.Link(email: "marie@example.org"), invites: true);
+        await world.AddLinkAsync(MeetingWorld.CreateLinkContent(email: "marie@example.org"), invites: true);
         await world.TakeMailsAsync();
         // The test finds the reminder's timer by its due time. Advance by a second, so that an unrelated one-minute
         // timer is not due at the same time.
@@ -51,12 +51,12 @@ public sealed class MeetingTimeTests
         await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, "remind");
         world.AdvanceSeconds(60);
 
-        await world.UntilMailAsync();
+        await world.WaitForQueuedMailAsync();
         Assert.Equal(["CANCEL 1"], await world.TakeMailsAsync());
     }
 
     [Fact]
-    public async Task Close_BigBlueButtonUnavailable_IsStoredAndCanBeBackfilled()
+    public async Task Close_WhileBigBlueButtonIsUnavailable_StillStoresTheClosingTime()
     {
         await using var world = await MeetingWorld.StartAsync();
         var (list, cancel) = (
@@ -79,17 +79,17 @@ public sealed class MeetingTimeTests
     public async Task Join_SoonAfterAnother_CallsBigBlueButtonOnce()
     {
         await using var world = await MeetingWorld.StartAsync();
-        var link = await world.AddAsync(MeetingWorld.Link());
+        var link = await world.AddLinkAsync(MeetingWorld.CreateLinkContent());
         world.AdvanceSeconds(10);
-        var before = world.Bbb.Creates;
+        var before = world.Bbb.CreateCalls;
 
         await world.JoinAsync(link, "a");
         world.AdvanceSeconds(0.9);
         await world.JoinAsync(link, "b");
-        Assert.Equal(1, world.Bbb.Creates - before);
+        Assert.Equal(1, world.Bbb.CreateCalls - before);
         world.AdvanceSeconds(0.1);
         await world.JoinAsync(link, "c");
-        Assert.Equal(2, world.Bbb.Creates - before);
+        Assert.Equal(2, world.Bbb.CreateCalls - before);
     }
 
     [Fact]
@@ -98,7 +98,7 @@ public sealed class MeetingTimeTests
         await using var world = await MeetingWorld.StartAsync();
         // Wait until the next poll is scheduled. The first poll may still be running.
         await world.Cluster.AdvanceUntilAsync(
-            () => Task.FromResult(IsNextTickSet(world)),
+            () => Task.FromResult(IsNextPollScheduled(world)),
             MeetingWorld.PollInterval,
             TestContext.Current.CancellationToken
         );
@@ -119,27 +119,27 @@ public sealed class MeetingTimeTests
     {
         for (var i = 0; i < days; i++)
         {
-            await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingWorld.Expiry);
+            await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingWorld.ExpiryReminder);
             world.AdvanceDays(1);
         }
 
-        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingWorld.Expiry);
+        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingWorld.ExpiryReminder);
     }
 
     /// <summary>Advances by a number of poll intervals and returns how often BigBlueButton was polled.</summary>
     private static async Task<int> AdvanceTicksAsync(MeetingWorld world, int ticks)
     {
-        var before = world.Bbb.Lists;
+        var before = world.Bbb.GetMeetingsCalls;
         for (var i = 0; i < ticks; i++)
         {
             world.Advance(MeetingWorld.PollInterval);
             // Wait for this poll to complete, which schedules the next one.
-            await Poll.UntilAsync(() => IsNextTickSet(world), TestContext.Current.CancellationToken);
+            await Poll.UntilAsync(() => IsNextPollScheduled(world), TestContext.Current.CancellationToken);
         }
 
-        return world.Bbb.Lists - before;
+        return world.Bbb.GetMeetingsCalls - before;
     }
 
-    private static bool IsNextTickSet(MeetingWorld world) =>
+    private static bool IsNextPollScheduled(MeetingWorld world) =>
         world.Cluster.Clock.HasTimerDueAt(world.Now + MeetingWorld.PollInterval);
 }

@@ -8,7 +8,7 @@ internal sealed class MeetingWorld : IAsyncDisposable
     public const string Server = "visio";
 
     /// <summary>The name of the Orleans reminder that deletes an expired meeting.</summary>
-    public const string Expiry = "expiry";
+    public const string ExpiryReminder = "expiry";
 
     /// <summary>
     /// The BigBlueButton poll interval. The value is deliberately unusual, because tests recognize the poll timer by
@@ -101,14 +101,14 @@ internal sealed class MeetingWorld : IAsyncDisposable
             ).Status
         );
 
-    public static LinkContent Link(
+    public static LinkContent CreateLinkContent(
         bool single = false,
         DateTimeOffset? opens = null,
         DateTimeOffset? closes = null,
         string? email = null
     ) => new("marie", MeetingRole.User, "Marie", email, User: null, single, opens, closes, "fr");
 
-    public async Task<LinkInfo> AddAsync(LinkContent link, bool invites = false)
+    public async Task<LinkInfo> AddLinkAsync(LinkContent link, bool invites = false)
     {
         var outcome = await Meeting.AddLinkAsync(new AddLink(link, invites, PublicOrigin));
         Assert.Equal(LinkStatus.Done, outcome.Status);
@@ -123,7 +123,7 @@ internal sealed class MeetingWorld : IAsyncDisposable
     public async Task<JoinOutcome> JoinAsync(LinkInfo link, string visitor = "a", bool confirms = true) =>
         (await Meeting.JoinByLinkAsync(new JoinByLink(link.Key, visitor, confirms))).Outcome;
 
-    public async Task<LinkInfo> OnlyLinkAsync() => Assert.Single((await Meeting.GetLinksAsync())!.Value);
+    public async Task<LinkInfo> GetSingleLinkAsync() => Assert.Single((await Meeting.GetLinksAsync())!.Value);
 
     public void Advance(TimeSpan time) => Cluster.Clock.Advance(time);
 
@@ -162,8 +162,8 @@ internal sealed class MeetingWorld : IAsyncDisposable
     }
 
     /// <summary>Waits until a mail is queued.</summary>
-    public Task UntilMailAsync() =>
-        UntilAsync(async () =>
+    public Task WaitForQueuedMailAsync() =>
+        WaitUntilAsync(async () =>
             await Cluster
                 .Services.GetRequiredService<MailStore>()
                 .GetNextDueAsync(TestContext.Current.CancellationToken)
@@ -174,9 +174,9 @@ internal sealed class MeetingWorld : IAsyncDisposable
     public async Task DeleteSentMailsAsync() =>
         await Cluster
             .Services.GetRequiredService<MailStore>()
-            .DeleteDoneAsync(DateTimeOffset.MaxValue, 100, TestContext.Current.CancellationToken);
+            .DeleteFinishedAsync(DateTimeOffset.MaxValue, 100, TestContext.Current.CancellationToken);
 
-    public static Task UntilAsync(Func<Task<bool>> condition) =>
+    public static Task WaitUntilAsync(Func<Task<bool>> condition) =>
         Poll.UntilAsync(condition, TestContext.Current.CancellationToken);
 
     public ValueTask DisposeAsync() => Cluster.DisposeAsync();

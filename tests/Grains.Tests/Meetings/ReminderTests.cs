@@ -3,21 +3,24 @@ namespace Actors.Grains.Tests.Meetings;
 /// <summary>Tests that the holder of a personal link gets a notification shortly before the meeting starts.</summary>
 public sealed class ReminderTests
 {
-    private const string Remind = "remind";
+    private const string ReminderName = "remind";
     private static readonly DateTimeOffset s_start = new(2026, 1, 7, 9, 0, 0, TimeSpan.Zero);
 
     [Fact]
-    public async Task User_OfALink_IsRemindedOnce_AQuarterOfAnHourBefore()
+    public async Task LinkHolder_IsRemindedOnce_FifteenMinutesBeforeTheMeeting()
     {
         await using var world = await StartAsync();
-        var link = await world.AddAsync(MeetingWorld.Link() with { User = "marie" });
+        var link = await world.AddLinkAsync(MeetingWorld.CreateLinkContent() with { User = "marie" });
         await AdvanceAsync(world, TimeSpan.FromMinutes(44));
-        Assert.Empty(await ListAsync(world, "marie"));
+        Assert.Empty(await ListNotificationsAsync(world, "marie"));
 
         await AdvanceAsync(world, TimeSpan.FromMinutes(2));
 
-        await UntilRemindedAsync(world, "marie");
-        var (id, reminder) = ((await ListAsync(world, "marie"))[0].Id, (await ListAsync(world, "marie"))[0].Content);
+        await AdvanceUntilRemindedAsync(world, "marie");
+        var (id, reminder) = (
+            (await ListNotificationsAsync(world, "marie"))[0].Id,
+            (await ListNotificationsAsync(world, "marie"))[0].Content
+        );
         // The notification's ID must be unguessable. Any sender that knows the ID can read the notification, which
         // contains the join link.
         Assert.Matches("^meeting-[0-9a-f]{32}$", id);
@@ -29,26 +32,32 @@ public sealed class ReminderTests
         Assert.Equal($"https://counter.example.org/meeting/{world.Id:D}#link={link.Key}", reminder.Url);
         Assert.Equal(s_start.AddHours(1), reminder.ValidTo);
         world.Advance(TimeSpan.FromMinutes(10));
-        Assert.Single(await ListAsync(world, "marie"));
+        Assert.Single(await ListNotificationsAsync(world, "marie"));
     }
 
     [Fact]
-    public async Task User_LinkRevoked_IsNotReminded_AndALaterLinkIsRemindedLater()
+    public async Task Reminder_IsSkippedForARevokedLink_ButStillSentForALaterLink()
     {
         await using var world = await StartAsync();
-        await world.AddAsync(MeetingWorld.Link() with { Id = "gone", User = "gone" });
-        await world.AddAsync(MeetingWorld.Link() with { Id = "there", User = "there" });
-        await world.AddAsync(MeetingWorld.Link(opens: s_start.AddMinutes(30)) with { Id = "later", User = "later" });
+        await world.AddLinkAsync(MeetingWorld.CreateLinkContent() with { Id = "gone", User = "gone" });
+        await world.AddLinkAsync(MeetingWorld.CreateLinkContent() with { Id = "there", User = "there" });
+        await world.AddLinkAsync(
+            MeetingWorld.CreateLinkContent(opens: s_start.AddMinutes(30)) with
+            {
+                Id = "later",
+                User = "later",
+            }
+        );
         await world.Meeting.RevokeLinkAsync("gone");
 
         await AdvanceAsync(world, TimeSpan.FromMinutes(50));
-        await UntilRemindedAsync(world, "there");
-        Assert.Empty(await ListAsync(world, "later"));
-        await UntilScheduledAsync(world, s_start.AddMinutes(15));
+        await AdvanceUntilRemindedAsync(world, "there");
+        Assert.Empty(await ListNotificationsAsync(world, "later"));
+        await WaitForReminderScheduledAsync(world, s_start.AddMinutes(15));
         await AdvanceAsync(world, TimeSpan.FromMinutes(30));
 
-        await UntilRemindedAsync(world, "later");
-        Assert.Empty(await ListAsync(world, "gone"));
+        await AdvanceUntilRemindedAsync(world, "later");
+        Assert.Empty(await ListNotificationsAsync(world, "gone"));
     }
 
     [Fact]
@@ -57,9 +66,9 @@ public sealed class ReminderTests
         await using var world = await StartAsync();
         world.Advance(TimeSpan.FromMinutes(55));
 
-        await world.AddAsync(MeetingWorld.Link() with { User = "marie" });
+        await world.AddLinkAsync(MeetingWorld.CreateLinkContent() with { User = "marie" });
 
-        await UntilRemindedAsync(world, "marie");
+        await AdvanceUntilRemindedAsync(world, "marie");
     }
 
     /// <summary>Creates a meeting that starts in an hour.</summary>
@@ -74,9 +83,9 @@ public sealed class ReminderTests
     /// <summary>
     /// Advances the clock until the user has a notification. The clock must move because delivery runs on a timer.
     /// </summary>
-    private static Task UntilRemindedAsync(MeetingWorld world, string user) =>
+    private static Task AdvanceUntilRemindedAsync(MeetingWorld world, string user) =>
         world.Cluster.AdvanceUntilAsync(
-            async () => (await ListAsync(world, user)).Count > 0,
+            async () => (await ListNotificationsAsync(world, user)).Count > 0,
             TimeSpan.FromMilliseconds(100),
             TestContext.Current.CancellationToken
         );
@@ -85,21 +94,24 @@ public sealed class ReminderTests
     /// Waits until the grain has scheduled its next Orleans reminder. Call this before advancing the clock. Otherwise,
     /// the grain could start the reminder's delay from the advanced time.
     /// </summary>
-    private static Task UntilScheduledAsync(MeetingWorld world, DateTimeOffset due)
+    private static Task WaitForReminderScheduledAsync(MeetingWorld world, DateTimeOffset due)
     {
         var reminders = world.Cluster.Services.GetRequiredService<IReminderTable>();
-        return MeetingWorld.UntilAsync(async () =>
-            (await reminders.ReadRow(world.Meeting.GetGrainId(), Remind))!.StartAt >= due.UtcDateTime
+        return MeetingWorld.WaitUntilAsync(async () =>
+            (await reminders.ReadRow(world.Meeting.GetGrainId(), ReminderName))!.StartAt >= due.UtcDateTime
         );
     }
 
     private static async Task AdvanceAsync(MeetingWorld world, TimeSpan time)
     {
-        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, Remind);
+        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, ReminderName);
         world.Advance(time);
     }
 
-    private static async Task<IReadOnlyList<NotificationInfo>> ListAsync(MeetingWorld world, string user) =>
+    private static async Task<IReadOnlyList<NotificationInfo>> ListNotificationsAsync(
+        MeetingWorld world,
+        string user
+    ) =>
         (
             await world
                 .Cluster.Grains.GetUserGrain(user)

@@ -12,9 +12,9 @@ public sealed class DeliveryRulesTests
     [InlineData(PushAnswerKind.Forbidden, 0, DeliveryState.Failed)]
     [InlineData(PushAnswerKind.Refused, 403, DeliveryState.Retrying)]
     [InlineData(PushAnswerKind.Retry, 503, DeliveryState.Retrying)]
-    public void After_PushResponse_MapsToADeliveryState(PushAnswerKind kind, int status, DeliveryState expected)
+    public void GetResult_PushResponse_MapsToADeliveryState(PushAnswerKind kind, int status, DeliveryState expected)
     {
-        var result = After(new PushResponse(kind, status, RetryAfter: null, Detail: null), attempts: 0);
+        var result = GetResultAfter(new PushResponse(kind, status, RetryAfter: null, Detail: null), attempts: 0);
 
         Assert.Equal(
             (expected, status, kind is not PushAnswerKind.Forbidden),
@@ -29,10 +29,10 @@ public sealed class DeliveryRulesTests
     [InlineData(5, 0.0, "00:04:00")]
     [InlineData(8, 1.0, "01:00:00")]
     [InlineData(500, 1.0, "01:00:00")]
-    public void After_TransientFailure_BacksOffExponentiallyUpToAnHour(int attempts, double random, string wait) =>
+    public void GetResult_TransientFailure_BacksOffExponentiallyUpToAnHour(int attempts, double random, string wait) =>
         Assert.Equal(
             s_now + TimeSpan.Parse(wait, CultureInfo.InvariantCulture),
-            After(Busy(retryAfter: null), attempts, random).Due
+            GetResultAfter(BusyResponse(retryAfter: null), attempts, random).Due
         );
 
     [Theory]
@@ -41,14 +41,14 @@ public sealed class DeliveryRulesTests
     [InlineData("push.example.org", "Firefox, Android", false)]
     [InlineData("push.example.org", "Safari, Mac", false)]
     [InlineData("fcm.googleapis.com", "Chrome, Android", true)]
-    public void MayBeSilent_DependsOnServiceAndBrowser(string host, string label, bool expected) =>
+    public void SilentPush_IsAllowedDependingOnServiceAndBrowser(string host, string label, bool expected) =>
         Assert.Equal(expected, DeliveryRules.AllowsSilentPush($"https://{host}/1", label));
 
     [Fact]
-    public void After_RetryAfter_IsHonoredOrExpiresTheDelivery()
+    public void GetResult_RetryAfter_IsHonoredOrExpiresTheDelivery()
     {
-        Assert.Equal(s_now.AddHours(2), After(Busy(TimeSpan.FromHours(2)), attempts: 0).Due);
-        Assert.Equal(DeliveryState.Expired, After(Busy(TimeSpan.FromHours(24)), attempts: 0).State);
+        Assert.Equal(s_now.AddHours(2), GetResultAfter(BusyResponse(TimeSpan.FromHours(2)), attempts: 0).Due);
+        Assert.Equal(DeliveryState.Expired, GetResultAfter(BusyResponse(TimeSpan.FromHours(24)), attempts: 0).State);
     }
 
     [Theory]
@@ -59,35 +59,35 @@ public sealed class DeliveryRulesTests
     [InlineData(3_600, 0, 60, 60)]
     public void TtlSeconds_ReturnsTheRemainingLifetime(int ttl, int waited, int? validFor, int expected)
     {
-        var content = Content(ttl) with { ValidTo = validFor is { } seconds ? s_now.AddSeconds(seconds) : null };
+        var content = CreateContent(ttl) with { ValidTo = validFor is { } seconds ? s_now.AddSeconds(seconds) : null };
 
         Assert.Equal(
             expected,
-            DeliveryRules.GetTtlSeconds(content, Delivery(queued: s_now.AddSeconds(-waited)), s_now)
+            DeliveryRules.GetTtlSeconds(content, CreateDelivery(queued: s_now.AddSeconds(-waited)), s_now)
         );
     }
 
     [Fact]
     public void Health_AfterFiveFailures_BacksOffUntilTheServiceResponds()
     {
-        var (health, now, pauses) = (new ServiceHealth(), s_now, new List<double>());
+        var (health, now, pauses) = (new PushServiceCircuitBreaker(), s_now, new List<double>());
         for (var i = 0; i < 11; i++)
         {
-            Assert.Equal(i == 4, health.Record(Busy(retryAfter: null), now));
+            Assert.Equal(i == 4, health.RecordResponse(BusyResponse(retryAfter: null), now));
             pauses.Add(Math.Max(0, (health.PausedUntil - now).TotalSeconds));
             now = health.PausedUntil > now ? health.PausedUntil : now;
         }
 
         Assert.Equal([0, 0, 0, 0, 1, 2, 4, 8, 15, 15, 15], pauses);
         Assert.True(health.IsDown);
-        health.Record(new PushResponse(PushAnswerKind.Gone, 410, RetryAfter: null, Detail: null), now);
+        health.RecordResponse(new PushResponse(PushAnswerKind.Gone, 410, RetryAfter: null, Detail: null), now);
         Assert.False(health.IsDown);
     }
 
     [Fact]
-    public void Health_AfterRecovery_KeepsTheRequestedPause()
+    public void PushServiceHealth_AfterRecovery_StillHonorsRetryAfter()
     {
-        var health = new ServiceHealth();
+        var health = new PushServiceCircuitBreaker();
         health.Pause(s_now.AddMinutes(5));
 
         health.Recover();
@@ -95,18 +95,19 @@ public sealed class DeliveryRulesTests
         Assert.Equal(s_now.AddMinutes(5), health.PausedUntil);
     }
 
-    private static PushResponse Busy(TimeSpan? retryAfter) => new(PushAnswerKind.Retry, 503, retryAfter, Detail: null);
+    private static PushResponse BusyResponse(TimeSpan? retryAfter) =>
+        new(PushAnswerKind.Retry, 503, retryAfter, Detail: null);
 
-    private static DeliveryResult After(PushResponse answer, int attempts, double random = 0.5) =>
+    private static DeliveryResult GetResultAfter(PushResponse answer, int attempts, double random = 0.5) =>
         DeliveryRules.GetResult(
-            new DueDelivery(Delivery(s_now), ReadOnlyMemory<byte>.Empty, attempts),
+            new DueDelivery(CreateDelivery(s_now), ReadOnlyMemory<byte>.Empty, attempts),
             answer,
             s_options,
             s_now,
             random
         );
 
-    private static NewDelivery Delivery(DateTimeOffset queued) =>
+    private static NewDelivery CreateDelivery(DateTimeOffset queued) =>
         new(
             "n",
             "ada",
@@ -125,7 +126,7 @@ public sealed class DeliveryRulesTests
             queued.AddHours(24)
         );
 
-    private static NotificationContent Content(int ttl) =>
+    private static NotificationContent CreateContent(int ttl) =>
         new(
             "permits",
             "Ready",

@@ -15,16 +15,16 @@ public sealed class DeliveryTimeTests
     public async Task Service_NeverResponds_IsRetriedWithBackoffForADay()
     {
         await using var world = await NotificationWorld.StartAsync();
-        world.Sender.Respond = _ => ScriptedSender.Down;
+        world.Sender.Respond = _ => ScriptedSender.NoResponse;
         await world.SubscribeAsync("ada");
         var started = world.Now;
 
         var id = await world.SendAsync("ada", "Ready");
         // Advance in small steps to measure the first retry delays. After that, jump straight to each retry.
-        await world.AdvanceUntilAsync(() => Task.FromResult(world.Sender.Sent.Count >= 5), s_second * 2.5);
+        await world.AdvanceUntilAsync(() => Task.FromResult(world.Sender.Attempts.Count >= 5), s_second * 2.5);
         await world.AdvanceUntilAsync(JumpToRetryAsync, s_second);
 
-        var times = world.Sender.Sent.Select(sent => sent.At - started).ToList();
+        var times = world.Sender.Attempts.Select(sent => sent.At - started).ToList();
         var waits = times.Zip(times.Skip(1), (one, next) => next - one).ToList();
         Assert.True(times[^1] < TimeSpan.FromHours(24), $"{times[^1]}");
         Assert.All(waits.Take(4).Zip([7.5, 15, 30, 60]), wait =>
@@ -35,7 +35,7 @@ public sealed class DeliveryTimeTests
 
         async Task<bool> JumpToRetryAsync()
         {
-            var queue = new PushQueueKey(NotificationWorld.Service, DeliveryRules.GetPartition("ada"));
+            var queue = new PushQueueKey(NotificationWorld.PushServiceUrl, DeliveryRules.GetPartition("ada"));
             var due = await world
                 .Cluster.Services.GetRequiredService<DeliveryStore>()
                 .GetNextDueAsync(queue, TestContext.Current.CancellationToken);
@@ -44,7 +44,7 @@ public sealed class DeliveryTimeTests
                 world.Cluster.Clock.SetUtcNow(due.Value);
             }
 
-            return await world.DeliveriesAsync(id) is [{ State: DeliveryState.Expired }];
+            return await world.GetDeliveriesAsync(id) is [{ State: DeliveryState.Expired }];
         }
     }
 
@@ -52,7 +52,7 @@ public sealed class DeliveryTimeTests
     public async Task Message_WithAShortLifetime_ExpiresEarly()
     {
         await using var world = await NotificationWorld.StartAsync();
-        world.Sender.Respond = _ => ScriptedSender.Down;
+        world.Sender.Respond = _ => ScriptedSender.NoResponse;
         await world.SubscribeAsync("ada");
         var started = world.Now;
 
@@ -67,13 +67,13 @@ public sealed class DeliveryTimeTests
         await world.AdvanceUntilAsync(() => IsRetryingAsync(world, withTtl), s_smallStep);
         await world.AdvanceUntilAsync(() => IsRetryingAsync(world, withValidTo), s_smallStep);
         await world.AdvanceUntilAsync(
-            async () => (await world.DeliveriesAsync(withValidTo)) is [{ State: DeliveryState.Expired }],
+            async () => (await world.GetDeliveriesAsync(withValidTo)) is [{ State: DeliveryState.Expired }],
             s_second * 10
         );
 
-        Assert.Equal(DeliveryState.Expired, (await world.DeliveriesAsync(withTtl))[0].State);
-        Assert.NotEmpty(world.Sender.Sent);
-        Assert.DoesNotContain(world.Sender.Sent, sent => sent.At - started > s_minute * 30);
+        Assert.Equal(DeliveryState.Expired, (await world.GetDeliveriesAsync(withTtl))[0].State);
+        Assert.NotEmpty(world.Sender.Attempts);
+        Assert.DoesNotContain(world.Sender.Attempts, sent => sent.At - started > s_minute * 30);
     }
 
     [Fact]
@@ -91,7 +91,7 @@ public sealed class DeliveryTimeTests
         // enough, because an attempt appears there before its response is handled.
         await world.AdvanceUntilAsync(() => IsRetryingAsync(world, first), s_smallStep);
         isBusy = false;
-        var firstAttemptAt = world.Sender.Sent.First().At;
+        var firstAttemptAt = world.Sender.Attempts.First().At;
 
         // Twenty users are enough to cover all eight queue partitions. Grace, below, uses another push service.
         var users = Enumerable.Range(0, 20).Select(i => $"user-{i}").ToList();
@@ -105,12 +105,13 @@ public sealed class DeliveryTimeTests
         await world.SendAsync("grace", "Other");
         await world.AdvanceUntilAcceptedAsync(s_smallStep, "Other");
         await world.AdvanceUntilAsync(
-            () => Task.FromResult(world.Sender.Accepted.Count == users.Count + 2),
+            () => Task.FromResult(world.Sender.AcceptedTitles.Count == users.Count + 2),
             s_second * 5
         );
 
-        Assert.All(world.Sender.Sent.Skip(1).Where(sent => sent.Message.Endpoint.Host == "push.example.org"), sent =>
-            Assert.True(sent.At - firstAttemptAt >= TimeSpan.FromMinutes(20), $"{sent.At - firstAttemptAt}")
+        Assert.All(
+            world.Sender.Attempts.Skip(1).Where(sent => sent.Message.Endpoint.Host == "push.example.org"),
+            sent => Assert.True(sent.At - firstAttemptAt >= TimeSpan.FromMinutes(20), $"{sent.At - firstAttemptAt}")
         );
     }
 
@@ -118,26 +119,29 @@ public sealed class DeliveryTimeTests
     public async Task Service_Recovers_AllPartitionsResumeImmediately()
     {
         await using var world = await NotificationWorld.StartAsync();
-        world.Sender.Respond = _ => ScriptedSender.Down;
+        world.Sender.Respond = _ => ScriptedSender.NoResponse;
         var users = Enumerable.Range(0, 200).Select(i => $"user-{i}").ToList();
         await Task.WhenAll(users.Select(user => world.SubscribeAsync(user)));
         await Task.WhenAll(users.Select(user => world.SendAsync(user, "Ready")));
 
-        await world.AdvanceUntilAsync(() => Task.FromResult(!world.Sender.Sent.IsEmpty), s_second / 2);
+        await world.AdvanceUntilAsync(() => Task.FromResult(!world.Sender.Attempts.IsEmpty), s_second / 2);
         var started = world.Now;
         await world.AdvanceUntilAsync(() => Task.FromResult(world.Now - started > s_minute * 10), s_second * 2.5);
-        var failedAttempts = world.Sender.Sent.Count;
+        var failedAttempts = world.Sender.Attempts.Count;
         Assert.True(failedAttempts < users.Count * 4, $"{failedAttempts} failed attempts");
         world.Sender.Respond = _ => ScriptedSender.Success;
-        await world.AdvanceUntilAsync(() => Task.FromResult(!world.Sender.Accepted.IsEmpty), s_second / 2);
+        await world.AdvanceUntilAsync(() => Task.FromResult(!world.Sender.AcceptedTitles.IsEmpty), s_second / 2);
 
         // Stop the clock, so that no backoff can end. Messages are then sent only if the first success has resumed all
         // queue partitions.
         await world.AdvanceUntilAsync(
-            () => Task.FromResult(world.Sender.Accepted.Count >= users.Count / 2),
+            () => Task.FromResult(world.Sender.AcceptedTitles.Count >= users.Count / 2),
             TimeSpan.Zero
         );
-        await world.AdvanceUntilAsync(() => Task.FromResult(world.Sender.Accepted.Count == users.Count), s_second * 10);
+        await world.AdvanceUntilAsync(
+            () => Task.FromResult(world.Sender.AcceptedTitles.Count == users.Count),
+            s_second * 10
+        );
     }
 
     [Fact]
@@ -147,7 +151,7 @@ public sealed class DeliveryTimeTests
         await world.SubscribeAsync("ada");
         // It is 8:00 UTC, which is 9:00 in Paris.
         await world
-            .User("ada")
+            .GetUserGrain("ada")
             .SetPreferencesAsync(new PushPreferences([], new QuietHours(From: 8 * 60, To: 10 * 60, "Europe/Paris")));
         var started = world.Now;
 
@@ -158,7 +162,7 @@ public sealed class DeliveryTimeTests
         await world.AdvanceUntilAcceptedAsync(s_second * 10, "Urgent", "Calm");
 
         Assert.True(
-            world.Sender.Sent.Last().At - started >= TimeSpan.FromHours(1),
+            world.Sender.Attempts.Last().At - started >= TimeSpan.FromHours(1),
             "Sent before the quiet hours ended."
         );
     }
@@ -177,29 +181,31 @@ public sealed class DeliveryTimeTests
         // Switch to small steps. With one-minute steps, the message would expire after only two seconds of real time.
         await world.AdvanceUntilAcceptedAsync(s_second, "Now", "Tomorrow");
 
-        Assert.True(world.Sender.Sent.Last().At >= from, "Sent before its start time.");
+        Assert.True(world.Sender.Attempts.Last().At >= from, "Sent before its start time.");
         Assert.Equal(
             from,
-            (await world.User("ada").ListAsync(new ListNotifications(IsNew: true, Before: null, 10))).Items[0].Created
+            (await world.GetUserGrain("ada").ListAsync(new ListNotifications(IsNew: true, Before: null, 10)))
+                .Items[0]
+                .Created
         );
     }
 
     [Fact]
-    public async Task Origin_ThatIsMuted_IsListedAndNotSent()
+    public async Task Message_FromAMutedSender_IsListedButNotPushed()
     {
         await using var world = await NotificationWorld.StartAsync();
         await world.SubscribeAsync("ada");
-        await world.User("ada").SetPreferencesAsync(new PushPreferences(["library"], Quiet: null));
+        await world.GetUserGrain("ada").SetPreferencesAsync(new PushPreferences(["library"], Quiet: null));
 
         await world.SendAsync("ada", "New books", content => content with { Origin = "library" });
         await world.SendAsync("ada", "Fire", content => content with { Origin = "library", Urgency = Urgency.High });
         await world.SendAsync("ada", "Permit");
-        await world.AdvanceUntilAsync(() => Task.FromResult(world.Sender.Accepted.Count == 2), s_second);
+        await world.AdvanceUntilAsync(() => Task.FromResult(world.Sender.AcceptedTitles.Count == 2), s_second);
 
-        Assert.Equal(["Fire", "Permit"], world.Sender.Accepted.Order(StringComparer.Ordinal));
+        Assert.Equal(["Fire", "Permit"], world.Sender.AcceptedTitles.Order(StringComparer.Ordinal));
         Assert.Equal(
             3,
-            (await world.User("ada").ListAsync(new ListNotifications(IsNew: true, Before: null, 10))).Unread
+            (await world.GetUserGrain("ada").ListAsync(new ListNotifications(IsNew: true, Before: null, 10))).Unread
         );
     }
 
@@ -209,7 +215,8 @@ public sealed class DeliveryTimeTests
         await using var world = await NotificationWorld.StartAsync();
         await world.SubscribeAsync("ada");
         var started = world.Now;
-        world.Sender.Respond = message => world.Sender.Sent.Count == 1 ? ScriptedSender.Down : ScriptedSender.Success;
+        world.Sender.Respond = message =>
+            world.Sender.Attempts.Count == 1 ? ScriptedSender.NoResponse : ScriptedSender.Success;
         foreach (var title in (string[])["one", "two", "three"])
         {
             await world.SendAsync("ada", title);
@@ -217,7 +224,7 @@ public sealed class DeliveryTimeTests
 
         await world.AdvanceUntilAsync(async () => Sum(await StatisticsAsync(started), 201) == 3, s_second / 10);
         Assert.Equal(
-            [(NotificationWorld.Service, 0, 1L), (NotificationWorld.Service, 201, 3L)],
+            [(NotificationWorld.PushServiceUrl, 0, 1L), (NotificationWorld.PushServiceUrl, 201, 3L)],
             (await StatisticsAsync(started)).Select(sum => (sum.Service, sum.Status, sum.Count))
         );
 
@@ -243,5 +250,5 @@ public sealed class DeliveryTimeTests
     }
 
     private static async Task<bool> IsRetryingAsync(NotificationWorld world, string message) =>
-        await world.DeliveriesAsync(message) is [{ State: DeliveryState.Retrying }];
+        await world.GetDeliveriesAsync(message) is [{ State: DeliveryState.Retrying }];
 }

@@ -32,7 +32,7 @@ public sealed class MetricsTests
         await world.SubscribeAsync("ada", Service);
         await world.SendAsync("ada", "one");
         await world.AdvanceUntilAcceptedAsync(s_second / 10, "one");
-        world.Sender.Respond = _ => ScriptedSender.Down;
+        world.Sender.Respond = _ => ScriptedSender.NoResponse;
         await world.SendAsync("ada", "two");
 
         await world.AdvanceUntilAsync(

@@ -3,10 +3,10 @@ namespace Actors.Grains.Tests.Notifications;
 /// <summary>A test cluster with scripted push services and a fake clock.</summary>
 internal sealed class NotificationWorld : IAsyncDisposable
 {
-    public const string Service = "https://push.example.org";
+    public const string PushServiceUrl = "https://push.example.org";
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(2);
-    private int _devices;
-    private int _messages;
+    private int _deviceCount;
+    private int _messageCount;
 
     private NotificationWorld(GrainCluster cluster, ScriptedSender sender)
     {
@@ -34,14 +34,14 @@ internal sealed class NotificationWorld : IAsyncDisposable
         return new NotificationWorld(cluster, sender);
     }
 
-    public IUserGrain User(string id) => Cluster.Grains.GetUserGrain(id);
+    public IUserGrain GetUserGrain(string id) => Cluster.Grains.GetUserGrain(id);
 
     /// <summary>Subscribes a new device for a user and returns the device ID.</summary>
-    public async Task<string> SubscribeAsync(string user, string service = Service)
+    public async Task<string> SubscribeAsync(string user, string service = PushServiceUrl)
     {
-        var endpoint = string.Create(CultureInfo.InvariantCulture, $"{service}/{++_devices}");
+        var endpoint = string.Create(CultureInfo.InvariantCulture, $"{service}/{++_deviceCount}");
         return (
-            await User(user)
+            await GetUserGrain(user)
                 .SubscribeDeviceAsync(
                     new SubscribeDevice(
                         new PushSubscription(endpoint, [4], [1], Expires: null),
@@ -59,7 +59,7 @@ internal sealed class NotificationWorld : IAsyncDisposable
         Func<NotificationContent, NotificationContent>? change = null
     )
     {
-        var id = string.Create(CultureInfo.InvariantCulture, $"m{++_messages}");
+        var id = string.Create(CultureInfo.InvariantCulture, $"m{++_messageCount}");
         var content = new NotificationContent(
             "permits",
             title,
@@ -83,7 +83,7 @@ internal sealed class NotificationWorld : IAsyncDisposable
     }
 
     /// <summary>Returns the deliveries of a message.</summary>
-    public Task<ImmutableArray<DeliveryInfo>> DeliveriesAsync(string message) =>
+    public Task<ImmutableArray<DeliveryInfo>> GetDeliveriesAsync(string message) =>
         Cluster.Grains.GetMessageGrain(message).GetDeliveriesAsync(message);
 
     /// <summary>Advances the clock in steps until a condition is true.</summary>
@@ -96,7 +96,7 @@ internal sealed class NotificationWorld : IAsyncDisposable
             {
                 var statistics = await Cluster.Grains.GetPushStatisticsGrain().ReadAsync(DateTimeOffset.MinValue);
                 Assert.Fail(
-                    $"Timed out at {Now:u}. Accepted: {string.Join(", ", Sender.Accepted)}. "
+                    $"Timed out at {Now:u}. Accepted: {string.Join(", ", Sender.AcceptedTitles)}. "
                         + $"Statistics: {string.Join(", ", statistics)}."
                 );
             }
@@ -109,8 +109,8 @@ internal sealed class NotificationWorld : IAsyncDisposable
     /// <summary>Advances the clock until the push service has accepted these titles, and asserts their order.</summary>
     public async Task AdvanceUntilAcceptedAsync(TimeSpan step, params string[] titles)
     {
-        await AdvanceUntilAsync(() => Task.FromResult(Sender.Accepted.Count >= titles.Length), step);
-        Assert.Equal(titles, Sender.Accepted);
+        await AdvanceUntilAsync(() => Task.FromResult(Sender.AcceptedTitles.Count >= titles.Length), step);
+        Assert.Equal(titles, Sender.AcceptedTitles);
     }
 
     public ValueTask DisposeAsync() => Cluster.DisposeAsync();

@@ -6,7 +6,7 @@ namespace Actors.Grains.Tests.Notifications;
 internal sealed class ScriptedSender : IPushSender
 {
     public static readonly PushResponse Success = new(PushAnswerKind.Accepted, 201, RetryAfter: null, Detail: null);
-    public static readonly PushResponse Down = new(PushAnswerKind.Retry, 0, RetryAfter: null, "no answer");
+    public static readonly PushResponse NoResponse = new(PushAnswerKind.Retry, 0, RetryAfter: null, "no answer");
 
     /// <summary>The clock of the silo.</summary>
     public TimeProvider Time { get; set; } = TimeProvider.System;
@@ -15,10 +15,10 @@ internal sealed class ScriptedSender : IPushSender
     public Func<PushMessage, PushResponse> Respond { get; set; } = _ => Success;
 
     /// <summary>Every attempt with its time, in order.</summary>
-    public ConcurrentQueue<(DateTimeOffset At, PushMessage Message)> Sent { get; } = new();
+    public ConcurrentQueue<(DateTimeOffset At, PushMessage Message)> Attempts { get; } = new();
 
     /// <summary>The titles of the accepted messages.</summary>
-    public ConcurrentQueue<string> Accepted { get; } = new();
+    public ConcurrentQueue<string> AcceptedTitles { get; } = new();
 
     public async Task<PushResponse> SendAsync(PushMessage message, CancellationToken cancellationToken)
     {
@@ -26,10 +26,10 @@ internal sealed class ScriptedSender : IPushSender
         // Yield, because a real HTTP request never completes synchronously.
         await Task.Yield();
         var response = Respond(message);
-        Sent.Enqueue((sentAt, message));
+        Attempts.Enqueue((sentAt, message));
         if (response.Kind is PushAnswerKind.Accepted)
         {
-            Accepted.Enqueue((string?)JsonNode.Parse(message.Payload.Span)!["summary"] ?? "removed");
+            AcceptedTitles.Enqueue((string?)JsonNode.Parse(message.Payload.Span)!["summary"] ?? "removed");
         }
 
         return response;

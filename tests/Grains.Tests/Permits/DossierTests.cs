@@ -3,7 +3,7 @@ namespace Actors.Grains.Tests.Permits;
 /// <summary>Tests dossiers and their alerts.</summary>
 public sealed class DossierTests
 {
-    private static readonly DateOnly s_first = new(2026, 1, 1);
+    private static readonly DateOnly s_firstOfJanuary = new(2026, 1, 1);
 
     [Fact]
     public async Task Save_SameOrOlderVersion_ChangesNothing()
@@ -28,13 +28,14 @@ public sealed class DossierTests
         await world.SaveAsync(dossier);
         await world.Cluster.RestartAsync(graceful: false);
         world.Advance(TimeSpan.FromDays(7) - TimeSpan.FromMinutes(1));
-        Assert.Equal("", await world.AlertsAsync(dossier));
+        Assert.Equal("", await world.GetOpenAlertCodesAsync(dossier));
 
         world.Advance(TimeSpan.FromMinutes(1));
 
-        await world.UntilAsync(async () => await world.AlertsAsync(dossier) == "400");
+        await world.AdvanceUntilAsync(async () => await world.GetOpenAlertCodesAsync(dossier) == "400");
         Assert.True(
-            (await world.AlertAsync(dossier, AlertCode.ReceivedTooLong)).OpenedAt - world.Now < TimeSpan.FromMinutes(1)
+            (await world.GetAlertAsync(dossier, AlertCode.ReceivedTooLong)).OpenedAt - world.Now
+                < TimeSpan.FromMinutes(1)
         );
     }
 
@@ -42,23 +43,27 @@ public sealed class DossierTests
     public async Task Alert_CauseIsFixed_ClosesWithAReason_AndReopensIfItRecurs()
     {
         await using var world = await PermitWorld.StartAsync();
-        var dossier = new SampleDossier().WithState("closed", world.Now).WithDates(s_first, ends: null);
+        var dossier = new SampleDossier().WithState("closed", world.Now).WithDates(s_firstOfJanuary, ends: null);
         await world.SaveAsync(dossier);
         await world
             .GetDossierGrain(dossier)
             .ChangeAlertAsync(
                 new ChangeAlert(AlertCode.EndMissing, "ada", IsHandled: true, "appelé", SnoozedUntil: null)
             );
-        Assert.Equal("ada", (await world.AlertAsync(dossier, AlertCode.EndMissing)).HandledBy);
+        Assert.Equal("ada", (await world.GetAlertAsync(dossier, AlertCode.EndMissing)).HandledBy);
 
         await world.SaveAsync(
-            dossier.WithState("closed", world.Now.AddSeconds(1)).WithDates(s_first, s_first.AddDays(30))
+            dossier
+                .WithState("closed", world.Now.AddSeconds(1))
+                .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(30))
         );
-        var closed = await world.AlertAsync(dossier, AlertCode.EndMissing);
+        var closed = await world.GetAlertAsync(dossier, AlertCode.EndMissing);
         Assert.Equal("les dates de l'APT ont été corrigées", closed.ClosedBecause);
 
-        await world.SaveAsync(dossier.WithState("closed", world.Now.AddSeconds(2)).WithDates(s_first, ends: null));
-        var open = await world.AlertAsync(dossier, AlertCode.EndMissing);
+        await world.SaveAsync(
+            dossier.WithState("closed", world.Now.AddSeconds(2)).WithDates(s_firstOfJanuary, ends: null)
+        );
+        var open = await world.GetAlertAsync(dossier, AlertCode.EndMissing);
         Assert.Equal((null, null, "appelé"), (open.ClosedAt, open.HandledBy, open.Comment));
     }
 
@@ -66,24 +71,30 @@ public sealed class DossierTests
     public async Task Permit_CorrectedOrWithdrawn_IsUpdatedOrRemoved()
     {
         await using var world = await PermitWorld.StartAsync();
-        var dossier = new SampleDossier().WithState("closed", world.Now).WithDates(s_first, s_first.AddDays(30));
+        var dossier = new SampleDossier()
+            .WithState("closed", world.Now)
+            .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(30));
         await world.SaveAsync(dossier);
-        Assert.Equal(s_first.AddDays(30), (await world.PermitAsync(456_789))!.Ends);
+        Assert.Equal(s_firstOfJanuary.AddDays(30), (await world.FindPermitAsync(456_789))!.Ends);
 
         await world.SaveAsync(
-            dossier.WithState("closed", world.Now.AddSeconds(1)).WithDates(s_first, s_first.AddDays(10))
+            dossier
+                .WithState("closed", world.Now.AddSeconds(1))
+                .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(10))
         );
-        Assert.Equal(s_first.AddDays(10), (await world.PermitAsync(456_789))!.Ends);
+        Assert.Equal(s_firstOfJanuary.AddDays(10), (await world.FindPermitAsync(456_789))!.Ends);
 
         await world.SaveAsync(dossier.WithState("received", world.Now.AddSeconds(2)));
-        Assert.Null(await world.PermitAsync(456_789));
+        Assert.Null(await world.FindPermitAsync(456_789));
     }
 
     [Fact]
-    public async Task Certificate_OfAPermit_IsRevokedWithIt_EvenWhenThatFailsAtFirst()
+    public async Task Certificate_IsRevokedWithItsPermit_EvenIfTheFirstAttemptFails()
     {
         await using var world = await PermitWorld.StartAsync();
-        var dossier = new SampleDossier().WithState("closed", world.Now).WithDates(s_first, s_first.AddDays(300));
+        var dossier = new SampleDossier()
+            .WithState("closed", world.Now)
+            .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(300));
         await world.SaveAsync(dossier);
         Assert.Equal(IssueStatus.UnknownCampaign, (await world.GetDossierGrain(dossier).IssueAsync("permits")).Status);
         await world.Cluster.Grains.GetCampaignGrain("permits").SaveAsync("Permis");
@@ -99,7 +110,7 @@ public sealed class DossierTests
 
         await world.SaveAsync(dossier.WithState("refused", world.Now.AddSeconds(1)));
 
-        await world.UntilAsync(async () => (await certificate.GetAsync())!.Revoked);
+        await world.AdvanceUntilAsync(async () => (await certificate.GetAsync())!.Revoked);
         Assert.Null((await world.GetDossierGrain(dossier).GetAsync())!.Certificate);
     }
 
@@ -107,7 +118,9 @@ public sealed class DossierTests
     public async Task Issue_InAnUnknownCampaign_KeepsTheExistingCertificate()
     {
         await using var world = await PermitWorld.StartAsync();
-        var dossier = new SampleDossier().WithState("closed", world.Now).WithDates(s_first, s_first.AddDays(300));
+        var dossier = new SampleDossier()
+            .WithState("closed", world.Now)
+            .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(300));
         await world.SaveAsync(dossier);
         await world.Cluster.Grains.GetCampaignGrain("permits").SaveAsync("Permis");
         var grain = world.GetDossierGrain(dossier);
@@ -124,7 +137,9 @@ public sealed class DossierTests
     public async Task Delete_RemovesAlertsAndPermit()
     {
         await using var world = await PermitWorld.StartAsync();
-        var dossier = new SampleDossier().WithState("closed", world.Now).WithDates(s_first, s_first.AddDays(800));
+        var dossier = new SampleDossier()
+            .WithState("closed", world.Now)
+            .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(800));
         await world.SaveAsync(dossier);
         var alerts = world.Cluster.Services.GetRequiredService<AlertStore>();
         Assert.Single(
@@ -134,7 +149,7 @@ public sealed class DossierTests
         Assert.True(await world.GetDossierGrain(dossier).DeleteAsync());
 
         Assert.Null(await world.GetDossierGrain(dossier).GetAsync());
-        Assert.Null(await world.PermitAsync(456_789));
+        Assert.Null(await world.FindPermitAsync(456_789));
         Assert.Empty(await alerts.ListAsync(new AlertFilter(), after: null, 10, TestContext.Current.CancellationToken));
         Assert.False(await world.GetDossierGrain(dossier).DeleteAsync());
     }

@@ -32,28 +32,28 @@ public sealed class KintoTests : IAsyncLifetime
     [Fact]
     public async Task Sync_ReadsAllPagesFirst_ThenOnlyChanges()
     {
-        PutMany(1_100);
-        Assert.Equal((1_100, null), Summarize(await _world.RunAsync(PermitJobs.Checks)));
+        AddDossiersToKinto(1_100);
+        Assert.Equal((1_100, null), Summarize(await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob)));
         Assert.Equal(3, _kinto.Requests.Count);
 
         _kinto.Put(new SampleDossier().WithNumber(100_005).WithState("refused", _world.Now.AddDays(2)), _world.Now);
         _kinto.Delete(new SampleDossier().WithNumber(100_006), _world.Now);
-        Assert.Equal((2, null), Summarize(await _world.RunAsync(PermitJobs.Checks)));
+        Assert.Equal((2, null), Summarize(await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob)));
         Assert.Equal(
             DossierState.Refused,
             (await _world.GetDossierGrain(new SampleDossier().WithNumber(100_005)).GetAsync())!.Record.State
         );
         Assert.Null(await _world.GetDossierGrain(new SampleDossier().WithNumber(100_006)).GetAsync());
 
-        Assert.Equal((0, null), Summarize(await _world.RunAsync(PermitJobs.Checks)));
+        Assert.Equal((0, null), Summarize(await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob)));
         Assert.Equal(6, _kinto.Requests.Count);
     }
 
     [Fact]
-    public async Task Sync_DossiersReplacedUnderNewIds_Stay()
+    public async Task Sync_DossiersRecreatedWithNewIds_AreKept()
     {
-        PutMany(20);
-        await _world.RunAsync(PermitJobs.Checks);
+        AddDossiersToKinto(20);
+        await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob);
         var dossiers = Enumerable.Range(100_000, 20).Select(number => new SampleDossier().WithNumber(number)).ToList();
         dossiers[0].Json["metadata"]!["updated_at"] = 1;
         foreach (var dossier in dossiers)
@@ -63,7 +63,7 @@ public sealed class KintoTests : IAsyncLifetime
             _kinto.Put(dossier, _world.Now);
         }
 
-        await _world.RunAsync(PermitJobs.Checks);
+        await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob);
 
         await Assert.AllAsync(dossiers, async dossier =>
             Assert.Equal($"new-{dossier.Key}", (await _world.GetDossierGrain(dossier).GetAsync())?.Record.SourceId)
@@ -71,17 +71,17 @@ public sealed class KintoTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Sync_ADeletionAfterItsOlderReplacement_KeepsTheDossier()
+    public async Task Sync_DeletionOfARecordThatWasAlreadyReplaced_KeepsTheDossier()
     {
-        PutMany(1);
+        AddDossiersToKinto(1);
         var replacement = new SampleDossier().WithNumber(100_000);
         replacement.Json["id"] = "new";
         replacement.Json["metadata"]!["updated_at"] = 1;
         _kinto.Put(replacement, _world.Now.AddHours(-1));
-        await _world.RunAsync(PermitJobs.Checks);
+        await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob);
 
         _kinto.Delete(new SampleDossier().WithNumber(100_000), _world.Now);
-        await _world.RunAsync(PermitJobs.Checks);
+        await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob);
 
         Assert.Equal("new", (await _world.GetDossierGrain(replacement).GetAsync())?.Record.SourceId);
     }
@@ -89,8 +89,8 @@ public sealed class KintoTests : IAsyncLifetime
     [Fact]
     public async Task Sync_PageIsTruncated_RequestsEverythingAgain()
     {
-        PutMany(600);
-        _kinto.Fault = async (requestIndex, http) =>
+        AddDossiersToKinto(600);
+        _kinto.InterceptRequest = async (requestIndex, http) =>
         {
             if (requestIndex != 1)
             {
@@ -103,8 +103,12 @@ public sealed class KintoTests : IAsyncLifetime
             return true;
         };
 
-        Assert.Contains("truncated", (await _world.RunAsync(PermitJobs.Checks)).Error, StringComparison.Ordinal);
-        await _world.RunAsync(PermitJobs.Checks);
+        Assert.Contains(
+            "truncated",
+            (await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob)).Error,
+            StringComparison.Ordinal
+        );
+        await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob);
 
         Assert.DoesNotContain("_since", _kinto.Requests[2], StringComparison.Ordinal);
         Assert.NotNull(await _world.GetDossierGrain(new SampleDossier().WithNumber(100_599)).GetAsync());
@@ -113,8 +117,8 @@ public sealed class KintoTests : IAsyncLifetime
     [Fact]
     public async Task Sync_RetryAfterOrBackoffHeader_WaitsBeforeContinuing()
     {
-        PutMany(3);
-        _kinto.Fault = (requestIndex, http) =>
+        AddDossiersToKinto(3);
+        _kinto.InterceptRequest = (requestIndex, http) =>
         {
             (http.Response.StatusCode, http.Response.Headers.RetryAfter) =
                 requestIndex < 2 ? (StatusCodes.Status503ServiceUnavailable, "7") : (StatusCodes.Status200OK, default);
@@ -122,7 +126,7 @@ public sealed class KintoTests : IAsyncLifetime
             return Task.FromResult(requestIndex < 2);
         };
 
-        var running = _world.RunAsync(PermitJobs.Checks);
+        var running = _world.RunScheduleAsync(PermitJobs.FetchDossiersJob);
         await EndPauseAsync(afterRequest: 1, TimeSpan.FromSeconds(7));
         await EndPauseAsync(afterRequest: 2, TimeSpan.FromSeconds(7));
         await EndPauseAsync(afterRequest: 3, TimeSpan.FromSeconds(11));
@@ -132,7 +136,9 @@ public sealed class KintoTests : IAsyncLifetime
 
         async Task EndPauseAsync(int afterRequest, TimeSpan pause)
         {
-            await _world.UntilAsync(() => Task.FromResult(_world.Cluster.Clock.HasTimerDueAt(_world.Now + pause)));
+            await _world.AdvanceUntilAsync(() =>
+                Task.FromResult(_world.Cluster.Clock.HasTimerDueAt(_world.Now + pause))
+            );
             Assert.Equal(afterRequest, _kinto.Requests.Count);
             _world.Cluster.Clock.Advance(pause);
         }
@@ -146,8 +152,8 @@ public sealed class KintoTests : IAsyncLifetime
     public async Task Sync_NextPageOnAnotherHost_DoesNotContactThatHost(string next)
     {
         await using var otherHost = await KintoDouble.StartAsync();
-        PutMany(1);
-        _kinto.Fault = async (requestIndex, http) =>
+        AddDossiersToKinto(1);
+        _kinto.InterceptRequest = async (requestIndex, http) =>
         {
             http.Response.Headers["Next-Page"] = string.Format(
                 System.Globalization.CultureInfo.InvariantCulture,
@@ -159,7 +165,7 @@ public sealed class KintoTests : IAsyncLifetime
             return requestIndex < 3;
         };
 
-        await _world.RunAsync(PermitJobs.Checks);
+        await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob);
 
         Assert.NotEmpty(_kinto.Requests);
         Assert.Empty(otherHost.Requests);
@@ -172,7 +178,7 @@ public sealed class KintoTests : IAsyncLifetime
     [InlineData(302, "text/html", "302")]
     public async Task Sync_Misconfigured_ReportsTheCause(int status, string type, string reason)
     {
-        _kinto.Fault = async (_, http) =>
+        _kinto.InterceptRequest = async (_, http) =>
         {
             http.Response.StatusCode = status;
             http.Response.ContentType = type;
@@ -181,7 +187,11 @@ public sealed class KintoTests : IAsyncLifetime
             return true;
         };
 
-        Assert.Contains(reason, (await _world.RunAsync(PermitJobs.Checks)).Error, StringComparison.Ordinal);
+        Assert.Contains(
+            reason,
+            (await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob)).Error,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -199,12 +209,12 @@ public sealed class KintoTests : IAsyncLifetime
         _kinto.Put(large, _world.Now);
         _kinto.Put(new SampleDossier().WithNumber(100_002), _world.Now);
 
-        Assert.Equal((2, null), Summarize(await _world.RunAsync(PermitJobs.Checks)));
+        Assert.Equal((2, null), Summarize(await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob)));
     }
 
     private static (long, string?) Summarize(ScheduleRun run) => (run.Done, run.Error);
 
-    private void PutMany(int count)
+    private void AddDossiersToKinto(int count)
     {
         foreach (var number in Enumerable.Range(100_000, count))
         {

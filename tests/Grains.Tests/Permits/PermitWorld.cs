@@ -27,7 +27,7 @@ internal sealed class PermitWorld : IAsyncDisposable
     public static async Task<PermitWorld> StartAsync(
         Action<PermitOptions>? configure = null,
         bool usesKinto = false,
-        WatchedStorage? storage = null
+        StorageInterceptor? storage = null
     )
     {
         var (mails, source) = (new RecordedMails(), new ScriptedSource());
@@ -52,7 +52,7 @@ internal sealed class PermitWorld : IAsyncDisposable
 
     public IDossierGrain GetDossierGrain(SampleDossier dossier) => Cluster.Grains.GetDossierGrain(dossier.Key);
 
-    public IScheduleGrain Schedule(string name) => Cluster.Grains.GetScheduleGrain(name);
+    public IScheduleGrain GetScheduleGrain(string name) => Cluster.Grains.GetScheduleGrain(name);
 
     /// <summary>Saves a dossier as if it had just been imported.</summary>
     public async Task<SaveDossierStatus> SaveAsync(SampleDossier dossier)
@@ -64,7 +64,7 @@ internal sealed class PermitWorld : IAsyncDisposable
     }
 
     /// <summary>Returns the codes of a dossier's open alerts, separated by spaces.</summary>
-    public async Task<string> AlertsAsync(SampleDossier dossier) =>
+    public async Task<string> GetOpenAlertCodesAsync(SampleDossier dossier) =>
         string.Join(
             ' ',
             (await GetDossierGrain(dossier).GetAsync())!
@@ -72,10 +72,10 @@ internal sealed class PermitWorld : IAsyncDisposable
                 .Select(alert => (int)alert.Code)
         );
 
-    public async Task<PermitAlert> AlertAsync(SampleDossier dossier, AlertCode code) =>
+    public async Task<PermitAlert> GetAlertAsync(SampleDossier dossier, AlertCode code) =>
         (await GetDossierGrain(dossier).GetAsync())!.Alerts.Single(alert => alert.Code == code);
 
-    public Task<Permit?> PermitAsync(long number) =>
+    public Task<Permit?> FindPermitAsync(long number) =>
         Cluster
             .Services.GetRequiredService<PermitStore>()
             .FindAsync(number, TestContext.Current.CancellationToken)
@@ -91,11 +91,11 @@ internal sealed class PermitWorld : IAsyncDisposable
     }
 
     /// <summary>Advances the clock in steps, which runs the background jobs, until the condition is true.</summary>
-    public Task UntilAsync(Func<Task<bool>> condition) =>
+    public Task AdvanceUntilAsync(Func<Task<bool>> condition) =>
         Cluster.AdvanceUntilAsync(condition, _step, TestContext.Current.CancellationToken);
 
     /// <summary>Returns the finished runs of a schedule, newest first.</summary>
-    public async Task<IReadOnlyList<ScheduleRun>> RunsAsync(string schedule) =>
+    public async Task<IReadOnlyList<ScheduleRun>> GetFinishedRunsAsync(string schedule) =>
         [
             .. (
                 await Cluster
@@ -105,14 +105,14 @@ internal sealed class PermitWorld : IAsyncDisposable
         ];
 
     /// <summary>Runs a schedule and waits for the run to finish.</summary>
-    public async Task<ScheduleRun> RunAsync(string schedule)
+    public async Task<ScheduleRun> RunScheduleAsync(string schedule)
     {
-        var id = await Schedule(schedule).RunAsync();
+        var id = await GetScheduleGrain(schedule).RunAsync();
         ScheduleRun? run = null;
-        await UntilAsync(async () =>
+        await AdvanceUntilAsync(async () =>
         {
-            run = (await RunsAsync(schedule)).FirstOrDefault(ended => ended.Id == id);
-            return run is not null && !(await Schedule(schedule).GetAsync()).IsRunning;
+            run = (await GetFinishedRunsAsync(schedule)).FirstOrDefault(ended => ended.Id == id);
+            return run is not null && !(await GetScheduleGrain(schedule).GetAsync()).IsRunning;
         });
         return run!;
     }

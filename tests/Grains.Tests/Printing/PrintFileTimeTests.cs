@@ -17,7 +17,7 @@ public sealed class PrintFileTimeTests
         await SaveAsync(files);
         Assert.Equal(
             PrintFileStatus.Done,
-            (await grain.AcceptAsync(new AcceptPrintContent(StoredName, Pages: 1, Bytes: 3))).Status
+            (await grain.AttachContentAsync(new AcceptPrintContent(StoredName, Pages: 1, Bytes: 3))).Status
         );
         cluster.Clock.Advance(TimeSpan.FromHours(167));
         Assert.Null(await grain.ReserveAsync(CreateReservation()));
@@ -31,14 +31,14 @@ public sealed class PrintFileTimeTests
     }
 
     [Fact]
-    public async Task CleanUp_ReservationsWithoutAnUpload_LeavesNoStateOrRow()
+    public async Task CleanUp_OfAPinThatNeverGotAnUpload_RemovesItsStateAndExpiryRow()
     {
         await using var cluster = await GrainCluster.StartAsync();
         var expiries = cluster.Services.GetRequiredService<FileExpiryStore>();
         var grain = cluster.Grains.GetPrintFileGrain("AB12CD");
         var file = await grain.ReserveAsync(CreateReservation());
         Assert.NotNull(file);
-        Assert.Equal("AB12CD", Assert.Single(await expiries.ListUnlistedAsync(Cancel)));
+        Assert.Equal("AB12CD", Assert.Single(await expiries.ListMissingFromFileListAsync(Cancel)));
 
         // Simulate a crash during a reservation: the expiry row was written, but the grain state was not.
         await expiries.AddAsync([("CRASH1", file.ExpiresAt)], Cancel);
@@ -54,12 +54,12 @@ public sealed class PrintFileTimeTests
     }
 
     [Fact]
-    public async Task Files_MissingInTheList_AreAddedWithTheirPrints()
+    public async Task Files_MissingFromTheFileList_AreAddedWithTheirPrintState()
     {
         await using var cluster = await GrainCluster.StartAsync();
         var list = cluster.Services.GetRequiredService<PrintFileList>();
         var (taken, queued) = (await UploadAsync("TAKEN1"), await UploadAsync("QUEUED"));
-        await cluster.Grains.GetPrintFileGrain(taken.Pin).TakeAsync("hall");
+        await cluster.Grains.GetPrintFileGrain(taken.Pin).FetchForPrintingAsync("hall");
         var job = new QueuePrint(
             Guid.NewGuid(),
             Token: null,
@@ -86,7 +86,9 @@ public sealed class PrintFileTimeTests
         async Task<PrintFileInfo> UploadAsync(string pin)
         {
             await cluster.Grains.GetPrintFileGrain(pin).ReserveAsync(CreateReservation());
-            return (await cluster.Grains.GetPrintFileGrain(pin).AcceptAsync(new(StoredName, Pages: 1, Bytes: 3))).File!;
+            return (
+                await cluster.Grains.GetPrintFileGrain(pin).AttachContentAsync(new(StoredName, Pages: 1, Bytes: 3))
+            ).File!;
         }
     }
 
@@ -101,7 +103,7 @@ public sealed class PrintFileTimeTests
 
     private static async Task SaveAsync(IFileStore files)
     {
-        var path = Path.Combine(files.Spool, "received");
+        var path = Path.Combine(files.SpoolFolder, "received");
         await File.WriteAllTextAsync(path, "pdf", Cancel);
         await files.SaveAsync(StoredName, path, Cancel);
     }

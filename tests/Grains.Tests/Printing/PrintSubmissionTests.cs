@@ -8,7 +8,7 @@ public sealed class PrintSubmissionTests
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Submit_InterruptedAfterTheTerminalAccepted_BindsTheFileLater()
+    public async Task Submit_InterruptedAfterTheTerminalAccepted_LinksTheJobToTheFileLater()
     {
         await using var world = await PrintWorld.StartAsync();
         var job = world.NewJob();
@@ -19,21 +19,21 @@ public sealed class PrintSubmissionTests
         await RecoverAsync(world);
 
         Assert.Equal(job.Id, await GetBoundJobAsync(world));
-        Assert.Equal(PrintWorld.Sheets, await world.Quota.GetHeldAsync());
+        Assert.Equal(PrintWorld.Sheets, await world.Quota.GetReservedSheetsAsync());
     }
 
     [Fact]
-    public async Task Submit_InterruptedBeforeTheTerminalAccepted_ReleasesTheSheetsLater()
+    public async Task Submit_InterruptedBeforeTheTerminalAccepted_FreesTheReservedQuotaLater()
     {
         await using var world = await PrintWorld.StartAsync();
         world.Faults.FailNext(world.Terminal, nameof(ITerminalGrain.PrintAsync));
         world.Faults.FailNext(world.Quota, nameof(IPrintQuotaGrain.ReleaseAsync));
         await Assert.ThrowsAsync<InvalidOperationException>(() => GetSubmissions(world).SubmitAsync(world.NewJob()));
-        Assert.Equal(PrintWorld.Sheets, await world.Quota.GetHeldAsync());
+        Assert.Equal(PrintWorld.Sheets, await world.Quota.GetReservedSheetsAsync());
 
         await RecoverAsync(world);
 
-        Assert.Equal(0, await world.Quota.GetHeldAsync());
+        Assert.Equal(0, await world.Quota.GetReservedSheetsAsync());
         Assert.Null(await GetBoundJobAsync(world));
     }
 
@@ -63,7 +63,7 @@ public sealed class PrintSubmissionTests
         var outcome = await GetSubmissions(world).SubmitAsync(job);
 
         Assert.Equal(QueueStatus.Queued, outcome.Status);
-        Assert.Equal(0, await world.Quota.GetHeldAsync());
+        Assert.Equal(0, await world.Quota.GetReservedSheetsAsync());
     }
 
     [Fact]
@@ -76,7 +76,7 @@ public sealed class PrintSubmissionTests
         await GetSubmissions(world).SubmitAsync(job);
 
         Assert.Equal(PrintState.Cancelled, (await world.Terminal.GetJobAsync(job.Id))!.Progress.State);
-        Assert.Equal(0, await world.Quota.GetHeldAsync());
+        Assert.Equal(0, await world.Quota.GetReservedSheetsAsync());
     }
 
     private static IPrintSubmissionGrain GetSubmissions(PrintWorld world) =>

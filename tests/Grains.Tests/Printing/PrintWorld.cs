@@ -33,7 +33,7 @@ internal sealed class PrintWorld(GrainCluster cluster, GrainFaults faults) : IAs
         var owner = new PrintOwner(Member, "ADA", UnionNumber: "1815", StudentNumber: null);
         await world.Quota.SetLimitAsync(MonthlySheets);
         await world.File.ReserveAsync(new(world._fileId, "a.pdf", Source: "", owner, PrintOptions.Default));
-        await world.File.AcceptAsync(new(StoredName, Pages: Sheets, Bytes: 3));
+        await world.File.AttachContentAsync(new(StoredName, Pages: Sheets, Bytes: 3));
         return world;
     }
 

@@ -4,19 +4,21 @@ namespace Actors.Grains.Tests.Printing;
 public sealed class SheetReleaseTests
 {
     [Fact]
-    public async Task Take_ReleaseFails_HoldsTheSheetsOnlyForMinutes()
+    public async Task QuotaReservation_WhenItsReleaseFails_ExpiresWithinMinutes()
     {
         await using var world = await PrintWorld.StartAsync();
         world.Faults.FailNext(world.Quota, nameof(IPrintQuotaGrain.ReleaseAsync));
-        await Assert.ThrowsAsync<InvalidOperationException>(() => world.File.TakeAsync(PrintWorld.TerminalId));
+        await Assert.ThrowsAsync<InvalidOperationException>(() =>
+            world.File.FetchForPrintingAsync(PrintWorld.TerminalId)
+        );
 
         world.Cluster.Clock.Advance(TimeSpan.FromMinutes(3));
 
-        Assert.Equal(0, await world.Quota.GetHeldAsync());
+        Assert.Equal(0, await world.Quota.GetReservedSheetsAsync());
     }
 
     [Fact]
-    public async Task Cancel_ReleaseFails_ReleasesTheSheetsWithTheTerminalsNextChange()
+    public async Task CancelJob_WhenTheQuotaReleaseFails_RetriesItOnTheNextTerminalChange()
     {
         await using var world = await PrintWorld.StartAsync();
         var job = world.NewJob();
@@ -24,7 +26,7 @@ public sealed class SheetReleaseTests
         await world.Terminal.PrintAsync(job);
         world.Faults.FailNext(world.Quota, nameof(IPrintQuotaGrain.ReleaseAsync));
         _ = await Record.ExceptionAsync(() => world.Terminal.CancelAsync(job.Id));
-        Assert.Equal(PrintWorld.Sheets, await world.Quota.GetHeldAsync());
+        Assert.Equal(PrintWorld.Sheets, await world.Quota.GetReservedSheetsAsync());
         await world.Cluster.DeactivateAllAsync();
 
         var screen = new TerminalScreen();
@@ -33,7 +35,7 @@ public sealed class SheetReleaseTests
             world.Cluster.Grains.CreateObjectReference<IPushObserver>(screen)
         );
 
-        Assert.Equal(0, await world.Quota.GetHeldAsync());
+        Assert.Equal(0, await world.Quota.GetReservedSheetsAsync());
         GC.KeepAlive(screen);
     }
 }

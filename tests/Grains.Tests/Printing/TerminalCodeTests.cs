@@ -6,7 +6,7 @@ public sealed class TerminalCodeTests
     private static readonly TimeSpan s_cleanupDelay = TimeSpan.FromSeconds(1.5);
 
     [Fact]
-    public async Task Codes_ThatWereUsed_LeaveNothingInTheStorage()
+    public async Task QrTokens_AfterUse_AreDeletedFromStorage()
     {
         await using var cluster = await GrainCluster.StartAsync();
         var screen = new TerminalScreen();
@@ -17,14 +17,14 @@ public sealed class TerminalCodeTests
             Assert.Equal(QueueStatus.Queued, await PrintAsync(cluster, code));
             Assert.Equal(QueueStatus.UnknownToken, await PrintAsync(cluster, code));
             used.Add(code);
-            code = (await screen.NextAsync()).Text;
+            code = (await screen.WaitForQrTokenAsync()).Text;
         }
 
         cluster.Clock.Advance(s_cleanupDelay);
 
         foreach (var text in used)
         {
-            await UntilAsync(async () => !await IsStoredAsync(cluster, text));
+            await WaitUntilAsync(async () => !await IsStoredAsync(cluster, text));
         }
 
         Assert.True(await IsStoredAsync(cluster, code));
@@ -32,7 +32,7 @@ public sealed class TerminalCodeTests
     }
 
     [Fact]
-    public async Task Code_NoLongerDisplayed_IsValidOnlyForTheGracePeriod()
+    public async Task QrToken_NoLongerDisplayed_IsValidOnlyForTheGracePeriod()
     {
         await using var cluster = await GrainCluster.StartAsync();
         var options = cluster.Services.GetRequiredService<IOptions<PrintingOptions>>().Value;
@@ -45,31 +45,31 @@ public sealed class TerminalCodeTests
         var first = await ConnectAsync(cluster, screen);
 
         cluster.Clock.Advance(displayTime);
-        var second = (await screen.NextAsync()).Text;
+        var second = (await screen.WaitForQrTokenAsync()).Text;
         // The grain restarts its rotation timer only after it has pushed the QR token. Wait for that with a grain call,
         // which cannot run until the grain has finished its current work.
-        await Terminal(cluster).GetAsync();
+        await GetTerminalGrain(cluster).GetAsync();
         cluster.Clock.Advance(gracePeriod + aSecond);
         Assert.Equal(QueueStatus.UnknownToken, await PrintAsync(cluster, first));
 
         cluster.Clock.Advance(displayTime - gracePeriod - aSecond);
-        await screen.NextAsync();
+        await screen.WaitForQrTokenAsync();
         cluster.Clock.Advance(gracePeriod - aSecond);
         Assert.Equal(QueueStatus.Queued, await PrintAsync(cluster, second));
     }
 
     [Fact]
-    public async Task Claim_OutlivesCodesAndOtherJobs_AndIsValidOnceUntilItExpires()
+    public async Task Claim_SurvivesQrRotationAndOtherJobs_AndIsValidOnceUntilItExpires()
     {
         await using var cluster = await GrainCluster.StartAsync();
-        var (terminal, screen, lifetime) = (Terminal(cluster), new TerminalScreen(), TimeSpan.FromMinutes(10));
+        var (terminal, screen, lifetime) = (GetTerminalGrain(cluster), new TerminalScreen(), TimeSpan.FromMinutes(10));
         var code = await ConnectAsync(cluster, screen);
         for (var i = 0; i <= 30; i++)
         {
             Assert.True(await terminal.ClaimAsync(code, $"claim{i}", lifetime));
             Assert.True(await terminal.ClaimAsync(code, $"claim{i}", lifetime));
             Assert.False(await terminal.ClaimAsync(code, "another", lifetime));
-            code = (await screen.NextAsync()).Text;
+            code = (await screen.WaitForQrTokenAsync()).Text;
         }
 
         Assert.False(await terminal.ClaimAsync("claim1", "prolonged", lifetime));
@@ -85,17 +85,17 @@ public sealed class TerminalCodeTests
     }
 
     [Fact]
-    public async Task Job_SentWithoutAnId_IsTakenOnFetch_DespiteALaterHello()
+    public async Task Job_SentWithoutAnId_IsAcknowledgedByDownload_DespiteALaterHelloMessage()
     {
         await using var cluster = await GrainCluster.StartAsync();
-        var terminal = Terminal(cluster);
+        var terminal = GetTerminalGrain(cluster);
         var connection = Guid.NewGuid();
         var code = await ConnectAsync(cluster, new TerminalScreen(), connection);
         var (job, command) = (Guid.NewGuid(), Guid.NewGuid());
         await PrintAsync(cluster, code, job);
         await terminal.QueueCommandAsync(command, TerminalCommand.Reboot);
 
-        await terminal.HelloAsync(connection, new TerminalAbilities(Acknowledges: true, Reports: true));
+        await terminal.SetAbilitiesAsync(connection, new TerminalAbilities(Acknowledges: true, Reports: true));
         await terminal.MarkSentAsync(connection, [job, command]);
 
         Assert.Equal(CancelStatus.Taken, await terminal.CancelAsync(job));
@@ -106,48 +106,48 @@ public sealed class TerminalCodeTests
     }
 
     [Fact]
-    public async Task Job_TerminalHasASpareCode_DoesNotWaitForANewOne()
+    public async Task Print_WithAPregeneratedQrToken_DoesNotWaitToStoreANewOne()
     {
-        var states = new CountedStates();
+        var states = new WriteCountingStorage();
         await using var cluster = await GrainCluster.StartAsync(options => options.Services = states.Install);
         var screen = new TerminalScreen();
         var code = await ConnectAsync(cluster, screen);
         cluster.Clock.Advance(s_cleanupDelay);
-        await UntilAsync(() => Task.FromResult(states.GetWriteCount("qr-token") == 2));
+        await WaitUntilAsync(() => Task.FromResult(states.GetWriteCount("qr-token") == 2));
 
         Assert.Equal(QueueStatus.Queued, await PrintAsync(cluster, code));
 
         Assert.Equal(2, states.GetWriteCount("qr-token"));
-        Assert.NotEqual(code, (await screen.NextAsync()).Text);
+        Assert.NotEqual(code, (await screen.WaitForQrTokenAsync()).Text);
     }
 
     [Fact]
-    public async Task Terminal_ApiProcessDied_WasLastSeenAtItsLastRenewal()
+    public async Task LastSeen_AfterTheApiProcessDies_IsTheLastConnectionRenewal()
     {
         await using var cluster = await GrainCluster.StartAsync();
         var (screen, connection) = (new TerminalScreen(), Guid.NewGuid());
         await ConnectAsync(cluster, screen, connection);
         cluster.Clock.Advance(TimeSpan.FromSeconds(20));
         var lastRenewal = cluster.Clock.GetUtcNow();
-        await Terminal(cluster)
+        await GetTerminalGrain(cluster)
             .RenewAsync(
                 new(connection, TerminalAbilities.None),
                 cluster.Grains.CreateObjectReference<IPushObserver>(screen)
             );
         cluster.Clock.Advance(TimeSpan.FromSeconds(10));
-        await screen.NextAsync();
+        await screen.WaitForQrTokenAsync();
 
         cluster.Clock.Advance(TimeSpan.FromMinutes(2));
 
-        Assert.Equal(lastRenewal, (await Terminal(cluster).GetAsync()).SeenAt);
+        Assert.Equal(lastRenewal, (await GetTerminalGrain(cluster).GetAsync()).SeenAt);
     }
 
-    private static ITerminalGrain Terminal(GrainCluster cluster) => cluster.Grains.GetTerminalGrain("hall");
+    private static ITerminalGrain GetTerminalGrain(GrainCluster cluster) => cluster.Grains.GetTerminalGrain("hall");
 
     private static async Task<string> ConnectAsync(GrainCluster cluster, TerminalScreen screen, Guid? connection = null)
     {
         var reference = cluster.Grains.CreateObjectReference<IPushObserver>(screen);
-        var outcome = await Terminal(cluster)
+        var outcome = await GetTerminalGrain(cluster)
             .ConnectAsync(
                 new ConnectTerminal(connection ?? Guid.NewGuid(), IsRepeated: false, TerminalAbilities.None),
                 reference
@@ -156,7 +156,7 @@ public sealed class TerminalCodeTests
     }
 
     private static Task<QueueStatus> PrintAsync(GrainCluster cluster, string code, Guid? job = null) =>
-        Terminal(cluster)
+        GetTerminalGrain(cluster)
             .PrintAsync(
                 new QueuePrint(
                     job ?? Guid.NewGuid(),
@@ -179,6 +179,6 @@ public sealed class TerminalCodeTests
     private static Task<bool> IsStoredAsync(GrainCluster cluster, string code) =>
         cluster.IsStoredAsync(cluster.Grains.GetQrTokenGrain(code), "qr-token");
 
-    private static Task UntilAsync(Func<Task<bool>> condition) =>
+    private static Task WaitUntilAsync(Func<Task<bool>> condition) =>
         Poll.UntilAsync(condition, TestContext.Current.CancellationToken);
 }

@@ -8,7 +8,7 @@ internal sealed class TerminalScreen : IPushObserver
     private readonly Channel<QrToken> _tokens = Channel.CreateUnbounded<QrToken>();
 
     /// <summary>Waits for the next QR code.</summary>
-    public Task<QrToken> NextAsync() =>
+    public Task<QrToken> WaitForQrTokenAsync() =>
         _tokens
             .Reader.ReadAsync(TestContext.Current.CancellationToken)
             .AsTask()

@@ -42,7 +42,7 @@ internal static class Contracts
     ];
 
     /// <summary>The types of grain state and of JSON columns, each with the serializer options that write it.</summary>
-    private static readonly Dictionary<string, (Type Type, JsonSerializerOptions Options)> s_stored = new(
+    private static readonly Dictionary<string, (Type Type, JsonSerializerOptions Options)> s_storedTypes = new(
         from parameter in s_types
             .SelectMany(type => type.GetConstructors())
             .SelectMany(constructor => constructor.GetParameters())
@@ -67,7 +67,7 @@ internal static class Contracts
         ["stored row alert"] = (typeof(PermitAlert), GetSerializerOptions(typeof(DossierCodec))),
         ["stored row report"] = (typeof(MonthlyReport), GetSerializerOptions(typeof(DossierCodec))),
         ["stored row notification"] = (typeof(NotificationContent), GetSerializerOptions(typeof(ContentCodec))),
-        ["stored row mail"] = (typeof(MailJob), JsonSerializerOptions.Default),
+        ["stored row mail"] = (typeof(MailPayload), JsonSerializerOptions.Default),
     };
 
     /// <summary>Returns the contracts of this build.</summary>
@@ -139,7 +139,7 @@ internal static class Contracts
             }
         }
 
-        foreach (var (key, (type, options)) in s_stored)
+        foreach (var (key, (type, options)) in s_storedTypes)
         {
             lines.Add(key, JsonSerializer.Serialize(CreateSample(type, enums), type, options));
         }
@@ -176,7 +176,7 @@ internal static class Contracts
             {
                 yield return $"{key} is gone.";
             }
-            else if (s_stored.TryGetValue(key, out var stored))
+            else if (s_storedTypes.TryGetValue(key, out var stored))
             {
                 var roundTripped = JsonSerializer.SerializeToNode(
                     JsonSerializer.Deserialize(old, stored.Type, stored.Options),

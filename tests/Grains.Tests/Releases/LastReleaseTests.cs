@@ -7,7 +7,7 @@ namespace Actors.Grains.Tests.Releases;
 public sealed class LastReleaseTests
 {
     [Fact]
-    public void Contracts_OfTheLastRelease_StillFit()
+    public void Contracts_OfTheLastRelease_AreStillCompatible()
     {
         File.WriteAllLines(
             Repository.PathOf("artifacts/contracts.txt"),

@@ -16,7 +16,7 @@ public sealed class CertificateTests
     {
         await using var world = await TallyWorld.StartAsync();
         var end = world.Now.AddHours(1.5).AddMilliseconds(700);
-        var saved = await world.Certificate(Guid.NewGuid()).SaveAsync(s_command with { ValidityEnd = end });
+        var saved = await world.GetCertificateGrain(Guid.NewGuid()).SaveAsync(s_command with { ValidityEnd = end });
 
         var claims = QrText.Read(saved.Certificate!.QrText, (await world.CampaignGrain.GetAsync())!.Keys)!;
 
@@ -31,7 +31,7 @@ public sealed class CertificateTests
     public async Task Save_Changed_IncrementsTheVersion()
     {
         await using var world = await TallyWorld.StartAsync();
-        var certificate = world.Certificate(Guid.NewGuid());
+        var certificate = world.GetCertificateGrain(Guid.NewGuid());
         var first = (await certificate.SaveAsync(s_command)).Certificate!;
 
         var same = (await certificate.SaveAsync(s_command)).Certificate!;
@@ -41,14 +41,14 @@ public sealed class CertificateTests
         Assert.Equal(first.Version + 1, changed.Version);
         Assert.NotEqual(first.QrText, changed.QrText);
         await world.Cluster.RestartAsync();
-        Assert.Equal(changed.QrText, (await world.Certificate(first.Id).GetAsync())!.QrText);
+        Assert.Equal(changed.QrText, (await world.GetCertificateGrain(first.Id).GetAsync())!.QrText);
     }
 
     [Fact]
     public async Task Save_BasedOnAChangeByAnotherActivation_IsAccepted()
     {
         await using var world = await TallyWorld.StartAsync();
-        var certificate = world.Certificate(Guid.NewGuid());
+        var certificate = world.GetCertificateGrain(Guid.NewGuid());
         var first = (await certificate.SaveAsync(s_command)).Certificate!;
         var newer = first with { Data = [new("name", "Grace")], Version = first.Version + 1 };
         Assert.True(await world.Cluster.Services.GetRequiredService<CertificateStore>().SaveAsync(newer, "ABCD1234"));
@@ -64,7 +64,7 @@ public sealed class CertificateTests
     {
         await using var world = await TallyWorld.StartAsync();
         await world.Cluster.Grains.GetCampaignGrain("other").SaveAsync("Other");
-        var certificate = world.Certificate(await world.NewCertificateAsync());
+        var certificate = world.GetCertificateGrain(await world.NewCertificateAsync());
         var many = Enumerable.Range(0, 65).Select(i => new TextPair($"k{i}", "")).ToImmutableArray();
 
         Assert.Equal(
@@ -73,7 +73,7 @@ public sealed class CertificateTests
         );
         Assert.Equal(
             SaveCertificateStatus.UnknownCampaign,
-            (await world.Certificate(Guid.NewGuid()).SaveAsync(s_command with { Campaign = "none" })).Status
+            (await world.GetCertificateGrain(Guid.NewGuid()).SaveAsync(s_command with { Campaign = "none" })).Status
         );
         Assert.Equal(
             SaveCertificateStatus.TooLarge,
@@ -92,31 +92,31 @@ public sealed class CertificateTests
     }
 
     [Fact]
-    public async Task Revoke_ByItsOwnCampaignOnly_IsPermanent()
+    public async Task Revoke_IsAllowedOnlyForItsCampaign_AndIsPermanent()
     {
         await using var world = await TallyWorld.StartAsync();
         var id = await world.NewCertificateAsync();
 
-        Assert.Null(await world.Certificate(id).RevokeAsync("other"));
-        Assert.Null(await world.Certificate(Guid.NewGuid()).RevokeAsync(TallyWorld.Campaign));
-        Assert.True((await world.Certificate(id).RevokeAsync(TallyWorld.Campaign))!.Revoked);
-        Assert.True((await world.Certificate(id).RevokeAsync(TallyWorld.Campaign))!.Revoked);
+        Assert.Null(await world.GetCertificateGrain(id).RevokeAsync("other"));
+        Assert.Null(await world.GetCertificateGrain(Guid.NewGuid()).RevokeAsync(TallyWorld.Campaign));
+        Assert.True((await world.GetCertificateGrain(id).RevokeAsync(TallyWorld.Campaign))!.Revoked);
+        Assert.True((await world.GetCertificateGrain(id).RevokeAsync(TallyWorld.Campaign))!.Revoked);
         await world.Cluster.RestartAsync();
-        Assert.True((await world.Certificate(id).GetAsync())!.Revoked);
+        Assert.True((await world.GetCertificateGrain(id).GetAsync())!.Revoked);
     }
 
     [Fact]
     public async Task ReadMetadata_ReturnsOnlyTheRequestedKeys()
     {
         await using var world = await TallyWorld.StartAsync();
-        var certificate = world.Certificate(await world.NewCertificateAsync());
+        var certificate = world.GetCertificateGrain(await world.NewCertificateAsync());
 
         Assert.Equal(
             [new("seat", "12")],
             (await certificate.ReadMetadataAsync(TallyWorld.Campaign, ["seat", "none"]))!.Value
         );
         Assert.Null(await certificate.ReadMetadataAsync("other", ["seat"]));
-        Assert.Null(await world.Certificate(Guid.NewGuid()).ReadMetadataAsync(TallyWorld.Campaign, ["seat"]));
+        Assert.Null(await world.GetCertificateGrain(Guid.NewGuid()).ReadMetadataAsync(TallyWorld.Campaign, ["seat"]));
     }
 
     [Fact]
@@ -127,7 +127,7 @@ public sealed class CertificateTests
         var page = (await world.CampaignGrain.ReadChangesAsync(0, 10))!;
         Assert.Equal([one, two], page.Certificates.Select(c => c.Id));
 
-        await world.Certificate(one).RevokeAsync(TallyWorld.Campaign);
+        await world.GetCertificateGrain(one).RevokeAsync(TallyWorld.Campaign);
 
         var change = Assert.Single((await world.CampaignGrain.ReadChangesAsync(page.Cursor, 10))!.Certificates);
         Assert.Equal((one, true), (change.Id, change.Revoked));
@@ -144,9 +144,9 @@ public sealed class CertificateTests
     public async Task RotateKey_OldSignatures_StayValid()
     {
         await using var world = await TallyWorld.StartAsync();
-        var before = (await world.Certificate(await world.NewCertificateAsync()).GetAsync())!;
+        var before = (await world.GetCertificateGrain(await world.NewCertificateAsync()).GetAsync())!;
         var rotated = await world.CampaignGrain.RotateKeyAsync();
-        var after = (await world.Certificate(await world.NewCertificateAsync()).GetAsync())!;
+        var after = (await world.GetCertificateGrain(await world.NewCertificateAsync()).GetAsync())!;
         await world.Cluster.RestartAsync();
         var keys = (await world.CampaignGrain.GetAsync())!.Keys;
 
@@ -157,7 +157,7 @@ public sealed class CertificateTests
     }
 
     [Fact]
-    public async Task RotateKey_Seventeenth_IsRefused()
+    public async Task RotateKey_BeyondSixteenKeys_IsRefused()
     {
         await using var world = await TallyWorld.StartAsync();
         for (var i = 1; i < 16; i++)
@@ -195,10 +195,10 @@ public sealed class CertificateTests
             await world.NewReaderAsync("North"),
             await world.NewReaderAsync("South")
         );
-        await world.SyncAsync(north, world.Scan(certificate), world.Scan(Guid.NewGuid()));
+        await world.SyncAsync(north, world.CreateScan(certificate), world.CreateScan(Guid.NewGuid()));
         Assert.Equal(2, (await world.CampaignGrain.GetStatisticsAsync())!.Seen);
         world.Advance(TimeSpan.FromHours(1));
-        await world.SyncAsync(south, world.Scan(certificate));
+        await world.SyncAsync(south, world.CreateScan(certificate));
 
         var counts = (await world.CampaignGrain.GetStatisticsAsync())!;
 

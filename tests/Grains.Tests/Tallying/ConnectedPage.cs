@@ -14,14 +14,14 @@ internal sealed class ConnectedPage(TallyWorld world) : IPushObserver
     {
         var page = new ConnectedPage(world);
         var reference = world.Cluster.Grains.CreateObjectReference<IPushObserver>(page);
-        await world.Reader(reader).WatchAsync(reference, known: Guid.Empty);
+        await world.GetReaderGrain(reader).WatchAsync(reference, known: Guid.Empty);
         return (page, reference);
     }
 
     public Task OnPushAsync(Push push) => _pushes.Writer.WriteAsync(push).AsTask();
 
     /// <summary>Removes the pushes received so far, and returns whether any of them has the given type.</summary>
-    public bool Has<T>()
+    public bool HasReceived<T>()
     {
         while (_pushes.Reader.TryRead(out var push))
         {
@@ -38,7 +38,7 @@ internal sealed class ConnectedPage(TallyWorld world) : IPushObserver
     /// Waits for the next push of the given type and discards the others. Advances the clock meanwhile, because some
     /// pushes are sent on a timer.
     /// </summary>
-    public async Task<T> NextAsync<T>()
+    public async Task<T> WaitForPushAsync<T>()
         where T : Push
     {
         for (var started = TimeProvider.System.GetTimestamp(); ; world.Advance(s_step))

@@ -6,7 +6,7 @@ namespace Actors.Grains.Tests.Tallying;
 public sealed class ContactTests
 {
     [Fact]
-    public async Task Contacts_OfConnectedOrSyncingReaders_AreListed()
+    public async Task LastContactTimes_OfConnectedOrSyncingReaders_AreListed()
     {
         await using var world = await TallyWorld.StartAsync();
         var (north, south, east) = (
@@ -18,7 +18,7 @@ public sealed class ContactTests
         await world.SyncAsync(south);
         var before = world.Now;
 
-        var contacts = await ReadAsync(world, 2);
+        var contacts = await WaitForContactsAsync(world, 2);
         Assert.Equal(["North", "South"], contacts.Select(contact => contact.Name).Order());
         Assert.All(contacts, contact => Assert.Equal(before, contact.At));
         Assert.DoesNotContain(contacts, contact => contact.Reader == east);
@@ -26,7 +26,7 @@ public sealed class ContactTests
         await world.SyncAsync(south);
         var later = world.Now;
         await Poll.UntilAsync(
-            async () => (await ReadAsync(world, 2)).Single(contact => contact.Reader == south).At == later,
+            async () => (await WaitForContactsAsync(world, 2)).Single(contact => contact.Reader == south).At == later,
             TestContext.Current.CancellationToken
         );
     }
@@ -35,7 +35,7 @@ public sealed class ContactTests
     /// Advances the clock until the given number of readers have a last contact time. API processes report these times
     /// on a timer.
     /// </summary>
-    private static async Task<ImmutableArray<ReaderContact>> ReadAsync(TallyWorld world, int count)
+    private static async Task<ImmutableArray<ReaderContact>> WaitForContactsAsync(TallyWorld world, int count)
     {
         var directory = world.Cluster.Grains.GetReaderDirectoryGrain(TallyWorld.Campaign);
         var contacts = ImmutableArray<ReaderContact>.Empty;

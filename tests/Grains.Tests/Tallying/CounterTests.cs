@@ -4,7 +4,7 @@ namespace Actors.Grains.Tests.Tallying;
 public sealed class CounterTests
 {
     [Fact]
-    public async Task Counters_OfAnEvening_AreExactAndSurviveARestart()
+    public async Task Counters_AfterManyScans_AreExactAndSurviveARestart()
     {
         await using var world = await TallyWorld.StartAsync();
         await world.CampaignGrain.SetCapacityAsync(3);
@@ -15,24 +15,29 @@ public sealed class CounterTests
             certificates.Add(await world.NewCertificateAsync());
         }
 
-        var mistakenScan = world.Scan(certificates[3]);
-        await world.SyncAsync(north, world.Scan(certificates[0]), world.Scan(certificates[1]), mistakenScan);
-        await world.ScanAsync(south, world.Scan(certificates[0]));
-        await world.ScanAsync(south, world.Scan(certificates[2]));
+        var mistakenScan = world.CreateScan(certificates[3]);
+        await world.SyncAsync(
+            north,
+            world.CreateScan(certificates[0]),
+            world.CreateScan(certificates[1]),
+            mistakenScan
+        );
+        await world.ScanAsync(south, world.CreateScan(certificates[0]));
+        await world.ScanAsync(south, world.CreateScan(certificates[2]));
         Assert.True((await world.CampaignGrain.GetCountersAsync())!.IsFull);
         world.AdvanceSeconds(1);
         await world.ScanAsync(
             north,
-            world.Scan(certificates[3]) with
+            world.CreateScan(certificates[3]) with
             {
                 Type = TallyEventType.Undo,
                 RelatedEventId = mistakenScan.EventId,
             }
         );
-        await world.ScanAsync(south, world.Scan(certificates[0]) with { Type = TallyEventType.Exit });
+        await world.ScanAsync(south, world.CreateScan(certificates[0]) with { Type = TallyEventType.Exit });
         await world.ScanAsync(
             south,
-            world.Scan(Guid.Empty) with
+            world.CreateScan(Guid.Empty) with
             {
                 Type = TallyEventType.Refused,
                 Problem = ScanOutcome.Forged,
@@ -43,7 +48,7 @@ public sealed class CounterTests
         world.AdvanceSeconds(10);
         await world.Cluster.DeactivateAllAsync();
         await AssertCountersAsync("after deactivation");
-        await world.ScanAsync(south, world.Scan(certificates[0]));
+        await world.ScanAsync(south, world.CreateScan(certificates[0]));
         await world.Cluster.RestartAsync(graceful: false);
         Assert.Equal(3, (await world.CampaignGrain.GetCountersAsync())!.Inside);
 
@@ -69,10 +74,10 @@ public sealed class CounterTests
         var (door, other) = (await NewReaderAsync(world, "Nord"), await NewReaderAsync(world, "Sud"));
         var (page, _) = await ConnectedPage.OpenAsync(world, other);
 
-        await world.ScanAsync(door, world.Scan(await world.NewCertificateAsync()));
+        await world.ScanAsync(door, world.CreateScan(await world.NewCertificateAsync()));
         await WaitForInsideCountAsync(world, page, 1);
-        await world.ScanAsync(door, world.Scan(await world.NewCertificateAsync()));
-        await world.ScanAsync(door, world.Scan(await world.NewCertificateAsync()));
+        await world.ScanAsync(door, world.CreateScan(await world.NewCertificateAsync()));
+        await world.ScanAsync(door, world.CreateScan(await world.NewCertificateAsync()));
         await WaitForInsideCountAsync(world, page, 3);
     }
 
@@ -83,11 +88,11 @@ public sealed class CounterTests
         await using var world = await TallyWorld.StartAsync(configure: options => options.Services = faults.Install);
         var door = await NewReaderAsync(world, "Nord");
         var (page, _) = await ConnectedPage.OpenAsync(world, door);
-        await world.ScanAsync(door, world.Scan(await world.NewCertificateAsync()));
+        await world.ScanAsync(door, world.CreateScan(await world.NewCertificateAsync()));
         await WaitForInsideCountAsync(world, page, 1);
 
-        faults.Reads = 3;
-        await world.ScanAsync(door, world.Scan(await world.NewCertificateAsync()));
+        faults.FailingReads = 3;
+        await world.ScanAsync(door, world.CreateScan(await world.NewCertificateAsync()));
 
         await WaitForInsideCountAsync(world, page, 2);
     }
@@ -97,7 +102,7 @@ public sealed class CounterTests
         long last;
         do
         {
-            var push = page.NextAsync<CountersPush>();
+            var push = page.WaitForPushAsync<CountersPush>();
             while (!push.IsCompleted)
             {
                 // Advance the clock to trigger the timer that polls the counters. Do it slowly, or grain calls would
@@ -121,7 +126,7 @@ public sealed class CounterTests
     {
         var id = Guid.NewGuid();
         await world
-            .Reader(id)
+            .GetReaderGrain(id)
             .SaveAsync(
                 new ReaderInfo(
                     TallyWorld.Campaign,

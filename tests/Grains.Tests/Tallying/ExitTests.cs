@@ -4,20 +4,20 @@ namespace Actors.Grains.Tests.Tallying;
 public sealed class ExitTests
 {
     [Fact]
-    public async Task Sync_EntryAfterAnExit_StartsANewStay()
+    public async Task Sync_EntryAfterAnExit_StartsANewVisit()
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, door) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
 
-        Assert.Equal(ScanOutcome.First, await SubmitAsync(world, door, world.Scan(certificate)));
+        Assert.Equal(ScanOutcome.First, await SubmitAsync(world, door, world.CreateScan(certificate)));
         world.AdvanceSeconds(60);
         Assert.Equal(
             ScanOutcome.Left,
-            await SubmitAsync(world, door, world.Scan(certificate) with { Type = TallyEventType.Exit })
+            await SubmitAsync(world, door, world.CreateScan(certificate) with { Type = TallyEventType.Exit })
         );
         world.AdvanceSeconds(60);
         await world.Cluster.DeactivateAllAsync();
-        Assert.Equal(ScanOutcome.First, await SubmitAsync(world, door, world.Scan(certificate)));
+        Assert.Equal(ScanOutcome.First, await SubmitAsync(world, door, world.CreateScan(certificate)));
 
         Assert.Equal(
             [
@@ -34,8 +34,8 @@ public sealed class ExitTests
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, door) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
-        var wrong = world.Scan(certificate);
-        var undo = world.Scan(certificate) with { Type = TallyEventType.Undo, RelatedEventId = wrong.EventId };
+        var wrong = world.CreateScan(certificate);
+        var undo = world.CreateScan(certificate) with { Type = TallyEventType.Undo, RelatedEventId = wrong.EventId };
 
         var results = await world.SyncAsync(door, undo, wrong);
 
@@ -46,7 +46,7 @@ public sealed class ExitTests
         );
         Assert.Equal(ScanOutcome.Undone, await SubmitAsync(world, door, undo));
         world.AdvanceSeconds(1);
-        Assert.Equal(ScanOutcome.First, await SubmitAsync(world, door, world.Scan(certificate)));
+        Assert.Equal(ScanOutcome.First, await SubmitAsync(world, door, world.CreateScan(certificate)));
     }
 
     [Fact]
@@ -58,16 +58,19 @@ public sealed class ExitTests
             await world.NewReaderAsync(),
             await world.NewReaderAsync()
         );
-        var scan = world.Scan(certificate);
+        var scan = world.CreateScan(certificate);
         await world.ScanAsync(north, scan);
         world.AdvanceSeconds(1);
 
-        Assert.Equal(ScanOutcome.Unknown, await SubmitAsync(world, south, Undo(world, certificate, scan.EventId)));
         Assert.Equal(
             ScanOutcome.Unknown,
-            await SubmitAsync(world, north, Undo(world, await world.NewCertificateAsync(), scan.EventId))
+            await SubmitAsync(world, south, CreateUndo(world, certificate, scan.EventId))
         );
-        Assert.Equal(ScanOutcome.Undone, await SubmitAsync(world, north, Undo(world, certificate, scan.EventId)));
+        Assert.Equal(
+            ScanOutcome.Unknown,
+            await SubmitAsync(world, north, CreateUndo(world, await world.NewCertificateAsync(), scan.EventId))
+        );
+        Assert.Equal(ScanOutcome.Undone, await SubmitAsync(world, north, CreateUndo(world, certificate, scan.EventId)));
     }
 
     [Fact]
@@ -75,7 +78,7 @@ public sealed class ExitTests
     {
         await using var world = await TallyWorld.StartAsync();
         var door = await world.NewReaderAsync();
-        var refused = world.Scan(Guid.Empty) with { Type = TallyEventType.Refused, Problem = ScanOutcome.Forged };
+        var refused = world.CreateScan(Guid.Empty) with { Type = TallyEventType.Refused, Problem = ScanOutcome.Forged };
 
         Assert.Equal(ScanOutcome.Forged, await SubmitAsync(world, door, refused));
         Assert.Equal(ScanOutcome.Forged, await SubmitAsync(world, door, refused));
@@ -84,8 +87,8 @@ public sealed class ExitTests
         Assert.Equal((TallyEventType.Refused, ScanOutcome.Forged), (row.Type, row.Outcome));
     }
 
-    private static ScanReport Undo(TallyWorld world, Guid certificate, Guid target) =>
-        world.Scan(certificate) with
+    private static ScanReport CreateUndo(TallyWorld world, Guid certificate, Guid target) =>
+        world.CreateScan(certificate) with
         {
             Type = TallyEventType.Undo,
             RelatedEventId = target,

@@ -13,12 +13,12 @@ public sealed class FaultTests
     {
         await using var world = await StartAsync();
         var (certificate, reader) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
-        var scan = world.Scan(certificate);
+        var scan = world.CreateScan(certificate);
 
-        _faults.Append = true;
+        _faults.FailsAppend = true;
         var answer = await world.ScanAsync(reader, scan);
         Assert.Equal((ScanOutcome.Unconfirmed, null), Summarize(answer));
-        _faults.Append = false;
+        _faults.FailsAppend = false;
 
         Assert.Empty(await world.ReadLogAsync());
         Assert.Equal((ScanOutcome.First, scan.EventId), Summarize(await world.ScanAsync(reader, scan)));
@@ -33,22 +33,22 @@ public sealed class FaultTests
             await world.NewReaderAsync("North"),
             await world.NewReaderAsync("South")
         );
-        var scan = world.Scan(certificate);
-        _faults.LostAppends = true;
+        var scan = world.CreateScan(certificate);
+        _faults.LosesAppendResponses = true;
         Assert.Equal(ScanOutcome.Unconfirmed, (await world.ScanAsync(north, scan)).Outcome);
-        _faults.LostAppends = false;
+        _faults.LosesAppendResponses = false;
         world.AdvanceSeconds(1);
 
         Assert.Equal(
             (ScanOutcome.Duplicate, scan.EventId),
-            Summarize(await world.ScanAsync(south, world.Scan(certificate)))
+            Summarize(await world.ScanAsync(south, world.CreateScan(certificate)))
         );
         Assert.Equal((ScanOutcome.First, scan.EventId), Summarize(await world.ScanAsync(north, scan)));
         Assert.Equal(2, (await world.ReadLogAsync()).Count);
     }
 
     [Fact]
-    public async Task Sync_ReorderWithLostResponse_IsLoggedOnce()
+    public async Task Sync_EarlierScanRetriedAfterALostResponse_IsLoggedOnce()
     {
         await using var world = await StartAsync();
         var (certificate, online, offline) = (
@@ -56,13 +56,13 @@ public sealed class FaultTests
             await world.NewReaderAsync("Online"),
             await world.NewReaderAsync("Offline")
         );
-        var early = world.Scan(certificate);
+        var early = world.CreateScan(certificate);
         world.AdvanceSeconds(60);
-        var late = world.Scan(certificate);
+        var late = world.CreateScan(certificate);
         await world.ScanAsync(online, late);
-        _faults.LostAppends = true;
+        _faults.LosesAppendResponses = true;
         await world.ScanAsync(offline, early);
-        _faults.LostAppends = false;
+        _faults.LosesAppendResponses = false;
         await world.Cluster.RestartAsync(graceful: false);
 
         Assert.Equal((ScanOutcome.Duplicate, early.EventId), Summarize(await world.ScanAsync(offline, early)));
@@ -77,9 +77,14 @@ public sealed class FaultTests
         await using var world = await StartAsync();
         var reader = await world.NewReaderAsync();
         var (good, bad) = (await world.NewCertificateAsync(), Guid.NewGuid());
-        _faults.Certificate = bad;
+        _faults.UnreadableCertificate = bad;
 
-        var answers = await world.SyncAsync(reader, world.Scan(good), world.Scan(bad), world.Scan(Guid.NewGuid()));
+        var answers = await world.SyncAsync(
+            reader,
+            world.CreateScan(good),
+            world.CreateScan(bad),
+            world.CreateScan(Guid.NewGuid())
+        );
 
         Assert.Equal(
             [ScanOutcome.First, ScanOutcome.Unconfirmed, ScanOutcome.Unknown],
@@ -92,11 +97,11 @@ public sealed class FaultTests
     {
         await using var world = await StartAsync();
         var (reader, bad) = (await world.NewReaderAsync(), Guid.NewGuid());
-        var scan = world.Scan(bad);
+        var scan = world.CreateScan(bad);
         world.AdvanceSeconds(60);
-        _faults.Certificate = bad;
-        await world.SyncAsync(reader, scan, world.Scan(Guid.NewGuid()));
-        _faults.Certificate = null;
+        _faults.UnreadableCertificate = bad;
+        await world.SyncAsync(reader, scan, world.CreateScan(Guid.NewGuid()));
+        _faults.UnreadableCertificate = null;
         world.AdvanceSeconds(60);
 
         await world.ScanAsync(reader, scan);
@@ -109,12 +114,12 @@ public sealed class FaultTests
     {
         await using var world = await StartAsync();
         var reader = await world.NewReaderAsync("Before");
-        _faults.State = "reader";
+        _faults.FailingState = "reader";
         var command = new ReaderInfo(TallyWorld.Campaign, "After", [], Tally: true, OfflineRoster: false, null, null);
-        await Assert.ThrowsAnyAsync<Exception>(() => world.Reader(reader).SaveAsync(command));
-        _faults.State = null;
+        await Assert.ThrowsAnyAsync<Exception>(() => world.GetReaderGrain(reader).SaveAsync(command));
+        _faults.FailingState = null;
 
-        Assert.Equal("Before", (await world.Reader(reader).GetAsync())!.Name);
+        Assert.Equal("Before", (await world.GetReaderGrain(reader).GetAsync())!.Name);
     }
 
     [Fact]
@@ -122,13 +127,13 @@ public sealed class FaultTests
     {
         await using var world = await StartAsync();
         var lost = await world.NewCertificateAsync();
-        await world.ScanAsync(await world.NewReaderAsync(), world.Scan(lost));
+        await world.ScanAsync(await world.NewReaderAsync(), world.CreateScan(lost));
         var secret = new CertificateSecret((await world.CampaignGrain.GetSecretAsync())!.Value);
         var attendee = world.Cluster.Grains.GetAttendeeGrain(lost);
-        _faults.Append = true;
+        _faults.FailsAppend = true;
         await Assert.ThrowsAnyAsync<Exception>(() => attendee.ReplaceAsync(TallyWorld.Campaign));
-        _faults.Append = false;
-        Assert.True((await world.Certificate(lost).GetAsync())!.Revoked);
+        _faults.FailsAppend = false;
+        Assert.True((await world.GetCertificateGrain(lost).GetAsync())!.Revoked);
         await world.Cluster.DeactivateAllAsync();
 
         await world.Cluster.AdvanceUntilAsync(
@@ -160,7 +165,7 @@ public sealed class FaultTests
     }
 
     [Fact]
-    public async Task EndReader_FailsBeforeTheListIsWritten_IsListedAfterTheNextActivation()
+    public async Task EndReader_InterruptedBeforeUpdatingTheReaderList_UpdatesItOnTheNextActivation()
     {
         await using var world = await StartAsync();
         var reader = await world.NewReaderAsync();
@@ -169,7 +174,7 @@ public sealed class FaultTests
         _faults.LostWriteResponses = null;
         await world.Cluster.DeactivateAllAsync();
 
-        await world.Reader(reader).GetAsync();
+        await world.GetReaderGrain(reader).GetAsync();
 
         var listed = await world
             .Cluster.Services.GetRequiredService<CampaignStore>()
@@ -182,14 +187,14 @@ public sealed class FaultTests
     {
         await using var world = await StartAsync();
         var (certificate, door) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
-        var scan = world.Scan(certificate);
+        var scan = world.CreateScan(certificate);
         await world.ScanAsync(door, scan);
         world.AdvanceSeconds(1);
-        var undo = world.Scan(certificate) with { Type = TallyEventType.Undo, RelatedEventId = scan.EventId };
+        var undo = world.CreateScan(certificate) with { Type = TallyEventType.Undo, RelatedEventId = scan.EventId };
 
-        _faults.Find = true;
+        _faults.FailsFind = true;
         Assert.Equal(ScanOutcome.Unconfirmed, (await world.ScanAsync(door, undo)).Outcome);
-        _faults.Find = false;
+        _faults.FailsFind = false;
         Assert.Equal(ScanOutcome.Undone, (await world.ScanAsync(door, undo)).Outcome);
     }
 
@@ -205,7 +210,7 @@ public sealed class FaultTests
         for (var history = 0; history < 30; history++)
         {
             var id = await one.NewCertificateAsync();
-            var definition = await one.Certificate(id).GetAsync();
+            var definition = await one.GetCertificateGrain(id).GetAsync();
             var (visit, reader, previousScans) = (new VisitState(), Guid.NewGuid(), new List<Scan>());
             for (var i = 0; i < 12; i++)
             {
@@ -216,13 +221,13 @@ public sealed class FaultTests
                 var known = previousScans.Contains(scan);
                 var expected = VisitRules.Decide(definition, visit, scan);
                 var world = random.Next(2) == 0 ? one : two;
-                var answer = (await world.Certificate(id).ScanAsync(scan)).Decision;
+                var answer = (await world.GetCertificateGrain(id).ScanAsync(scan)).Decision;
                 if (known)
                 {
                     continue;
                 }
 
-                Assert.Equal(expected.Answer, answer);
+                Assert.Equal(expected.Result, answer);
                 visit = expected.Next ?? visit;
                 previousScans.Add(scan);
             }

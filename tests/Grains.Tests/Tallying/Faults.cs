@@ -3,25 +3,25 @@ using System.Collections.Concurrent;
 namespace Actors.Grains.Tests.Tallying;
 
 /// <summary>Injects failures into the tally log, the certificate store and grain state storage.</summary>
-internal sealed class Faults : WatchedStorage
+internal sealed class Faults : StorageInterceptor
 {
     /// <summary>Whether appending to the log fails.</summary>
-    public bool Append { get; set; }
+    public bool FailsAppend { get; set; }
 
     /// <summary>Whether an append is committed but then reported as failed.</summary>
-    public bool LostAppends { get; set; }
+    public bool LosesAppendResponses { get; set; }
 
     /// <summary>The number of upcoming log reads that fail.</summary>
-    public int Reads { get; set; }
+    public int FailingReads { get; set; }
 
     /// <summary>Whether looking up an event fails.</summary>
-    public bool Find { get; set; }
+    public bool FailsFind { get; set; }
 
     /// <summary>The ID of a certificate whose reads fail.</summary>
-    public Guid? Certificate { get; set; }
+    public Guid? UnreadableCertificate { get; set; }
 
     /// <summary>The name of a grain state whose reads and writes fail.</summary>
-    public string? State { get; set; }
+    public string? FailingState { get; set; }
 
     /// <summary>The name of a grain state whose writes are committed but then reported as failed.</summary>
     public string? LostWriteResponses { get; set; }
@@ -32,18 +32,18 @@ internal sealed class Faults : WatchedStorage
     /// <summary>Wraps the registered stores with the fault-injecting ones.</summary>
     public new void Install(IServiceCollection services)
     {
-        services.AddSingleton<ITallyLog>(new FaultyLog(Last<ITallyLog>(services), this));
+        services.AddSingleton<ITallyLog>(new FaultyLog(GetRegistered<ITallyLog>(services), this));
         services.AddSingleton<CertificateStore>(provider =>
             ActivatorUtilities.CreateInstance<FaultyCertificates>(provider, this)
         );
         base.Install(services);
     }
 
-    protected override void Before(string state, bool writes) => ThrowIf(state == State);
+    protected override void BeforeAccess(string state, bool writes) => ThrowIf(state == FailingState);
 
-    protected override void After(string state) => ThrowIf(state == LostWriteResponses);
+    protected override void AfterWrite(string state) => ThrowIf(state == LostWriteResponses);
 
-    private static T Last<T>(IServiceCollection services) =>
+    private static T GetRegistered<T>(IServiceCollection services) =>
         (T)services.Last(service => service.ServiceType == typeof(T)).ImplementationInstance!;
 
     private static void ThrowIf(bool fails)
@@ -58,15 +58,15 @@ internal sealed class Faults : WatchedStorage
     {
         public async Task<long?> AppendAsync(TallyRow row)
         {
-            ThrowIf(faults.Append);
+            ThrowIf(faults.FailsAppend);
             var position = await log.AppendAsync(row);
-            ThrowIf(faults.LostAppends);
+            ThrowIf(faults.LosesAppendResponses);
             return position;
         }
 
         public Task<TallyRow?> FindAsync(Guid eventId)
         {
-            ThrowIf(faults.Find);
+            ThrowIf(faults.FailsFind);
             return log.FindAsync(eventId);
         }
 
@@ -76,10 +76,10 @@ internal sealed class Faults : WatchedStorage
 
         public Task<EventPage> ReadAsync(string campaign, long after, int limit, CancellationToken cancellationToken)
         {
-            var fails = faults.Reads > 0;
+            var fails = faults.FailingReads > 0;
             if (fails)
             {
-                faults.Reads--;
+                faults.FailingReads--;
             }
 
             ThrowIf(fails);
@@ -94,10 +94,11 @@ internal sealed class Faults : WatchedStorage
             Guid? certificate = null
         ) => log.ReadConflictsAsync(campaign, after, limit, lateAfter, certificate);
 
-        public Task<long> FindStartAsync(string campaign, long after, int newest) =>
-            log.FindStartAsync(campaign, after, newest);
+        public Task<long> FindCursorBeforeNewestAsync(string campaign, long after, int newest) =>
+            log.FindCursorBeforeNewestAsync(campaign, after, newest);
 
-        public Task<long> FindEndAsync(CancellationToken cancellationToken) => log.FindEndAsync(cancellationToken);
+        public Task<long> GetLastPositionAsync(CancellationToken cancellationToken) =>
+            log.GetLastPositionAsync(cancellationToken);
 
         public Task<long> DeleteBeforeAsync(DateTimeOffset before, CancellationToken cancellationToken)
         {
@@ -111,7 +112,7 @@ internal sealed class Faults : WatchedStorage
     {
         public override Task<StoredCertificate> FindAsync(Guid certificate)
         {
-            ThrowIf(certificate == faults.Certificate);
+            ThrowIf(certificate == faults.UnreadableCertificate);
             return base.FindAsync(certificate);
         }
     }

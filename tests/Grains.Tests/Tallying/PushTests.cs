@@ -13,11 +13,11 @@ public sealed class PushTests
             await world.NewReaderAsync("South")
         );
         var (page, _) = await ConnectedPage.OpenAsync(world, south);
-        var scan = world.Scan(certificate);
+        var scan = world.CreateScan(certificate);
 
         await world.ScanAsync(north, scan);
 
-        var tallied = Assert.Single((await page.NextAsync<EventsPush>()).Events);
+        var tallied = Assert.Single((await page.WaitForPushAsync<EventsPush>()).Events);
         Assert.Equal((scan.EventId, north, ScanOutcome.First), (tallied.EventId, tallied.ReaderId, tallied.Outcome));
     }
 
@@ -50,26 +50,26 @@ public sealed class PushTests
         var arrived = new List<TallyEvent>();
         while (arrived.Count < Readers * Rounds)
         {
-            arrived.AddRange((await page.NextAsync<EventsPush>()).Events);
+            arrived.AddRange((await page.WaitForPushAsync<EventsPush>()).Events);
         }
 
         Assert.Equal(await world.ReadLogAsync(), arrived.OrderBy(tallied => tallied.Position));
     }
 
     [Fact]
-    public async Task Push_TooManyEvents_SetsMoreInsteadOfSendingThem()
+    public async Task Push_WithTooManyEvents_SendsOnlyTheMoreFlag()
     {
         await using var world = await TallyWorld.StartAsync();
         var (north, south) = (await world.NewReaderAsync("North"), await world.NewReaderAsync("South"));
         var (page, _) = await ConnectedPage.OpenAsync(world, south);
 
-        await world.SyncAsync(north, [.. Enumerable.Range(0, 1_000).Select(_ => world.Scan(Guid.NewGuid()))]);
+        await world.SyncAsync(north, [.. Enumerable.Range(0, 1_000).Select(_ => world.CreateScan(Guid.NewGuid()))]);
 
-        var pushed = await page.NextAsync<EventsPush>();
+        var pushed = await page.WaitForPushAsync<EventsPush>();
         Assert.Equal((0, true), (pushed.Events.Length, pushed.More));
-        var scan = world.Scan(Guid.NewGuid());
+        var scan = world.CreateScan(Guid.NewGuid());
         await world.ScanAsync(north, scan);
-        Assert.Equal(scan.EventId, Assert.Single((await page.NextAsync<EventsPush>()).Events).EventId);
+        Assert.Equal(scan.EventId, Assert.Single((await page.WaitForPushAsync<EventsPush>()).Events).EventId);
     }
 
     [Fact]
@@ -79,12 +79,12 @@ public sealed class PushTests
         var (north, south) = (await world.NewReaderAsync("North"), await world.NewReaderAsync("South"));
         var (gone, reference) = await ConnectedPage.OpenAsync(world, south);
         var (page, _) = await ConnectedPage.OpenAsync(world, south);
-        await world.Reader(south).UnwatchAsync(reference);
+        await world.GetReaderGrain(south).UnwatchAsync(reference);
 
-        await world.ScanAsync(north, world.Scan(Guid.NewGuid()));
+        await world.ScanAsync(north, world.CreateScan(Guid.NewGuid()));
 
-        await page.NextAsync<EventsPush>();
-        Assert.False(gone.Has<EventsPush>());
+        await page.WaitForPushAsync<EventsPush>();
+        Assert.False(gone.HasReceived<EventsPush>());
     }
 
     [Fact]
@@ -97,15 +97,15 @@ public sealed class PushTests
         world.AdvanceSeconds(5);
 
         await world
-            .Reader(reader)
+            .GetReaderGrain(reader)
             .SaveAsync(
                 new ReaderInfo(TallyWorld.Campaign, "Renamed", [], Tally: true, OfflineRoster: false, null, null)
             );
-        await page.NextAsync<ConfigurationPush>();
+        await page.WaitForPushAsync<ConfigurationPush>();
         await world.CampaignGrain.RotateKeyAsync();
-        await page.NextAsync<ConfigurationPush>();
-        await world.Certificate(certificate).RevokeAsync(TallyWorld.Campaign);
-        await page.NextAsync<ConfigurationPush>();
+        await page.WaitForPushAsync<ConfigurationPush>();
+        await world.GetCertificateGrain(certificate).RevokeAsync(TallyWorld.Campaign);
+        await page.WaitForPushAsync<ConfigurationPush>();
     }
 
     [Fact]
@@ -122,12 +122,12 @@ public sealed class PushTests
         world.AdvanceSeconds(5);
         foreach (var reader in readers)
         {
-            await world.ScanAsync(reader, world.Scan(Guid.NewGuid()));
+            await world.ScanAsync(reader, world.CreateScan(Guid.NewGuid()));
         }
 
         var log = (await world.ReadLogAsync()).Select(tallied => tallied.EventId).ToHashSet();
         Assert.Equal(readers.Count, log.Count);
-        faults.Reads = int.MaxValue;
+        faults.FailingReads = int.MaxValue;
         foreach (var reader in readers)
         {
             await world.Cluster.AdvanceUntilAsync(
@@ -135,11 +135,11 @@ public sealed class PushTests
                 TimeSpan.FromSeconds(1),
                 TestContext.Current.CancellationToken
             );
-            Assert.False((await world.ReadAsync(reader, 0, 1_000)).More);
+            Assert.False((await world.ReadEventsAsync(reader, 0, 1_000)).More);
         }
 
         async Task<bool> ListsAllAsync(Guid reader) =>
-            log.SetEquals((await world.ReadAsync(reader, 0, 1_000)).Events.Select(tallied => tallied.EventId));
+            log.SetEquals((await world.ReadEventsAsync(reader, 0, 1_000)).Events.Select(tallied => tallied.EventId));
     }
 
     [Fact]
@@ -148,12 +148,12 @@ public sealed class PushTests
         var faults = new Faults();
         await using var world = await TallyWorld.StartAsync(configure: options => options.Services = faults.Install);
         var reader = await world.NewReaderAsync();
-        await world.ScanAsync(reader, world.Scan(Guid.NewGuid()));
-        Assert.False((await world.ReadAsync(reader, 0, 500)).HasGap);
-        faults.Reads = int.MaxValue;
+        await world.ScanAsync(reader, world.CreateScan(Guid.NewGuid()));
+        Assert.False((await world.ReadEventsAsync(reader, 0, 500)).HasGap);
+        faults.FailingReads = int.MaxValue;
         await world.Cluster.RestartAsync();
 
-        var page = await world.ReadAsync(reader, 0, 500);
+        var page = await world.ReadEventsAsync(reader, 0, 500);
 
         Assert.Equal((0, false, true), (page.Events.Length, page.More, page.HasGap));
     }
@@ -164,7 +164,7 @@ public sealed class PushTests
         var faults = new Faults();
         await using var world = await TallyWorld.StartAsync(configure: options => options.Services = faults.Install);
         var reader = await world.NewReaderAsync();
-        await world.SyncAsync(reader, [.. Enumerable.Range(0, 10).Select(_ => world.Scan(Guid.NewGuid()))]);
+        await world.SyncAsync(reader, [.. Enumerable.Range(0, 10).Select(_ => world.CreateScan(Guid.NewGuid()))]);
         var log = (await world.ReadLogAsync()).Select(tallied => tallied.EventId).ToList();
 
         var known = new List<Guid>();
@@ -176,14 +176,14 @@ public sealed class PushTests
         async Task<bool> ListsAllAsync()
         {
             // Make the scan log readable and advance the clock, so that the periodic poll of the log succeeds.
-            faults.Reads = 0;
+            faults.FailingReads = 0;
             world.AdvanceSeconds(5);
             await world.ReadLogAsync();
 
-            faults.Reads = int.MaxValue;
+            faults.FailingReads = int.MaxValue;
             known.Clear();
-            var page = await world.ReadAsync(reader, 0, 4);
-            for (; page.More; page = await world.ReadAsync(reader, page.Cursor, 4))
+            var page = await world.ReadEventsAsync(reader, 0, 4);
+            for (; page.More; page = await world.ReadEventsAsync(reader, page.Cursor, 4))
             {
                 known.AddRange(page.Events.Select(tallied => tallied.EventId));
             }

@@ -10,15 +10,15 @@ public sealed class ReaderTests
         var notTallying = await world.NewReaderAsync(tally: false);
         var expired = await world.NewReaderAsync(end: world.Now);
         var early = await world.NewReaderAsync(start: world.Now.AddSeconds(1));
-        var command = new SyncScans([world.Scan(Guid.NewGuid())], ReaderNow: null);
+        var command = new SyncScans([world.CreateScan(Guid.NewGuid())], ReaderNow: null);
 
-        Assert.Equal(ReaderStatus.Unknown, (await world.Reader(Guid.NewGuid()).SyncAsync(command)).Status);
-        Assert.Equal(ReaderStatus.NotTallying, (await world.Reader(notTallying).SyncAsync(command)).Status);
-        Assert.Equal(ReaderStatus.Expired, (await world.Reader(expired).SyncAsync(command)).Status);
-        Assert.Equal(ReaderStatus.Early, (await world.Reader(early).SyncAsync(command)).Status);
+        Assert.Equal(ReaderStatus.Unknown, (await world.GetReaderGrain(Guid.NewGuid()).SyncAsync(command)).Status);
+        Assert.Equal(ReaderStatus.NotTallying, (await world.GetReaderGrain(notTallying).SyncAsync(command)).Status);
+        Assert.Equal(ReaderStatus.Expired, (await world.GetReaderGrain(expired).SyncAsync(command)).Status);
+        Assert.Equal(ReaderStatus.Early, (await world.GetReaderGrain(early).SyncAsync(command)).Status);
         Assert.Empty(await world.ReadLogAsync());
         world.AdvanceSeconds(1);
-        Assert.Equal(ReaderStatus.Usable, (await world.Reader(early).SyncAsync(command)).Status);
+        Assert.Equal(ReaderStatus.Usable, (await world.GetReaderGrain(early).SyncAsync(command)).Status);
     }
 
     [Fact]
@@ -29,12 +29,12 @@ public sealed class ReaderTests
         var reader = await world.NewReaderAsync();
         var command = new ReaderInfo("other", "Mine now", [], Tally: true, OfflineRoster: true, null, null);
 
-        Assert.Equal(SaveReaderStatus.OtherCampaign, await world.Reader(reader).SaveAsync(command));
+        Assert.Equal(SaveReaderStatus.OtherCampaign, await world.GetReaderGrain(reader).SaveAsync(command));
         Assert.Equal(
             SaveReaderStatus.UnknownCampaign,
-            await world.Reader(Guid.NewGuid()).SaveAsync(command with { Campaign = "none" })
+            await world.GetReaderGrain(Guid.NewGuid()).SaveAsync(command with { Campaign = "none" })
         );
-        Assert.Equal("Gate", (await world.Reader(reader).GetAsync())!.Name);
+        Assert.Equal("Gate", (await world.GetReaderGrain(reader).GetAsync())!.Name);
     }
 
     [Fact]
@@ -46,7 +46,7 @@ public sealed class ReaderTests
         var behind = TimeSpan.FromDays(-400);
         var scannedAt = world.Now.AddSeconds(-30);
 
-        await world.SyncAsync(reader, world.Now + behind, world.Scan(certificate, scannedAt + behind));
+        await world.SyncAsync(reader, world.Now + behind, world.CreateScan(certificate, scannedAt + behind));
 
         var logged = Assert.Single(await world.ReadLogAsync());
         Assert.Equal(
@@ -61,7 +61,7 @@ public sealed class ReaderTests
         await using var world = await TallyWorld.StartAsync();
         var (certificate, reader) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
 
-        await world.ScanAsync(reader, world.Scan(certificate, DateTimeOffset.MaxValue));
+        await world.ScanAsync(reader, world.CreateScan(certificate, DateTimeOffset.MaxValue));
 
         Assert.Equal(world.Now, Assert.Single(await world.ReadLogAsync()).Time);
     }
@@ -75,14 +75,14 @@ public sealed class ReaderTests
             await world.NewReaderAsync("Honest"),
             await world.NewReaderAsync("Liar")
         );
-        var first = world.Scan(certificate);
+        var first = world.CreateScan(certificate);
         await world.ScanAsync(honest, first);
         world.AdvanceSeconds(1);
-        await world.ScanAsync(liar, world.Scan(Guid.NewGuid()));
+        await world.ScanAsync(liar, world.CreateScan(Guid.NewGuid()));
         var lastSync = world.Now;
         world.AdvanceSeconds(10);
 
-        var answer = await world.ScanAsync(liar, world.Scan(certificate, world.Now.AddYears(-10)));
+        var answer = await world.ScanAsync(liar, world.CreateScan(certificate, world.Now.AddYears(-10)));
 
         Assert.Equal((ScanOutcome.Duplicate, first.EventId), (answer.Outcome, answer.First!.EventId));
         Assert.Equal(lastSync, (await world.ReadLogAsync())[^1].Time);
@@ -93,14 +93,14 @@ public sealed class ReaderTests
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, liar) = (await world.NewCertificateAsync(), await world.NewReaderAsync("Liar"));
-        await world.ScanAsync(liar, world.Scan(Guid.NewGuid()));
+        await world.ScanAsync(liar, world.CreateScan(Guid.NewGuid()));
         world.AdvanceSeconds(10);
-        await world.ScanAsync(liar, world.Scan(Guid.NewGuid()));
+        await world.ScanAsync(liar, world.CreateScan(Guid.NewGuid()));
         var lastSync = world.Now;
         world.AdvanceSeconds(10);
         await world.Cluster.RestartAsync();
 
-        await world.ScanAsync(liar, world.Scan(certificate, DateTimeOffset.UnixEpoch));
+        await world.ScanAsync(liar, world.CreateScan(certificate, DateTimeOffset.UnixEpoch));
 
         Assert.Equal(lastSync, (await world.ReadLogAsync())[^1].Time);
     }
@@ -113,21 +113,21 @@ public sealed class ReaderTests
         var scannedAt = world.Now;
         world.AdvanceSeconds(600);
         await world
-            .Reader(reader)
-            .SyncAsync(new SyncScans([world.Scan(Guid.NewGuid(), scannedAt)], ReaderNow: null, More: true));
+            .GetReaderGrain(reader)
+            .SyncAsync(new SyncScans([world.CreateScan(Guid.NewGuid(), scannedAt)], ReaderNow: null, More: true));
         world.AdvanceSeconds(5);
 
-        await world.ScanAsync(reader, world.Scan(certificate, scannedAt));
+        await world.ScanAsync(reader, world.CreateScan(certificate, scannedAt));
 
         Assert.Equal([scannedAt, scannedAt], (await world.ReadLogAsync()).Select(e => e.Time));
     }
 
     [Fact]
-    public async Task Sync_EventTwiceInOneCall_IsOneRow()
+    public async Task Sync_SameEventTwiceInOneCall_IsLoggedOnce()
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, reader) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
-        var scan = world.Scan(certificate);
+        var scan = world.CreateScan(certificate);
 
         var answers = await world.SyncAsync(reader, scan, scan);
 
@@ -141,7 +141,7 @@ public sealed class ReaderTests
         await using var world = await TallyWorld.StartAsync();
         var (certificate, reader) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
         world.AdvanceSeconds(10);
-        var (later, earlier) = (world.Scan(certificate), world.Scan(certificate, world.Now.AddSeconds(-5)));
+        var (later, earlier) = (world.CreateScan(certificate), world.CreateScan(certificate, world.Now.AddSeconds(-5)));
 
         var answers = await world.SyncAsync(reader, later, earlier);
 
@@ -171,19 +171,19 @@ public sealed class ReaderTests
     {
         await using var world = await TallyWorld.StartAsync();
         var (north, south) = (await world.NewReaderAsync("North"), await world.NewReaderAsync("South"));
-        await world.ScanAsync(north, world.Scan(Guid.NewGuid()));
+        await world.ScanAsync(north, world.CreateScan(Guid.NewGuid()));
         world.Advance(TimeSpan.FromHours(23));
-        var recent = world.Scan(Guid.NewGuid());
+        var recent = world.CreateScan(Guid.NewGuid());
         await world.ScanAsync(north, recent);
         world.Advance(TimeSpan.FromHours(2));
         var cancellation = TestContext.Current.CancellationToken;
 
-        var page = await world.ReadAsync(south, 0, 500);
+        var page = await world.ReadEventsAsync(south, 0, 500);
 
         Assert.Equal(recent.EventId, Assert.Single(page.Events).EventId);
-        Assert.Empty((await world.ReadAsync(south, page.Cursor, 500)).Events);
-        Assert.Equal(2, (await world.ReadAsync(south, 1, 500)).Events.Length);
-        Assert.Single((await world.ReadAsync(south, long.MaxValue, 500)).Events);
-        Assert.True((await world.ReadAsync(south, 1, 1)).More);
+        Assert.Empty((await world.ReadEventsAsync(south, page.Cursor, 500)).Events);
+        Assert.Equal(2, (await world.ReadEventsAsync(south, 1, 500)).Events.Length);
+        Assert.Single((await world.ReadEventsAsync(south, long.MaxValue, 500)).Events);
+        Assert.True((await world.ReadEventsAsync(south, 1, 1)).More);
     }
 }

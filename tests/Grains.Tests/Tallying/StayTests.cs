@@ -14,12 +14,12 @@ public sealed class StayTests
             await world.NewReaderAsync("North"),
             await world.NewReaderAsync("South")
         );
-        var first = world.Scan(certificate);
+        var first = world.CreateScan(certificate);
 
         Assert.Equal(ScanOutcome.First, (await world.ScanAsync(north, first)).Outcome);
         var seenAt = world.Now;
         world.AdvanceSeconds(60);
-        var second = await world.ScanAsync(south, world.Scan(certificate));
+        var second = await world.ScanAsync(south, world.CreateScan(certificate));
 
         Assert.Equal(ScanOutcome.Duplicate, second.Outcome);
         Assert.Equal(new FirstScan(first.EventId, north, "North", seenAt), second.First);
@@ -34,7 +34,7 @@ public sealed class StayTests
             await world.NewReaderAsync("North"),
             await world.NewReaderAsync("South")
         );
-        var (first, second) = (world.Scan(certificate), world.Scan(certificate, world.Now.AddSeconds(1)));
+        var (first, second) = (world.CreateScan(certificate), world.CreateScan(certificate, world.Now.AddSeconds(1)));
         world.AdvanceSeconds(2);
         var results = (North: await world.ScanAsync(north, first), South: await world.ScanAsync(south, second));
 
@@ -63,7 +63,7 @@ public sealed class StayTests
             await world.NewReaderAsync("North"),
             await world.NewReaderAsync("South")
         );
-        var scan = world.Scan(certificate);
+        var scan = world.CreateScan(certificate);
         await world.ScanAsync(north, scan);
 
         Assert.Equal(ScanOutcome.First, (await world.ScanAsync(south, scan)).Outcome);
@@ -79,9 +79,9 @@ public sealed class StayTests
             await world.NewReaderAsync("Online"),
             await world.NewReaderAsync("Offline")
         );
-        var early = world.Scan(certificate);
+        var early = world.CreateScan(certificate);
         world.AdvanceSeconds(60);
-        var late = world.Scan(certificate);
+        var late = world.CreateScan(certificate);
         await world.ScanAsync(online, late);
         world.AdvanceSeconds(600);
         var (pageOnline, _) = await ConnectedPage.OpenAsync(world, online);
@@ -96,8 +96,14 @@ public sealed class StayTests
             certificate,
             new FirstScan(early.EventId, offline, "Offline", early.ReaderTime)
         );
-        Assert.Equal(conflict, (await pageOnline.NextAsync<ConflictPush>()).Conflict);
-        Assert.Equal(conflict with { EventId = early.EventId }, (await pageOffline.NextAsync<ConflictPush>()).Conflict);
+        Assert.Equal(conflict, (await pageOnline.WaitForPushAsync<ConflictPush>()).Conflict);
+        Assert.Equal(
+            conflict with
+            {
+                EventId = early.EventId,
+            },
+            (await pageOffline.WaitForPushAsync<ConflictPush>()).Conflict
+        );
 
         var log = await world.ReadLogAsync();
         Assert.Equal([late.EventId, early.EventId, log[2].EventId], log.Select(e => e.EventId));
@@ -110,7 +116,7 @@ public sealed class StayTests
         // Resending a scan returns its original outcome, but new scans report the offline scan as the first.
         Assert.Equal(ScanOutcome.First, (await world.ScanAsync(online, late)).Outcome);
         Assert.Equal(result, await world.ScanAsync(offline, early));
-        Assert.Equal(early.EventId, (await world.ScanAsync(online, world.Scan(certificate))).First!.EventId);
+        Assert.Equal(early.EventId, (await world.ScanAsync(online, world.CreateScan(certificate))).First!.EventId);
         Assert.Equal(4, (await world.ReadLogAsync()).Count);
     }
 
@@ -125,10 +131,10 @@ public sealed class StayTests
             await world.NewReaderAsync("Online"),
             await world.NewReaderAsync("Offline")
         );
-        var first = world.Scan(certificate);
+        var first = world.CreateScan(certificate);
         await world.ScanAsync(online, first);
         world.AdvanceSeconds(60);
-        var later = world.Scan(certificate) with { Offline = isMarkedOffline };
+        var later = world.CreateScan(certificate) with { Offline = isMarkedOffline };
         world.AdvanceSeconds(seconds);
         var (pageOnline, _) = await ConnectedPage.OpenAsync(world, online);
         var (pageOffline, _) = await ConnectedPage.OpenAsync(world, offline);
@@ -136,8 +142,11 @@ public sealed class StayTests
         var result = await world.ScanAsync(offline, later);
 
         Assert.Equal((ScanOutcome.Duplicate, first.EventId), (result.Outcome, result.First!.EventId));
-        Assert.Equal((first.EventId, first.EventId), Ids((await pageOnline.NextAsync<ConflictPush>()).Conflict));
-        Assert.Equal((later.EventId, first.EventId), Ids((await pageOffline.NextAsync<ConflictPush>()).Conflict));
+        Assert.Equal((first.EventId, first.EventId), Ids((await pageOnline.WaitForPushAsync<ConflictPush>()).Conflict));
+        Assert.Equal(
+            (later.EventId, first.EventId),
+            Ids((await pageOffline.WaitForPushAsync<ConflictPush>()).Conflict)
+        );
         Assert.Equal(2, (await world.ReadLogAsync()).Count);
 
         static (Guid, Guid) Ids(ScanConflict conflict) => (conflict.EventId, conflict.First.EventId);
@@ -158,8 +167,11 @@ public sealed class StayTests
         var large = Guid.Parse("01000000-0000-4000-8000-0100000000fe");
         var at = world.Now;
 
-        await world.ScanAsync(north, world.Scan(certificate, at, newcomerIsSmaller ? large : small));
-        var newcomer = await world.ScanAsync(south, world.Scan(certificate, at, newcomerIsSmaller ? small : large));
+        await world.ScanAsync(north, world.CreateScan(certificate, at, newcomerIsSmaller ? large : small));
+        var newcomer = await world.ScanAsync(
+            south,
+            world.CreateScan(certificate, at, newcomerIsSmaller ? small : large)
+        );
 
         Assert.Equal((ScanOutcome.Duplicate, small), (newcomer.Outcome, newcomer.First!.EventId));
         Assert.Equal(newcomerIsSmaller ? 3 : 2, (await world.ReadLogAsync()).Count);
@@ -176,7 +188,9 @@ public sealed class StayTests
             readers.Add(await world.NewReaderAsync($"Gate {i}"));
         }
 
-        var results = await Task.WhenAll(readers.Select(reader => world.ScanAsync(reader, world.Scan(certificate))));
+        var results = await Task.WhenAll(
+            readers.Select(reader => world.ScanAsync(reader, world.CreateScan(certificate)))
+        );
 
         Assert.Single(results, result => result.Outcome == ScanOutcome.First);
         Assert.Equal(19, results.Count(result => result.Outcome == ScanOutcome.Duplicate));
@@ -190,7 +204,7 @@ public sealed class StayTests
         await world.Cluster.Grains.GetCampaignGrain("other").SaveAsync("Other");
         var reader = await world.NewReaderAsync();
         var revoked = await world.NewCertificateAsync();
-        await world.Certificate(revoked).RevokeAsync(TallyWorld.Campaign);
+        await world.GetCertificateGrain(revoked).RevokeAsync(TallyWorld.Campaign);
         var scans = new (Guid Certificate, ScanOutcome Outcome)[]
         {
             (Guid.NewGuid(), ScanOutcome.Unknown),
@@ -199,7 +213,7 @@ public sealed class StayTests
             (await world.NewCertificateAsync(start: world.Now.AddSeconds(1)), ScanOutcome.Early),
             (revoked, ScanOutcome.Revoked),
         };
-        var reports = scans.Select(scan => world.Scan(scan.Certificate)).ToArray();
+        var reports = scans.Select(scan => world.CreateScan(scan.Certificate)).ToArray();
 
         var results = await world.SyncAsync(reader, reports);
 
@@ -221,7 +235,7 @@ public sealed class StayTests
             await world.NewCertificateAsync(),
             await world.NewCertificateAsync()
         );
-        var scan = world.Scan(first);
+        var scan = world.CreateScan(first);
 
         var together = await world.SyncAsync(reader, scan, scan with { CertificateId = second });
         var later = await world.ScanAsync(reader, scan with { CertificateId = await world.NewCertificateAsync() });
@@ -237,13 +251,13 @@ public sealed class StayTests
     {
         await using var world = await TallyWorld.StartAsync();
         var (reader, id) = (await world.NewReaderAsync(), Guid.NewGuid());
-        var early = world.Scan(id);
+        var early = world.CreateScan(id);
         Assert.Equal(ScanOutcome.Unknown, (await world.ScanAsync(reader, early)).Outcome);
 
-        await world.Certificate(id).SaveAsync(new SaveCertificate(TallyWorld.Campaign, [], [], null, null));
+        await world.GetCertificateGrain(id).SaveAsync(new SaveCertificate(TallyWorld.Campaign, [], [], null, null));
 
         Assert.Equal(ScanOutcome.Unknown, (await world.ScanAsync(reader, early)).Outcome);
-        Assert.Equal(ScanOutcome.First, (await world.ScanAsync(reader, world.Scan(id))).Outcome);
+        Assert.Equal(ScanOutcome.First, (await world.ScanAsync(reader, world.CreateScan(id))).Outcome);
     }
 
     [Fact]
@@ -255,25 +269,25 @@ public sealed class StayTests
             await world.NewReaderAsync("North"),
             await world.NewReaderAsync("South")
         );
-        var before = world.Scan(certificate);
+        var before = world.CreateScan(certificate);
         world.AdvanceSeconds(1);
-        var first = world.Scan(certificate);
+        var first = world.CreateScan(certificate);
         await world.ScanAsync(north, first);
-        Assert.True((await world.Certificate(certificate).RevokeAsync(TallyWorld.Campaign))!.Revoked);
+        Assert.True((await world.GetCertificateGrain(certificate).RevokeAsync(TallyWorld.Campaign))!.Revoked);
 
         Assert.Equal(ScanOutcome.Revoked, (await world.ScanAsync(south, before)).Outcome);
         Assert.Equal(ScanOutcome.First, (await world.ScanAsync(north, first)).Outcome);
     }
 
     [Fact]
-    public async Task Sync_TenThousandScans_AreAllDecidedInOneOrder()
+    public async Task Sync_TenThousandScans_AllGetAnOutcomeInAConsistentOrder()
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, reader) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
         world.AdvanceSeconds(10);
         var scans = Enumerable
             .Range(0, 10_000)
-            .Select(i => world.Scan(i % 100 == 0 ? certificate : Guid.NewGuid(), world.Now.AddMilliseconds(-i)))
+            .Select(i => world.CreateScan(i % 100 == 0 ? certificate : Guid.NewGuid(), world.Now.AddMilliseconds(-i)))
             .ToList();
         foreach (var part in scans.Chunk(1_000))
         {

@@ -22,9 +22,9 @@ public sealed class TallyWorld : IAsyncDisposable
         return world;
     }
 
-    public ICertificateGrain Certificate(Guid id) => Cluster.Grains.GetCertificateGrain(id);
+    public ICertificateGrain GetCertificateGrain(Guid id) => Cluster.Grains.GetCertificateGrain(id);
 
-    public IReaderGrain Reader(Guid id) => Cluster.Grains.GetReaderGrain(id);
+    public IReaderGrain GetReaderGrain(Guid id) => Cluster.Grains.GetReaderGrain(id);
 
     public async Task<Guid> NewCertificateAsync(
         DateTimeOffset? start = null,
@@ -33,7 +33,7 @@ public sealed class TallyWorld : IAsyncDisposable
     )
     {
         var id = Guid.NewGuid();
-        var saved = await Certificate(id)
+        var saved = await GetCertificateGrain(id)
             .SaveAsync(
                 new SaveCertificate(
                     campaign,
@@ -55,7 +55,7 @@ public sealed class TallyWorld : IAsyncDisposable
     )
     {
         var id = Guid.NewGuid();
-        var saved = await Reader(id)
+        var saved = await GetReaderGrain(id)
             .SaveAsync(
                 new ReaderInfo(
                     Campaign,
@@ -73,7 +73,7 @@ public sealed class TallyWorld : IAsyncDisposable
     }
 
     /// <summary>Creates a scan report, by default with the current time and a new event ID.</summary>
-    public ScanReport Scan(Guid certificate, DateTimeOffset? at = null, Guid? id = null) =>
+    public ScanReport CreateScan(Guid certificate, DateTimeOffset? at = null, Guid? id = null) =>
         new(id ?? Guid.NewGuid(), certificate, at ?? Now);
 
     public async Task<ImmutableArray<ScanResult>> SyncAsync(Guid reader, params ScanReport[] scans) =>
@@ -85,7 +85,7 @@ public sealed class TallyWorld : IAsyncDisposable
         params ScanReport[] scans
     )
     {
-        var outcome = await Reader(reader).SyncAsync(new SyncScans([.. scans], readerNow));
+        var outcome = await GetReaderGrain(reader).SyncAsync(new SyncScans([.. scans], readerNow));
         Assert.Equal(ReaderStatus.Usable, outcome.Status);
         Assert.Equal(scans.Select(scan => scan.EventId), outcome.Results.Select(result => result.EventId));
         return outcome.Results;
@@ -98,9 +98,10 @@ public sealed class TallyWorld : IAsyncDisposable
     public void AdvanceSeconds(double seconds) => Advance(TimeSpan.FromSeconds(seconds));
 
     /// <summary>Returns the scan events after a log position, as the given reader receives them.</summary>
-    public async Task<EventPage> ReadAsync(Guid reader, long after, int limit) =>
+    public async Task<EventPage> ReadEventsAsync(Guid reader, long after, int limit) =>
         (
-            await Reader(reader).SyncAsync(new SyncScans([], ReaderNow: null, List: new ListEvents(after, limit)))
+            await GetReaderGrain(reader)
+                .SyncAsync(new SyncScans([], ReaderNow: null, List: new ListEvents(after, limit)))
         ).Events!;
 
     /// <summary>Returns all of the campaign's events in the scan log.</summary>

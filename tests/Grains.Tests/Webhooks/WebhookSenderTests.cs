@@ -9,7 +9,7 @@ public sealed class WebhookSenderTests
     private const string Secret = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
 
     [Fact]
-    public async Task Send_OfTheReferenceVector_HasItsSignature()
+    public async Task Send_OfTheReferenceVector_ProducesTheExpectedSignature()
     {
         await using var receiver = await WebhookReceiver.StartAsync();
 
@@ -35,7 +35,7 @@ public sealed class WebhookSenderTests
         receiver.Status = 307;
 
         Assert.Equal(answer, await SendAsync($"{origin}:{new Uri(receiver.Url).Port}/in"));
-        Assert.Equal(posts, receiver.Unread);
+        Assert.Equal(posts, receiver.UnreadCount);
     }
 
     private static async Task<string> SendAsync(string url)

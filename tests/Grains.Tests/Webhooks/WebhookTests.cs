@@ -10,7 +10,7 @@ namespace Actors.Grains.Tests.Webhooks;
 /// </summary>
 public sealed class WebhookTests : IAsyncLifetime
 {
-    private const string Hook = "crm";
+    private const string WebhookId = "crm";
 
     private readonly string _secret = WebhookSender.CreateSecret();
     private readonly ScriptedBbb _bbb = new();
@@ -43,7 +43,7 @@ public sealed class WebhookTests : IAsyncLifetime
         );
         await Hooks.AddAsync(
             new(
-                Hook,
+                WebhookId,
                 "CRM",
                 _receiver.Url,
                 string.Join(' ', WebhookEventTypes.All),
@@ -62,14 +62,14 @@ public sealed class WebhookTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Events_OfScansPrintsAlertsAndMessages_ArriveSignedInOrderAndWithoutKeys()
+    public async Task Events_OfEachFeature_ArriveInOrder_SignedAndWithoutSecrets()
     {
         var (north, south, certificate) = (
             await _world.NewReaderAsync("North"),
             await _world.NewReaderAsync("South"),
             await _world.NewCertificateAsync()
         );
-        await Hooks.SetEnabledAsync(Hook, enabled: false, Cancel);
+        await Hooks.SetEnabledAsync(WebhookId, enabled: false, Cancel);
         await ScanAsync(north, certificate);
         await PrintAsync("PIN001", "hall");
         await ScanAsync(north, certificate);
@@ -84,26 +84,26 @@ public sealed class WebhookTests : IAsyncLifetime
                 new(new("https://push.example.org/1", [4], [1], Expires: null), "Chrome", Replaces: null)
             );
         await NotifyAsync("m1");
-        await Hooks.SetEnabledAsync(Hook, enabled: true, Cancel);
+        await Hooks.SetEnabledAsync(WebhookId, enabled: true, Cancel);
 
-        var entry = await NextAsync("tally.first_entry");
+        var entry = await WaitForWebhookEventAsync("tally.first_entry");
         Assert.Equal(
             $"fair {certificate} Ada North",
             $"{entry["campaign"]} {entry["certificate"]} {entry["holder"]!["name"]} {entry["scan"]!["reader"]}"
         );
         Assert.Equal(
             """{"terminal":"hall","member":null,"sheets":1}""",
-            (await NextAsync("print.printed")).ToJsonString()
+            (await WaitForWebhookEventAsync("print.printed")).ToJsonString()
         );
-        var conflict = await NextAsync("tally.conflict");
+        var conflict = await WaitForWebhookEventAsync("tally.conflict");
         Assert.Equal("North South", $"{conflict["first"]!["reader"]} {conflict["later"]!["reader"]}");
         Assert.DoesNotMatch($"{north}|{south}|seat", $"{entry}{conflict}");
-        var alert = await NextAsync("alert.opened");
+        var alert = await WaitForWebhookEventAsync("alert.opened");
         Assert.Equal("123-456789 101", $"{alert["dossier"]} {alert["code"]}");
-        var message = await NextAsync("message.failed");
+        var message = await WaitForWebhookEventAsync("message.failed");
         Assert.Equal("m1 ada failed", $"{message["message"]} {message["user"]} {message["state"]}");
         await NotifyAsync($"meeting-{Guid.NewGuid():N}");
-        Assert.Null((await NextAsync("message.failed"))["message"]);
+        Assert.Null((await WaitForWebhookEventAsync("message.failed"))["message"]);
     }
 
     [Fact]
@@ -116,14 +116,14 @@ public sealed class WebhookTests : IAsyncLifetime
         {
             // Jump to five seconds before the next retry. Advance the last seconds in small steps, so that the test
             // notices if the retry comes too early.
-            var hook = await Hooks.FindAsync(Hook, Cancel);
+            var hook = await Hooks.FindAsync(WebhookId, Cancel);
             var remaining = (hook!.RetryAt ?? _world.Now) - _world.Now;
             _world.AdvanceSeconds(Math.Max(0, remaining.TotalSeconds - 5));
             return !hook.Enabled;
         });
 
         var posts = new List<WebhookPost>();
-        while (_receiver.Unread > 0)
+        while (_receiver.UnreadCount > 0)
         {
             posts.Add(await _receiver.NextAsync());
         }
@@ -144,14 +144,14 @@ public sealed class WebhookTests : IAsyncLifetime
         _receiver.Status = 200;
         await ScanAsync(await _world.NewReaderAsync(), await _world.NewCertificateAsync());
         await AdvanceUntilAsync(async () =>
-            await Services.GetRequiredService<WebhookQueue>().CountWaitingAsync(Hook, Cancel) == 3
+            await Services.GetRequiredService<WebhookQueue>().CountWaitingAsync(WebhookId, Cancel) == 3
         );
-        Assert.Equal(0, _receiver.Unread);
-        await Hooks.SetEnabledAsync(Hook, enabled: true, Cancel);
+        Assert.Equal(0, _receiver.UnreadCount);
+        await Hooks.SetEnabledAsync(WebhookId, enabled: true, Cancel);
 
-        Assert.Equal("first", (string?)(await NextAsync("print.printed"))["terminal"]);
-        Assert.Equal("second", (string?)(await NextAsync("print.printed"))["terminal"]);
-        await NextAsync("tally.first_entry");
+        Assert.Equal("first", (string?)(await WaitForWebhookEventAsync("print.printed"))["terminal"]);
+        Assert.Equal("second", (string?)(await WaitForWebhookEventAsync("print.printed"))["terminal"]);
+        await WaitForWebhookEventAsync("tally.first_entry");
     }
 
     [Fact]
@@ -176,7 +176,7 @@ public sealed class WebhookTests : IAsyncLifetime
         {
             _bbb.SetParticipants(id, 2);
             await AdvanceUntilAsync(async () => (await events.ListAsync(Cancel)).Length == 1);
-            Assert.Equal(0, _receiver.Unread);
+            Assert.Equal(0, _receiver.UnreadCount);
 
             if (isKilled)
             {
@@ -189,7 +189,7 @@ public sealed class WebhookTests : IAsyncLifetime
                 await Grains.GetMeetingGrain(id).EndAsync(close: true);
             }
 
-            var ended = await NextAsync("meeting.ended");
+            var ended = await WaitForWebhookEventAsync("meeting.ended");
             Assert.Equal("visio form-1 RDV", $"{ended["slug"]} {ended["idempotentId"]} {ended["name"]}");
             Assert.DoesNotMatch($"{id}", $"{ended}");
         }
@@ -210,8 +210,8 @@ public sealed class WebhookTests : IAsyncLifetime
     {
         var file = Grains.GetPrintFileGrain(pin);
         await file.ReserveAsync(new(Guid.NewGuid(), "a.pdf", Source: "", Member: null, PrintOptions.Default));
-        await file.AcceptAsync(new($"2026-01-01-{pin}.pdf", Pages: 1, Bytes: 3));
-        await file.TakeAsync(terminal);
+        await file.AttachContentAsync(new($"2026-01-01-{pin}.pdf", Pages: 1, Bytes: 3));
+        await file.FetchForPrintingAsync(terminal);
         _world.AdvanceSeconds(1);
     }
 
@@ -245,9 +245,9 @@ public sealed class WebhookTests : IAsyncLifetime
         await Grains.GetMessageGrain(id).SendAsync(new SendMessage([1], content, "ada", [], Group: null));
     }
 
-    private async Task<JsonNode> NextAsync(string type)
+    private async Task<JsonNode> WaitForWebhookEventAsync(string type)
     {
-        await AdvanceUntilAsync(() => Task.FromResult(_receiver.Unread > 0));
+        await AdvanceUntilAsync(() => Task.FromResult(_receiver.UnreadCount > 0));
         var post = await _receiver.NextAsync();
         Assert.Equal(type, post.Type);
         Assert.True(post.IsSignedWith(_secret));
@@ -255,7 +255,7 @@ public sealed class WebhookTests : IAsyncLifetime
     }
 
     private Task AdvanceUntilAsync(Func<Task<bool>> condition) =>
-        MeetingWorld.UntilAsync(() =>
+        MeetingWorld.WaitUntilAsync(() =>
         {
             _world.AdvanceSeconds(1);
             return condition();

@@ -17,7 +17,7 @@ public abstract class AuditLogConformance<THarness> : StorageConformance<THarnes
                         var log = writer % 2 == 0 ? Log : Storage.ServiceInAnotherProcess<AuditLog>();
                         for (var i = 0; i < 25; i++)
                         {
-                            await log.AddAsync(Event($"{writer}/{i}"));
+                            await log.AddAsync(CreateEvent($"{writer}/{i}"));
                         }
                     },
                     Cancel
@@ -45,16 +45,16 @@ public abstract class AuditLogConformance<THarness> : StorageConformance<THarnes
     }
 
     [Fact]
-    public async Task Forget_BeforeACutoff_KeepsNewerEvents()
+    public async Task DeleteOld_BeforeACutoff_KeepsNewerEvents()
     {
-        await Log.AddAsync(Event("old"));
+        await Log.AddAsync(CreateEvent("old"));
         Storage.Clock.Advance(TimeSpan.FromDays(2));
-        await Log.AddAsync(Event("new"));
+        await Log.AddAsync(CreateEvent("new"));
 
         await Log.DeleteBeforeAsync(Storage.Clock.GetUtcNow() - TimeSpan.FromDays(1), Cancel);
 
-        Assert.Equal(Event("new"), Assert.Single(await Log.ReadAsync(0, 10, Cancel)).Event);
+        Assert.Equal(CreateEvent("new"), Assert.Single(await Log.ReadAsync(0, 10, Cancel)).Event);
     }
 
-    private static AuditEvent Event(string what) => new("Ada (a1)", "192.0.2.1", what, "about", "200");
+    private static AuditEvent CreateEvent(string what) => new("Ada (a1)", "192.0.2.1", what, "about", "200");
 }

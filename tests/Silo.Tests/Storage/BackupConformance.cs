@@ -19,7 +19,7 @@ public abstract class BackupConformance : IDisposable
     }
 
     [Fact]
-    public async Task Restore_IntoTheSameKindOfDatabase_HasEverything() =>
+    public async Task Restore_IntoTheSameKindOfDatabase_RestoresAllData() =>
         await BackupSample.AssertRoundTripAsync(await CreateAsync(), await CreateAsync());
 
     [Fact]
@@ -62,7 +62,7 @@ public abstract class BackupConformance : IDisposable
     }
 
     [Fact]
-    public async Task Restore_OverOtherData_NeedsStoppedServersAndReplace()
+    public async Task Restore_OverExistingData_RequiresStoppedServersAndTheReplaceOption()
     {
         var (backup, target) = (await BackupSample.CreateAsync(), await CreateAsync());
         await using (var serving = target.Open())

@@ -55,7 +55,10 @@ internal static class BackupSample
         var row = Rows.Create(certificate);
         await using var serving = source.Open();
         await FillAsync(serving, row);
-        OwnerFile.Write(Path.Combine(OwnerFile.CreateFolder(Path.Combine(source.Folder, "https")), "ca.key"), "key");
+        OwnerOnlyFile.Write(
+            Path.Combine(OwnerOnlyFile.CreateFolder(Path.Combine(source.Folder, "https")), "ca.key"),
+            "key"
+        );
 
         var contents = await target.RestoreAsync(await source.BackUpAsync());
 
@@ -174,7 +177,7 @@ internal static class BackupSample
         await mails.ClaimDueAsync(s_now, s_now.AddHours(1), 1, Cancel);
         await members.AddAsync(new("GONE", "1", null), Cancel);
         await members.DeleteAsync("1", Cancel);
-        var path = Path.Combine(files.Spool, "a.pdf");
+        var path = Path.Combine(files.SpoolFolder, "a.pdf");
         await File.WriteAllBytesAsync(path, s_upload, Cancel);
         File.SetLastWriteTimeUtc(path, s_now.UtcDateTime);
         await files.SaveAsync("a.pdf", path, Cancel);
@@ -183,8 +186,12 @@ internal static class BackupSample
 
     private static async Task FillPermitsAsync(ServiceProvider source)
     {
-        Assert.True(await source.GetRequiredService<DossierStore>().WriteAsync(Sample.Full("1-1"), Cancel));
-        Assert.True(await source.GetRequiredService<DossierStore>().WriteAsync(Sample.Minimal("1-2"), Cancel));
+        Assert.True(
+            await source.GetRequiredService<DossierStore>().WriteAsync(Sample.CreateFullDossier("1-1"), Cancel)
+        );
+        Assert.True(
+            await source.GetRequiredService<DossierStore>().WriteAsync(Sample.CreateMinimalDossier("1-2"), Cancel)
+        );
         await source
             .GetRequiredService<PermitStore>()
             .AddLookupAsync(new PermitLookup(s_now, 1, IsValid: true, "ada"), Cancel);
@@ -195,7 +202,7 @@ internal static class BackupSample
     private static async Task CheckPermitsAsync(ServiceProvider restored)
     {
         var dossiers = restored.GetRequiredService<DossierStore>();
-        var full = Sample.Full("1-1");
+        var full = Sample.CreateFullDossier("1-1");
         Assert.Equal(Sample.ToJson(full), Sample.ToJson(await dossiers.ReadAsync("1-1", Cancel)));
         Assert.Equal(["1-2"], await dossiers.ListKeysAsync("1-1", 10, Cancel));
         Assert.True(await dossiers.WriteAsync(full with { Version = 2 }, Cancel));

@@ -7,30 +7,30 @@ public abstract class ExpiredFilesConformance<THarness> : StorageConformance<THa
     public async Task Migration_FilesInGrainState_ListsThemWhenTheyExpire()
     {
         var now = Storage.Clock.GetUtcNow();
-        await WriteAsync("print-file", "print-file:OLD001", now.AddSeconds(-1));
-        await WriteAsync("print-file", "print-file:NEW001", now.AddSeconds(1));
-        await WriteAsync("meeting", "meeting:OLD002", now.AddSeconds(-1));
-        await WriteAsync("print-file", "print-file:ODD001", "no time");
+        await InsertGrainStateAsync("print-file", "print-file:OLD001", now.AddSeconds(-1));
+        await InsertGrainStateAsync("print-file", "print-file:NEW001", now.AddSeconds(1));
+        await InsertGrainStateAsync("meeting", "meeting:OLD002", now.AddSeconds(-1));
+        await InsertGrainStateAsync("print-file", "print-file:ODD001", "no time");
 
         await Storage.Service<FileExpiryMigration>().RunAsync(Cancel);
 
         var expiries = Storage.Service<FileExpiryStore>();
         Assert.Equal("OLD001", Assert.Single(await expiries.ListExpiredAsync(Cancel)));
-        Assert.Equal("NEW001", Assert.Single(await expiries.ListUnlistedAsync(Cancel)));
+        Assert.Equal("NEW001", Assert.Single(await expiries.ListMissingFromFileListAsync(Cancel)));
         Storage.Clock.Advance(TimeSpan.FromSeconds(2));
         Assert.Equal(["NEW001", "OLD001"], (await expiries.ListExpiredAsync(Cancel)).Order());
     }
 
     [Fact]
-    public async Task Migration_OldSiloWritesAfterTheFirstPass_AddsTheFileAndThenStopsReading()
+    public async Task Migration_RunsASecondPassForFilesFromOldSilos_ButNoThird()
     {
         var migration = Storage.Service<FileExpiryMigration>();
         await migration.RunAsync(Cancel);
-        await WriteAsync("print-file", "print-file:LATE01", Storage.Clock.GetUtcNow());
+        await InsertGrainStateAsync("print-file", "print-file:LATE01", Storage.Clock.GetUtcNow());
         Storage.Clock.Advance(TimeSpan.FromHours(1));
 
         await migration.RunAsync(Cancel);
-        await WriteAsync("print-file", "print-file:UNREAD", Storage.Clock.GetUtcNow());
+        await InsertGrainStateAsync("print-file", "print-file:UNREAD", Storage.Clock.GetUtcNow());
         await migration.RunAsync(Cancel);
 
         Assert.Equal("LATE01", Assert.Single(await Storage.Service<FileExpiryStore>().ListExpiredAsync(Cancel)));
@@ -51,7 +51,7 @@ public abstract class ExpiredFilesConformance<THarness> : StorageConformance<THa
     }
 
     /// <summary>Inserts grain state in the format that Orleans stores.</summary>
-    private async Task WriteAsync(string type, string key, object until)
+    private async Task InsertGrainStateAsync(string type, string key, object until)
     {
         var state = new
         {

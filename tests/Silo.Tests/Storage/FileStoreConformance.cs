@@ -64,7 +64,7 @@ public abstract class FileStoreConformance<THarness> : StorageConformance<THarne
 
     private async Task<string> SpoolAsync(byte[] content)
     {
-        var path = Path.Combine(Files.Spool, $"{Guid.NewGuid():N}.part");
+        var path = Path.Combine(Files.SpoolFolder, $"{Guid.NewGuid():N}.part");
         await File.WriteAllBytesAsync(path, content, Cancel);
         return path;
     }

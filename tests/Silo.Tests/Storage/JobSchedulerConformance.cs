@@ -12,14 +12,14 @@ public abstract class JobSchedulerConformance<THarness> : StorageConformance<THa
     [Fact]
     public async Task RunIfDue_AfterARestart_WaitsForTheRestOfTheInterval()
     {
-        Assert.True(await RunsAsync(_hour));
+        Assert.True(await TryRunJobAsync(_hour));
         Storage.Clock.Advance(TimeSpan.FromMinutes(59));
         Storage.Restart();
 
-        Assert.False(await RunsAsync(_hour));
+        Assert.False(await TryRunJobAsync(_hour));
         Storage.Clock.Advance(TimeSpan.FromMinutes(1));
-        Assert.True(await RunsAsync(_hour));
-        Assert.False(await RunsAsync(_hour));
+        Assert.True(await TryRunJobAsync(_hour));
+        Assert.False(await TryRunJobAsync(_hour));
     }
 
     [Fact]
@@ -30,7 +30,7 @@ public abstract class JobSchedulerConformance<THarness> : StorageConformance<THa
             scheduler.RunIfDueAsync(Job, _hour, _ => Task.FromException(new IOException("The disk is full.")), Cancel)
         );
 
-        Assert.True(await RunsAsync(_hour));
+        Assert.True(await TryRunJobAsync(_hour));
     }
 
     [Fact]
@@ -38,7 +38,7 @@ public abstract class JobSchedulerConformance<THarness> : StorageConformance<THa
     {
         await Storage.Service<JobRunStore>().SaveLastRunAsync(Job, Storage.Clock.GetUtcNow().AddYears(1), Cancel);
 
-        Assert.True(await RunsAsync(_hour));
+        Assert.True(await TryRunJobAsync(_hour));
     }
 
     [Fact]
@@ -46,15 +46,15 @@ public abstract class JobSchedulerConformance<THarness> : StorageConformance<THa
     {
         var interval = TimeSpan.FromSeconds(5);
 
-        Assert.False(await RunsAsync(interval, isLeader: false));
-        Assert.True(await RunsAsync(interval));
+        Assert.False(await TryRunJobAsync(interval, isLeader: false));
+        Assert.True(await TryRunJobAsync(interval));
         Assert.Null(await Storage.Service<JobRunStore>().FindLastRunAsync(Job, Cancel));
     }
 
     private JobScheduler CreateScheduler(bool isLeader) =>
         new(new FixedLeader(isLeader), Storage.Service<JobRunStore>(), Storage.Clock);
 
-    private async Task<bool> RunsAsync(TimeSpan interval, bool isLeader = true)
+    private async Task<bool> TryRunJobAsync(TimeSpan interval, bool isLeader = true)
     {
         var hasRun = false;
         await CreateScheduler(isLeader)

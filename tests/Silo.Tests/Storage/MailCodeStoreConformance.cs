@@ -35,11 +35,11 @@ public abstract class MailCodeStoreConformance<THarness> : StorageConformance<TH
     [Theory]
     [InlineData("recipient", MailCodeStore.MaxPerRecipient)]
     [InlineData("member", MailCodeStore.MaxPerMember)]
-    [InlineData("caller", MailCodeStore.MaxPerCaller)]
+    [InlineData("caller", MailCodeStore.MaxPerIpAddress)]
     public async Task Add_Concurrently_StopsAtTheLimitUntilTheNextDay(string shared, int limit)
     {
         var added = await Task.WhenAll(Enumerable.Range(0, limit + 5).Select(AddNumberAsync));
-        Storage.Clock.Advance(MailCodeStore.Window);
+        Storage.Clock.Advance(MailCodeStore.RateLimitWindow);
 
         Assert.Equal(limit, added.Count(isAdded => isAdded));
         Assert.True(await AddNumberAsync(0));

@@ -87,8 +87,8 @@ public abstract class MailStoreConformance<THarness> : StorageConformance<THarne
         await Store.MarkSentAsync("sent", Cancel);
         await Store.MarkFailedAsync("failed", "no", retryAt: null, Cancel);
 
-        Assert.Equal(0, await Store.DeleteDoneAsync(Now, 10, Cancel));
-        Assert.Equal(2, await Store.DeleteDoneAsync(Now.AddMinutes(1), 10, Cancel));
+        Assert.Equal(0, await Store.DeleteFinishedAsync(Now, 10, Cancel));
+        Assert.Equal(2, await Store.DeleteFinishedAsync(Now.AddMinutes(1), 10, Cancel));
         Assert.NotNull(await Store.ReadAsync("queued", Cancel));
     }
 }

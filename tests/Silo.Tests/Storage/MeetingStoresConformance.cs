@@ -44,8 +44,8 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
 
         var listed = Assert.Single((await list.ListAsync(new("mediation form-7", "start"), [id], now, Cancel)).Items);
         Assert.Equal((id, 2099), (listed.Guid, listed.Start!.Value.Year));
-        await list.PutAsync([(id, meeting with { Closed = now })], TimeZoneInfo.Utc, Cancel);
-        await list.PutAsync([(id, meeting)], TimeZoneInfo.Utc, Cancel);
+        await list.InsertOrMarkClosedAsync([(id, meeting with { Closed = now })], TimeZoneInfo.Utc, Cancel);
+        await list.InsertOrMarkClosedAsync([(id, meeting)], TimeZoneInfo.Utc, Cancel);
         Assert.Equal(listed with { Closed = now }, await list.FindAsync(listed.Number, Cancel));
         Assert.Empty((await list.ListAsync(new(), only: null, now, Cancel)).Items);
         await Storage.Service<MailStore>().EnqueueAsync($"meeting-{id:N}-3-1-9>a@example.org", [1], now, Cancel);

@@ -37,12 +37,12 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
         await Members.ReplaceAsync([new("ИВАНОВ", "1015000", "S-1"), new("PETROV", null, "S-2")], Cancel);
         Storage.Restart();
 
-        var found = await Members.FindAsync("ИВАНОВ", "1015000", students: false, Cancel);
+        var found = await Members.FindAsync("ИВАНОВ", "1015000", includeStudents: false, Cancel);
         Assert.Equal(("ИВАНОВ", "1015000", "S-1"), (found!.Surname, found.UnionNumber, found.StudentNumber));
-        Assert.Equal(found, await Members.FindAsync("ИВАНОВ", "S-1", students: false, Cancel));
-        Assert.Null(await Members.FindAsync("PETROV", "1015000", students: true, Cancel));
-        Assert.Null(await Members.FindAsync("PETROV", "S-2", students: false, Cancel));
-        Assert.Equal("PETROV", (await Members.FindAsync("PETROV", "S-2", students: true, Cancel))!.Surname);
+        Assert.Equal(found, await Members.FindAsync("ИВАНОВ", "S-1", includeStudents: false, Cancel));
+        Assert.Null(await Members.FindAsync("PETROV", "1015000", includeStudents: true, Cancel));
+        Assert.Null(await Members.FindAsync("PETROV", "S-2", includeStudents: false, Cancel));
+        Assert.Equal("PETROV", (await Members.FindAsync("PETROV", "S-2", includeStudents: true, Cancel))!.Surname);
     }
 
     [Fact]
@@ -50,7 +50,7 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
     {
         await Members.ReplaceAsync([new("SAME", "U-1", "7"), new("SAME", "7", null)], Cancel);
 
-        Assert.Equal("7", (await Members.FindAsync("SAME", "7", students: true, Cancel))!.UnionNumber);
+        Assert.Equal("7", (await Members.FindAsync("SAME", "7", includeStudents: true, Cancel))!.UnionNumber);
     }
 
     [Fact]
@@ -70,7 +70,7 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
     }
 
     [Fact]
-    public async Task Replace_OneMemberByTwo_KeepsBothWithUniqueNumbers()
+    public async Task Replace_OneMemberWithTwo_KeepsBothWithUniqueNumbers()
     {
         await Members.ReplaceAsync([new("OLD", "1", "2")], Cancel);
 
@@ -108,7 +108,7 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
     }
 
     [Fact]
-    public async Task List_InPages_GivesEachOnce()
+    public async Task List_InPages_ReturnsEachMemberOnce()
     {
         await Members.ReplaceAsync([.. Enumerable.Range(0, 25).Select(i => new NewMember("M", $"{i}", null))], Cancel);
 

@@ -5,12 +5,12 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
 {
     private static readonly DateTimeOffset s_noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
 
-    private PrintFacts Facts => Storage.Service<PrintFacts>();
+    private PrintLog Facts => Storage.Service<PrintLog>();
 
     [Fact]
     public async Task Add_TheSameTwice_CountsOnce()
     {
-        var print = new PrintFact(Guid.NewGuid(), Guid.NewGuid(), Member: 7, "hall", s_noon, Sheets: 3);
+        var print = new PrintLogEntry(Guid.NewGuid(), Guid.NewGuid(), Member: 7, "hall", s_noon, Sheets: 3);
 
         await Facts.AddAsync(print, Cancel);
         Storage.Restart();
@@ -34,7 +34,7 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
         )
         {
             await Facts.AddAsync(
-                new PrintFact(Guid.NewGuid(), Guid.NewGuid(), member, "hall", january.AddHours(hours), sheets),
+                new PrintLogEntry(Guid.NewGuid(), Guid.NewGuid(), member, "hall", january.AddHours(hours), sheets),
                 Cancel
             );
         }
@@ -74,7 +74,7 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
             null
         );
         var other = file with { Id = Guid.NewGuid(), Owner = null };
-        var print = new PrintFact(Guid.NewGuid(), file.Id, Member: 7, "hall", s_noon, Sheets: 2);
+        var print = new PrintLogEntry(Guid.NewGuid(), file.Id, Member: 7, "hall", s_noon, Sheets: 2);
         var stopped = new FileProgress(
             file.Id,
             "library",
@@ -83,11 +83,11 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
             PrintState.Stopped,
             "paper-out"
         );
-        await list.PutAsync(file, s_noon, Cancel);
-        await list.PutAsync(other, s_noon, Cancel);
+        await list.UpsertAsync(file, s_noon, Cancel);
+        await list.UpsertAsync(other, s_noon, Cancel);
         await list.SetProgressAsync([stopped], Cancel);
         await list.SetProgressAsync([FileProgress.From(print)], Cancel);
-        await list.PutAsync(file with { Sheets = 4 }, s_noon, Cancel);
+        await list.UpsertAsync(file with { Sheets = 4 }, s_noon, Cancel);
         await Facts.AddAsync(print, Cancel);
         await Storage.Service<QuotaStore>().GrantAsync(print.Id, member: 7, sheets: 2, Cancel);
 
@@ -109,7 +109,7 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
             Assert.Single((await list.SearchAsync(new("these muller", Sort: "owner"), "failed", Cancel)).Items)
         );
         Assert.Equal((print, true), Assert.Single(await list.ListPrintsAsync([file.Id, other.Id], Cancel)));
-        Assert.Equal(1, (await list.CountAsync(Cancel))["waiting"]);
+        Assert.Equal(1, (await list.CountByStageAsync(Cancel))["waiting"]);
         await list.DeleteAsync(other.Id, Cancel);
         Assert.Null(await list.FindAsync(other.Id, Cancel));
         Assert.NotNull(await list.FindAsync(file.Id, Cancel));
@@ -133,7 +133,7 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
         )
         {
             await Facts.AddAsync(
-                new PrintFact(Guid.NewGuid(), Guid.NewGuid(), member, terminal, s_noon.AddHours(hours), sheets),
+                new PrintLogEntry(Guid.NewGuid(), Guid.NewGuid(), member, terminal, s_noon.AddHours(hours), sheets),
                 Cancel
             );
         }

@@ -10,7 +10,7 @@ public abstract class PrinterStoreConformance<THarness> : StorageConformance<THa
     [Fact]
     public async Task Add_BeyondTheLimit_IsRefusedAndDeletesNothing()
     {
-        for (var number = 0; number < PrinterStore.MaxPrinters; number++)
+        for (var number = 0; number < PrinterStore.MaxPrintersPerMember; number++)
         {
             Assert.True(await AddAsync($"p{number}"));
         }
@@ -42,9 +42,9 @@ public abstract class PrinterStoreConformance<THarness> : StorageConformance<THa
         var job = await AddJobAsync("ann", file);
 
         Assert.Equal(job.Id, (await AddJobAsync("ann", file)).Id);
-        Assert.True(await Printers.AdvanceAsync(job, PrinterJobState.Processing));
-        Assert.True(await Printers.AdvanceAsync(job, PrinterJobState.Canceled));
-        Assert.False(await Printers.AdvanceAsync(job, PrinterJobState.Completed));
+        Assert.True(await Printers.TryAdvanceJobAsync(job, PrinterJobState.Processing));
+        Assert.True(await Printers.TryAdvanceJobAsync(job, PrinterJobState.Canceled));
+        Assert.False(await Printers.TryAdvanceJobAsync(job, PrinterJobState.Completed));
 
         Assert.Null(await Printers.FindJobAsync("bob", job.Id, Cancel));
         var ended = Assert.Single(await Printers.ListJobsAsync("ann", Cancel));

@@ -67,7 +67,7 @@ public sealed class SqliteBackupTests : BackupConformance
                 null,
                 null
             );
-            await serving.GetRequiredService<PrintFileList>().PutAsync(file, BackupSample.Now, Cancel);
+            await serving.GetRequiredService<PrintFileList>().UpsertAsync(file, BackupSample.Now, Cancel);
         }
 
         var contents = await new Backups(

@@ -9,7 +9,7 @@ public sealed class SqliteStateTests
     /// Tests that a write succeeds even if SQLite's write-ahead log file is missing and therefore cannot be flushed.
     /// </summary>
     [Fact]
-    public async Task Write_WithoutALogToFlush_IsCopiedIntoTheFile()
+    public async Task Write_WithoutAWriteAheadLog_StillSucceeds()
     {
         var file = Path.GetTempFileName();
         using (var state = new SqliteOrleansDatabase(file))

@@ -12,7 +12,7 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
     [Fact]
     public async Task Insert_OfAToken_IsFoundByItsHash()
     {
-        var token = Token("a", "tally.read", "tally.write");
+        var token = CreateToken("a", "tally.read", "tally.write");
         Assert.True(await Store.InsertAsync(token, Cancel));
         Storage.Restart();
 
@@ -27,17 +27,17 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
     [Fact]
     public async Task Insert_OfAKnownIdOrHash_IsRefused()
     {
-        await Store.InsertAsync(Token("a"), Cancel);
+        await Store.InsertAsync(CreateToken("a"), Cancel);
 
-        Assert.False(await Store.InsertAsync(Token("a") with { Hash = Token("b").Hash }, Cancel));
-        Assert.False(await Store.InsertAsync(Token("a") with { Id = "b" }, Cancel));
+        Assert.False(await Store.InsertAsync(CreateToken("a") with { Hash = CreateToken("b").Hash }, Cancel));
+        Assert.False(await Store.InsertAsync(CreateToken("a") with { Id = "b" }, Cancel));
         Assert.Single(await Store.ListAsync(Cancel));
     }
 
     [Fact]
     public async Task Revoke_OfAToken_KeepsItListed()
     {
-        await Store.InsertAsync(Token("a", "admin"), Cancel);
+        await Store.InsertAsync(CreateToken("a", "admin"), Cancel);
         Assert.Equal(1, await Store.CountActiveAsync("admin", Cancel));
 
         Assert.True(await Store.RevokeAsync("a", Now.AddMinutes(1), Cancel));
@@ -53,7 +53,7 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
     {
         foreach (var id in (string[])["a", "b", "c"])
         {
-            await Store.InsertAsync(Token(id), Cancel);
+            await Store.InsertAsync(CreateToken(id), Cancel);
         }
 
         await Store.RevokeAsync("a", Now, Cancel);
@@ -66,7 +66,7 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
     [Fact]
     public async Task CountActive_MatchesTheScopeExactly()
     {
-        await Store.InsertAsync(Token("a", "tally.admin", "admins"), Cancel);
+        await Store.InsertAsync(CreateToken("a", "tally.admin", "admins"), Cancel);
 
         Assert.Equal(0, await Store.CountActiveAsync("admin", Cancel));
         Assert.Equal(1, await Store.CountActiveAsync("tally.admin", Cancel));
@@ -78,7 +78,7 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
         var inserted = await Task.WhenAll(
             Enumerable
                 .Range(0, 10)
-                .Select(i => Store.InsertFirstAsync(Token($"{i}", "admin"), "admin", Cancel).AsTask())
+                .Select(i => Store.InsertIfNoneHasScopeAsync(CreateToken($"{i}", "admin"), "admin", Cancel).AsTask())
         );
 
         Assert.Single(inserted, won => won);
@@ -88,8 +88,8 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
     [Fact]
     public async Task List_OrdersByCreationTime()
     {
-        await Store.InsertAsync(Token("late") with { CreatedAt = Now.AddMinutes(1) }, Cancel);
-        await Store.InsertAsync(Token("early"), Cancel);
+        await Store.InsertAsync(CreateToken("late") with { CreatedAt = Now.AddMinutes(1) }, Cancel);
+        await Store.InsertAsync(CreateToken("early"), Cancel);
 
         Assert.Equal(["early", "late"], (await Store.ListAsync(Cancel)).Select(token => token.Id));
     }
@@ -97,7 +97,7 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
     [Fact]
     public async Task RecordUse_OutOfOrder_KeepsTheLatest()
     {
-        await Store.InsertAsync(Token("a"), Cancel);
+        await Store.InsertAsync(CreateToken("a"), Cancel);
         await Store.RecordUseAsync("a", Now, "GET /late", Cancel);
         await Store.RecordUseAsync("a", Now.AddSeconds(-1), "GET /early", Cancel);
 
@@ -111,7 +111,7 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
     public async Task Session_EndsWhenItsTokenIsRevokedOrItExpires()
     {
         var sessions = Storage.Service<SessionStore>();
-        await Store.InsertAsync(Token("a"), Cancel);
+        await Store.InsertAsync(CreateToken("a"), Cancel);
         await sessions.InsertAsync(new("1", "a", "Ada", ["admin"], Now.AddHours(1)), [1], login: null, Cancel);
         await sessions.InsertAsync(
             new("2", "oidc:b", "100% Bob", ["admin"], Now.AddHours(1)),
@@ -132,7 +132,7 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
     public async Task Token_AfterItsExpiry_IsEndedAndNoLongerCountsAsAdmin()
     {
         var expiresAt = Now.AddHours(1);
-        await Store.InsertAsync(Token("a", "admin") with { ExpiresAt = expiresAt, CreatedBy = "Ada" }, Cancel);
+        await Store.InsertAsync(CreateToken("a", "admin") with { ExpiresAt = expiresAt, CreatedBy = "Ada" }, Cancel);
         Assert.Equal("Ada", Assert.Single(await Store.ListAsync(Cancel)).CreatedBy);
         Assert.Equal(expiresAt, await Store.FindExpiryAsync("a", Cancel));
         Assert.Empty(await Store.FindInactiveAsync(["a"], Cancel));
@@ -140,7 +140,7 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
         Storage.Clock.Advance(TimeSpan.FromHours(1));
 
         Assert.Equal("a", Assert.Single(await Store.FindInactiveAsync(["a"], Cancel)));
-        Assert.True(await Store.InsertFirstAsync(Token("b", "admin"), "admin", Cancel));
+        Assert.True(await Store.InsertIfNoneHasScopeAsync(CreateToken("b", "admin"), "admin", Cancel));
     }
 
     [Fact]
@@ -161,6 +161,6 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
         Assert.Equal("token", await sessions.DeleteAndGetIdTokenAsync("3", Cancel));
     }
 
-    private ApiToken Token(string id, params ImmutableArray<string> scopes) =>
+    private ApiToken CreateToken(string id, params ImmutableArray<string> scopes) =>
         new(id, $"name of {id}", scopes, [.. SHA256.HashData(Encoding.UTF8.GetBytes(id))], Now, RevokedAt: null);
 }

@@ -18,19 +18,19 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
     [Fact]
     public async Task Event_IsQueuedOnceForSubscribers_OnlyWhenItsChangeIsStored()
     {
-        var print = new PrintFact(Guid.NewGuid(), Guid.NewGuid(), Member: null, "hall", Now, 1);
-        await Storage.Service<PrintFacts>().AddAsync(print with { Id = Guid.NewGuid() }, Cancel);
+        var print = new PrintLogEntry(Guid.NewGuid(), Guid.NewGuid(), Member: null, "hall", Now, 1);
+        await Storage.Service<PrintLog>().AddAsync(print with { Id = Guid.NewGuid() }, Cancel);
         await AddAsync("prints", WebhookEventTypes.Printed);
         await AddAsync("alerts", WebhookEventTypes.AlertOpened);
 
         foreach (var code in (AlertCode[])[AlertCode.TooLong, AlertCode.EndMissing])
         {
             // The second write of version 1 is rejected, so it must not queue an event.
-            var dossier = Sample.Minimal("1-1", alerts: [Sample.Alert("1-1", code)]);
+            var dossier = Sample.CreateMinimalDossier("1-1", alerts: [Sample.CreateAlert("1-1", code)]);
             await Storage
                 .Service<DossierStore>()
                 .WriteAsync(dossier, Cancel, AlertWebhookEvents.FromAlerts(before: null, dossier));
-            await Storage.Service<PrintFacts>().AddAsync(print, Cancel);
+            await Storage.Service<PrintLog>().AddAsync(print, Cancel);
         }
 
         Assert.Equal(
@@ -45,7 +45,7 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
     }
 
     [Fact]
-    public async Task Scans_OfSeveralCampaigns_AreReadInTheOrderOfTheLog_FromTheSubscriptionOn()
+    public async Task Scans_MadeAfterSubscribing_AreReadInLogOrderAcrossCampaigns()
     {
         var hook = await AddAsync("crm", WebhookEventTypes.Printed) with { Events = WebhookEventTypes.FirstEntry };
         var (end, read) = (0L, "");
@@ -73,7 +73,7 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
     }
 
     [Fact]
-    public async Task Deliveries_AreRecordedSkippedResentAndDeleted()
+    public async Task Deliveries_CanBeRecordedSkippedResentAndDeleted()
     {
         var failing = await AddAsync("crm", WebhookEventTypes.Printed) with { Failures = 1, RetryAt = Now };
         Assert.False(await Hooks.AddAsync(failing with { Id = "namesake" }, Cancel));
@@ -86,20 +86,20 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
             0,
             Cancel
         );
-        await Queue.RecordAsync("crm", [new("a", 5, "200"), new("b", 6, "tls")], Cancel);
-        await Hooks.SetFailuresAsync(failing, Cancel);
+        await Queue.RecordAttemptsAsync("crm", [new("a", 5, "200"), new("b", 6, "tls")], Cancel);
+        await Hooks.SaveRetryStateAsync(failing, Cancel);
         Assert.Equal(failing, Assert.Single(await Hooks.ListAsync(Cancel)));
         Assert.Equal(["b Waiting tls", "a Delivered 200"], await ListAsync());
 
-        Assert.True(await Queue.SetWaitingAsync("crm", "a", isWaiting: true, Cancel));
-        Assert.True(await Queue.SetWaitingAsync("crm", "b", isWaiting: false, Cancel));
-        Assert.False(await Queue.SetWaitingAsync("crm", "c", isWaiting: true, Cancel));
-        await Hooks.SetFailuresAsync(failing with { Enabled = false, RetryAt = null }, Cancel);
+        Assert.True(await Queue.RequeueOrSkipAsync("crm", "a", isWaiting: true, Cancel));
+        Assert.True(await Queue.RequeueOrSkipAsync("crm", "b", isWaiting: false, Cancel));
+        Assert.False(await Queue.RequeueOrSkipAsync("crm", "c", isWaiting: true, Cancel));
+        await Hooks.SaveRetryStateAsync(failing with { Enabled = false, RetryAt = null }, Cancel);
 
         Assert.True(await Hooks.FindAsync("crm", Cancel) is { Enabled: true, Failures: 0, RetryAt: null });
         Assert.Equal(["b Skipped tls", "a Waiting 200"], await ListAsync());
         Assert.Equal(["b Skipped tls"], await ListAsync("42"));
-        Assert.Equal(1, await Queue.DeleteAsync(Now, 9, Cancel));
+        Assert.Equal(1, await Queue.DeleteExpiredAsync(Now, 9, Cancel));
         Assert.True(
             await Hooks.SetEnabledAsync("crm", enabled: false, Cancel)
                 && await Hooks.SetSecretAsync("crm", "new", Cancel)
@@ -113,10 +113,10 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
     {
         var hook = await AddAsync("crm", WebhookEventTypes.Printed);
         await Queue.AddAsync("crm", [new("a", WebhookEvent.TestType, 1, "{}")], 0, Cancel);
-        await Hooks.SetFailuresAsync(hook with { Enabled = false, Failures = 12 }, Cancel);
+        await Hooks.SaveRetryStateAsync(hook with { Enabled = false, Failures = 12 }, Cancel);
 
         await Hooks.UpdateAsync(hook with { Url = "https://example.org/repaired" }, Cancel);
-        await Queue.SetWaitingAsync("crm", "a", isWaiting: true, Cancel);
+        await Queue.RequeueOrSkipAsync("crm", "a", isWaiting: true, Cancel);
         Assert.True(await Hooks.FindAsync("crm", Cancel) is { Enabled: false, Failures: 12 });
         Assert.Equal(new(1, 1, 1, null), await Storage.Service<StatusStore>().ReadWebhooksAsync(Cancel));
 

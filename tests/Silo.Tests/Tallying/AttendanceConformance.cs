@@ -9,7 +9,7 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
     private AttendanceStore Store => Storage.Service<AttendanceStore>();
 
     [Fact]
-    public async Task Lists_FollowCertificatesScansAndReplacements()
+    public async Task AttendeeLists_ReflectSavedScannedAndReplacedCertificates()
     {
         var zoe = await SaveAsync(Guid.NewGuid(), new("nom", "Müller"), new("prénom", "Zoé"), new("ville", "Besançon"));
         await SaveAsync(Guid.NewGuid(), new TextPair("plate", "AB-123"));
@@ -24,7 +24,7 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
         );
 
         await ScanAsync(zoe, TallyEventType.Resolve, again.EventId);
-        for (var scan = 0; scan <= 2 * VisitState.MaxPast; scan++)
+        for (var scan = 0; scan <= 2 * VisitState.MaxHistoryEntries; scan++)
         {
             await ScanAsync(zoe, scan % 2 == 0 ? TallyEventType.Exit : TallyEventType.Seen);
         }
@@ -33,7 +33,7 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
         await Store.SaveReplacementAsync(zoe, replacement, Cancel);
         await SaveAsync(replacement, new TextPair("name", "Zoé"));
 
-        Assert.Equal(["Zoé left"], await ListAsync(new(), AttendanceStore.Came, zoe));
+        Assert.Equal(["Zoé left"], await ListAsync(new(), AttendanceStore.CameFilter, zoe));
         Assert.Empty((await Store.ListConflictsAsync("expo", new(), Cancel)).Items);
         var attendee = (await Store.ReadCheckedInAsync("expo", Cancel).SingleAsync(Cancel)).Line;
         Assert.Equal((replacement, first.Time, "North"), (attendee.Uuid, attendee.FirstEntry, attendee.Gate));
@@ -81,7 +81,7 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
     }
 
     [Fact]
-    public async Task Readers_AreMigratedFromTheirState_WithTheirNewestContact()
+    public async Task Readers_AreMigratedFromGrainState_WithTheirLastContactTime()
     {
         var (campaigns, contact) = (
             Storage.Service<CampaignStore>(),
@@ -135,7 +135,7 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
     }
 
     [Fact]
-    public async Task ListCampaignsAndReaders_UnreadableGrainState_DoesNotReadIt()
+    public async Task ListCampaignsAndReaders_WithUnreadableGrainState_StillSucceeds()
     {
         var campaigns = Storage.Service<CampaignStore>();
         await using var connection = await Storage.Service<OrleansDatabase>().Source.OpenConnectionAsync(Cancel);
@@ -193,7 +193,7 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
         await Storage
             .Service<ITallyLog>()
             .AppendAsync(
-                new TallyRow(certificate, known.Number + 1, scan, decision.Answer, decision.Next ?? known.Visit)
+                new TallyRow(certificate, known.Number + 1, scan, decision.Result, decision.Next ?? known.Visit)
             );
         return scan;
     }

@@ -23,7 +23,7 @@ public abstract class CertificateStoreConformance<THarness> : StorageConformance
     [Fact]
     public async Task Find_AfterSaveAndScans_ReturnsTheCertificateAndLatestVisit()
     {
-        Assert.True(await Store.SaveAsync(Certificate(_certificate, 10), "ABCD1234"));
+        Assert.True(await Store.SaveAsync(CreateCertificate(_certificate, 10), "ABCD1234"));
         var row = Rows.Create(_certificate, number: 2);
         await Storage.Service<ITallyLog>().AppendAsync(Rows.Create(_certificate, number: 1));
         await Storage.Service<ITallyLog>().AppendAsync(row);
@@ -31,17 +31,17 @@ public abstract class CertificateStoreConformance<THarness> : StorageConformance
 
         var found = await Store.FindAsync(_certificate);
 
-        Assert.Equal(Text(Certificate(_certificate, 10)), Text(found.State!));
+        Assert.Equal(ToJson(CreateCertificate(_certificate, 10)), ToJson(found.State!));
         Assert.Equal((2, row.Visit!.First), (found.Number, found.Visit.First));
     }
 
     [Fact]
     public async Task Save_OverANewerOrRevokedVersion_IsRejected()
     {
-        Assert.True(await Store.SaveAsync(Certificate(_certificate, 12), "ABCD1234"));
-        Assert.False(await Store.SaveAsync(Certificate(_certificate, 11), "ABCD1234"));
-        Assert.True(await Store.SaveAsync(Certificate(_certificate, 12) with { Revoked = true }, "ABCD1234"));
-        Assert.False(await Store.SaveAsync(Certificate(_certificate, 13), "ABCD1234"));
+        Assert.True(await Store.SaveAsync(CreateCertificate(_certificate, 12), "ABCD1234"));
+        Assert.False(await Store.SaveAsync(CreateCertificate(_certificate, 11), "ABCD1234"));
+        Assert.True(await Store.SaveAsync(CreateCertificate(_certificate, 12) with { Revoked = true }, "ABCD1234"));
+        Assert.False(await Store.SaveAsync(CreateCertificate(_certificate, 13), "ABCD1234"));
 
         var found = await Store.FindAsync(_certificate);
         Assert.Equal((12, true), (found.State!.Version, found.State.Revoked));
@@ -53,10 +53,10 @@ public abstract class CertificateStoreConformance<THarness> : StorageConformance
         var certificates = Enumerable.Range(0, 5).Select(_ => Guid.NewGuid()).ToList();
         foreach (var certificate in certificates)
         {
-            await Store.SaveAsync(Certificate(certificate, 10), "ABCD1234");
+            await Store.SaveAsync(CreateCertificate(certificate, 10), "ABCD1234");
         }
 
-        await Store.SaveAsync(Certificate(certificates[0], 11), "ABCD1234");
+        await Store.SaveAsync(CreateCertificate(certificates[0], 11), "ABCD1234");
         var first = await Store.ReadChangesAsync("expo", 0, 3, Cancel);
         var second = await Store.ReadChangesAsync("expo", first.Cursor, 3, Cancel);
 
@@ -65,7 +65,7 @@ public abstract class CertificateStoreConformance<THarness> : StorageConformance
             [.. certificates.Skip(1).Select(id => (id, 10L)), (certificates[0], 11L)],
             first.Certificates.Concat(second.Certificates).Select(change => (change.Id, change.Version))
         );
-        Assert.Equal(Certificate(_certificate, 10).Data, first.Certificates[0].Data);
+        Assert.Equal(CreateCertificate(_certificate, 10).Data, first.Certificates[0].Data);
         Assert.Equal(second.Cursor, (await Store.ReadChangesAsync("expo", second.Cursor, 3, Cancel)).Cursor);
         Assert.Empty((await Store.ReadChangesAsync("gala", 0, 3, Cancel)).Certificates);
     }
@@ -77,7 +77,7 @@ public abstract class CertificateStoreConformance<THarness> : StorageConformance
 
         Assert.DoesNotContain(
             false,
-            await Task.WhenAll(certificates.Select(id => Store.SaveAsync(Certificate(id, 10), "ABCD1234")))
+            await Task.WhenAll(certificates.Select(id => Store.SaveAsync(CreateCertificate(id, 10), "ABCD1234")))
         );
 
         var changes = await Store.ReadChangesAsync("expo", 0, 1_000, Cancel);
@@ -87,18 +87,18 @@ public abstract class CertificateStoreConformance<THarness> : StorageConformance
     [Fact]
     public async Task FindByCode_ReturnsOnlyTheCampaignsCertificates()
     {
-        await Store.SaveAsync(Certificate(_certificate, 10), "ABCD1234");
-        await Store.SaveAsync(Certificate(Guid.NewGuid(), 10, "gala"), "ABCD1234");
-        await Store.SaveAsync(Certificate(Guid.NewGuid(), 10), "ZZZZ0000");
+        await Store.SaveAsync(CreateCertificate(_certificate, 10), "ABCD1234");
+        await Store.SaveAsync(CreateCertificate(Guid.NewGuid(), 10, "gala"), "ABCD1234");
+        await Store.SaveAsync(CreateCertificate(Guid.NewGuid(), 10), "ZZZZ0000");
 
         Assert.Equal([_certificate], await Store.FindByCodeAsync("expo", "ABCD1234", Cancel));
         Assert.Empty(await Store.FindByCodeAsync("none", "ABCD1234", Cancel));
         Assert.Empty(await Store.FindByCodeAsync("expo", "11111111", Cancel));
     }
 
-    private static string Text(CertificateInfo certificate) => System.Text.Json.JsonSerializer.Serialize(certificate);
+    private static string ToJson(CertificateInfo certificate) => System.Text.Json.JsonSerializer.Serialize(certificate);
 
-    private static CertificateInfo Certificate(Guid id, long version, string campaign = "expo") =>
+    private static CertificateInfo CreateCertificate(Guid id, long version, string campaign = "expo") =>
         new(
             id,
             campaign,

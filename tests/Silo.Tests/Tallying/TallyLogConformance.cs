@@ -29,7 +29,7 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
     }
 
     [Fact]
-    public async Task ReadConflicts_OfLateDuplicates_PagesThemWithoutTheUndone()
+    public async Task ReadConflicts_ReturnsLateDuplicatesInPages_AndOmitsUndoneScans()
     {
         var lateAfter = TimeSpan.FromSeconds(5);
         var (resolved, undone, open) = (await DuplicateAsync(6), await DuplicateAsync(6), await DuplicateAsync(6));
@@ -79,7 +79,7 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
     }
 
     [Fact]
-    public async Task NoteSync_EarlierThanTheLast_ChangesNothing()
+    public async Task SaveLastSync_EarlierThanTheStoredTime_ChangesNothing()
     {
         var (reader, now) = (Guid.NewGuid(), Storage.Clock.GetUtcNow());
         Assert.Null(await Log.FindLastSyncAsync(reader));
@@ -103,7 +103,7 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
     }
 
     [Fact]
-    public async Task Append_WithoutNumbers_KeepsAll()
+    public async Task Append_RowsWithoutASequenceNumber_StoresThemAll()
     {
         var certificate = Guid.NewGuid();
 
@@ -140,11 +140,11 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
         await Assert.ThrowsAnyAsync<IOException>(() => appends[10]);
         appends.RemoveAt(10);
         Assert.DoesNotContain(null, await Task.WhenAll(appends));
-        Assert.Null(Storage.Service<Actors.Storage.Tables>().Problem);
+        Assert.Null(Storage.Service<Actors.Storage.Tables>().WriteProblem);
     }
 
     [Fact]
-    public async Task Read_OfADisplacement_ShowsBothEventsOfTheRow()
+    public async Task Read_RowThatReplacesTheFirstScan_ReturnsBothEvents()
     {
         var displaced = Rows.Create().Decision.First!;
         var row = Rows.Create();
@@ -208,11 +208,11 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
         positions.Add(await Log.AppendAsync(Rows.Create()));
 
         Assert.Equal([positions[0], positions[0] + 1, positions[0] + 2, Now + 1], positions);
-        Assert.Equal(positions[^1], await Log.FindEndAsync(Cancel));
+        Assert.Equal(positions[^1], await Log.GetLastPositionAsync(Cancel));
     }
 
     [Fact]
-    public async Task Read_AfterAnotherProcessWrote_ShowsItAMomentLater()
+    public async Task Read_AfterAnotherProcessAppendsARow_SoonReturnsThatRow()
     {
         await Log.ReadAsync("expo", 0, 10, Cancel);
         var row = Rows.Create();
@@ -278,13 +278,13 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
             await Log.AppendAsync(Rows.Create(campaign: "gala"));
         }
 
-        Assert.Equal(positions[1], await Log.FindStartAsync("expo", 0, 3));
-        Assert.Equal(positions[3], await Log.FindStartAsync("expo", positions[3], 3));
-        Assert.Equal(0, await Log.FindStartAsync("expo", 0, 5));
+        Assert.Equal(positions[1], await Log.FindCursorBeforeNewestAsync("expo", 0, 3));
+        Assert.Equal(positions[3], await Log.FindCursorBeforeNewestAsync("expo", positions[3], 3));
+        Assert.Equal(0, await Log.FindCursorBeforeNewestAsync("expo", 0, 5));
     }
 
     [Fact]
-    public async Task Forget_OldRows_KeepsEachCertificatesNewestRow()
+    public async Task DeleteBefore_OldRows_KeepsEachCertificatesNewestRow()
     {
         var certificates = Enumerable.Range(0, 3).Select(_ => Guid.NewGuid()).ToList();
         foreach (

@@ -13,7 +13,7 @@ internal sealed class CommandLine : IDisposable
 
     public string Folder { get; }
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     public async Task<(int Code, string Output, string Errors)> RunAsync(
         string[] arguments,
@@ -33,12 +33,12 @@ internal sealed class CommandLine : IDisposable
         }
 
         using var process = Process.Start(start)!;
-        var output = process.StandardOutput.ReadToEndAsync(Stop);
-        var errors = process.StandardError.ReadToEndAsync(Stop);
+        var output = process.StandardOutput.ReadToEndAsync(Cancel);
+        var errors = process.StandardError.ReadToEndAsync(Cancel);
         try
         {
             // Use a timeout, because a command that is wrongly accepted would start the API and never exit.
-            await process.WaitForExitAsync(Stop).WaitAsync(TimeSpan.FromMinutes(2), TimeProvider.System, Stop);
+            await process.WaitForExitAsync(Cancel).WaitAsync(TimeSpan.FromMinutes(2), TimeProvider.System, Cancel);
         }
         finally
         {

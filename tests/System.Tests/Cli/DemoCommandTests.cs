@@ -5,14 +5,14 @@ public sealed class DemoCommandTests : IDisposable
 {
     private readonly CommandLine _program = new();
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     public void Dispose() => _program.Dispose();
 
     [Fact]
     public async Task Demo_WithARunningApi_PrintsWorkingLinks()
     {
-        await using var running = await ApiProcess.StartAsync(Stop);
+        await using var running = await ApiProcess.StartAsync(Cancel);
         var (code, output, errors) = await _program.RunAsync(["demo", "--Data:Path", running.DataPath]);
         Assert.True(code == 0, errors);
         var again = await _program.RunAsync(["demo", "--Data:Path", running.DataPath]);
@@ -33,20 +33,20 @@ public sealed class DemoCommandTests : IDisposable
             {
                 Headers = { { "Accept", "text/html" }, { "Sec-Fetch-Mode", "navigate" } },
             };
-            using var page = await visitor.SendAsync(request, Stop);
+            using var page = await visitor.SendAsync(request, Cancel);
             Assert.True(page.IsSuccessStatusCode, link);
         }
 
         var screen = links.Single(link => link.Contains("/demo/device/", StringComparison.Ordinal));
         await Eventually.TrueAsync(async () =>
-            (await visitor.GetStringAsync(screen, Stop)).Contains("Votre permis est", StringComparison.Ordinal)
+            (await visitor.GetStringAsync(screen, Cancel)).Contains("Votre permis est", StringComparison.Ordinal)
         );
 
         Assert.Contains(
             "Marie Dupont",
             await visitor.GetStringAsync(
                 links.Single(link => link.Contains("/join/link/", StringComparison.Ordinal)),
-                Stop
+                Cancel
             ),
             StringComparison.Ordinal
         );
@@ -55,7 +55,7 @@ public sealed class DemoCommandTests : IDisposable
     [Fact]
     public async Task Demo_Standalone_PrintsItsLinksWithoutLogOutput()
     {
-        await using var running = await ApiProcess.StartAsync(Stop, "demo");
+        await using var running = await ApiProcess.StartAsync(Cancel, "demo");
         await Eventually.TrueAsync(() => running.Output.Contains("Work permits:", StringComparison.Ordinal));
 
         Assert.DoesNotContain("Z info", running.Output, StringComparison.OrdinalIgnoreCase);

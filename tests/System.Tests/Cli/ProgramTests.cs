@@ -9,7 +9,7 @@ public sealed class ProgramTests : IDisposable
 {
     private readonly CommandLine _program = new();
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     public void Dispose() => _program.Dispose();
 
@@ -52,7 +52,7 @@ public sealed class ProgramTests : IDisposable
     )]
     [InlineData("--expires must be", "token", "create", "--name", "a", "--scope", "admin", "--expires", "2020-01-01")]
     [InlineData("--expires must be", "token", "create", "--name", "a", "--scope", "admin", "--expires", "soon")]
-    public async Task Start_InvalidArgument_ExitsWithTwoAndNoStackTrace(string expected, params string[] arguments)
+    public async Task Start_InvalidArgument_ExitsWithCode2AndNoStackTrace(string expected, params string[] arguments)
     {
         var (code, _, errors) = await _program.RunAsync(arguments);
 
@@ -77,7 +77,7 @@ public sealed class ProgramTests : IDisposable
         await File.WriteAllTextAsync(
             Path.Combine(_program.Folder, "appsettings.json"),
             """{"Dta":{"Path":"x"}}""",
-            Stop
+            Cancel
         );
         var (code, _, errors) = await _program.RunAsync([]);
 
@@ -137,10 +137,10 @@ public sealed class ProgramTests : IDisposable
     [Fact]
     public async Task Https_CaFingerprint_IsTheSameOnThePageAndInTheOutput()
     {
-        await using var running = await ApiProcess.StartAsync(Stop, "--https", "--Https:Port", "0");
+        await using var running = await ApiProcess.StartAsync(Cancel, "--https", "--Https:Port", "0");
         using var phone = running.CreateClient(admin: false);
         using var authority = X509CertificateLoader.LoadCertificate(
-            await phone.GetByteArrayAsync("/ca.crt".ToUri(), Stop)
+            await phone.GetByteArrayAsync("/ca.crt".ToUri(), Cancel)
         );
         var fingerprint = string.Join(
             ':',
@@ -149,8 +149,8 @@ public sealed class ProgramTests : IDisposable
                 .Select(part => part.ToString("X2", CultureInfo.InvariantCulture))
         );
 
-        using var page = await phone.GetAsync("/ca".ToUri(), Stop);
-        var html = await page.Content.ReadAsStringAsync(Stop);
+        using var page = await phone.GetAsync("/ca".ToUri(), Cancel);
+        var html = await page.Content.ReadAsStringAsync(Cancel);
         var styleHash = Convert.ToBase64String(
             SHA256.HashData(Encoding.UTF8.GetBytes(html.Split("<style>")[1].Split("</style>")[0]))
         );

@@ -5,7 +5,7 @@ public sealed class ToolCommandTests : IDisposable
 {
     private readonly CommandLine _program = new();
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     public void Dispose() => _program.Dispose();
 
@@ -27,7 +27,7 @@ public sealed class ToolCommandTests : IDisposable
 
         using var client = running.CreateClient(admin: false);
         client.DefaultRequestHeaders.Add("Authorization", $"Bearer {output.Trim()}");
-        Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/api/tokens".ToUri(), Stop)).StatusCode);
+        Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/api/tokens".ToUri(), Cancel)).StatusCode);
     }
 
     [Fact]
@@ -90,7 +90,7 @@ public sealed class ToolCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task CheckStatus_WithAGoodAndABadBbbServer_NamesTheBadOneAndExitsWithOne()
+    public async Task CheckStatus_WithOneFailingBbbServer_NamesItAndExitsWithCode1()
     {
         await using var bbb = await BbbDouble.StartAsync();
         string[] good =
@@ -140,7 +140,7 @@ public sealed class ToolCommandTests : IDisposable
         using var client = api.CreateClient(admin: false);
         Assert.Contains(
             lines[0].Split('=')[1],
-            await client.GetStringAsync("/push/public-key".ToUri(), Stop),
+            await client.GetStringAsync("/push/public-key".ToUri(), Cancel),
             StringComparison.Ordinal
         );
     }

@@ -51,7 +51,7 @@ public sealed class ChaosCommandTests(ClusterFixture fixture)
         new Shell
         {
             Variables = { ["URL"] = fixture.Cluster.Apis[0].Process.BaseAddress.ToString(), ["ACTORS_TOKEN"] = token },
-        }.TryAsync(
+        }.TryRunAsync(
             $"dotnet '{Programs.PathOf(Programs.Api)}' chaos {arguments}",
             TestContext.Current.CancellationToken
         );

@@ -10,7 +10,7 @@ public sealed class ClusterFaultTests(ClusterFixture fixture)
     private ProcessCluster Cluster => fixture.Cluster;
 
     [Fact]
-    public async Task Silo_KilledUnderLoad_ScansPagesMeetingsPrintJobsAndPushesSurvive()
+    public async Task Silo_KilledUnderLoad_ScansLiveUpdatesMeetingsPrintJobsAndNotificationsSurvive()
     {
         await using var run = await FaultRun.StartAsync(Cluster, TestContext.Current.CancellationToken);
         var silo = Cluster.Silos[1];
@@ -30,7 +30,7 @@ public sealed class ClusterFaultTests(ClusterFixture fixture)
 
         await Task.WhenAll(
             creating,
-            run.WaitUntilServedAsync(),
+            run.WaitForAcknowledgedScansAsync(),
             pages.AssertUpdatesArriveAsync(api, run.Cancel),
             meetings.AssertUsersJoinTheSameConferencesAsync(run.Cancel),
             printing.AssertJobsArriveAsync(run.Cancel),
@@ -45,7 +45,7 @@ public sealed class ClusterFaultTests(ClusterFixture fixture)
     }
 
     [Fact]
-    public async Task Api_Killed_TheOtherServesItsTokensFilesAndPages()
+    public async Task Api_OneOfTwoKilled_SurvivorKeepsTokensUploadsAndLiveUpdatesWorking()
     {
         using var deadline = Deadline.Start();
         var killed = Cluster.Apis[0].Process;

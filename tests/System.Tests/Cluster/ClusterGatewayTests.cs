@@ -9,23 +9,23 @@ public sealed class ClusterGatewayTests(ClusterFixture fixture)
     private ProcessCluster Cluster => fixture.Cluster;
 
     [Fact]
-    public async Task Api_AfterLosingOneGateway_ReachesThatSilosGrainsThroughAnother()
+    public async Task Api_WhenOneSiloGatewayIsUnreachable_ReachesAllGrainsThroughOtherGateways()
     {
         var api = Cluster.Apis[1].Process;
         using var client = api.CreateClient();
         await CallEverySiloAsync();
 
-        Cluster.Silos[0].Gateway.Refuse(api.Id);
+        Cluster.Silos[0].GatewayRelay.Refuse(api.Id);
         try
         {
             // Wait for recovery. At first, the silo keeps routing responses through its own gateway. The API process
             // can no longer reach that gateway, so those responses are lost.
-            await Eventually.TrueAsync(() => AreAllAnsweredAsync(client));
+            await Eventually.TrueAsync(() => DoAllCampaignsRespondAsync(client));
             await CallEverySiloAsync();
         }
         finally
         {
-            Cluster.Silos[0].Gateway.Heal();
+            Cluster.Silos[0].GatewayRelay.Heal();
         }
 
         Task CallEverySiloAsync() =>
@@ -47,7 +47,7 @@ public sealed class ClusterGatewayTests(ClusterFixture fixture)
     /// Sends one request per campaign, and returns whether all get a response within two seconds. The short timeout
     /// saves time, because the API takes ten seconds to report a lost response as 503.
     /// </summary>
-    private static async Task<bool> AreAllAnsweredAsync(HttpClient client)
+    private static async Task<bool> DoAllCampaignsRespondAsync(HttpClient client)
     {
         using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(2));
         try

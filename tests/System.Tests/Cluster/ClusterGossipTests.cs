@@ -23,7 +23,7 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
     public async Task Readers_WhenASiloIsKilledDuringScans_AllLearnEveryScanWithoutTheLog()
     {
         using var deadline = Deadline.Start();
-        var venue = await Venue.OpenAsync(
+        var venue = await TestCampaign.CreateAsync(
             Cluster.Apis[0].Process.BaseAddress,
             ApiProcess.AdminToken,
             _campaign,
@@ -41,14 +41,14 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
             await load.StopAsync(deadline.Token);
         }
 
-        var stored = await StoredLog.ReadAsync(Cluster.Database, _campaign, deadline.Token);
+        var stored = await StoredLog.ReadAsync(Cluster.DatabaseConnectionString, _campaign, deadline.Token);
         Assert.Empty(history.Check(stored));
-        await using (await HideLogOnceKnownAsync(venue, stored, deadline.Token))
+        await using (await HideLogOnceReadersHaveAllScansAsync(venue, stored, deadline.Token))
         {
             // Restart the silo while the scan log is unreadable, so that it must get all scans from the other silos.
             await Cluster.Silos[1].StartAsync(deadline.Token);
             await Cluster.UntilHealthyAsync(deadline.Token);
-            await WaitUntilAllReadersKnowAsync(venue, stored, deadline.Token);
+            await WaitUntilReadersHaveAllScansAsync(venue, stored, deadline.Token);
         }
     }
 
@@ -56,8 +56,8 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
     /// Waits until all readers know every scan, then makes the scan log unreadable. This can take several attempts: if
     /// the killed silo stored a scan without sharing it, the readers must first read that scan from the log.
     /// </summary>
-    private async Task<IAsyncDisposable> HideLogOnceKnownAsync(
-        Venue venue,
+    private async Task<IAsyncDisposable> HideLogOnceReadersHaveAllScansAsync(
+        TestCampaign venue,
         IReadOnlyList<(Guid Certificate, Guid Event, string Outcome)> stored,
         CancellationToken cancellationToken
     )
@@ -69,7 +69,7 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
             {
                 using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
                 limit.CancelAfter(s_hiddenLogTimeout);
-                await WaitUntilAllReadersKnowAsync(venue, stored, limit.Token);
+                await WaitUntilReadersHaveAllScansAsync(venue, stored, limit.Token);
                 return hidden;
             }
             catch (Exception exception)
@@ -89,8 +89,8 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
     /// Waits until every reader lists every scan through every API process. The scan log is unreadable at this point,
     /// so the scans must come from memory.
     /// </summary>
-    private async Task WaitUntilAllReadersKnowAsync(
-        Venue venue,
+    private async Task WaitUntilReadersHaveAllScansAsync(
+        TestCampaign venue,
         IReadOnlyList<(Guid Certificate, Guid Event, string Outcome)> stored,
         CancellationToken cancellationToken
     )
@@ -108,7 +108,7 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
                 {
                     while (true)
                     {
-                        (var events, error) = await ListAsync(client, reader, cancellationToken);
+                        (var events, error) = await ListEventsAsync(client, reader, cancellationToken);
                         known = events.Count;
                         if (expected.IsSubsetOf(events))
                         {
@@ -133,7 +133,7 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
         }
     }
 
-    private static async Task<(HashSet<Guid> Events, string Why)> ListAsync(
+    private static async Task<(HashSet<Guid> Events, string Why)> ListEventsAsync(
         HttpClient client,
         Guid reader,
         CancellationToken cancellationToken
@@ -181,7 +181,7 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
 
     private async Task ExecuteAsync(string command, CancellationToken cancellationToken)
     {
-        await using var source = NpgsqlDataSource.Create(Cluster.Database);
+        await using var source = NpgsqlDataSource.Create(Cluster.DatabaseConnectionString);
         await using var sql = source.CreateCommand(command);
         await sql.ExecuteNonQueryAsync(cancellationToken);
     }

@@ -7,7 +7,7 @@ public sealed class ClusterGuessTests(ClusterFixture fixture)
     private const string Address = "127.0.0.77";
 
     [Fact]
-    public async Task Guesses_AtOneApiProcess_CountAtTheOther()
+    public async Task RateLimitForGuessedIds_IsSharedBetweenApiProcesses()
     {
         using var first = fixture.Cluster.Apis[0].Process.CreateClientFrom(Address);
         using var other = fixture.Cluster.Apis[1].Process.CreateClientFrom(Address);

@@ -2,16 +2,16 @@ namespace Actors.SystemTests.Cluster;
 
 public sealed class ClusterJobStatusTests
 {
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Status_WhileASweepKeepsFailingInASilo_HasAFinding()
+    public async Task Status_WhileABackgroundJobKeepsFailingInASilo_ReportsTheJob()
     {
-        var server = await PostgresServer.SharedAsync();
+        var server = await PostgresServer.GetSharedAsync();
         var database = await server.CreateDatabaseAsync($"jobs_{Guid.NewGuid():N}");
-        await using var silo = await SiloProcess.StartAsync(database, Stop, "--Permits:SweepInterval=00:00:00.5");
+        await using var silo = await SiloProcess.StartAsync(database, Cancel, "--Permits:SweepInterval=00:00:00.5");
         await using var api = new ApiFactory { Settings = { ["ConnectionStrings:Actors"] = database } };
-        using var client = api.CreateClientWith();
+        using var client = api.CreateClientWithToken();
 
         await api.ExecuteSqlAsync("ALTER TABLE permit_case RENAME TO permit_case_away");
         await client.WaitForFindingAsync("PermitScheduler");

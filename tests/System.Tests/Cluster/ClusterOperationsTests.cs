@@ -12,12 +12,12 @@ public sealed class ClusterOperationsTests
 {
     private static readonly Caller s_admin = new("1", "ada", [Scopes.Admin]);
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Status_ListsAndTestsEachSilo_AndRespondsWhenSilosAndDatabaseAreDown()
     {
-        var server = await PostgresServer.SharedAsync();
+        var server = await PostgresServer.GetSharedAsync();
         var name = $"status_{Guid.NewGuid():N}";
         var port = LoopbackPorts.Next();
         var database = await server.CreateDatabaseAsync(name);
@@ -28,21 +28,21 @@ public sealed class ClusterOperationsTests
             "--Mail:From=a@example.org"
         );
         await using var other = SiloProcess.Start(database);
-        await Task.WhenAll(mailing.WaitUntilActiveAsync(Stop), other.WaitUntilActiveAsync(Stop));
+        await Task.WhenAll(mailing.WaitUntilActiveAsync(Cancel), other.WaitUntilActiveAsync(Cancel));
         await using var api = new ApiFactory { Settings = { ["ConnectionStrings:Actors"] = database } };
-        using var client = api.CreateClientWith();
+        using var client = api.CreateClientWithToken();
         var service = api.Services.GetRequiredService<StatusService>();
         await UntilAsync(status => status is { Processes.Count: 3, GrainsAnswer: true, Stored.DatabaseBytes: > 0 });
 
         using var settings = await client.GetAsync(
             $"/api/settings?process={GetProcessName(mailing)}&search=mail:port".ToUri(),
-            Stop
+            Cancel
         );
         Assert.Equal($"{port}", (string?)(await settings.ReadJsonAsync())["items"]![0]!["value"]);
         using var tested = await client.PostAsJsonAsync(
             "/api/settings/tests/mail".ToUri(),
             new { to = "ada@example.org" },
-            Stop
+            Cancel
         );
         var found = (await tested.ReadJsonAsync())
             .AsArray()
@@ -53,14 +53,14 @@ public sealed class ClusterOperationsTests
 
         // A silo that shuts down gracefully disappears from the process list. A killed silo stays listed until staff
         // delete it.
-        await other.LeaveAsync();
+        await other.StopGracefullyAsync();
         await mailing.KillAsync();
         await UntilAsync(status => status is { Processes.Count: 2, GrainsAnswer: false, Stored: not null });
         using var forgotten = await client.DeleteAsync(
             $"/api/status/processes/{GetProcessName(mailing)}".ToUri(),
-            Stop
+            Cancel
         );
-        Assert.Single(await service.ListProcessesAsync(s_admin, Stop));
+        Assert.Single(await service.ListProcessesAsync(s_admin, Cancel));
 
         await server.ExecuteAsync($"ALTER DATABASE {name} ALLOW_CONNECTIONS false");
         await server.ExecuteAsync($"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '{name}'");
@@ -84,15 +84,15 @@ public sealed class ClusterOperationsTests
 
     private static async Task AssertInvalidInputIsRejectedAsync(HttpClient client)
     {
-        using var process = await client.GetAsync("/api/settings?process=no%00ne".ToUri(), Stop);
+        using var process = await client.GetAsync("/api/settings?process=no%00ne".ToUri(), Cancel);
         await process.ShouldBeProblemAsync(HttpStatusCode.NotFound, "not_found");
         using var mail = await client.PostAsJsonAsync(
             "/api/settings/tests/mail".ToUri(),
             new { to = "a@example.org\r\nRCPT TO:<b@example.org>" },
-            Stop
+            Cancel
         );
         await mail.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
-        using var push = await client.PostAsJsonAsync("/api/settings/tests/push".ToUri(), new { user = "a\0" }, Stop);
+        using var push = await client.PostAsJsonAsync("/api/settings/tests/push".ToUri(), new { user = "a\0" }, Cancel);
         await push.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
     }
 }

@@ -26,22 +26,22 @@ public sealed class ClusterReminderTests
         await client.StartAsync(deadline.Token);
         var grains = client.Services.GetRequiredService<IGrainFactory>();
 
-        var dueDuringKill = await SetAsync(grains, "kill", s_dueTime);
-        var dueDuringOutage = await SetAsync(grains, "outage", 2 * s_dueTime);
+        var dueDuringKill = await SetAlarmsAsync(grains, "kill", s_dueTime);
+        var dueDuringOutage = await SetAlarmsAsync(grains, "outage", 2 * s_dueTime);
         var allAreDue = Task.Delay(2 * s_dueTime, TimeProvider.System, deadline.Token);
 
         // Kill the silo while the first set of alarms is firing. The second set becomes due while the database is down.
-        await Eventually.TrueAsync(async () => await CountRungAsync(dueDuringKill) > 0);
+        await Eventually.TrueAsync(async () => await CountFiredAlarmsAsync(dueDuringKill) > 0);
         await killed.KillAsync();
         await postgres.StopAsync();
         await allAreDue;
         await postgres.StartAgainAsync();
 
-        await WaitUntilAllRangAsync([.. dueDuringKill, .. dueDuringOutage]);
+        await WaitUntilAllAlarmsFiredAsync([.. dueDuringKill, .. dueDuringOutage]);
         await client.StopAsync(deadline.Token);
     }
 
-    private static async Task<IAlarmGrain[]> SetAsync(IGrainFactory grains, string name, TimeSpan dueTime)
+    private static async Task<IAlarmGrain[]> SetAlarmsAsync(IGrainFactory grains, string name, TimeSpan dueTime)
     {
         var alarms = Enumerable
             .Range(0, Alarms)
@@ -51,10 +51,10 @@ public sealed class ClusterReminderTests
         return alarms;
     }
 
-    private static Task WaitUntilAllRangAsync(IAlarmGrain[] alarms) =>
-        Eventually.TrueAsync(async () => await CountRungAsync(alarms) == alarms.Length);
+    private static Task WaitUntilAllAlarmsFiredAsync(IAlarmGrain[] alarms) =>
+        Eventually.TrueAsync(async () => await CountFiredAlarmsAsync(alarms) == alarms.Length);
 
-    private static async Task<int> CountRungAsync(IAlarmGrain[] alarms) =>
+    private static async Task<int> CountFiredAlarmsAsync(IAlarmGrain[] alarms) =>
         (await Task.WhenAll(alarms.Select(HasRungAsync))).Count(static rang => rang);
 
     // Returns false if the call fails, which is expected until the cluster has recovered.

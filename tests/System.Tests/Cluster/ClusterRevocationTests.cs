@@ -8,7 +8,7 @@ public sealed class ClusterRevocationTests(ClusterFixture fixture)
 {
     private static readonly TimeSpan s_disconnectTimeout = TimeSpan.FromMinutes(1);
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     /// <summary>The API process at which access is revoked.</summary>
     private ApiProcess AdminApi => fixture.Cluster.Apis[0].Process;
@@ -24,26 +24,26 @@ public sealed class ClusterRevocationTests(ClusterFixture fixture)
         var (windowsId, windowsToken) = await NewTerminalAsync(staff);
         await using var kiosk = await HubClient.ConnectAsync(
             new Uri(ClientApi.BaseAddress, $"/hubs/terminals?access_token={kioskToken}"),
-            Stop
+            Cancel
         );
-        await using var windows = await WindowsTerminal.ConnectAsync(ClientApi.BaseAddress, windowsToken, Stop);
-        Assert.True(await kiosk.Events.WaitToReadAsync(Stop));
-        Assert.NotNull(await windows.ReadAsync(Stop));
+        await using var windows = await WindowsTerminal.ConnectAsync(ClientApi.BaseAddress, windowsToken, Cancel);
+        Assert.True(await kiosk.Events.WaitToReadAsync(Cancel));
+        Assert.NotNull(await windows.ReadAsync(Cancel));
 
         foreach (var id in (string[])[kioskId, windowsId])
         {
-            using var revoked = await staff.DeleteAsync($"/api/tokens/{id}".ToUri(), Stop);
+            using var revoked = await staff.DeleteAsync($"/api/tokens/{id}".ToUri(), Cancel);
             revoked.EnsureSuccessStatusCode();
         }
 
         await WaitUntilDisconnectedAsync(kiosk);
-        await ReadUntilClosedAsync().WaitAsync(s_disconnectTimeout, Stop);
+        await ReadUntilClosedAsync().WaitAsync(s_disconnectTimeout, Cancel);
 
         async Task ReadUntilClosedAsync()
         {
             try
             {
-                while (await windows.ReadAsync(Stop) is not null)
+                while (await windows.ReadAsync(Cancel) is not null)
                 {
                     // Discard the QR tokens that were sent before the revocation.
                 }
@@ -62,15 +62,15 @@ public sealed class ClusterRevocationTests(ClusterFixture fixture)
     {
         using var staff = AdminApi.CreateClient();
         var campaign = $"thrown-out-{Guid.NewGuid():N}";
-        using var created = await staff.PutAsJsonAsync($"/api/campaigns/{campaign}", new { name = "Door" }, Stop);
+        using var created = await staff.PutAsJsonAsync($"/api/campaigns/{campaign}", new { name = "Door" }, Cancel);
         created.EnsureSuccessStatusCode();
         var reader = Guid.NewGuid();
         await SaveAsync(new JsonObject { ["enable_tallying"] = true });
         await using var page = await HubClient.ConnectAsync(
             new Uri(ClientApi.BaseAddress, $"/hubs/readers?reader={reader}"),
-            Stop
+            Cancel
         );
-        await page.InvokeAsync("Sync", Stop, new { events = Array.Empty<object>(), cursor = "" });
+        await page.InvokeAsync("Sync", Cancel, new { events = Array.Empty<object>(), cursor = "" });
 
         await SaveAsync(new JsonObject { ["enable_tallying"] = true, [limit] = time });
 
@@ -78,7 +78,7 @@ public sealed class ClusterRevocationTests(ClusterFixture fixture)
 
         async Task SaveAsync(JsonObject body)
         {
-            using var saved = await staff.PostAsJsonAsync($"/qrcode/{campaign}/save-reader/{reader}", body, Stop);
+            using var saved = await staff.PostAsJsonAsync($"/qrcode/{campaign}/save-reader/{reader}", body, Cancel);
             saved.EnsureSuccessStatusCode();
         }
     }
@@ -88,7 +88,7 @@ public sealed class ClusterRevocationTests(ClusterFixture fixture)
         using var created = await staff.PostAsJsonAsync(
             "/api/print/terminals".ToUri(),
             new { name = "Corridor" },
-            Stop
+            Cancel
         );
         var terminal = await created.ReadJsonAsync();
         return ((string)terminal["id"]!, (string)terminal["token"]!);
@@ -96,7 +96,7 @@ public sealed class ClusterRevocationTests(ClusterFixture fixture)
 
     private static async Task WaitUntilDisconnectedAsync(HubClient page)
     {
-        while (await page.Events.WaitToReadAsync(Stop).AsTask().WaitAsync(s_disconnectTimeout, Stop))
+        while (await page.Events.WaitToReadAsync(Cancel).AsTask().WaitAsync(s_disconnectTimeout, Cancel))
         {
             page.Events.TryRead(out _);
         }

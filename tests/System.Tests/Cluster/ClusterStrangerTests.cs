@@ -14,11 +14,11 @@ namespace Actors.SystemTests.Cluster;
 [Collection(ClusterFixture.Name)]
 public sealed class ClusterStrangerTests(ClusterFixture fixture)
 {
-    private const int Strangers = 40;
+    private const int ConnectionCount = 40;
 
     /// <summary>The message that Orleans logs when a silo cannot reach the others.</summary>
     private const string UnreachableMessage = "Failed to get ping responses";
-    private static readonly TimeSpan s_betweenBytes = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan s_delayBetweenBytes = TimeSpan.FromMilliseconds(100);
 
     private ProcessCluster Cluster => fixture.Cluster;
 
@@ -30,8 +30,8 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
 
         // This check is slow, because it waits for idle connections to time out. Run the next two checks meanwhile.
         var connections = AssertConnectionsReceiveNothingAsync(run.Cancel);
-        await AssertSecondSiloForAnAddressExitsAsync(run, members);
-        await AssertSiloWithAnotherCertificateStaysOutAsync(run, members);
+        await AssertSiloWithDuplicateAddressExitsAsync(run, members);
+        await AssertSiloWithWrongCertificateCannotJoinAsync(run, members);
         await connections;
 
         await run.AssertRecoveredAsync();
@@ -80,8 +80,10 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
 
         var received = await Task.WhenAll([
             .. Enumerable
-                .Range(0, Strangers)
-                .Select(i => SendAndReceiveAsync(ports[i % ports.Length], Garbage(random), cancellationToken)),
+                .Range(0, ConnectionCount)
+                .Select(i =>
+                    SendAndReceiveAsync(ports[i % ports.Length], CreateRandomBytes(random), cancellationToken)
+                ),
             .. ports.Select(port => SendAndReceiveAsync(port, huge, cancellationToken)),
             .. ports.Select(port => SendAndReceiveAsync(port, [], cancellationToken)),
             .. ports.Select(port => TrickleBytesAsync(port, cancellationToken)),
@@ -90,20 +92,20 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
         Assert.All(received, count => Assert.Equal(0, count));
     }
 
-    private async Task AssertSecondSiloForAnAddressExitsAsync(FaultRun run, ImmutableArray<ClusterMemberRow> members)
+    private async Task AssertSiloWithDuplicateAddressExitsAsync(FaultRun run, ImmutableArray<ClusterMemberRow> members)
     {
-        await using var second = SiloProcess.Start(Cluster.Database, Cluster.Silos[0].Arguments);
+        await using var second = SiloProcess.Start(Cluster.DatabaseConnectionString, Cluster.Silos[0].Arguments);
 
         Assert.NotEqual(0, await second.WaitForExitAsync(run.Cancel));
         Assert.Contains("address already in use", second.Output, StringComparison.OrdinalIgnoreCase);
-        await run.WaitUntilServedAsync();
+        await run.WaitForAcknowledgedScansAsync();
         Assert.Equal(
             members.Select(member => member.Generation),
             (await Cluster.GetMembersAsync(run.Cancel)).Select(member => member.Generation)
         );
     }
 
-    private async Task AssertSiloWithAnotherCertificateStaysOutAsync(
+    private async Task AssertSiloWithWrongCertificateCannotJoinAsync(
         FaultRun run,
         ImmutableArray<ClusterMemberRow> members
     )
@@ -124,10 +126,10 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
             );
         }
 
-        await using (var stranger = SiloProcess.Start(Cluster.Database, "--Cluster:Certificate", file))
+        await using (var stranger = SiloProcess.Start(Cluster.DatabaseConnectionString, "--Cluster:Certificate", file))
         {
             await stranger.WaitForOutputAsync(UnreachableMessage).WaitAsync(run.Cancel);
-            await run.WaitUntilServedAsync();
+            await run.WaitForAcknowledgedScansAsync();
             var now = await Cluster.GetMembersAsync(run.Cancel);
             Assert.All(members, member =>
                 Assert.Contains(now, other =>
@@ -142,7 +144,7 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
 
     private async Task<X509Certificate2> ReadCertificateAsync(CancellationToken cancellationToken)
     {
-        await using var source = NpgsqlDataSource.Create(Cluster.Database);
+        await using var source = NpgsqlDataSource.Create(Cluster.DatabaseConnectionString);
         await using var read = source.CreateCommand("SELECT value FROM setting WHERE name = 'cluster-certificate'");
         return X509CertificateLoader.LoadPkcs12(
             (byte[])(await read.ExecuteScalarAsync(cancellationToken))!,
@@ -179,7 +181,7 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
         }
     }
 
-    private static byte[] Garbage(Random random)
+    private static byte[] CreateRandomBytes(Random random)
     {
         var bytes = new byte[random.Next(1, 5000)];
         random.NextBytes(bytes);
@@ -214,7 +216,7 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
             while (!response.IsCompleted)
             {
                 await stranger.SendAsync(new byte[] { 1 }, cancellationToken);
-                await Task.WhenAny(response, Task.Delay(s_betweenBytes, TimeProvider.System, cancellationToken));
+                await Task.WhenAny(response, Task.Delay(s_delayBetweenBytes, TimeProvider.System, cancellationToken));
             }
 
             return await response;

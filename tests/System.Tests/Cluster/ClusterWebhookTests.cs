@@ -4,7 +4,7 @@ namespace Actors.SystemTests.Cluster;
 [Collection(ClusterFixture.Name)]
 public sealed class ClusterWebhookTests(ClusterFixture fixture)
 {
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Alerts_OfDossiersOnSeveralSilos_ArriveInOrder()
@@ -12,7 +12,7 @@ public sealed class ClusterWebhookTests(ClusterFixture fixture)
         await using var receiver = await WebhookReceiver.StartAsync();
         using var admin = fixture.Cluster.Apis[0].Process.CreateClient();
         var hook = new Api.Webhooks.WebhookBody("CRM", receiver.Url, ["alert.opened"], "it@example.org");
-        using var created = await admin.PostAsJsonAsync("/api/webhooks", hook, Stop);
+        using var created = await admin.PostAsJsonAsync("/api/webhooks", hook, Cancel);
         created.EnsureSuccessStatusCode();
         var dossiers = Enumerable
             .Range(9_000, 10)
@@ -20,7 +20,7 @@ public sealed class ClusterWebhookTests(ClusterFixture fixture)
             .ToList();
         foreach (var dossier in dossiers)
         {
-            using var saved = await admin.PutAsJsonAsync($"/api/dossiers/{dossier.Key}", dossier.Json, Stop);
+            using var saved = await admin.PutAsJsonAsync($"/api/dossiers/{dossier.Key}", dossier.Json, Cancel);
             saved.EnsureSuccessStatusCode();
         }
 
@@ -30,7 +30,7 @@ public sealed class ClusterWebhookTests(ClusterFixture fixture)
             arrived.Add((string?)(await receiver.NextAsync()).Data["dossier"]);
         }
 
-        using var deleted = await admin.DeleteAsync(created.Headers.Location, Stop);
+        using var deleted = await admin.DeleteAsync(created.Headers.Location, Cancel);
         Assert.Equal(dossiers.Select(dossier => dossier.Key), arrived.Distinct());
     }
 }

@@ -19,7 +19,7 @@ public sealed class PlantedFaultTests(ClusterFixture fixture)
     [Fact]
     public async Task Check_AcknowledgedScanDeletedFromTheDatabase_ReportsALostWrite()
     {
-        await OpenAsync();
+        await SetUpCampaignAsync();
         await ScanAsync();
         var second = await ScanAsync();
         Assert.Empty(await CheckAsync());
@@ -30,9 +30,9 @@ public sealed class PlantedFaultTests(ClusterFixture fixture)
     }
 
     [Fact]
-    public async Task Check_VisitErasedFromTheDatabase_ReportsADoubleFirst()
+    public async Task Check_VisitErasedFromTheDatabase_ReportsTwoFirstScans()
     {
-        await OpenAsync();
+        await SetUpCampaignAsync();
         await ScanAsync();
         Assert.Empty(await CheckAsync());
 
@@ -46,7 +46,7 @@ public sealed class PlantedFaultTests(ClusterFixture fixture)
         Assert.Equal([ViolationKind.DoubleFirst, ViolationKind.DoubleFirst], await CheckAsync());
     }
 
-    private async Task OpenAsync()
+    private async Task SetUpCampaignAsync()
     {
         using var client = Cluster.Apis[0].Process.CreateClient();
         await EnsureSuccessAsync(client.PutAsJsonAsync($"/api/campaigns/{_campaign}", new { name = "Door" }, Cancel));
@@ -113,7 +113,7 @@ public sealed class PlantedFaultTests(ClusterFixture fixture)
 
     private async Task<IEnumerable<ViolationKind>> CheckAsync() =>
         _history
-            .Check(await StoredLog.ReadAsync(Cluster.Database, _campaign, Cancel))
+            .Check(await StoredLog.ReadAsync(Cluster.DatabaseConnectionString, _campaign, Cancel))
             .Select(violation => violation.Kind);
 
     private static async Task EnsureSuccessAsync(Task<HttpResponseMessage> sending)

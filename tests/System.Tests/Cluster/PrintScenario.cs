@@ -3,7 +3,7 @@ namespace Actors.SystemTests.Cluster;
 /// <summary>A test scenario that uploads a file and sends it to print terminals while a process is killed.</summary>
 internal sealed class PrintScenario : IAsyncDisposable
 {
-    private const string Number = "1815";
+    private const string MemberNumber = "1815";
 
     private readonly List<(WindowsTerminal Terminal, string Code)> _terminals = [];
     private readonly byte[] _content;
@@ -42,7 +42,7 @@ internal sealed class PrintScenario : IAsyncDisposable
         foreach (var (terminal, _) in _terminals)
         {
             var job = await terminal.ReadUntilAsync("files", cancellationToken);
-            Assert.Equal(_content, Assert.Single(await terminal.FetchAsync(job, cancellationToken)));
+            Assert.Equal(_content, Assert.Single(await terminal.DownloadFilesAsync(job, cancellationToken)));
         }
     }
 
@@ -90,7 +90,7 @@ internal sealed class PrintScenario : IAsyncDisposable
                 new
                 {
                     username = "ADA",
-                    union_number = Number,
+                    union_number = MemberNumber,
                     student_number = (string?)null,
                 },
             },
@@ -102,7 +102,7 @@ internal sealed class PrintScenario : IAsyncDisposable
             new
             {
                 surname = "Ada",
-                number = Number,
+                number = MemberNumber,
                 filename = "a.pdf",
             },
             cancellationToken

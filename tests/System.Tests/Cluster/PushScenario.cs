@@ -48,7 +48,7 @@ internal sealed class PushScenario : IAsyncDisposable
         await UntilAsync(
             portal,
             scenario._path,
-            body => (bool)body["done"]! && service.Requests >= Users,
+            body => (bool)body["done"]! && service.RequestCount >= Users,
             cancellationToken
         );
         return scenario;
@@ -65,7 +65,7 @@ internal sealed class PushScenario : IAsyncDisposable
 
         var topics = new Dictionary<string, string>(StringComparer.Ordinal);
         var keys = new HashSet<string>(StringComparer.Ordinal);
-        while (topics.Count < Users || _service.HasMore)
+        while (topics.Count < Users || _service.HasUnreadMessages)
         {
             var message = await _service.NextAsync(cancellationToken);
             keys.Add(

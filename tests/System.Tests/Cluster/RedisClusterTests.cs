@@ -6,7 +6,7 @@ namespace Actors.SystemTests.Cluster;
 [Collection(ExclusiveCollection.Name)]
 public sealed class RedisClusterTests
 {
-    private const int Doors = 6;
+    private const int ReaderCount = 6;
     private const int Scans = 10;
 
     [Fact]
@@ -14,7 +14,7 @@ public sealed class RedisClusterTests
     {
         using var deadline = Deadline.Start();
         await using var redis = await RedisServer.StartAsync(deadline.Token);
-        var postgres = await PostgresServer.SharedAsync();
+        var postgres = await PostgresServer.GetSharedAsync();
         var database = await postgres.CreateDatabaseAsync();
         var useRedis = $"--ConnectionStrings:Redis={redis.ConnectionString}";
         await using var survivor = SiloProcess.Start(database, useRedis);
@@ -27,7 +27,13 @@ public sealed class RedisClusterTests
         );
         Assert.Equal([SiloStatus.Active, SiloStatus.Active], await ReadMembersAsync(redis, deadline.Token));
         Assert.Equal(0, await StoredRows.CountAsync(database, "SELECT count(*) FROM silo", deadline.Token));
-        var venue = await Venue.OpenAsync(api.BaseAddress, ApiProcess.AdminToken, "redis", Doors, deadline.Token);
+        var venue = await TestCampaign.CreateAsync(
+            api.BaseAddress,
+            ApiProcess.AdminToken,
+            "redis",
+            ReaderCount,
+            deadline.Token
+        );
         await using var load = ScanLoad.Start(venue, [api.BaseAddress], new ScanHistory());
         await load.WaitForAcknowledgementsAsync(Scans, deadline.Token);
 

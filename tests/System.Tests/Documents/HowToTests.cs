@@ -6,16 +6,19 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Tallying_Runs_AndALeakedReaderIsRevoked()
+    public async Task TallyingGuide_RunsAndRevokesALeakedReader()
     {
         await using var guide = Open("docs/how-to/tallying.md");
         Directory.CreateSymbolicLink(Path.Combine(guide.Folder, "web"), Repository.PathOf("web"));
         await guide.RunToEndAsync(Cancel);
 
         await using var security = Open("docs/operate/security.md");
-        await security.TypeAsync(await guide.TypeAsync("echo \"${ACTORS@A} ${AUTH@A} ${READER@A}\"", Cancel), Cancel);
+        await security.RunCommandsAsync(
+            await guide.RunCommandsAsync("echo \"${ACTORS@A} ${AUTH@A} ${READER@A}\"", Cancel),
+            Cancel
+        );
         await security.RunSectionAsync("When something leaked", Cancel);
-        var rejection = await security.TypeAsync(
+        var rejection = await security.RunCommandsAsync(
             """curl "$ACTORS/pointage/?uuid=$READER" --json '{"events":[]}' # fails""",
             Cancel
         );
@@ -23,7 +26,7 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
     }
 
     [Fact]
-    public async Task Printing_DeliversTheFileToTheTerminal()
+    public async Task PrintingGuide_RunsAndDeliversTheFileToTheTerminal()
     {
         await using var guide = Open("docs/how-to/printing.md");
         await File.WriteAllBytesAsync(Path.Combine(guide.Folder, "a.pdf"), PdfBuilder.Pages(2), Cancel);
@@ -31,7 +34,7 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
         await guide.RunNextAsync("For programs", Cancel);
         await using var terminal = await WindowsTerminal.ConnectAsync(
             server.Api.BaseAddress,
-            await guide.TypeAsync("echo $TERMINAL", Cancel),
+            await guide.RunCommandsAsync("echo $TERMINAL", Cancel),
             Cancel
         );
         guide.Variables["CODE"] = $"{(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"]}".Split("#qr=")[1];
@@ -40,12 +43,12 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
 
         Assert.Equal(
             PdfBuilder.Pages(2),
-            Assert.Single(await terminal.FetchAsync(await terminal.ReadUntilAsync("files", Cancel), Cancel))
+            Assert.Single(await terminal.DownloadFilesAsync(await terminal.ReadUntilAsync("files", Cancel), Cancel))
         );
     }
 
     [Fact]
-    public async Task Meetings_Runs()
+    public async Task MeetingsGuide_Runs()
     {
         await using var bbb = await BbbDouble.StartAsync();
         await using var guide = Open("docs/how-to/meetings.md");
@@ -55,21 +58,21 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
     }
 
     [Fact]
-    public async Task Notifications_Runs()
+    public async Task NotificationsGuide_Runs()
     {
         await using var guide = Open("docs/how-to/notifications.md");
         await guide.RunToEndAsync(Cancel);
     }
 
     [Fact]
-    public async Task Permits_Runs()
+    public async Task PermitsGuide_Runs()
     {
         await using var guide = Open("docs/how-to/permits.md");
         await guide.RunToEndAsync(Cancel);
     }
 
     [Fact]
-    public async Task Webhooks_Runs()
+    public async Task WebhooksGuide_Runs()
     {
         await using var guide = Open("docs/how-to/webhooks.md");
         await guide.RunToEndAsync(Cancel);

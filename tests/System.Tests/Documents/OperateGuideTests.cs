@@ -15,13 +15,13 @@ public sealed class OperateGuideTests
         };
         await guide.RunUntilAsync("https", Cancel);
         await guide.StopServersAsync(Cancel);
-        await guide.TypeAsync(
+        await guide.RunCommandsAsync(
             "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -keyout key.pem -out cert.pem",
             Cancel
         );
 
         await guide.RunToEndAsync(Cancel);
 
-        await guide.TypeAsync($"curl --cacert cert.pem https://localhost:{port}/healthz", Cancel);
+        await guide.RunCommandsAsync($"curl --cacert cert.pem https://localhost:{port}/healthz", Cancel);
     }
 }

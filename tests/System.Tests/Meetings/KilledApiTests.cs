@@ -7,7 +7,7 @@ public sealed class KilledApiTests
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Meeting_AfterAKill_KeepsItsAddressesAndItsUsedAndRevokedLinks()
+    public async Task Meeting_AfterTheApiIsKilled_KeepsItsUrlsAndRemembersUsedAndRevokedLinks()
     {
         await using var bbb = await BbbDouble.StartAsync();
         string[] settings =

@@ -17,7 +17,7 @@ public sealed class KilledApiTests
         await using var api = await PushProcess.StartAsync();
         var hold = new TaskCompletionSource();
         api.Service.OnRequest = (_, _) => hold.Task;
-        var users = Enumerable.Range(0, Recipients).Select(_ => PushFixture.NewUser()).ToList();
+        var users = Enumerable.Range(0, Recipients).Select(_ => PushFixture.NewUserId()).ToList();
         var subscribers = users.Chunk(RecipientsPerDevice).Select(chunk => chunk[^1]).ToList();
         foreach (var user in subscribers)
         {
@@ -33,7 +33,7 @@ public sealed class KilledApiTests
                 summary = "Closed on Monday",
             }
         );
-        await Eventually.TrueAsync(() => api.Service.Requests > 0);
+        await Eventually.TrueAsync(() => api.Service.RequestCount > 0);
         await api.Process.KillAsync();
         hold.SetResult();
         await api.RestartAsync();
@@ -52,9 +52,9 @@ public sealed class KilledApiTests
         }
 
         var pushes = new List<PushedMessage>();
-        while (pushes.Count < subscribers.Count || api.Service.HasMore)
+        while (pushes.Count < subscribers.Count || api.Service.HasUnreadMessages)
         {
-            pushes.Add(await api.NextAsync());
+            pushes.Add(await api.WaitForPushedMessageAsync());
         }
 
         // A resent push must keep its Topic header, so that the browser shows it only once.

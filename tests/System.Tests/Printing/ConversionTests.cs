@@ -8,7 +8,7 @@ namespace Actors.SystemTests.Printing;
 /// <summary>Tests converting photos and office files, using the real conversion programs in their sandbox.</summary>
 public sealed class ConversionTests(ConvertingApi api) : IClassFixture<ConvertingApi>, IDisposable
 {
-    private const double MaxDistance = 3;
+    private const double MaxImageDifference = 3;
     private readonly ScratchFolder _scratch = new(Prerequisite.Converter, Prerequisite.Poppler);
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -37,23 +37,23 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
 
         var pdf = await ConvertAsync(name, Samples.Read(name));
 
-        Assert.InRange(await _scratch.DistanceAsync(pdf, name), 0, MaxDistance);
+        Assert.InRange(await _scratch.MeasureImageDifferenceAsync(pdf, name), 0, MaxImageDifference);
         Assert.True(
-            await _scratch.DistanceAsync(
+            await _scratch.MeasureImageDifferenceAsync(
                 pdf,
                 name.StartsWith("letter", StringComparison.Ordinal) ? "table.ods" : "letter.odt"
-            ) > MaxDistance
+            ) > MaxImageDifference
         );
         Assert.Contains("(A4)", await _scratch.RunAsync("pdfinfo made.pdf"), StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Photo_WithFill_HasNoMargin_RegardlessOfItsExtension()
+    public async Task Photo_WithTheFillOption_HasNoMargin_RegardlessOfItsExtension()
     {
         var pdf = await ConvertAsync("photo.docx", Samples.Read("photo.jpg"), "?fill=true");
 
-        Assert.InRange(await _scratch.DistanceAsync(pdf, "photo.jpg.fill"), 0, MaxDistance);
-        Assert.True(await _scratch.DistanceAsync(pdf, "photo.jpg") > MaxDistance);
+        Assert.InRange(await _scratch.MeasureImageDifferenceAsync(pdf, "photo.jpg.fill"), 0, MaxImageDifference);
+        Assert.True(await _scratch.MeasureImageDifferenceAsync(pdf, "photo.jpg") > MaxImageDifference);
     }
 
     [Theory]
@@ -63,15 +63,15 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
     public async Task Text_InOtherEncodings_IsPrintedVerbatim(string charset, string text)
     {
         Prerequisites.Require(Prerequisite.LibreOffice);
-        using var saved = HttpTestExtensions.Encode(text, "text/plain", charset);
+        using var saved = HttpTestExtensions.CreateEncodedContent(text, "text/plain", charset);
 
         var pdf = await ConvertAsync("a.txt", await saved.ReadAsByteArrayAsync(Cancel));
 
-        Assert.Equal(text, Assert.Single(await new Printout(pdf).ReadPagesAsync()).Trim());
+        Assert.Equal(text, Assert.Single(await new Printout(pdf).ReadPageTextsAsync()).Trim());
     }
 
     [Fact]
-    public async Task Document_ThatLinksToTheServersFilesAndNetwork_GetsNeither()
+    public async Task Document_WithLinksToServerFilesAndUrls_CannotLoadThem()
     {
         Prerequisites.Require(Prerequisite.LibreOffice);
         using var inside = new TcpListener(IPAddress.Loopback, 0);
@@ -82,7 +82,7 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
         ).Select(link =>
             $"""<text:p><draw:frame svg:width="9cm" svg:height="9cm"><draw:image xlink:href="{link}" xlink:type="simple" xlink:actuate="onLoad"/></draw:frame></text:p>"""
         );
-        var hostile = Letter(
+        var hostile = CreateLetter(
             $"""
             <text:p>harmless</text:p>{string.Concat(links)}
             <text:section text:name="s"><text:section-source xlink:href="file://{_scratch.Folder}/secret.txt" text:filter-name="Text"/><text:p/></text:section>
@@ -91,10 +91,10 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
 
         var pdf = await ConvertAsync("a.odt", hostile);
 
-        var text = string.Concat(await new Printout(pdf).ReadPagesAsync());
+        var text = string.Concat(await new Printout(pdf).ReadPageTextsAsync());
         Assert.Contains("harmless", text, StringComparison.Ordinal);
         Assert.DoesNotContain("the-secret", text, StringComparison.Ordinal);
-        Assert.True(await _scratch.DistanceAsync(pdf, "letter.odt") < 15, "the photo is on the page");
+        Assert.True(await _scratch.MeasureImageDifferenceAsync(pdf, "letter.odt") < 15, "the photo is on the page");
         Assert.False(inside.Pending());
     }
 
@@ -140,7 +140,7 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
                     (Samples.Read("letter.docx")[..2_000], 415, "file_format"),
                     ([0xFF, 0xD8, 0xFF, .. "push graphic-context"u8], 415, "file_not_converted"),
                     (huge, 415, "file_not_converted"),
-                    (Letter("<text:p>never closed"), 415, "file_not_converted"),
+                    (CreateLetter("<text:p>never closed"), 415, "file_not_converted"),
                     (PdfBuilder.Encrypted(), 415, "file_corrupted"),
                     (new byte[1_000_001], 413, "file_too_large"),
                 ]
@@ -194,7 +194,7 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
         {
             await _scratch.RunAsync($"socat -u /dev/null TCP:127.0.0.1:{port},retry=100,interval=0.1");
             await using var server = new ApiFactory { Settings = { ["Print:Converter"] = $"localhost:{port}" } };
-            using var client = server.CreateClientWith();
+            using var client = server.CreateClientWithToken();
             using var registered = await client.PostAsJsonAsync("/print/file".ToUri(), new { filename = "a" }, Cancel);
             var document = $"/api/print/files/{(await registered.ReadJsonAsync())["pin"]}/document".ToUri();
 
@@ -237,7 +237,7 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
     private static string Script => Repository.PathOf("api/Printing/convert.sh");
 
     /// <summary>Returns the sample letter with a different body.</summary>
-    private static byte[] Letter(string body)
+    private static byte[] CreateLetter(string body)
     {
         using var file = new MemoryStream();
         file.Write(Samples.Read("letter.odt"));
@@ -269,7 +269,7 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
         );
 
     private Task<HttpResponseMessage> PutAsync(string pin, byte[] content, string query = "") =>
-        api.Anonymous.PutAsync(
+        api.AnonymousClient.PutAsync(
             $"/api/print/files/{pin}/document{query}".ToUri(),
             new ByteArrayContent(content),
             Cancel
@@ -281,6 +281,6 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
         var pin = await api.RegisterAsync(filename: name);
         using var response = await PutAsync(pin, content, query);
         Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync(Cancel));
-        return (await api.FetchAsync(pin)).Content;
+        return (await api.DownloadFileAsync(pin)).Content;
     }
 }

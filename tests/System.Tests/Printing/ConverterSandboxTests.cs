@@ -7,17 +7,18 @@ namespace Actors.SystemTests.Printing;
 public sealed class ConverterSandboxTests : IDisposable
 {
     /// <summary>A script that starts up to 300 processes, reports how many started, and leaves them running.</summary>
-    private const string StartProcesses = """
+    private const string StartProcessesScript = """
         perl -e 'for (1..300) { $p = fork // last; $p or sleep(20), exit; $n++ } print "started $n"' >out.pdf
         """;
 
-    private const string CreateUserNamespace = "if unshare -U true; then echo nested; else echo denied; fi >out.pdf";
+    private const string CreateUserNamespaceScript =
+        "if unshare -U true; then echo nested; else echo denied; fi >out.pdf";
 
     /// <summary>
     /// A command that sends a conversion request and prints the response. It keeps the connection open, as the API
     /// does.
     /// </summary>
-    private const string SendRequest =
+    private const string SendRequestCommand =
         "echo 'pdf 0 fit color' | socat -t 60 - UNIX-CONNECT:socket,shut-none,retry=300,interval=0.1";
 
     private readonly ScratchFolder _folder = new(Prerequisite.Converter);
@@ -30,7 +31,7 @@ public sealed class ConverterSandboxTests : IDisposable
     [InlineData("listen")]
     public async Task Conversion_ThatStartsHundredsOfProcesses_IsLimited(string mode)
     {
-        var response = await ConvertAsync(mode, StartProcesses);
+        var response = await ConvertAsync(mode, StartProcessesScript);
 
         Assert.InRange(int.Parse(response.Split("started ")[1], CultureInfo.InvariantCulture), 64, 128);
     }
@@ -40,10 +41,10 @@ public sealed class ConverterSandboxTests : IDisposable
     [InlineData("box without root")]
     [InlineData("listen")]
     public async Task Conversion_ThatCreatesAUserNamespace_IsDenied(string mode) =>
-        Assert.Equal("7\ndenied", await ConvertAsync(mode, CreateUserNamespace));
+        Assert.Equal("7\ndenied", await ConvertAsync(mode, CreateUserNamespaceScript));
 
     [Fact]
-    public async Task Listener_WhenTheServerDisconnects_StopsTheConversionAndTakesTheNext()
+    public async Task Converter_WhenTheApiDisconnects_StopsTheConversionAndAcceptsTheNextRequest()
     {
         // The first conversion hangs until it is killed, and the second prints "next". The script's own time limit is
         // too long to end the first one during this test.
@@ -53,7 +54,7 @@ public sealed class ConverterSandboxTests : IDisposable
             $$"""
             { echo 'pdf 0 fit color'; until [ -d started ] || [ $SECONDS -gt 60 ]; do sleep 0.1; done; } |
                 socat -u - UNIX-CONNECT:socket,retry=300,interval=0.1
-            {{SendRequest}}
+            {{SendRequestCommand}}
             """
         );
 
@@ -63,7 +64,7 @@ public sealed class ConverterSandboxTests : IDisposable
     /// <summary>
     /// Returns a command prefix that runs a command under an unused user ID, which has no other processes.
     /// </summary>
-    private static string AsNewUser()
+    private static string GetNewUserPrefix()
     {
         Prerequisites.Require(Prerequisite.Root);
         var id = Random.Shared.Next(40_000, 60_000);
@@ -75,17 +76,17 @@ public sealed class ConverterSandboxTests : IDisposable
         await WriteScriptAsync(commands);
         if (mode is "listen")
         {
-            return await ListenAsync(SendRequest);
+            return await ListenAsync(SendRequestCommand);
         }
 
-        var user = mode is "box" ? "" : AsNewUser();
+        var user = mode is "box" ? "" : GetNewUserPrefix();
         return await _folder.RunAsync($"echo 'pdf 0 fit color' | {user} env -i PATH=/usr/bin bash convert.sh --box");
     }
 
     private Task<string> ListenAsync(string client) =>
         _folder.RunAsync(
             $$"""
-            {{AsNewUser()}} bash convert.sh --listen $PWD/socket >log 2>&1 &
+            {{GetNewUserPrefix()}} bash convert.sh --listen $PWD/socket >log 2>&1 &
             listener=$!
             trap 'kill $listener' EXIT
             {{client}}

@@ -6,7 +6,7 @@ namespace Actors.SystemTests.Printing;
 /// <summary>Tests personal IPP printers with CUPS, its conformance suites and the formats that phones send.</summary>
 public sealed class CupsTests(ConvertingApi api) : IClassFixture<ConvertingApi>, IDisposable
 {
-    private const string ToRaster =
+    private const string ToRasterCommand =
         "CONTENT_TYPE=application/pdf FINAL_CONTENT_TYPE=image/pwg-raster /usr/lib/cups/filter/pdftoraster 1 a a 1";
 
     private readonly ScratchFolder _scratch = new(Prerequisite.Converter, Prerequisite.Poppler);
@@ -32,7 +32,7 @@ public sealed class CupsTests(ConvertingApi api) : IClassFixture<ConvertingApi>,
         await _scratch.WriteAsync("a.pdf", PdfBuilder.Pages(1));
         await _scratch.RunAsync(
             $"""
-            {ToRaster} 'MediaClass=PwgRaster Resolution=50dpi PageSize=A6' a.pdf >a.pwg 2>/dev/null
+            {ToRasterCommand} 'MediaClass=PwgRaster Resolution=50dpi PageSize=A6' a.pdf >a.pwg 2>/dev/null
             cp /usr/share/cups/ipptool/ipp-*.test .
             for file in $(sed -n 's/^\s*FILE \([^$]*\)$/\1/p' *.test | sort -u); do
                 case $file in *.pwg) sample=a.pwg ;; *.jpg) sample='{photo}' ;; *) sample=a.pdf ;; esac
@@ -82,8 +82,8 @@ public sealed class CupsTests(ConvertingApi api) : IClassFixture<ConvertingApi>,
         var jobs = await _ipp.ListJobsAsync(printer);
         Assert.Equal(2, jobs.Count);
         Assert.EndsWith("Zoé’s essay", (string?)jobs[1]!["name"], StringComparison.Ordinal);
-        var colour = await api.FetchAsync((string)jobs[0]!["pin"]!);
-        var essay = await api.FetchAsync((string)jobs[1]!["pin"]!);
+        var colour = await api.DownloadFileAsync((string)jobs[0]!["pin"]!);
+        var essay = await api.DownloadFileAsync((string)jobs[1]!["pin"]!);
         Assert.Equal(
             (2, true, 2),
             (
@@ -114,7 +114,7 @@ public sealed class CupsTests(ConvertingApi api) : IClassFixture<ConvertingApi>,
             new IppValues(IppTag.MediaType, "document-format", format)
         );
 
-        var (_, pdf) = await api.FetchAsync((string)Assert.Single(await _ipp.ListJobsAsync(printer))!["pin"]!);
-        Assert.InRange(await _scratch.DistanceAsync(pdf, "photo.jpg"), 0, 6);
+        var (_, pdf) = await api.DownloadFileAsync((string)Assert.Single(await _ipp.ListJobsAsync(printer))!["pin"]!);
+        Assert.InRange(await _scratch.MeasureImageDifferenceAsync(pdf, "photo.jpg"), 0, 6);
     }
 }

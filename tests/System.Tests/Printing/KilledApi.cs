@@ -19,7 +19,7 @@ public sealed class KilledApi : PrintClient, IAsyncLifetime
     public string UploadedPin { get; private set; } = null!;
 
     /// <summary>The token of a terminal that did not fetch its job.</summary>
-    public string UnfetchedTerminal { get; private set; } = null!;
+    public string UnfetchedJobTerminalToken { get; private set; } = null!;
 
     /// <summary>
     /// A kiosk's token, the ID of a job that it acknowledged (<c>Taken</c>), and the ID of one that it did not
@@ -30,25 +30,25 @@ public sealed class KilledApi : PrintClient, IAsyncLifetime
     /// <summary>
     /// The terminal token, member number and PIN for a four-sheet file that was printed once before the kill.
     /// </summary>
-    public (string Token, string Number, string Pin) Printed { get; private set; }
+    public (string Token, string Number, string Pin) PrintedFile { get; private set; }
 
     /// <summary>The member number and PIN for a file whose upload was in progress during the kill.</summary>
-    public (string Number, string Pin) Unfinished { get; private set; }
+    public (string Number, string Pin) UnfinishedUpload { get; private set; }
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     public async ValueTask InitializeAsync()
     {
         Process = await ApiProcess.StartAsync(Cancel, s_settings);
-        await ConnectAsync(Process.BaseAddress, ApiProcess.AdminToken);
+        await InitializeClientsAndMembersAsync(Process.BaseAddress, ApiProcess.AdminToken);
 
         var number = await NewMemberAsync();
-        Unfinished = (number, await RegisterAsync(number: number));
+        UnfinishedUpload = (number, await RegisterAsync(number: number));
         using var uploads = new StalledUploads(BaseAddress, Process.DataPath, UnfinishedBytes);
-        await uploads.BeginMultipartAsync(Unfinished.Pin);
-        Printed = await PrintFourSheetsAsync();
+        await uploads.BeginMultipartAsync(UnfinishedUpload.Pin);
+        PrintedFile = await PrintFourSheetsAsync();
         Kiosk = await QueueAtKioskAsync();
-        UnfetchedTerminal = await QueueAtTerminalAsync();
+        UnfetchedJobTerminalToken = await QueueAtTerminalAsync();
         UploadedPin = await NewFileAsync();
 
         await Process.KillAsync();
@@ -57,7 +57,7 @@ public sealed class KilledApi : PrintClient, IAsyncLifetime
 
     public async ValueTask DisposeAsync()
     {
-        Disconnect();
+        DisposeClients();
         await Process.DisposeAsync();
     }
 
@@ -69,7 +69,7 @@ public sealed class KilledApi : PrintClient, IAsyncLifetime
         await using var kiosk = await KioskPage.OpenAsync(BaseAddress, token);
         var job = (string)(await kiosk.PrintAsync(pin))["id"]!;
         Assert.True(await kiosk.AcknowledgeAsync(job));
-        await kiosk.ProgressAsync(job, "done", 4, 4);
+        await kiosk.ReportProgressAsync(job, "done", 4, 4);
         return (token, number, pin);
     }
 

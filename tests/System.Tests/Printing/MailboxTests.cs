@@ -7,16 +7,17 @@ namespace Actors.SystemTests.Printing;
 /// <summary>Tests printing by mail, with Dovecot as the mailbox and a real SMTP server for the replies.</summary>
 public sealed class MailboxTests : IAsyncDisposable
 {
-    private const string Received = "Received: from out.example.org by mx.test; Fri, 25 Dec 2026 10:00:00 +0000\r\n";
-    private const string Passed =
+    private const string ReceivedHeader =
+        "Received: from out.example.org by mx.test; Fri, 25 Dec 2026 10:00:00 +0000\r\n";
+    private const string DmarcPassHeaders =
         "Authentication-Results: mx.test; spf=pass smtp.mailfrom=example.org; "
         + "dmarc=pass (p=NONE) header.from=example.org\r\n"
-        + Received;
-    private const string Ann = "From: Ann <Ann@Example.org>\r\n";
+        + ReceivedHeader;
+    private const string FromAnnHeader = "From: Ann <Ann@Example.org>\r\n";
 
     private readonly PrintMailboxServer _server = new();
 
-    private static (string, byte[]) Essay => ("essay.pdf", PdfBuilder.Pages(2));
+    private static (string, byte[]) PdfAttachment => ("essay.pdf", PdfBuilder.Pages(2));
 
     public ValueTask DisposeAsync() => _server.DisposeAsync();
 
@@ -26,17 +27,21 @@ public sealed class MailboxTests : IAsyncDisposable
         Prerequisites.Require(Prerequisite.Converter);
         await _server.StartAsync();
         var page = await _server.CreatePrinterAsync();
-        await _server.DeliverAsync(Passed + Ann, "not confirmed yet", Essay);
-        await _server.WaitUntilReadAsync();
-        await _server.BindAsync(page, "ann@example.org");
+        await _server.DeliverAsync(DmarcPassHeaders + FromAnnHeader, "not confirmed yet", PdfAttachment);
+        await _server.WaitUntilAllMailIsReadAsync();
+        await _server.BindEmailAddressAsync(page, "ann@example.org");
 
-        await _server.DeliverAsync(Ann, "not authenticated", Essay);
-        await _server.DeliverAsync(Passed + "From: eve@example.org\r\n", "a stranger", Essay);
-        await _server.DeliverAsync(Passed + Ann + "Auto-Submitted: auto-replied\r\n", "out of office", Essay);
+        await _server.DeliverAsync(FromAnnHeader, "not authenticated", PdfAttachment);
+        await _server.DeliverAsync(DmarcPassHeaders + "From: eve@example.org\r\n", "a stranger", PdfAttachment);
         await _server.DeliverAsync(
-            Passed + Ann + "Reply-To: eve@example.org\r\n",
+            DmarcPassHeaders + FromAnnHeader + "Auto-Submitted: auto-replied\r\n",
+            "out of office",
+            PdfAttachment
+        );
+        await _server.DeliverAsync(
+            DmarcPassHeaders + FromAnnHeader + "Reply-To: eve@example.org\r\n",
             "please",
-            Essay,
+            PdfAttachment,
             ("photo.jpg", Samples.Read("photo.jpg")),
             ("setup.exe", "MZ"u8.ToArray())
         );
@@ -51,8 +56,8 @@ public sealed class MailboxTests : IAsyncDisposable
             ((string)reply["text"]!).ReplaceLineEndings("\n").Trim()
         );
         Assert.Equal(2, (int)(await _server.GetAsync($"/api/print/files/{pins[0]}"))["pages"]!);
-        await Eventually.TrueAsync(async () => await _server.CountAsync(SearchQuery.All) == 4);
-        Assert.Equal(4, await _server.CountAsync(SearchQuery.Seen));
+        await Eventually.TrueAsync(async () => await _server.CountMessagesAsync(SearchQuery.All) == 4);
+        Assert.Equal(4, await _server.CountMessagesAsync(SearchQuery.Seen));
     }
 
     [Fact]
@@ -63,14 +68,14 @@ public sealed class MailboxTests : IAsyncDisposable
         await _server.StartAsync(converter.Setting);
         var bob = new { surname = "Bob", unionNumber = "8" };
         using var added = await _server.Client.PostAsJsonAsync("/api/print/members", bob, cancellationToken);
-        await _server.BindAsync(await _server.CreatePrinterAsync(), "ann@example.org");
-        await _server.BindAsync(await _server.CreatePrinterAsync("Bob", "8"), "bob@example.org");
+        await _server.BindEmailAddressAsync(await _server.CreatePrinterAsync(), "ann@example.org");
+        await _server.BindEmailAddressAsync(await _server.CreatePrinterAsync("Bob", "8"), "bob@example.org");
         var photo = ("photo.jpg", Samples.Read("photo.jpg"));
 
-        await _server.DeliverAsync(Passed + Ann, "slow", photo, photo, photo);
+        await _server.DeliverAsync(DmarcPassHeaders + FromAnnHeader, "slow", photo, photo, photo);
         using (var first = await converter.AcceptConversionAsync())
         {
-            await _server.DeliverAsync(Passed + "From: bob@example.org\r\n", "quick", Essay);
+            await _server.DeliverAsync(DmarcPassHeaders + "From: bob@example.org\r\n", "quick", PdfAttachment);
 
             // Make Ann's first photo take longer than her time slice (Mailbox:Interval), so that Bob's message is
             // handled next. Otherwise Bob would get no reply, because this test never converts Ann's second photo.
@@ -86,43 +91,43 @@ public sealed class MailboxTests : IAsyncDisposable
     public async Task Address_WithAnAccentedDomain_IsBoundAndMatchedInEitherForm(string typed, string from)
     {
         await _server.StartAsync();
-        await _server.BindAsync(await _server.CreatePrinterAsync(), typed);
-        var passed = Passed.Replace("example.org", "xn--universit-j4a.example", StringComparison.Ordinal);
+        await _server.BindEmailAddressAsync(await _server.CreatePrinterAsync(), typed);
+        var passed = DmarcPassHeaders.Replace("example.org", "xn--universit-j4a.example", StringComparison.Ordinal);
 
-        await _server.DeliverAsync($"{passed}From: ann@{from}\r\n", "please", Essay);
+        await _server.DeliverAsync($"{passed}From: ann@{from}\r\n", "please", PdfAttachment);
 
         Assert.Matches("^PIN .*: essay.pdf", (string?)(await _server.NextMailAsync())["text"]);
     }
 
     [Fact]
-    public async Task Reply_WithAStrangersCodeInTheSubject_DoesNotMoveTheAddress()
+    public async Task Reply_WithAnotherPrintersCodeInTheSubject_DoesNotRebindTheSenderAddress()
     {
         await _server.StartAsync();
         var own = await _server.CreatePrinterAsync();
-        await _server.BindAsync(own, "ann@example.org");
+        await _server.BindEmailAddressAsync(own, "ann@example.org");
         var strangers = await _server.CreatePrinterAsync();
         // An earlier version bound the sender's address to a printer if the subject contained that printer's code.
         // Compute this code for the stranger's printer.
         var hash = SHA256.HashData(Encoding.UTF8.GetBytes($"mail {strangers.Split('/')[^1]}"));
         var code = string.Concat(hash.Take(20).Select(value => "abcdefghijkmnpqrstuvwxyz23456789"[value % 32]));
 
-        await _server.DeliverAsync(Passed + Ann, $"Re: Print {code}", Essay);
+        await _server.DeliverAsync(DmarcPassHeaders + FromAnnHeader, $"Re: Print {code}", PdfAttachment);
         await _server.NextMailAsync();
 
-        Assert.Null(await _server.BoundAddressAsync(strangers));
+        Assert.Null(await _server.GetBoundAddressAsync(strangers));
         Assert.Empty((await _server.GetAsync(strangers))["jobs"]!.AsArray());
         Assert.Single((await _server.GetAsync(own))["jobs"]!.AsArray());
     }
 
     [Fact]
-    public async Task Message_WhoseSenderWroteTheAuthenticationResults_IsIgnored()
+    public async Task Message_WithAForgedAuthenticationResultsHeader_IsIgnored()
     {
         await _server.StartAsync();
         var printer = await _server.CreatePrinterAsync();
-        await _server.BindAsync(printer, "ann@example.org");
+        await _server.BindEmailAddressAsync(printer, "ann@example.org");
 
-        await _server.DeliverAsync(Received + Passed + Ann, "forged", Essay);
-        await _server.WaitUntilReadAsync();
+        await _server.DeliverAsync(ReceivedHeader + DmarcPassHeaders + FromAnnHeader, "forged", PdfAttachment);
+        await _server.WaitUntilAllMailIsReadAsync();
 
         Assert.Empty((await _server.GetAsync(printer))["jobs"]!.AsArray());
     }
@@ -132,13 +137,13 @@ public sealed class MailboxTests : IAsyncDisposable
     {
         // Point the API at a port without a converter, so that every photo fails with a retryable error.
         await _server.StartAsync($"--Print:Converter=127.0.0.1:{LoopbackPorts.Next()}");
-        await _server.BindAsync(await _server.CreatePrinterAsync(), "ann@example.org");
+        await _server.BindEmailAddressAsync(await _server.CreatePrinterAsync(), "ann@example.org");
         for (var i = 0; i < 51; i++)
         {
-            await _server.DeliverAsync(Passed + Ann, "fails", ("photo.jpg", [0xFF, 0xD8, 0xFF, 0]));
+            await _server.DeliverAsync(DmarcPassHeaders + FromAnnHeader, "fails", ("photo.jpg", [0xFF, 0xD8, 0xFF, 0]));
         }
 
-        await _server.DeliverAsync(Passed + Ann, "works", Essay);
+        await _server.DeliverAsync(DmarcPassHeaders + FromAnnHeader, "works", PdfAttachment);
 
         Assert.Matches("^PIN .*: essay.pdf", (string?)(await _server.NextMailAsync())["text"]);
     }

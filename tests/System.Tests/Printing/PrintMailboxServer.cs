@@ -49,13 +49,14 @@ internal sealed class PrintMailboxServer : PrinterMailApi
         await _imap.Inbox!.AppendAsync(new AppendRequest(message), Cancel);
     }
 
-    public async Task<int> CountAsync(SearchQuery query)
+    public async Task<int> CountMessagesAsync(SearchQuery query)
     {
         await _imap.NoOpAsync(Cancel);
         return (await _imap.Inbox!.SearchAsync(query, Cancel)).Count;
     }
 
-    public Task WaitUntilReadAsync() => Eventually.TrueAsync(async () => await CountAsync(SearchQuery.NotSeen) == 0);
+    public Task WaitUntilAllMailIsReadAsync() =>
+        Eventually.TrueAsync(async () => await CountMessagesAsync(SearchQuery.NotSeen) == 0);
 
     public override async ValueTask DisposeAsync()
     {

@@ -10,19 +10,23 @@ public sealed class PrintProcessTests(KilledApi api) : IClassFixture<KilledApi>
     [Fact]
     public async Task Upload_JustBeforeTheKill_IsStored()
     {
-        using var response = await api.Anonymous.GetAsync($"/print/file/{api.UploadedPin}".ToUri(), Cancel);
+        using var response = await api.AnonymousClient.GetAsync($"/print/file/{api.UploadedPin}".ToUri(), Cancel);
 
         var name = (string)(await response.ReadJsonAsync())["filename"]!;
         Assert.Equal(
             PdfBuilder.Pages(2),
-            await api.Anonymous.GetByteArrayAsync($"/print/static/{name}".ToUri(), Cancel)
+            await api.AnonymousClient.GetByteArrayAsync($"/print/static/{name}".ToUri(), Cancel)
         );
     }
 
     [Fact]
     public async Task Job_NotFetchedBeforeTheKill_IsRedelivered()
     {
-        await using var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, api.UnfetchedTerminal, Cancel);
+        await using var terminal = await WindowsTerminal.ConnectAsync(
+            api.BaseAddress,
+            api.UnfetchedJobTerminalToken,
+            Cancel
+        );
 
         var job = await terminal.ReadUntilAsync("files", Cancel).WaitAsync(Poll.Timeout, Cancel);
 
@@ -36,8 +40,8 @@ public sealed class PrintProcessTests(KilledApi api) : IClassFixture<KilledApi>
 
         await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token);
 
-        Assert.Equal(left, (string)(await kiosk.NextAsync("Job"))["id"]!);
-        await kiosk.ProgressAsync(taken, "failed", reason: "reloaded");
+        Assert.Equal(left, (string)(await kiosk.WaitForMessageAsync("Job"))["id"]!);
+        await kiosk.ReportProgressAsync(taken, "failed", reason: "reloaded");
         Assert.False(await kiosk.AcknowledgeAsync(taken));
         Assert.True(await kiosk.AcknowledgeAsync(left));
     }
@@ -45,7 +49,7 @@ public sealed class PrintProcessTests(KilledApi api) : IClassFixture<KilledApi>
     [Fact]
     public async Task Sheets_PrintedBeforeTheKill_StayCharged()
     {
-        var (token, number, pin) = api.Printed;
+        var (token, number, pin) = api.PrintedFile;
 
         using var again = await api.TypePinAsync(token, pin);
         using var one = await api.TypePinAsync(token, await api.NewFileAsync(pages: 1, number: number));
@@ -59,12 +63,12 @@ public sealed class PrintProcessTests(KilledApi api) : IClassFixture<KilledApi>
     [Fact]
     public async Task Upload_RetriedWhileTheKilledAttemptStillHoldsTheQuota_IsAccepted()
     {
-        var (number, pin) = api.Unfinished;
-        var rest = StalledUploads.PaddedPdf(KilledApi.MemberBytes - KilledApi.UnfinishedBytes);
+        var (number, pin) = api.UnfinishedUpload;
+        var rest = StalledUploads.CreatePaddedPdf(KilledApi.MemberBytes - KilledApi.UnfinishedBytes);
 
         using var retried = await api.PutDocumentAsync(
             pin,
-            StalledUploads.PaddedPdf(KilledApi.UnfinishedBytes),
+            StalledUploads.CreatePaddedPdf(KilledApi.UnfinishedBytes),
             Cancel
         );
         using var filled = await api.PutDocumentAsync(await api.RegisterAsync(number: number), rest, Cancel);
@@ -84,7 +88,7 @@ public sealed class PrintProcessTests(KilledApi api) : IClassFixture<KilledApi>
     {
         var before = api.Process.Output.Length;
 
-        using var taken = await api.UploadAsync(await api.RegisterAsync(), PdfBuilder.ContentOfItself());
+        using var taken = await api.UploadAsync(await api.RegisterAsync(), PdfBuilder.SelfReferencingContent());
 
         Assert.Equal(HttpStatusCode.OK, taken.StatusCode);
         Assert.InRange(api.Process.Output.Length - before, 0, 10_000);

@@ -27,7 +27,7 @@ internal sealed class ScratchFolder : IDisposable
     /// Returns the mean absolute difference per pixel and channel (0 to 255) between a PDF's first page and an image in
     /// tests/samples/expected.
     /// </summary>
-    public async Task<double> DistanceAsync(byte[] pdf, string expected)
+    public async Task<double> MeasureImageDifferenceAsync(byte[] pdf, string expected)
     {
         await WriteAsync("made.pdf", pdf);
         return double.Parse(

@@ -61,7 +61,7 @@ public sealed class PostgresBackupTests : BackupConformance
 
     protected override async Task<Installation> CreateAsync()
     {
-        var server = await PostgresServer.SharedAsync();
+        var server = await PostgresServer.GetSharedAsync();
         return CreateSqlite() with { Database = await server.CreateDatabaseAsync() };
     }
 

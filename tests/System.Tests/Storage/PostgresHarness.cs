@@ -71,6 +71,8 @@ public sealed class PostgresHarness : IStorageHarness
 
 #pragma warning disable VSTHRD002 // Called during construction, on a thread without a synchronization context.
     private static string Create() =>
-        Task.Run(async () => await (await PostgresServer.SharedAsync()).CreateDatabaseAsync()).GetAwaiter().GetResult();
+        Task.Run(async () => await (await PostgresServer.GetSharedAsync()).CreateDatabaseAsync())
+            .GetAwaiter()
+            .GetResult();
 #pragma warning restore VSTHRD002
 }

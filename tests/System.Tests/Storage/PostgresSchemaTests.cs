@@ -7,7 +7,7 @@ public sealed class PostgresSchemaTests
     [Fact]
     public async Task Open_TenTimesConcurrentlyOnAnEmptyDatabase_CreatesOneSchema()
     {
-        var server = await PostgresServer.SharedAsync();
+        var server = await PostgresServer.GetSharedAsync();
         // Use a long connect timeout, so that a busy machine does not fail the test.
         var options = new PostgresOptions
         {
@@ -60,7 +60,7 @@ public sealed class PostgresSchemaTests
     [InlineData("SET default_transaction_read_only = on", "read-only")]
     public async Task Open_WithANonDurableOrReadOnlySetting_Throws(string setting, string expected)
     {
-        var server = await PostgresServer.SharedAsync();
+        var server = await PostgresServer.GetSharedAsync();
         var connection = await server.CreateDatabaseAsync();
         var database = new NpgsqlConnectionStringBuilder(connection).Database!;
         await server.ExecuteAsync($"ALTER DATABASE {database} {setting}");
@@ -75,7 +75,7 @@ public sealed class PostgresSchemaTests
     [Fact]
     public async Task Open_WithANonUtf8Database_Throws()
     {
-        var server = await PostgresServer.SharedAsync();
+        var server = await PostgresServer.GetSharedAsync();
         await server.ExecuteAsync("CREATE DATABASE latin ENCODING 'LATIN1' TEMPLATE template0");
 
         var exception = Assert.Throws<InvalidDataException>(() =>
@@ -113,7 +113,7 @@ public sealed class PostgresSchemaTests
     [InlineData("Database=nowhere")]
     public async Task Open_WithAnUnknownUserOrDatabase_FailsWithoutRetrying(string wrong)
     {
-        var server = await PostgresServer.SharedAsync();
+        var server = await PostgresServer.GetSharedAsync();
         var options = new PostgresOptions
         {
             ConnectionString = $"{server.ConnectionString("postgres")};{wrong}",
@@ -143,7 +143,7 @@ public sealed class PostgresSchemaTests
     private static async Task<PostgresOptions> CreateOptionsAsync() =>
         new()
         {
-            ConnectionString = await (await PostgresServer.SharedAsync()).CreateDatabaseAsync(),
+            ConnectionString = await (await PostgresServer.GetSharedAsync()).CreateDatabaseAsync(),
             ConnectTimeoutSeconds = 60,
         };
 

@@ -10,7 +10,7 @@ namespace Actors.SystemTests.Storage;
 /// </summary>
 public sealed class SqliteKillTests
 {
-    private const int Acknowledged = 2_000;
+    private const int WritesBeforeKill = 2_000;
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -22,12 +22,12 @@ public sealed class SqliteKillTests
         var lines = new List<string>();
         try
         {
-            while (lines.Count < Acknowledged && await child.StandardOutput.ReadLineAsync(Cancel) is { } line)
+            while (lines.Count < WritesBeforeKill && await child.StandardOutput.ReadLineAsync(Cancel) is { } line)
             {
                 lines.Add(line);
             }
 
-            Assert.Equal(Acknowledged, lines.Count);
+            Assert.Equal(WritesBeforeKill, lines.Count);
             Assert.Throws<DataFolderInUseException>(() => SqliteDatabase.Open(folder.Path));
         }
         finally

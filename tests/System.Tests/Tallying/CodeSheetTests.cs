@@ -10,7 +10,7 @@ public sealed class CodeSheetTests(TallyApi api) : IClassFixture<TallyApi>, IAsy
 
     public static TheoryData<string> Formats => [.. LabelFormat.All.Select(format => format.Name)];
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     public async ValueTask InitializeAsync()
     {
@@ -40,47 +40,49 @@ public sealed class CodeSheetTests(TallyApi api) : IClassFixture<TallyApi>, IAsy
                 + string.Join(
                     '\n',
                     Enumerable
-                        .Range(0, LabelFormat.GetByName(format).PerSheet)
+                        .Range(0, LabelFormat.GetByName(format).LabelsPerSheet)
                         .Select(i => $"{names[i % 4]};{i};Tarif réduit")
                 )
         );
 
-        var scanned = await (await PrintAsync($"format={format}")).ScanAsync($"codes-{format}");
+        var scanned = await (await PrintAsync($"format={format}")).ReadQrCodesAsync($"codes-{format}");
 
-        Assert.Equal(LabelFormat.GetByName(format).PerSheet, scanned.Length);
-        Assert.Equal((await PeopleAsync()).Select(person => person.QrText).ToHashSet(), scanned.ToHashSet());
+        Assert.Equal(LabelFormat.GetByName(format).LabelsPerSheet, scanned.Length);
+        Assert.Equal((await ListAttendeesAsync()).Select(person => person.QrText).ToHashSet(), scanned.ToHashSet());
     }
 
     [Fact]
     public async Task PrintCodes_WithARevokedCertificate_ListsTheOtherNamesAndShortCodesInOrder()
     {
         await ImportAsync("Name\nПётр Чайковский\nZoé Dvořák\nÉlise Nguyễn\nBob");
-        var people = await PeopleAsync();
+        var people = await ListAttendeesAsync();
         await _campaign.RevokeAsync($"{people[0].Id}");
-        var zoe = $"The fair Zoé Dvořák {(await _campaign.GetLinksAsync($"{people[1].Id}")).Code} ";
+        var zoe = $"The fair Zoé Dvořák {(await _campaign.GetShortCodeAndQrUrlAsync($"{people[1].Id}")).Code} ";
 
         Assert.Equal(
             [$"The fair Élise Nguyen {people[2].Code} ", $"{zoe}The fair Пётр Чайковский {people[3].Code} "],
-            await (await PrintAsync("skip=9")).ReadPagesAsync()
+            await (await PrintAsync("skip=9")).ReadPageTextsAsync()
         );
-        Assert.Equal([zoe], await (await PrintAsync($"certificate={people[1].Id}")).ReadPagesAsync());
+        Assert.Equal([zoe], await (await PrintAsync($"certificate={people[1].Id}")).ReadPageTextsAsync());
     }
 
-    private Uri Route(string path) => $"/api/campaigns/{_campaign.Slug}/{path}".ToUri();
+    private Uri GetCampaignUri(string path) => $"/api/campaigns/{_campaign.Slug}/{path}".ToUri();
 
     private async Task ImportAsync(string csv)
     {
-        using var file = HttpTestExtensions.Encode(csv, "text/csv", "utf-8");
-        using var response = await _campaign.Staff.PostAsync(Route("import"), file, Stop);
+        using var file = HttpTestExtensions.CreateEncodedContent(csv, "text/csv", "utf-8");
+        using var response = await _campaign.StaffClient.PostAsync(GetCampaignUri("import"), file, Cancel);
         response.EnsureSuccessStatusCode();
     }
 
-    private async Task<Holder[]> PeopleAsync()
+    private async Task<Holder[]> ListAttendeesAsync()
     {
-        var people = await api.Services.GetRequiredService<HolderStore>().ListAsync(_campaign.Slug, since: null, Stop);
+        var people = await api
+            .Services.GetRequiredService<HolderStore>()
+            .ListAsync(_campaign.Slug, since: null, Cancel);
         return [.. people.OrderBy(person => person.Name, StringComparer.Ordinal)];
     }
 
     private async Task<Printout> PrintAsync(string query) =>
-        new(await _campaign.Staff.GetByteArrayAsync(Route($"codes.pdf?{query}"), Stop));
+        new(await _campaign.StaffClient.GetByteArrayAsync(GetCampaignUri($"codes.pdf?{query}"), Cancel));
 }

@@ -75,7 +75,7 @@ public sealed class RestoredBackupTests
         var id = Guid.NewGuid().ToString();
         using var response = await client.PostAsJsonAsync(
             $"/pointage/?uuid={reader}".ToUri(),
-            new { events = new[] { TallyCampaign.Scan(certificate, id) } },
+            new { events = new[] { TallyCampaign.CreateScan(certificate, id) } },
             Cancel
         );
         Assert.Equal("first", (string?)(await TallyCampaign.ReadDataAsync(response))["outcomes"]![id]!["outcome"]);

@@ -8,7 +8,7 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
     /// <summary>
     /// Sample values for the route parameters that must not be logged, because they grant access or can be guessed.
     /// </summary>
-    private static readonly Dictionary<string, string> s_secrets = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string> s_secretParameters = new(StringComparer.Ordinal)
     {
         ["uuid"] = "6a1f0c7e-52c4-4d8e-9a57-0f3f6d2b8c11",
         ["reader"] = "7b2a1d8f-63d5-4e9f-8b68-1a4a7e3c9d22",
@@ -27,7 +27,7 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
     };
 
     /// <summary>Route parameters that grant no access and may be logged.</summary>
-    private static readonly HashSet<string> s_public = new(
+    private static readonly HashSet<string> s_publicParameters = new(
         [
             "slug",
             "eventId",
@@ -53,8 +53,8 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
         StringComparer.Ordinal
     );
 
-    /// <summary>Routes in which a parameter named in <see cref="s_secrets"/> is not secret.</summary>
-    private static readonly HashSet<string> s_exceptions = new(
+    /// <summary>Routes in which a parameter named in <see cref="s_secretParameters"/> is not secret.</summary>
+    private static readonly HashSet<string> s_exemptRoutes = new(
         [
             // Here, key identifies a dossier and code identifies an alert rule.
             "/api/alerts/{key}/{code:int}",
@@ -94,13 +94,13 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
         StringComparer.Ordinal
     );
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Log_AtDebugLevel_ContainsNoSecrets()
     {
         await using var server = await ApiProcess.StartAsync(
-            Stop,
+            Cancel,
             "--Logging:LogLevel:Default",
             "Debug",
             "--Logging:LogLevel:Microsoft",
@@ -111,19 +111,19 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
             "true"
         );
         using var client = server.CreateClient();
-        foreach (var route in Routes.GetAll(api).Where(route => !s_exceptions.Contains(route.Pattern)))
+        foreach (var route in Routes.GetAll(api).Where(route => !s_exemptRoutes.Contains(route.Pattern)))
         {
             using var request = new HttpRequestMessage(new HttpMethod(route.Method), route.Fill(ValueOf));
             request.Content = route.Method is "GET" ? null : new StringContent("{}", Encoding.UTF8, "application/json");
-            using var response = await client.SendAsync(request, Stop);
+            using var response = await client.SendAsync(request, Cancel);
         }
 
-        using var last = await client.GetAsync("/nothing/the-last-line".ToUri(), Stop);
+        using var last = await client.GetAsync("/nothing/the-last-line".ToUri(), Cancel);
         await Eventually.TrueAsync(() => server.Output.Contains("the-last-line", StringComparison.Ordinal));
 
         var lines = server.Output.Split('\n');
         Assert.Empty(
-            s_secrets.SelectMany(secret =>
+            s_secretParameters.SelectMany(secret =>
                 lines
                     .Where(line => line.Contains(secret.Value, StringComparison.OrdinalIgnoreCase))
                     .Take(2)
@@ -133,12 +133,12 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
 
         static string ValueOf(string parameter)
         {
-            if (s_secrets.TryGetValue(parameter, out var value))
+            if (s_secretParameters.TryGetValue(parameter, out var value))
             {
                 return value;
             }
 
-            if (s_public.Contains(parameter))
+            if (s_publicParameters.Contains(parameter))
             {
                 return "x1";
             }

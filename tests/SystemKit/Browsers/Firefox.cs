@@ -83,7 +83,7 @@ public sealed partial class Firefox : IAsyncDisposable
     public static Task<Firefox> StartAsync(int pushPort, CancellationToken cancellationToken)
     {
         Require();
-        return ConnectAsync(new Firefox(ProgramPath, port: 0, PushSettings(pushPort)), cancellationToken);
+        return ConnectAsync(new Firefox(ProgramPath, port: 0, BuildPushSettings(pushPort)), cancellationToken);
     }
 
     /// <summary>
@@ -98,13 +98,13 @@ public sealed partial class Firefox : IAsyncDisposable
     }
 
     /// <summary>Starts Firefox as a phone on a Wi-Fi network, with camera access granted.</summary>
-    public static async Task<Firefox> StartOnAsync(WifiHost host)
+    public static async Task<Firefox> StartOnWifiAsync(WifiHost host)
     {
         Require();
         var port = LoopbackPorts.Next();
-        await host.ExposeAsync(port);
+        await host.ExposePortAsync(port);
         var firefox = await ConnectAsync(
-            new Firefox(await host.WrapAsync(ProgramPath), port, CameraSettings),
+            new Firefox(await host.CreateLauncherAsync(ProgramPath), port, CameraSettings),
             CancellationToken.None
         );
         await firefox._connection.SendCommandAsync(
@@ -125,7 +125,7 @@ public sealed partial class Firefox : IAsyncDisposable
             var address = new TaskCompletionSource<string>();
             firefox._process.ErrorDataReceived += (_, line) =>
             {
-                if (Listening().Match(line.Data ?? "") is { Success: true } found)
+                if (ListeningLinePattern().Match(line.Data ?? "") is { Success: true } found)
                 {
                     address.TrySetResult(found.Groups["address"].Value);
                 }
@@ -188,7 +188,7 @@ public sealed partial class Firefox : IAsyncDisposable
     /// Evaluates a JavaScript expression in the page as if a user gesture had triggered it. Awaits the result and
     /// returns it as a string.
     /// </summary>
-    public Task<string?> RunAsync(string expression) => RunAsync(_page, expression);
+    public Task<string?> EvaluateAsync(string expression) => EvaluateAsync(_page, expression);
 
     /// <summary>Waits until the first element that matches a selector is visible, then clicks it.</summary>
     public Task ClickAsync(string selector) =>
@@ -202,7 +202,7 @@ public sealed partial class Firefox : IAsyncDisposable
     public async Task UntilAsync(string expression, string expected)
     {
         var startedAt = TimeProvider.System.GetTimestamp();
-        while (await RunAsync(expression) is var found && found != expected)
+        while (await EvaluateAsync(expression) is var found && found != expected)
         {
             if (TimeProvider.System.GetElapsedTime(startedAt) > s_waitTimeout)
             {
@@ -217,7 +217,7 @@ public sealed partial class Firefox : IAsyncDisposable
     /// <summary>Returns the visible notifications, each as "title|text".</summary>
     public async Task<IReadOnlyList<string>> GetNotificationsAsync() =>
         (
-            await RunPrivilegedAsync(
+            await EvaluatePrivilegedAsync(
                 "[...Services.wm.getEnumerator('alert:alert')]"
                     + ".map((shown) => `${shown.arguments[1]}|${shown.arguments[2]}`).join('\\n')"
             )
@@ -233,7 +233,7 @@ public sealed partial class Firefox : IAsyncDisposable
             ? "shown.onAlertClick()"
             : "shown.arguments[10].observe({ QueryInterface: ChromeUtils.generateQI(['nsIAlertAction']), "
                 + $"action: '{action}', title: '', iconURL: '' }}, 'alertclickcallback', shown.arguments[4])";
-        var response = await RunPrivilegedAsync(
+        var response = await EvaluatePrivilegedAsync(
             "(() => { const shown = [...Services.wm.getEnumerator('alert:alert')]"
                 + $".find((one) => one.arguments[1] === '{title}'); "
                 + $"if (!shown) return 'none'; {press}; return 'clicked'; }})()"
@@ -257,7 +257,7 @@ public sealed partial class Firefox : IAsyncDisposable
         Directory.Delete(_profile, recursive: true);
     }
 
-    private static string PushSettings(int pushPort) =>
+    private static string BuildPushSettings(int pushPort) =>
         $"""
             user_pref("dom.push.serverURL", "ws://127.0.0.1:{pushPort.ToString(CultureInfo.InvariantCulture)}/");
             user_pref("dom.push.testing.allowInsecureServerURL", true);
@@ -268,7 +268,7 @@ public sealed partial class Firefox : IAsyncDisposable
             user_pref("dom.disable_open_during_load", false);
             """;
 
-    private async Task<string?> RunAsync(string context, string expression)
+    private async Task<string?> EvaluateAsync(string context, string expression)
     {
         var response = await _connection.SendCommandAsync(
             "script.evaluate",
@@ -289,7 +289,7 @@ public sealed partial class Firefox : IAsyncDisposable
     }
 
     /// <summary>Evaluates a JavaScript expression in the browser's privileged (chrome) window.</summary>
-    private async Task<string> RunPrivilegedAsync(string expression)
+    private async Task<string> EvaluatePrivilegedAsync(string expression)
     {
         var windows = (
             await _connection.SendCommandAsync("browsingContext.getTree", new JsonObject { ["moz:scope"] = "chrome" })
@@ -297,12 +297,12 @@ public sealed partial class Firefox : IAsyncDisposable
         var window = windows.First(context =>
             ((string)context!["url"]!).EndsWith("browser.xhtml", StringComparison.Ordinal)
         )!;
-        return await RunAsync((string)window["context"]!, expression) ?? "";
+        return await EvaluateAsync((string)window["context"]!, expression) ?? "";
     }
 
     [GeneratedRegex(
         @"WebDriver BiDi listening on (?<address>ws://\S+)",
         RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking
     )]
-    private static partial Regex Listening();
+    private static partial Regex ListeningLinePattern();
 }

@@ -34,7 +34,7 @@ internal static class SharedBrowser
             new()
             {
                 ExecutablePath = Phone.HeadlessShellPath,
-                Args = [.. Phone.GetArguments(cameras: 0), .. Phone.NoLocalNetwork],
+                Args = [.. Phone.GetArguments(cameras: 0), .. Phone.NoLocalNetworkArguments],
             }
         );
     }

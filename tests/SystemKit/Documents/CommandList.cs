@@ -10,7 +10,7 @@ public static class CommandList
     /// <summary>
     /// The commands in the guides that no test runs. Each key is a command prefix, and its value is the reason.
     /// </summary>
-    public static IReadOnlyDictionary<string, string> Exceptions { get; } =
+    public static IReadOnlyDictionary<string, string> UntestedCommands { get; } =
         new Dictionary<string, string>
         {
             ["dotnet test"] = "it runs the tests",
@@ -20,10 +20,10 @@ public static class CommandList
             ["kill -9"] = "it is the name of a fault, which tests/System.Tests/Cluster injects",
         };
 
-    public static bool IsExcepted(string commands) =>
+    public static bool IsExemptFromTesting(string commands) =>
         commands
             .Split('\n')
-            .All(line => Exceptions.Keys.Any(prefix => line.StartsWith(prefix, StringComparison.Ordinal)));
+            .All(line => UntestedCommands.Keys.Any(prefix => line.StartsWith(prefix, StringComparison.Ordinal)));
 
     /// <summary>
     /// Records that a command block ran. Each block is recorded in its own file, because several test processes write
@@ -39,9 +39,9 @@ public static class CommandList
     internal static void Write()
     {
         var blocks = MarkdownFile
-            .Guides()
+            .LoadGuides()
             .SelectMany(guide => guide.Blocks)
-            .Where(block => !IsExcepted(block.Commands))
+            .Where(block => !IsExemptFromTesting(block.Commands))
             .Select(block =>
                 (
                     Block: block,
@@ -54,7 +54,7 @@ public static class CommandList
             "# Executed commands\n",
             $"{blocks.Count(row => row.Outcome is not null)} of {blocks.Count} blocks ran; "
                 + "those of the deployment tests need `.ci/run --deployment`. No test runs:",
-            .. Exceptions.Select(exception => $"- `{exception.Key}`: {exception.Value}"),
+            .. UntestedCommands.Select(exception => $"- `{exception.Key}`: {exception.Value}"),
             .. blocks.Select(row =>
                 $"\n**{row.Block.Location}**, {row.Block.Sections.LastOrDefault()}: {row.Outcome ?? "NOT RUN"}\n"
                 + $"```sh\n{row.Block.Commands}\n```"

@@ -10,7 +10,7 @@ namespace Actors.SystemKit;
 /// The test fails if a command fails, curl gets an HTTP error or a variable is unset. A command marked <c># fails</c>
 /// is expected to fail. <c>api</c> or <c>silo</c> without a subcommand starts a server in the background. If a
 /// <c>text</c> or <c>json</c> block directly follows the commands, their output must <see
-/// cref="CommandBlock.MissingFrom">match</see> it. The methods that run commands return both standard output and
+/// cref="CommandBlock.FindMissingOutput">match</see> it. The methods that run commands return both standard output and
 /// standard error.
 /// </remarks>
 /// <param name="name">The document's path, relative to the repository root.</param>
@@ -38,7 +38,7 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
     /// The command that starts the bash session, such as <c>podman exec -i box bash</c>. If the session runs in a
     /// container, <c>api</c> and <c>silo</c> refer to the programs installed in that container.
     /// </summary>
-    public string Bash { get; init; } = "bash";
+    public string BashCommand { get; init; } = "bash";
 
     /// <summary>Runs all blocks that have not run yet.</summary>
     public Task<string> RunToEndAsync(CancellationToken cancellationToken) =>
@@ -57,10 +57,10 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
         RunAsync(GetRemainingBlocks(section)[..1], cancellationToken);
 
     /// <summary>Stops the session's servers with SIGTERM, newest first, and waits for them to exit.</summary>
-    public Task StopServersAsync(CancellationToken cancellationToken) => TypeAsync("_stop", cancellationToken);
+    public Task StopServersAsync(CancellationToken cancellationToken) => RunCommandsAsync("_stop", cancellationToken);
 
     /// <summary>Runs extra commands in the document's bash session. If one of them fails, the test fails.</summary>
-    public Task<string> TypeAsync(string commands, CancellationToken cancellationToken) =>
+    public Task<string> RunCommandsAsync(string commands, CancellationToken cancellationToken) =>
         SendAsync($"the test of {name}", commands, cancellationToken);
 
     public async ValueTask DisposeAsync()
@@ -107,7 +107,7 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
                 text.Replace(pair.Key, pair.Value, StringComparison.Ordinal)
             );
             var output = await SendAsync(block.Location, commands, cancellationToken);
-            if (block.MissingFrom(output) is { } missing)
+            if (block.FindMissingOutput(output) is { } missing)
             {
                 throw new InvalidOperationException(
                     $"{block.Location} shows '{missing}', but the answer was:\n{output}"
@@ -166,7 +166,7 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
         var programs =
             $"_program api {Quote(Programs.PathOf(Programs.Api))}; _program silo {Quote(Programs.PathOf(Programs.Silo))}";
         var bash = Process.Start(
-            new ProcessStartInfo("bash", ["-c", $"exec {Bash} 2>&1"])
+            new ProcessStartInfo("bash", ["-c", $"exec {BashCommand} 2>&1"])
             {
                 WorkingDirectory = Folder,
                 UseShellExecute = false,

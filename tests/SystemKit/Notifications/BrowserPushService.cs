@@ -14,11 +14,13 @@ namespace Actors.SystemKit;
 public sealed class BrowserPushService : IAsyncDisposable
 {
     private const string Protocol = "push-notification";
-    private const string Endpoints = "/wpush/";
+    private const string EndpointPrefix = "/wpush/";
     private const int MaxMessageBytes = 64 << 10;
-    private const int Dispatched = 100;
+    private const int DispatchedAckCode = 100;
 
-    private readonly ConcurrentDictionary<string, ConcurrentQueue<JsonObject>> _waiting = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, ConcurrentQueue<JsonObject>> _queuedMessages = new(
+        StringComparer.Ordinal
+    );
     private readonly SemaphoreSlim _sendLock = new(1, 1);
     private WebApplication? _app;
     private WebSocket? _browser;
@@ -31,13 +33,13 @@ public sealed class BrowserPushService : IAsyncDisposable
     public int Port { get; } = LoopbackPorts.Next();
 
     /// <summary>Whether the browser is prevented from connecting. Messages are queued meanwhile.</summary>
-    public bool IsCutOff { get; private set; }
+    public bool AreConnectionsBlocked { get; private set; }
 
     /// <summary>Protocol errors by the sender, and messages that the browser could not read.</summary>
     public ConcurrentQueue<string> Errors { get; } = new();
 
     /// <summary>The number of messages that the browser has decrypted and dispatched to a service worker.</summary>
-    public int Dispatches { get; private set; }
+    public int DispatchedCount { get; private set; }
 
     /// <summary>The number of messages that the service has accepted.</summary>
     public int AcceptedCount { get; private set; }
@@ -50,27 +52,27 @@ public sealed class BrowserPushService : IAsyncDisposable
         builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, service.Port));
         service._app = builder.Build();
         service._app.UseWebSockets();
-        service._app.MapPost(Endpoints + "{channel}", service.AcceptMessageAsync);
+        service._app.MapPost(EndpointPrefix + "{channel}", service.AcceptMessageAsync);
         service._app.Map("/", service.ServeAsync);
         await service._app.StartAsync();
         return service;
     }
 
-    /// <summary>Drops the browser's connection and rejects new ones until <see cref="Connect"/> is called.</summary>
-    public void CutOff()
+    /// <summary>Drops the browser's connection and rejects new ones until <see cref="AllowConnections"/> is called.</summary>
+    public void BlockConnections()
     {
-        IsCutOff = true;
+        AreConnectionsBlocked = true;
         _browser?.Abort();
     }
 
     /// <summary>Allows the browser to connect again.</summary>
-    public void Connect() => IsCutOff = false;
+    public void AllowConnections() => AreConnectionsBlocked = false;
 
     /// <summary>Discards the browser's ID and subscriptions, as push services do after a long absence.</summary>
-    public void Forget()
+    public void DropSubscriptions()
     {
         _browserId = NewId();
-        _waiting.Clear();
+        _queuedMessages.Clear();
         _browser?.Abort();
     }
 
@@ -93,7 +95,7 @@ public sealed class BrowserPushService : IAsyncDisposable
     {
         using var body = new MemoryStream();
         await http.Request.Body.CopyToAsync(body);
-        if (!_waiting.TryGetValue(channel, out var waiting))
+        if (!_queuedMessages.TryGetValue(channel, out var waiting))
         {
             http.Response.StatusCode = StatusCodes.Status410Gone;
             return;
@@ -129,7 +131,7 @@ public sealed class BrowserPushService : IAsyncDisposable
 
     private async Task ServeAsync(HttpContext http)
     {
-        if (IsCutOff || !http.WebSockets.IsWebSocketRequest)
+        if (AreConnectionsBlocked || !http.WebSockets.IsWebSocketRequest)
         {
             http.Response.StatusCode = StatusCodes.Status503ServiceUnavailable;
             return;
@@ -169,7 +171,7 @@ public sealed class BrowserPushService : IAsyncDisposable
                         ["broadcasts"] = new JsonObject(),
                     }
                 );
-                foreach (var message in _waiting.Values.SelectMany(channel => channel))
+                foreach (var message in _queuedMessages.Values.SelectMany(channel => channel))
                 {
                     await SendAsync(message);
                 }
@@ -177,19 +179,19 @@ public sealed class BrowserPushService : IAsyncDisposable
                 break;
             case "register":
                 var channel = (string)request["channelID"]!;
-                _waiting.TryAdd(channel, new ConcurrentQueue<JsonObject>());
+                _queuedMessages.TryAdd(channel, new ConcurrentQueue<JsonObject>());
                 await SendAsync(
                     new JsonObject
                     {
                         ["messageType"] = "register",
                         ["status"] = 200,
                         ["channelID"] = channel,
-                        ["pushEndpoint"] = $"http://127.0.0.1:{Port}{Endpoints}{channel}",
+                        ["pushEndpoint"] = $"http://127.0.0.1:{Port}{EndpointPrefix}{channel}",
                     }
                 );
                 break;
             case "unregister":
-                _waiting.TryRemove((string)request["channelID"]!, out _);
+                _queuedMessages.TryRemove((string)request["channelID"]!, out _);
                 await SendAsync(
                     new JsonObject
                     {
@@ -216,16 +218,16 @@ public sealed class BrowserPushService : IAsyncDisposable
 
     private void Acknowledge(JsonNode update)
     {
-        if ((int?)update["code"] == Dispatched)
+        if ((int?)update["code"] == DispatchedAckCode)
         {
-            Dispatches++;
+            DispatchedCount++;
         }
         else
         {
             Errors.Enqueue(update.ToJsonString());
         }
 
-        if (_waiting.TryGetValue((string)update["channelID"]!, out var waiting))
+        if (_queuedMessages.TryGetValue((string)update["channelID"]!, out var waiting))
         {
             var version = (string)update["version"]!;
             foreach (var _ in Enumerable.Range(0, waiting.Count))

@@ -5,7 +5,7 @@ namespace Actors.SystemKit;
 /// <summary>Inspects a PDF with Poppler: extracts its text, renders its pages and reads its QR codes.</summary>
 public sealed class Printout(byte[] pdf)
 {
-    private const string Decode = """
+    private const string DecodeScript = """
         const { readFileSync } = require('node:fs');
         const zxing = require('zxing-wasm/reader');
         zxing.prepareZXingModule({ overrides: { wasmBinary: readFileSync(require.resolve('zxing-wasm/reader/zxing_reader.wasm')) } });
@@ -13,7 +13,7 @@ public sealed class Printout(byte[] pdf)
         """;
 
     /// <summary>Returns the words of each page, separated by spaces.</summary>
-    public async Task<string[]> ReadPagesAsync() =>
+    public async Task<string[]> ReadPageTextsAsync() =>
         Encoding.UTF8.GetString(await RunAsync(pdf, "pdftotext", "-raw", "-", "-")).Replace('\n', ' ').Split('\f')[
             ..^1
         ];
@@ -22,7 +22,7 @@ public sealed class Printout(byte[] pdf)
     /// Returns the QR codes that can be read on the first page at 150 dpi. Saves the image in the folder named by
     /// ACTORS_PICTURES, if that variable is set.
     /// </summary>
-    public async Task<string[]> ScanAsync(string name)
+    public async Task<string[]> ReadQrCodesAsync(string name)
     {
         var picture = await RunAsync(pdf, "pdftoppm", "-gray", "-r", "150", "-singlefile", "-");
         if (Environment.GetEnvironmentVariable("ACTORS_PICTURES") is { } folder)
@@ -33,7 +33,7 @@ public sealed class Printout(byte[] pdf)
             );
         }
 
-        return JsonSerializer.Deserialize<string[]>(await RunAsync(picture, "node", "-e", Decode))!;
+        return JsonSerializer.Deserialize<string[]>(await RunAsync(picture, "node", "-e", DecodeScript))!;
     }
 
     /// <summary>

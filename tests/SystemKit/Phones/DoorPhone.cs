@@ -27,12 +27,12 @@ public sealed class DoorPhone : IAsyncDisposable
         {
             if (isFirefox)
             {
-                phone._firefox = await Firefox.StartOnAsync(host);
+                phone._firefox = await Firefox.StartOnWifiAsync(host);
             }
             else
             {
                 phone.Chromium = await Phone.CreateAsync(host: host);
-                Film.Write(phone.Chromium.FilmPath, new FilmedScene(null, 1));
+                CameraVideo.Write(phone.Chromium.VideoPath, new CameraScene(null, 1));
                 await phone.Chromium.OpenAsync("en-GB");
             }
 
@@ -62,21 +62,23 @@ public sealed class DoorPhone : IAsyncDisposable
     }
 
     /// <summary>Evaluates a JavaScript expression in the page, awaits it and returns the result as a string.</summary>
-    public async Task<string> RunAsync(string expression)
+    public async Task<string> EvaluateAsync(string expression)
     {
         var text = $"(async () => String(await ({expression})))()";
-        return Chromium is null ? (await _firefox!.RunAsync(text))! : await Chromium.Page.EvaluateAsync<string>(text);
+        return Chromium is null
+            ? (await _firefox!.EvaluateAsync(text))!
+            : await Chromium.Page.EvaluateAsync<string>(text);
     }
 
     /// <summary>Waits until a JavaScript expression is true in the page.</summary>
     public async Task UntilAsync(string condition)
     {
         var startedAt = TimeProvider.System.GetTimestamp();
-        while (await RunAsync($"!!({condition})") != "true")
+        while (await EvaluateAsync($"!!({condition})") != "true")
         {
             if (TimeProvider.System.GetElapsedTime(startedAt).TotalMilliseconds > Phone.TimeoutMs)
             {
-                var pageText = await RunAsync("document.body.innerText");
+                var pageText = await EvaluateAsync("document.body.innerText");
                 var log = string.Join('\n', Chromium?.BrowserLog.TakeLast(10) ?? []);
                 throw new TimeoutException($"Timed out waiting for: {condition}\nThe page shows:\n{pageText}\n{log}");
             }
@@ -86,16 +88,16 @@ public sealed class DoorPhone : IAsyncDisposable
     }
 
     /// <summary>Waits until an element is visible and contains the text.</summary>
-    public Task ExpectAsync(string id, string text) =>
+    public Task ExpectTextAsync(string id, string text) =>
         UntilAsync(
-            $"{Element(id)}.checkVisibility() && {Element(id)}.innerText.includes({JsonSerializer.Serialize(text)})"
+            $"{BuildElementScript(id)}.checkVisibility() && {BuildElementScript(id)}.innerText.includes({JsonSerializer.Serialize(text)})"
         );
 
     /// <summary>Taps an element once it is visible.</summary>
-    public async Task TouchAsync(string id)
+    public async Task TapAsync(string id)
     {
-        await UntilAsync($"{Element(id)}.checkVisibility()");
-        await RunAsync($"{Element(id)}.click()");
+        await UntilAsync($"{BuildElementScript(id)}.checkVisibility()");
+        await EvaluateAsync($"{BuildElementScript(id)}.click()");
     }
 
     /// <summary>
@@ -104,19 +106,19 @@ public sealed class DoorPhone : IAsyncDisposable
     /// <param name="picture">The name under which to save a screenshot of the result, or null for none.</param>
     public async Task<string> ScanAsync(string code, string? picture = null)
     {
-        var answer = await RunAsync(
+        var answer = await EvaluateAsync(
             $$"""
             new Promise(resolve => {
-              const answer = {{Element("answer")}};
+              const answer = {{BuildElementScript("answer")}};
               const shown = new MutationObserver(() => answer.open && (shown.disconnect(), resolve(`${answer.dataset.tone}: ${answer.innerText}`)));
               shown.observe(answer, { attributeFilter: ['open'] });
-              ({{Phone.TypeAsScanner}})({{JsonSerializer.Serialize(code)}});
+              ({{Phone.TypeAsScannerScript}})({{JsonSerializer.Serialize(code)}});
             })
             """
         );
         await SaveScreenshotAsync(picture);
-        await RunAsync(
-            $"new Promise(resolve => {{ const answer = {Element("answer")}; if (!answer.open) resolve(); answer.onclose = resolve; answer.close(); }})"
+        await EvaluateAsync(
+            $"new Promise(resolve => {{ const answer = {BuildElementScript("answer")}; if (!answer.open) resolve(); answer.onclose = resolve; answer.close(); }})"
         );
         return answer;
     }
@@ -127,11 +129,11 @@ public sealed class DoorPhone : IAsyncDisposable
     public async Task ScanScreenOfAsync(DoorPhone other)
     {
         await other.UntilAsync("document.querySelector('#pairing-code svg')?.checkVisibility()");
-        var drawing = await other.RunAsync(
+        var drawing = await other.EvaluateAsync(
             "JSON.stringify([document.querySelector('#pairing-code svg').viewBox.baseVal.width, document.querySelector('#pairing-code path').getAttribute('d')])"
         );
-        await UntilAsync($"{Element("panel-scan")}.dataset.camera === 'on'");
-        await RunAsync(
+        await UntilAsync($"{BuildElementScript("panel-scan")}.dataset.camera === 'on'");
+        await EvaluateAsync(
             $$"""
             (([modules, path]) => {
               const canvas = Object.assign(document.createElement('canvas'), { width: 480, height: 480 }), picture = canvas.getContext('2d');
@@ -147,13 +149,13 @@ public sealed class DoorPhone : IAsyncDisposable
                 picture.fillStyle = '#222';
                 picture.fill(new Path2D(path));
               }, 150);
-              {{Element("video")}}.srcObject = canvas.captureStream();
-              return {{Element("video")}}.play();
+              {{BuildElementScript("video")}}.srcObject = canvas.captureStream();
+              return {{BuildElementScript("video")}}.play();
             })({{drawing}})
             """
         );
         await UntilAsync(
-            $"!{Element("pairing")}.hidden && !['starting', 'scan', 'again', 'no-network'].includes({Element("pairing")}.dataset.state)"
+            $"!{BuildElementScript("pairing")}.hidden && !['starting', 'scan', 'again', 'no-network'].includes({BuildElementScript("pairing")}.dataset.state)"
         );
     }
 
@@ -163,9 +165,9 @@ public sealed class DoorPhone : IAsyncDisposable
     /// </summary>
     public async Task PairWithAsync(DoorPhone other)
     {
-        await TouchAsync("doors-list");
-        await TouchAsync("doors-add");
-        await other.TouchAsync("start");
+        await TapAsync("doors-list");
+        await TapAsync("doors-add");
+        await other.TapAsync("start");
         await other.ScanScreenOfAsync(this);
         await ScanScreenOfAsync(other);
         await Task.WhenAll(StopCameraAsync(), other.StopCameraAsync());
@@ -175,8 +177,8 @@ public sealed class DoorPhone : IAsyncDisposable
     /// Starts recording the "spares" messages on each WebRTC data channel. Phones exchange these messages to prepare
     /// standby connections, which they use if the current one breaks.
     /// </summary>
-    public Task WatchSparesAsync() =>
-        RunAsync(
+    public Task WatchSpareConnectionsAsync() =>
+        EvaluateAsync(
             """
             (() => {
               const channels = self.watchedChannels = new Map();
@@ -199,9 +201,9 @@ public sealed class DoorPhone : IAsyncDisposable
 
     /// <summary>
     /// Waits until exactly one data channel is open, and both phones have announced their spare connections on it. Call
-    /// <see cref="WatchSparesAsync"/> first.
+    /// <see cref="WatchSpareConnectionsAsync"/> first.
     /// </summary>
-    public Task UntilSparesExchangedAsync() =>
+    public Task WaitForSpareConnectionsAsync() =>
         UntilAsync(
             """
             (() => {
@@ -212,7 +214,8 @@ public sealed class DoorPhone : IAsyncDisposable
         );
 
     /// <summary>Stops the simulated video and switches the camera off.</summary>
-    public Task StopCameraAsync() => RunAsync($"clearInterval(self.filming), {Element("stop")}.click()");
+    public Task StopCameraAsync() =>
+        EvaluateAsync($"clearInterval(self.filming), {BuildElementScript("stop")}.click()");
 
     /// <summary>
     /// Saves a screenshot of Chromium in the folder named by ACTORS_PICTURES, if that variable is set.
@@ -222,12 +225,12 @@ public sealed class DoorPhone : IAsyncDisposable
 
     public ValueTask DisposeAsync() => Chromium?.DisposeAsync() ?? _firefox?.DisposeAsync() ?? ValueTask.CompletedTask;
 
-    private static string Element(string id) => $"document.getElementById('{id}')";
+    private static string BuildElementScript(string id) => $"document.getElementById('{id}')";
 
     private async Task LoadAsync()
     {
         await (Chromium?.Page.GotoAsync(_address.ToString()) ?? _firefox!.GoToAsync(_address.ToString()));
-        await UntilAsync($"{Element("panel-scan")}.dataset.camera === 'on'");
+        await UntilAsync($"{BuildElementScript("panel-scan")}.dataset.camera === 'on'");
         await StopCameraAsync();
     }
 }

@@ -15,7 +15,7 @@ public sealed class Phone : IAsyncDisposable
     /// <summary>
     /// A JavaScript function that types text as a handheld barcode scanner does, faster than a person can.
     /// </summary>
-    public const string TypeAsScanner = """
+    public const string TypeAsScannerScript = """
         typed => {
           // as the system stamps real ones, however slow this loop is
           [...typed, 'Enter'].forEach((key, i) => {
@@ -31,7 +31,7 @@ public sealed class Phone : IAsyncDisposable
     /// This argument replaces Playwright's own <c>--disable-features</c>, so it must repeat Playwright's entries
     /// (AvoidUnnecessaryBeforeUnloadCheckSync and those after it).
     /// </summary>
-    private const string UnusedFeatures =
+    private const string DisableFeaturesArgument =
         "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,SpareRendererForSitePerProcess,"
         + "AvoidUnnecessaryBeforeUnloadCheckSync,DestroyProfileOnBrowserClose,HttpsUpgrades,MediaRouter,"
         + "PaintHolding,Translate,OptimizationHints,AimEnabled";
@@ -40,7 +40,7 @@ public sealed class Phone : IAsyncDisposable
     /// Arguments that keep WebRTC off the local network. The first is for the full browser, and the second for the
     /// headless shell.
     /// </summary>
-    internal static readonly string[] NoLocalNetwork =
+    internal static readonly string[] NoLocalNetworkArguments =
     [
         "--webrtc-ip-handling-policy=disable_non_proxied_udp",
         "--force-webrtc-ip-handling-policy=disable_non_proxied_udp",
@@ -59,7 +59,7 @@ public sealed class Phone : IAsyncDisposable
     {
         _playwright = playwright;
         _host = host;
-        FilmPath = Path.Combine(_profile, film);
+        VideoPath = Path.Combine(_profile, film);
     }
 
     /// <summary>The path of the full Chromium browser.</summary>
@@ -88,7 +88,7 @@ public sealed class Phone : IAsyncDisposable
     /// <summary>
     /// The path of the video that the camera plays. Its extension (.y4m or .mjpeg) selects the format.
     /// </summary>
-    public string FilmPath { get; }
+    public string VideoPath { get; }
 
     /// <summary>Creates a phone without opening its browser.</summary>
     /// <param name="host">
@@ -212,21 +212,21 @@ public sealed class Phone : IAsyncDisposable
             "--disable-component-update",
             "--disable-sync",
             "--use-fake-ui-for-media-stream",
-            UnusedFeatures,
+            DisableFeaturesArgument,
             $"--use-fake-device-for-media-stream=device-count={cameras},fps=5",
         ];
 
     private async Task<IBrowserContext> LaunchAsync(string locale, int cameras, ViewportSize viewport)
     {
         // With a video file, Chromium exposes only one camera, whatever the device count.
-        string[] film = cameras == 1 ? [$"--use-file-for-fake-video-capture={FilmPath}"] : [];
-        var network = _host is null ? NoLocalNetwork : [];
+        string[] film = cameras == 1 ? [$"--use-file-for-fake-video-capture={VideoPath}"] : [];
+        var network = _host is null ? NoLocalNetworkArguments : [];
         var program = UsesFullBrowser ? ChromiumPath : HeadlessShellPath;
         return await _playwright.Chromium.LaunchPersistentContextAsync(
             Path.Combine(_profile, "chromium"),
             new()
             {
-                ExecutablePath = _host is null ? program : await _host.WrapAsync(program),
+                ExecutablePath = _host is null ? program : await _host.CreateLauncherAsync(program),
                 Headless = true,
                 Timeout = TimeoutMs,
                 ViewportSize = viewport,

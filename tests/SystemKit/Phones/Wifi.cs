@@ -53,7 +53,7 @@ public sealed class Wifi : IAsyncDisposable
             """
         );
         await host.JoinAsync(10 + number);
-        await RelayAsync(from: host.Name, to: null, _serverPort);
+        await ForwardPortAsync(from: host.Name, to: null, _serverPort);
         return host;
     }
 
@@ -80,7 +80,7 @@ public sealed class Wifi : IAsyncDisposable
     /// Forwards a loopback port from one network namespace to the same port in another. A null namespace means the test
     /// process's own.
     /// </summary>
-    internal async Task RelayAsync(string? from, string? to, int port)
+    internal async Task ForwardPortAsync(string? from, string? to, int port)
     {
         var socket = Path.Combine(_folder, $"relay{_relays.Count}");
         Start(to, $"UNIX-LISTEN:{socket},fork", $"TCP:127.0.0.1:{port},nodelay");

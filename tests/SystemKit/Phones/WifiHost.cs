@@ -7,7 +7,7 @@ public sealed class WifiHost(Wifi wifi, string name, string bridge, string port,
     public string Name => name;
 
     /// <summary>Writes a script that runs a program on this device, and returns its path.</summary>
-    public async Task<string> WrapAsync(string program)
+    public async Task<string> CreateLauncherAsync(string program)
     {
         // Write the script from a shell. If this process had the file open while forking a child, executing the script
         // could fail with ETXTBSY.
@@ -18,7 +18,7 @@ public sealed class WifiHost(Wifi wifi, string name, string bridge, string port,
     }
 
     /// <summary>Lets this process reach a loopback port of the device.</summary>
-    public Task ExposeAsync(int loopbackPort) => wifi.RelayAsync(from: null, to: name, loopbackPort);
+    public Task ExposePortAsync(int loopbackPort) => wifi.ForwardPortAsync(from: null, to: name, loopbackPort);
 
     /// <summary>
     /// Turns Wi-Fi client isolation on or off for this device. Two devices cannot reach each other if both are
@@ -47,7 +47,7 @@ public sealed class WifiHost(Wifi wifi, string name, string bridge, string port,
         );
 
     /// <summary>Returns the packets and bytes that the device has sent so far.</summary>
-    public async Task<(long Packets, long Bytes)> ReadSentAsync()
+    public async Task<(long Packets, long Bytes)> ReadSentTrafficAsync()
     {
         var sent = JsonNode.Parse(await Wifi.RunAsync($"ip -n {name} -j -s link show wlan0"))![0]!["stats64"]!["tx"]!;
         return ((long)sent["packets"]!, (long)sent["bytes"]!);

@@ -20,10 +20,10 @@ public sealed class PostgresServer : IAsyncDisposable
 
     private PostgresServer(string options) => _options = options;
 
-    private string Data => Path.Combine(_folder, "data");
+    private string DataPath => Path.Combine(_folder, "data");
 
     /// <summary>Returns the server that all tests in this process share. Tests must not stop or restart it.</summary>
-    public static Task<PostgresServer> SharedAsync()
+    public static Task<PostgresServer> GetSharedAsync()
     {
         lock (s_lock)
         {
@@ -67,7 +67,7 @@ public sealed class PostgresServer : IAsyncDisposable
     /// Stops the server. The mode <c>fast</c> shuts down cleanly, and <c>immediate</c> simulates a crash.
     /// </summary>
     public Task StopAsync(string mode = "fast") =>
-        RunAsync(PostgresPrograms.Find("pg_ctl"), "stop", "-D", Data, "-m", mode, "-w");
+        RunAsync(PostgresPrograms.Find("pg_ctl"), "stop", "-D", DataPath, "-m", mode, "-w");
 
     /// <summary>Restarts the stopped server with the same folder and port.</summary>
     public Task StartAgainAsync() =>
@@ -75,7 +75,7 @@ public sealed class PostgresServer : IAsyncDisposable
             PostgresPrograms.Find("pg_ctl"),
             "start",
             "-D",
-            Data,
+            DataPath,
             "-w",
             "-t",
             "60",
@@ -87,13 +87,13 @@ public sealed class PostgresServer : IAsyncDisposable
         );
 
     /// <summary>Takes a file system backup of the stopped server.</summary>
-    public Task BackUpAsync() => RunAsync("cp", "-a", Data, Path.Combine(_folder, "backup"));
+    public Task BackUpAsync() => RunAsync("cp", "-a", DataPath, Path.Combine(_folder, "backup"));
 
     /// <summary>Replaces the stopped server's files with the backup.</summary>
     public async Task RestoreAsync()
     {
-        await RunAsync("rm", "-rf", Data);
-        await RunAsync("mv", Path.Combine(_folder, "backup"), Data);
+        await RunAsync("rm", "-rf", DataPath);
+        await RunAsync("mv", Path.Combine(_folder, "backup"), DataPath);
     }
 
     public async ValueTask DisposeAsync()
@@ -136,7 +136,7 @@ public sealed class PostgresServer : IAsyncDisposable
         await RunAsync(
             PostgresPrograms.Find("initdb"),
             "-D",
-            Data,
+            DataPath,
             "-U",
             "actors",
             "-A",

@@ -10,12 +10,12 @@ public sealed class ClusterApi : IAsyncDisposable
     internal ClusterApi(string connectionString, TcpRelay databaseRelay, string[] settings)
     {
         _connectionString = connectionString;
-        Database = databaseRelay;
+        DatabaseRelay = databaseRelay;
         _settings = settings;
     }
 
     /// <summary>The TCP proxy between this API process and the database.</summary>
-    public TcpRelay Database { get; }
+    public TcpRelay DatabaseRelay { get; }
 
     /// <summary>The current process.</summary>
     public ApiProcess Process => _process ?? throw new InvalidOperationException("The API process was never started.");
@@ -41,6 +41,6 @@ public sealed class ClusterApi : IAsyncDisposable
             await process.DisposeAsync();
         }
 
-        Database.Dispose();
+        DatabaseRelay.Dispose();
     }
 }

@@ -23,15 +23,15 @@ public sealed class ClusterSilo : IAsyncDisposable
     internal ClusterSilo(string database, TcpRelay databaseRelay, string[] settings)
     {
         _database = database;
-        Database = databaseRelay;
+        DatabaseRelay = databaseRelay;
         _settings = settings;
         _silo = new SupervisedSilo(StartProcessAsync);
-        Network = TcpRelay.Start(_listen, new IPEndPoint(s_advertisedAddress, _listen.Port));
-        Gateway = TcpRelay.Start(_gateway, new IPEndPoint(s_advertisedAddress, _gateway.Port));
+        SiloPortRelay = TcpRelay.Start(_listen, new IPEndPoint(s_advertisedAddress, _listen.Port));
+        GatewayRelay = TcpRelay.Start(_gateway, new IPEndPoint(s_advertisedAddress, _gateway.Port));
     }
 
     /// <summary>The silo's name, which is the endpoint that other silos connect to.</summary>
-    public string Name => Network.Endpoint.ToString();
+    public string Name => SiloPortRelay.Endpoint.ToString();
 
     /// <summary>The process's command-line arguments.</summary>
     public string[] Arguments =>
@@ -49,13 +49,13 @@ public sealed class ClusterSilo : IAsyncDisposable
     public IPEndPoint[] ListenEndpoints => [_listen, _gateway];
 
     /// <summary>The TCP proxy through which other silos reach this silo.</summary>
-    public TcpRelay Network { get; }
+    public TcpRelay SiloPortRelay { get; }
 
     /// <summary>The TCP proxy through which API processes reach this silo.</summary>
-    public TcpRelay Gateway { get; }
+    public TcpRelay GatewayRelay { get; }
 
     /// <summary>The TCP proxy between this silo and the database.</summary>
-    public TcpRelay Database { get; }
+    public TcpRelay DatabaseRelay { get; }
 
     /// <summary>The output of the current and all earlier processes.</summary>
     public string Output => _silo.Output;
@@ -77,9 +77,9 @@ public sealed class ClusterSilo : IAsyncDisposable
     {
         await _silo.DisposeAsync();
 
-        Network.Dispose();
-        Gateway.Dispose();
-        Database.Dispose();
+        SiloPortRelay.Dispose();
+        GatewayRelay.Dispose();
+        DatabaseRelay.Dispose();
     }
 
     private Task<SiloProcess> StartProcessAsync(CancellationToken cancellationToken) =>

@@ -8,17 +8,17 @@ namespace Actors.SystemKit;
 /// <remarks>bench/ uses this class too, so it reports failures by exceptions and does not use xUnit.</remarks>
 public sealed class FaultRun : IAsyncDisposable
 {
-    private const int Doors = 6;
-    private const int Scans = 10;
+    private const int ReaderCount = 6;
+    private const int ScansPerWait = 10;
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(3);
 
     private readonly CancellationTokenSource _deadline;
     private readonly ProcessCluster _cluster;
-    private readonly Venue _venue;
+    private readonly TestCampaign _venue;
     private readonly ScanLoad _load;
     private int _warmUpFailures;
 
-    private FaultRun(ProcessCluster cluster, Venue venue, CancellationTokenSource deadline)
+    private FaultRun(ProcessCluster cluster, TestCampaign venue, CancellationTokenSource deadline)
     {
         _cluster = cluster;
         _venue = venue;
@@ -36,23 +36,23 @@ public sealed class FaultRun : IAsyncDisposable
     {
         var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         deadline.CancelAfter(s_timeout);
-        var venue = await Venue.OpenAsync(
+        var venue = await TestCampaign.CreateAsync(
             cluster.Apis[0].Process.BaseAddress,
             ApiProcess.AdminToken,
             $"door-{Guid.NewGuid():N}",
-            Doors,
+            ReaderCount,
             deadline.Token
         );
         var run = new FaultRun(cluster, venue, deadline);
-        await run.WaitUntilServedAsync();
+        await run.WaitForAcknowledgedScansAsync();
         run._warmUpFailures = run._load.History.Failures.Count;
         return run;
     }
 
     /// <summary>Waits until the cluster has acknowledged several more scans from every reader.</summary>
     /// <param name="by">If set, waits only for the readers that use this API process.</param>
-    public Task WaitUntilServedAsync(ApiProcess? by = null) =>
-        _load.WaitForAcknowledgementsAsync(Scans, Cancel, by?.BaseAddress);
+    public Task WaitForAcknowledgedScansAsync(ApiProcess? by = null) =>
+        _load.WaitForAcknowledgementsAsync(ScansPerWait, Cancel, by?.BaseAddress);
 
     /// <summary>
     /// Waits until the cluster has recovered and serves all readers, then stops the load and checks the results. No
@@ -63,12 +63,14 @@ public sealed class FaultRun : IAsyncDisposable
     public async Task<string> AssertRecoveredAsync()
     {
         await _cluster.UntilHealthyAsync(Cancel);
-        await WaitUntilServedAsync();
+        await WaitForAcknowledgedScansAsync();
         await _load.StopAsync(Cancel);
 
         var history = _load.History;
-        var violations = history.Check(await StoredLog.ReadAsync(_cluster.Database, _venue.Campaign, Cancel));
-        var report = history.Report(violations, history.Gaps.TakeLongest().Length);
+        var violations = history.Check(
+            await StoredLog.ReadAsync(_cluster.DatabaseConnectionString, _venue.Campaign, Cancel)
+        );
+        var report = history.FormatReport(violations, history.Gaps.TakeLongest().Length);
         if (!violations.IsEmpty)
         {
             throw new InvalidOperationException($"The history has violations:\n{report}");

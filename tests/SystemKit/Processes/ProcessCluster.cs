@@ -14,7 +14,7 @@ public sealed class ProcessCluster : IAsyncDisposable
     private ProcessCluster(PostgresServer server, string database, int silos, int apis, string[] settings)
     {
         Server = server;
-        Database = database;
+        DatabaseConnectionString = database;
         Silos =
         [
             .. Enumerable
@@ -35,7 +35,7 @@ public sealed class ProcessCluster : IAsyncDisposable
     /// <summary>
     /// A connection string that reaches the database directly, unaffected by injected network faults.
     /// </summary>
-    public string Database { get; }
+    public string DatabaseConnectionString { get; }
 
     public ImmutableArray<ClusterSilo> Silos { get; }
 
@@ -72,7 +72,7 @@ public sealed class ProcessCluster : IAsyncDisposable
     /// <summary>Reads the membership table, without dead silos.</summary>
     public async Task<ImmutableArray<ClusterMemberRow>> GetMembersAsync(CancellationToken cancellationToken)
     {
-        await using var connection = new NpgsqlConnection(Database + ";Pooling=false");
+        await using var connection = new NpgsqlConnection(DatabaseConnectionString + ";Pooling=false");
         await connection.OpenAsync(cancellationToken);
         await using var command = new NpgsqlCommand(
             "SELECT Address || ':' || Port, Generation, Status, IAmAliveTime > now() - interval '15 seconds' "
@@ -117,10 +117,10 @@ public sealed class ProcessCluster : IAsyncDisposable
     public void Partition(ClusterSilo silo)
     {
         var others = Silos.Remove(silo);
-        silo.Network.Cut([.. others.Select(other => other.Process.Id)]);
+        silo.SiloPortRelay.Cut([.. others.Select(other => other.Process.Id)]);
         foreach (var other in others)
         {
-            other.Network.Cut(silo.Process.Id);
+            other.SiloPortRelay.Cut(silo.Process.Id);
         }
     }
 
@@ -129,8 +129,8 @@ public sealed class ProcessCluster : IAsyncDisposable
     {
         foreach (var silo in Silos)
         {
-            silo.Network.Heal();
-            silo.Gateway.Heal();
+            silo.SiloPortRelay.Heal();
+            silo.GatewayRelay.Heal();
         }
     }
 
@@ -208,7 +208,7 @@ public sealed class ProcessCluster : IAsyncDisposable
 
     private T CreateWithDatabaseRelay<T>(Func<string, TcpRelay, T> create)
     {
-        var settings = new NpgsqlConnectionStringBuilder(Database);
+        var settings = new NpgsqlConnectionStringBuilder(DatabaseConnectionString);
         var relay = TcpRelay.Start(new IPEndPoint(IPAddress.Loopback, settings.Port), LoopbackPorts.Next());
         settings.Port = relay.Endpoint.Port;
         return create(settings.ConnectionString, relay);

@@ -18,7 +18,7 @@ public static class SharedApi
     }
 
     /// <summary>Returns a unique campaign slug.</summary>
-    public static string NewCampaign() => $"concert-{Guid.NewGuid():N}";
+    public static string NewCampaignSlug() => $"concert-{Guid.NewGuid():N}";
 
     private static async Task<ApiProcess> StartAsync()
     {

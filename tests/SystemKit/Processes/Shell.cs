@@ -13,7 +13,7 @@ public sealed class Shell(string? folder = null)
     /// <exception cref="InvalidOperationException">A command failed.</exception>
     public async Task<string> RunAsync(string commands, CancellationToken cancellationToken)
     {
-        var (code, output) = await TryAsync(commands, cancellationToken);
+        var (code, output) = await TryRunAsync(commands, cancellationToken);
         return code == 0
             ? output
             : throw new InvalidOperationException($"'{commands}' ended with code {code}:\n{output}");
@@ -23,7 +23,7 @@ public sealed class Shell(string? folder = null)
     /// Runs commands until one fails, and returns the exit code and output. Background processes must redirect their
     /// output, or this method waits for them.
     /// </summary>
-    public async Task<(int Code, string Output)> TryAsync(string commands, CancellationToken cancellationToken)
+    public async Task<(int Code, string Output)> TryRunAsync(string commands, CancellationToken cancellationToken)
     {
         Prerequisites.RequireLinux();
         var start = new ProcessStartInfo("bash", ["-eo", "pipefail", "-c", $"exec 2>&1 </dev/null\n{commands}"])

@@ -5,7 +5,7 @@ namespace Actors.SystemKit;
 /// <summary>Runs the built silo as a child process, on a free loopback port.</summary>
 public sealed class SiloProcess : IAsyncDisposable
 {
-    private const string ActiveMark = " is active.";
+    private const string ActiveLogText = " is active.";
     private readonly StringBuilder _output = new();
     private readonly List<(string Text, TaskCompletionSource Seen)> _awaited = [];
     private readonly string _folder;
@@ -96,7 +96,7 @@ public sealed class SiloProcess : IAsyncDisposable
 
     /// <summary>Waits until the silo has joined the cluster.</summary>
     public Task WaitUntilActiveAsync(CancellationToken cancellationToken) =>
-        WaitForOutputAsync(ActiveMark).WaitAsync(cancellationToken);
+        WaitForOutputAsync(ActiveLogText).WaitAsync(cancellationToken);
 
     /// <summary>Waits until the output contains this text. Fails if the process exits first.</summary>
     public Task WaitForOutputAsync(string words)
@@ -126,7 +126,7 @@ public sealed class SiloProcess : IAsyncDisposable
     /// <exception cref="InvalidOperationException">
     /// The exit code was not 0. The message includes the output.
     /// </exception>
-    public async Task LeaveAsync()
+    public async Task StopGracefullyAsync()
     {
         _isStopRequested = true;
         await SignalAsync("TERM");

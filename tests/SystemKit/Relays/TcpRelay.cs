@@ -27,7 +27,7 @@ public sealed class TcpRelay : IDisposable
     public IPEndPoint Endpoint { get; }
 
     /// <summary>The number of open connections.</summary>
-    public int Connections
+    public int ConnectionCount
     {
         get
         {

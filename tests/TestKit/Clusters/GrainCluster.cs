@@ -169,7 +169,7 @@ public sealed class GrainCluster : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        IgnoreStoppedPeers();
+        DisableConnectionMaintainer();
         await StopAsync();
         if (_options.SharedWith is null)
         {
@@ -184,7 +184,7 @@ public sealed class GrainCluster : IAsyncDisposable
     /// starts a ten-second timer that keeps both silos in memory. This only saves memory, so the tests still pass if
     /// Orleans renames that class.
     /// </summary>
-    private void IgnoreStoppedPeers()
+    private void DisableConnectionMaintainer()
     {
         foreach (var services in _cluster.Silos.Select(silo => silo.ServiceProvider))
         {
@@ -238,7 +238,7 @@ public sealed class GrainCluster : IAsyncDisposable
         );
         builder.ConfigureClient(client =>
         {
-            client.Services.AddExceptionTypes();
+            client.Services.AllowExceptionSerialization();
             SharedSerialization.Clients.AddTo(client.Services);
         });
         return new InProcessTestCluster(builder.Options, new InMemoryPorts());

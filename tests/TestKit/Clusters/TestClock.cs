@@ -8,12 +8,12 @@ namespace Actors.TestKit;
 /// </summary>
 public sealed class TestClock() : FakeTimeProvider(new DateTimeOffset(2026, 1, 5, 8, 0, 0, TimeSpan.Zero))
 {
-    private readonly ConcurrentDictionary<Timer, DateTimeOffset> _waiting = new();
+    private readonly ConcurrentDictionary<Timer, DateTimeOffset> _dueTimes = new();
 
     /// <summary>Returns whether a timer is due at this time, allowing for Task.Delay's rounding to 1 ms.</summary>
     /// <param name="state">If given, only timers that were created with this state count.</param>
     public bool HasTimerDueAt(DateTimeOffset time, object? state = null) =>
-        _waiting.Any(timer =>
+        _dueTimes.Any(timer =>
             (state is null || timer.Key.State == state) && timer.Value <= time && timer.Value > time.AddMilliseconds(-1)
         );
 
@@ -60,7 +60,7 @@ public sealed class TestClock() : FakeTimeProvider(new DateTimeOffset(2026, 1, 5
             // time appears. If the timer has already fired and been changed again, keep the newer due time.
             if (change == Volatile.Read(ref _changes))
             {
-                _clock._waiting[this] = due;
+                _clock._dueTimes[this] = due;
             }
 
             return isChanged;
@@ -69,7 +69,7 @@ public sealed class TestClock() : FakeTimeProvider(new DateTimeOffset(2026, 1, 5
         public void Dispose()
         {
             Interlocked.Increment(ref _changes);
-            _clock._waiting.TryRemove(this, out _);
+            _clock._dueTimes.TryRemove(this, out _);
             _inner.Dispose();
         }
 

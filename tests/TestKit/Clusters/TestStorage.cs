@@ -30,7 +30,7 @@ public static class TestStorage
     /// <summary>Puts empty databases with the current schema into a data folder.</summary>
     public static void CopyEmptyDatabase(string folder)
     {
-        OwnerFile.CreateFolder(folder);
+        OwnerOnlyFile.CreateFolder(folder);
         foreach (var name in (string[])[SqliteDatabase.TablesFileName, SqliteDatabase.StateFileName])
         {
             File.Copy(Path.Combine(s_template.Value, name), Path.Combine(folder, name));

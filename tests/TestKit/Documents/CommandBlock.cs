@@ -17,14 +17,14 @@ public sealed partial record CommandBlock(
     public string Location => $"{Document}:{Line}";
 
     [GeneratedRegex(@"\d+([.,]\d+)*", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
-    private static partial Regex Number { get; }
+    private static partial Regex NumberPattern { get; }
 
     /// <summary>
     /// Compares a command's output with the expected output, and returns the first missing part, or null if all are
     /// present. The expected output is split into parts at line breaks and at <c>…</c>. The parts must appear in order.
     /// Whitespace is ignored, and so are the values of numbers in a <c>text</c> block.
     /// </summary>
-    public string? MissingFrom(string output)
+    public string? FindMissingOutput(string output)
     {
         var rest = Normalize(output);
         foreach (var part in ExpectedOutput?.Lines.ToString().Split('\n', '…') ?? [])
@@ -43,6 +43,6 @@ public sealed partial record CommandBlock(
 
     private string Normalize(string text) =>
         string.Concat(
-            (ExpectedOutput?.Info == "text" ? Number.Replace(text, "0") : text).Where(c => !char.IsWhiteSpace(c))
+            (ExpectedOutput?.Info == "text" ? NumberPattern.Replace(text, "0") : text).Where(c => !char.IsWhiteSpace(c))
         );
 }

@@ -52,10 +52,10 @@ public sealed class MarkdownFile
     public ImmutableArray<CommandBlock> Blocks { get; } = [];
 
     /// <summary>Returns the documents whose commands are tested: README, CONTRIBUTING, docs/ and deploy/.</summary>
-    public static IEnumerable<MarkdownFile> Guides() =>
-        Below("docs").Concat(Below("deploy")).Prepend(new("CONTRIBUTING.md")).Prepend(new("README.md"));
+    public static IEnumerable<MarkdownFile> LoadGuides() =>
+        LoadFolder("docs").Concat(LoadFolder("deploy")).Prepend(new("CONTRIBUTING.md")).Prepend(new("README.md"));
 
-    public static IEnumerable<MarkdownFile> Below(string folder) =>
+    public static IEnumerable<MarkdownFile> LoadFolder(string folder) =>
         Directory
             .EnumerateFiles(Repository.PathOf(folder), "*.md", SearchOption.AllDirectories)
             .Select(path => Path.GetRelativePath(Repository.Root, path).Replace(Path.DirectorySeparatorChar, '/'))

@@ -13,7 +13,7 @@ public sealed class HubClient : IAsyncDisposable
 
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(4);
 
-    private static readonly string[] s_methods =
+    private static readonly string[] s_clientMethods =
     [
         "Cancelled",
         "Command",
@@ -38,14 +38,14 @@ public sealed class HubClient : IAsyncDisposable
         _connection = connection;
         // Respond to the hub's liveness check.
         connection.On("Alive", static () => true);
-        foreach (var method in s_methods)
+        foreach (var method in s_clientMethods)
         {
             connection.On<JsonElement>(method, argument => _events.Writer.TryWrite(new(method, argument)));
         }
 
         connection.Closed += exception =>
         {
-            Reason = exception is HubException { Message: var message }
+            CloseReason = exception is HubException { Message: var message }
                 ? message.Replace(CloseMessagePrefix, "", StringComparison.Ordinal)
                 : null;
             _events.Writer.TryComplete();
@@ -57,7 +57,7 @@ public sealed class HubClient : IAsyncDisposable
     public ChannelReader<HubEvent> Events => _events.Reader;
 
     /// <summary>The error with which the hub closed the connection, if any.</summary>
-    public string? Reason { get; private set; }
+    public string? CloseReason { get; private set; }
 
     /// <summary>Connects to a hub.</summary>
     /// <param name="address">The hub's URL, including the query string.</param>

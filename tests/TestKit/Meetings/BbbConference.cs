@@ -30,5 +30,5 @@ public sealed record BbbConference(
     public bool IsRunning => !People.IsEmpty;
 
     /// <summary>The number of moderators who have joined.</summary>
-    public int Moderators => People.Count(person => person.Role == "MODERATOR");
+    public int ModeratorCount => People.Count(person => person.Role == "MODERATOR");
 }

@@ -50,7 +50,7 @@ public sealed class BbbDouble : IAsyncDisposable
         _conferences.Clear();
         _app = LoopbackServer.Create(_port);
         _app.Map("/bigbluebutton/api/{call}", HandleCallAsync);
-        _app.Map("/bigbluebutton/api", VersionAsync);
+        _app.Map("/bigbluebutton/api", HandleVersionAsync);
         await _app.StartAsync();
     }
 
@@ -82,7 +82,7 @@ public sealed class BbbDouble : IAsyncDisposable
     }
 
     /// <summary>Removes empty conferences without a callback, as BigBlueButton does after a few minutes.</summary>
-    public void ExpireEmpty()
+    public void RemoveEmptyConferences()
     {
         foreach (var conference in _conferences.Values.Where(conference => !conference.IsRunning))
         {
@@ -99,7 +99,7 @@ public sealed class BbbDouble : IAsyncDisposable
     /// <summary>The only checksum length to accept, in hex digits, or 0 to accept every algorithm.</summary>
     public int ChecksumLength { get; set; }
 
-    private async Task VersionAsync(HttpContext http)
+    private async Task HandleVersionAsync(HttpContext http)
     {
         if (!await TrySimulateFaultAsync(http))
         {
@@ -109,7 +109,7 @@ public sealed class BbbDouble : IAsyncDisposable
             );
             http.Response.ContentType = "text/xml;charset=utf-8";
             await http.Response.WriteAsync(
-                Success(
+                CreateSuccessXml(
                         new XElement("version", "2.0"),
                         new XElement("apiVersion", "2.0"),
                         new XElement("bbbVersion", "3.0.4")
@@ -129,14 +129,14 @@ public sealed class BbbDouble : IAsyncDisposable
 
         var raw = http.Request.QueryString.Value?.TrimStart('?') ?? "";
         var person = "";
-        var response = IsSigned(call, raw)
+        var response = HasValidChecksum(call, raw)
             ? call switch
             {
                 "create" => Create(http.Request),
                 "join" => Join(http.Request.Query, out person),
                 "end" => End(http.Request.Query),
                 "getMeetings" => List(),
-                "isMeetingRunning" => Success(
+                "isMeetingRunning" => CreateSuccessXml(
                     new XElement(
                         "running",
                         _conferences.TryGetValue(http.Request.Query["meetingID"].ToString(), out var known)
@@ -145,9 +145,9 @@ public sealed class BbbDouble : IAsyncDisposable
                             : "false"
                     )
                 ),
-                _ => Failed("unsupportedRequest", "This request is not supported."),
+                _ => CreateErrorXml("unsupportedRequest", "This request is not supported."),
             }
-            : Failed("checksumError", "You did not pass the checksum security check");
+            : CreateErrorXml("checksumError", "You did not pass the checksum security check");
         if (response is not null)
         {
             http.Response.ContentType = "text/xml;charset=utf-8";
@@ -215,7 +215,7 @@ public sealed class BbbDouble : IAsyncDisposable
     }
 
     /// <summary>Verifies the checksum against the raw query, because re-encoding could change its bytes.</summary>
-    private bool IsSigned(string call, string raw)
+    private bool HasValidChecksum(string call, string raw)
     {
         var parts = raw.Split('&');
         var given = parts
@@ -254,12 +254,12 @@ public sealed class BbbDouble : IAsyncDisposable
         );
         if (!parameters.TryGetValue("meetingID", out var id) || id.Length == 0)
         {
-            return Failed("missingParamMeetingID", "You must specify a meeting ID for the meeting.");
+            return CreateErrorXml("missingParamMeetingID", "You must specify a meeting ID for the meeting.");
         }
 
         if (!parameters.TryGetValue("name", out var name) || name.Length is < 2 or > 64)
         {
-            return Failed("validationError", "Meeting name must be between 2 and 64 characters");
+            return CreateErrorXml("validationError", "Meeting name must be between 2 and 64 characters");
         }
 
         var created = new BbbConference(
@@ -281,7 +281,7 @@ public sealed class BbbDouble : IAsyncDisposable
             && parameters.GetValueOrDefault("moderatorPW") == existing.ModeratorPassword;
         if (!passwordsMatch)
         {
-            return Failed(
+            return CreateErrorXml(
                 "idNotUnique",
                 "A meeting already exists with that meeting ID.  Please use a different meeting ID."
             );
@@ -302,7 +302,7 @@ public sealed class BbbDouble : IAsyncDisposable
         person = query["fullName"].ToString();
         if (!_conferences.TryGetValue(query["meetingID"].ToString(), out var conference))
         {
-            return Failed(
+            return CreateErrorXml(
                 "invalidMeetingIdentifier",
                 "The meeting ID that you supplied did not match any existing meetings"
             );
@@ -310,7 +310,7 @@ public sealed class BbbDouble : IAsyncDisposable
 
         if (person.Length == 0)
         {
-            return Failed(
+            return CreateErrorXml(
                 "missingParamFullName",
                 "You must specify a name for the attendee who will be joining the meeting."
             );
@@ -321,7 +321,7 @@ public sealed class BbbDouble : IAsyncDisposable
             && time.ToString() != conference.CreateTime.ToString(CultureInfo.InvariantCulture)
         )
         {
-            return Failed(
+            return CreateErrorXml(
                 "mismatchCreateTimeParam",
                 "The createTime parameter submitted mismatches with the current meeting."
             );
@@ -330,7 +330,7 @@ public sealed class BbbDouble : IAsyncDisposable
         var role = GetRole(query, conference);
         if (role.Length == 0)
         {
-            return Failed(
+            return CreateErrorXml(
                 "invalidPassword",
                 "You either did not supply a password or the password supplied is neither the attendee or "
                     + "moderator password for this conference."
@@ -366,24 +366,24 @@ public sealed class BbbDouble : IAsyncDisposable
     {
         if (!_conferences.TryGetValue(query["meetingID"].ToString(), out var conference))
         {
-            return Failed("notFound", "We could not find a meeting with that meeting ID");
+            return CreateErrorXml("notFound", "We could not find a meeting with that meeting ID");
         }
 
         return query["password"] == conference.ModeratorPassword && _conferences.TryRemove(conference.Id, out _)
-            ? Success(new XElement("messageKey", "sentEndMeetingRequest"))
-            : Failed("invalidPassword", "You must supply the moderator password for this call.");
+            ? CreateSuccessXml(new XElement("messageKey", "sentEndMeetingRequest"))
+            : CreateErrorXml("invalidPassword", "You must supply the moderator password for this call.");
     }
 
     private XElement List() =>
         _conferences.IsEmpty
-            ? Success(
+            ? CreateSuccessXml(
                 new XElement("meetings"),
                 new XElement("messageKey", "noMeetings"),
                 new XElement("message", "no meetings were found on this server")
             )
-            : Success(new XElement("meetings", _conferences.Values.Select(Meeting)));
+            : CreateSuccessXml(new XElement("meetings", _conferences.Values.Select(ToMeetingXml)));
 
-    private static XElement Meeting(BbbConference conference) =>
+    private static XElement ToMeetingXml(BbbConference conference) =>
         new(
             "meeting",
             new XElement("meetingName", conference.Name),
@@ -407,7 +407,7 @@ public sealed class BbbDouble : IAsyncDisposable
             new XElement("voiceParticipantCount", "0"),
             new XElement("videoCount", "0"),
             new XElement("maxUsers", "20"),
-            new XElement("moderatorCount", conference.Moderators),
+            new XElement("moderatorCount", conference.ModeratorCount),
             new XElement(
                 "attendees",
                 conference.People.Select(person => new XElement(
@@ -421,7 +421,7 @@ public sealed class BbbDouble : IAsyncDisposable
         );
 
     private static XElement Describe(BbbConference conference, params XElement[] more) =>
-        Success([
+        CreateSuccessXml([
             new XElement("meetingID", conference.Id),
             new XElement("internalMeetingID", conference.InternalId),
             new XElement("parentMeetingID", "bbb-none"),
@@ -437,10 +437,10 @@ public sealed class BbbDouble : IAsyncDisposable
             .. more,
         ]);
 
-    private static XElement Success(params object[] elements) =>
+    private static XElement CreateSuccessXml(params object[] elements) =>
         new("response", new XElement("returncode", "SUCCESS"), elements);
 
-    private static XElement Failed(string key, string message) =>
+    private static XElement CreateErrorXml(string key, string message) =>
         new(
             "response",
             new XElement("returncode", "FAILED"),

@@ -65,7 +65,7 @@ public sealed class TraceCollector : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _app.DisposeAsync();
 
-    private static IEnumerable<ByteString> Fields(ByteString message, int number)
+    private static IEnumerable<ByteString> ReadFields(ByteString message, int number)
     {
         using var input = message.CreateCodedInput();
         while (input.ReadTag() is > 0 and var tag)
@@ -81,28 +81,28 @@ public sealed class TraceCollector : IAsyncDisposable
         }
     }
 
-    private static ByteString Field(ByteString message, int number) =>
-        Fields(message, number).FirstOrDefault(ByteString.Empty);
+    private static ByteString ReadField(ByteString message, int number) =>
+        ReadFields(message, number).FirstOrDefault(ByteString.Empty);
 
     private void Read(ByteString request)
     {
-        foreach (var process in Fields(request, 1))
+        foreach (var process in ReadFields(request, 1))
         {
-            var resource = Fields(Field(process, 1), 1)
+            var resource = ReadFields(ReadField(process, 1), 1)
                 .ToDictionary(
-                    pair => Field(pair, 1).ToStringUtf8(),
-                    pair => Field(Field(pair, 2), 1).ToStringUtf8(),
+                    pair => ReadField(pair, 1).ToStringUtf8(),
+                    pair => ReadField(ReadField(pair, 2), 1).ToStringUtf8(),
                     StringComparer.Ordinal
                 );
-            foreach (var span in Fields(process, 2).SelectMany(scope => Fields(scope, 2)))
+            foreach (var span in ReadFields(process, 2).SelectMany(scope => ReadFields(scope, 2)))
             {
-                string Hex(int number) => Convert.ToHexStringLower(Field(span, number).Span);
+                string Hex(int number) => Convert.ToHexStringLower(ReadField(span, number).Span);
                 _spans.Enqueue(
                     new(
                         Hex(1),
                         Hex(2),
                         Hex(4),
-                        Field(span, 5).ToStringUtf8(),
+                        ReadField(span, 5).ToStringUtf8(),
                         resource["role"],
                         resource["service.instance.id"],
                         span.ToString(Encoding.Latin1)

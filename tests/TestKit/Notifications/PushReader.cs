@@ -11,7 +11,7 @@ public sealed class PushReader : IAsyncDisposable
 
     /// <summary>Returns the plaintext that the browser would receive.</summary>
     /// <exception cref="InvalidDataException">The body cannot be decrypted.</exception>
-    public async Task<byte[]> ReadAsync(PushDevice device, byte[] body, CancellationToken cancellationToken)
+    public async Task<byte[]> DecryptAsync(PushDevice device, byte[] body, CancellationToken cancellationToken)
     {
         var request = JsonSerializer.Serialize(
             new

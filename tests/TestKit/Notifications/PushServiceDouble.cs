@@ -49,7 +49,7 @@ public sealed class PushServiceDouble : IAsyncDisposable
     public Func<string, HttpResponse, Task>? OnRequest { get; set; }
 
     /// <summary>The number of requests received so far.</summary>
-    public int Requests => _requests;
+    public int RequestCount => _requests;
 
     /// <summary>The reasons why invalid requests were rejected.</summary>
     public ConcurrentQueue<string> Rejections { get; } = new();
@@ -104,7 +104,7 @@ public sealed class PushServiceDouble : IAsyncDisposable
         _accepted.Reader.ReadAsync(cancellationToken);
 
     /// <summary>Whether there is an accepted message that <see cref="NextAsync"/> has not returned yet.</summary>
-    public bool HasMore => _accepted.Reader.Count > 0;
+    public bool HasUnreadMessages => _accepted.Reader.Count > 0;
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
@@ -174,7 +174,7 @@ public sealed class PushServiceDouble : IAsyncDisposable
             header => header.Value.ToString(),
             StringComparer.Ordinal
         );
-        if (Check(headers, body.Length) is { } problem)
+        if (FindRequestProblem(headers, body.Length) is { } problem)
         {
             Rejections.Enqueue(problem);
             http.Response.StatusCode = StatusCodes.Status400BadRequest;
@@ -200,7 +200,7 @@ public sealed class PushServiceDouble : IAsyncDisposable
         }
     }
 
-    private string? Check(Dictionary<string, string> headers, long length)
+    private string? FindRequestProblem(Dictionary<string, string> headers, long length)
     {
         if (length > 4_096)
         {

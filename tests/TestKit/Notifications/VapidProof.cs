@@ -38,10 +38,10 @@ public sealed partial record VapidProof(
             return new("no vapid credentials", token, key, Audience: null, Expires: null, Subject: null);
         }
 
-        var claims = Json(body);
+        var claims = DecodeJson(body);
         var expires = DateTimeOffset.FromUnixTimeSeconds((long)claims["exp"]!);
         var proof = new VapidProof(Problem: null, token, key, (string?)claims["aud"], expires, (string?)claims["sub"]);
-        var header = Json(head);
+        var header = DecodeJson(head);
         if ((string?)header["typ"] != "JWT" || (string?)header["alg"] != "ES256")
         {
             return proof with { Problem = "not a token of ES256" };
@@ -65,7 +65,7 @@ public sealed partial record VapidProof(
         return expires > now + s_maxLifetime ? proof with { Problem = "it lasts longer than 24 hours" } : proof;
     }
 
-    private static JsonNode Json(string part) => JsonNode.Parse(Base64Url.DecodeFromChars(part))!;
+    private static JsonNode DecodeJson(string part) => JsonNode.Parse(Base64Url.DecodeFromChars(part))!;
 
     private static bool IsSigned(string text, string signature, string key)
     {

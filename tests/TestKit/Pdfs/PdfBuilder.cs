@@ -8,7 +8,7 @@ public sealed class PdfBuilder
 {
     private const byte FirstContent = 5;
     private const string Flate = "/Filter /FlateDecode";
-    private const string Square = "100 200 400 400 re f";
+    private const string DrawSquare = "100 200 400 400 re f";
     private const string PageEntries = "/Type /Page /Parent 2 0 R /MediaBox [0 0 595 842]";
 
     private readonly List<byte[]> _objects = [];
@@ -88,7 +88,7 @@ public sealed class PdfBuilder
 #pragma warning restore CA5351
         var pdf = new PdfBuilder();
         pdf.AddPages(1);
-        pdf._objects[FirstContent - 1] = Stream(Flate, Rc4(contentKey, Deflate(Text(Square))));
+        pdf._objects[FirstContent - 1] = Stream(Flate, Rc4(contentKey, Deflate(Text(DrawSquare))));
         var ownerHex = Convert.ToHexString(owner);
         var userHex = Convert.ToHexString(Rc4(key, padding));
         var encrypt = pdf.Add(
@@ -115,7 +115,7 @@ public sealed class PdfBuilder
     }
 
     /// <summary>Creates one page whose compressed content has an incorrect checksum.</summary>
-    public static byte[] WrongChecksum() => WithFirstContent(1, [.. Deflate(Text(Square))[..^4], 0, 0, 0, 0]);
+    public static byte[] WrongChecksum() => WithFirstContent(1, [.. Deflate(Text(DrawSquare))[..^4], 0, 0, 0, 0]);
 
     /// <summary>
     /// Creates a one-page file in which object 6 is unreadable. By default, nothing refers to that object. Use
@@ -134,7 +134,7 @@ public sealed class PdfBuilder
     /// Creates one page, and appends an incremental update (ISO 32000-1, 7.5.6) that replaces its content with a
     /// 5,000-byte stream.
     /// </summary>
-    public static byte[] Updated()
+    public static byte[] IncrementallyUpdated()
     {
         var original = Pages(1);
         var previous = original.AsSpan().IndexOf("xref"u8);
@@ -142,7 +142,7 @@ public sealed class PdfBuilder
         [
             .. original,
             .. Text($"{FirstContent} 0 obj\n"),
-            .. Stream("", Text(Square.PadRight(5_000))),
+            .. Stream("", Text(DrawSquare.PadRight(5_000))),
             .. "\nendobj\n"u8,
         ];
         var table = $"xref\n{FirstContent} 1\n{original.Length:0000000000} 00000 n \n";
@@ -154,10 +154,10 @@ public sealed class PdfBuilder
     }
 
     /// <summary>Creates a file that was corrupted by being decoded and re-encoded as UTF-8 text.</summary>
-    public static byte[] ReadAsText() => Encoding.UTF8.GetBytes(Encoding.UTF8.GetString(Pages(1)));
+    public static byte[] CorruptedByUtf8() => Encoding.UTF8.GetBytes(Encoding.UTF8.GetString(Pages(1)));
 
     /// <summary>Creates a file whose page tree has a cycle.</summary>
-    public static byte[] Loop()
+    public static byte[] CyclicPageTree()
     {
         var pdf = new PdfBuilder();
         pdf.Add(Text("<< /Type /Catalog /Pages 2 0 R >>"));
@@ -166,7 +166,7 @@ public sealed class PdfBuilder
     }
 
     /// <summary>Creates one page whose content is an array that contains itself.</summary>
-    public static byte[] ContentOfItself()
+    public static byte[] SelfReferencingContent()
     {
         var pdf = new PdfBuilder();
         pdf.Add(Text("<< /Type /Catalog /Pages 2 0 R >>"));
@@ -180,7 +180,7 @@ public sealed class PdfBuilder
     /// Creates a file whose page tree refers to the same page many times. The tree is <paramref name="levels"/> nodes
     /// deep, and each node lists its only child <paramref name="times"/> times.
     /// </summary>
-    public static byte[] Branches(int times, int levels, int? declared = null)
+    public static byte[] RepeatedPageTree(int times, int levels, int? declared = null)
     {
         var pdf = new PdfBuilder();
         pdf.Add(Text("<< /Type /Catalog /Pages 2 0 R >>"));
@@ -196,7 +196,7 @@ public sealed class PdfBuilder
     }
 
     /// <summary>Creates a file whose catalog has arrays nested <paramref name="depth"/> levels deep.</summary>
-    public static byte[] Deep(int depth)
+    public static byte[] DeeplyNested(int depth)
     {
         var pdf = new PdfBuilder();
         pdf.Add(Text($"<< /Type /Catalog /Pages 2 0 R /Names {new string('[', depth)}{new string(']', depth)} >>"));
@@ -206,7 +206,7 @@ public sealed class PdfBuilder
     }
 
     /// <summary>Creates a decompression bomb: an object stream that expands to the given number of bytes.</summary>
-    public static byte[] Bomb(long length)
+    public static byte[] DecompressionBomb(long length)
     {
         using var compressed = new MemoryStream();
         using (var zlib = new ZLibStream(compressed, CompressionLevel.SmallestSize, leaveOpen: true))
@@ -233,7 +233,7 @@ public sealed class PdfBuilder
         body.Write(
             Stream(
                 "/Type /XRef /Size 5 /W [1 4 1] /Index [0 3 4 1] /Root 4 0 R",
-                [0, 0, 0, 0, 0, 0, 1, .. Offset(first), 0, 1, .. Offset(table), 0, 2, 0, 0, 0, 1, 0]
+                [0, 0, 0, 0, 0, 0, 1, .. EncodeOffset(first), 0, 1, .. EncodeOffset(table), 0, 2, 0, 0, 0, 1, 0]
             )
         );
         body.Write(Text($"\nendobj\nstartxref\n{table}\n%%EOF\n"));
@@ -248,7 +248,7 @@ public sealed class PdfBuilder
         return pdf.ToBytes();
     }
 
-    private static byte[] Offset(long at) => [(byte)(at >> 24), (byte)(at >> 16), (byte)(at >> 8), (byte)at];
+    private static byte[] EncodeOffset(long at) => [(byte)(at >> 24), (byte)(at >> 16), (byte)(at >> 8), (byte)at];
 
     private static byte[] Rc4(byte[] key, byte[] data)
     {

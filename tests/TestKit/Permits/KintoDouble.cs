@@ -22,7 +22,7 @@ public sealed class KintoDouble : IAsyncDisposable
     /// A hook that runs before each request, with the request's zero-based index. It returns true if it has handled the
     /// request itself.
     /// </summary>
-    public Func<int, HttpContext, Task<bool>> Fault { get; set; } = (_, _) => Task.FromResult(false);
+    public Func<int, HttpContext, Task<bool>> InterceptRequest { get; set; } = (_, _) => Task.FromResult(false);
 
     /// <summary>The query strings received so far.</summary>
     public IReadOnlyList<string> Requests
@@ -78,7 +78,7 @@ public sealed class KintoDouble : IAsyncDisposable
             _requests.Add(http.Request.QueryString.Value ?? "");
         }
 
-        if (await Fault(before, http))
+        if (await InterceptRequest(before, http))
         {
             return;
         }
@@ -90,9 +90,9 @@ public sealed class KintoDouble : IAsyncDisposable
         }
 
         var query = http.Request.Query;
-        var since = Number(query["_since"].ToString().Trim('"'));
-        var from = (int)Number(query["_token"]);
-        var limit = (int)Number(query["_limit"]);
+        var since = ParseNumber(query["_since"].ToString().Trim('"'));
+        var from = (int)ParseNumber(query["_token"]);
+        var limit = (int)ParseNumber(query["_limit"]);
         List<string> found;
         lock (_lock)
         {
@@ -139,6 +139,6 @@ public sealed class KintoDouble : IAsyncDisposable
         );
     }
 
-    private static long Number(string? text) =>
+    private static long ParseNumber(string? text) =>
         long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
 }

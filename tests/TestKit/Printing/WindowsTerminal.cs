@@ -89,7 +89,7 @@ public sealed class WindowsTerminal : IAsyncDisposable
         );
 
     /// <summary>Downloads the files that a message lists, in order.</summary>
-    public async Task<IReadOnlyList<byte[]>> FetchAsync(JsonNode message, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<byte[]>> DownloadFilesAsync(JsonNode message, CancellationToken cancellationToken)
     {
         var contents = new List<byte[]>();
         foreach (var file in message["files"]!.AsArray())

@@ -16,7 +16,7 @@ public sealed class WebhookReceiver : IAsyncDisposable
     public int? Status { get; set; } = StatusCodes.Status204NoContent;
 
     /// <summary>The number of received webhooks that <see cref="NextAsync"/> has not returned yet.</summary>
-    public int Unread => _posts.Reader.Count;
+    public int UnreadCount => _posts.Reader.Count;
 
     public static async Task<WebhookReceiver> StartAsync()
     {

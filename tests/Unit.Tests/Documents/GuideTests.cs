@@ -13,7 +13,7 @@ public sealed class GuideTests
     [Fact]
     public void Blocks_OfEveryGuide_NameTheirLanguage() =>
         Assert.Empty(
-            from guide in MarkdownFile.Guides()
+            from guide in MarkdownFile.LoadGuides()
             from block in guide.Syntax.Descendants<CodeBlock>()
             where block is not FencedCodeBlock { Info: "sh" or "text" or "json" or "js" or "mermaid" }
             select $"{guide.Name}:{block.Line + 1}"
@@ -22,13 +22,13 @@ public sealed class GuideTests
     [Fact]
     public void Links_OfEveryGuide_LeadToAFileAndAHeading() =>
         Assert.Empty(
-            from guide in MarkdownFile.Guides()
+            from guide in MarkdownFile.LoadGuides()
             from link in guide.Syntax.Descendants<LinkInline>()
-            where !link.Url!.Contains("://", StringComparison.Ordinal) && !Exists(guide, link.Url.Split('#'))
+            where !link.Url!.Contains("://", StringComparison.Ordinal) && !LinkTargetExists(guide, link.Url.Split('#'))
             select $"{guide.Name}:{link.Line + 1} {link.Url}"
         );
 
-    private static bool Exists(MarkdownFile guide, string[] link)
+    private static bool LinkTargetExists(MarkdownFile guide, string[] link)
     {
         var path = link[0].Length == 0 ? guide.Name : Path.Combine(Path.GetDirectoryName(guide.Name)!, link[0]);
         return Path.Exists(Repository.PathOf(path))

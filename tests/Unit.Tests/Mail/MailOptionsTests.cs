@@ -8,7 +8,7 @@ public sealed class MailOptionsTests
     public void Validate_Defaults_AreAccepted() => Assert.Empty(new MailOptions().Validate());
 
     [Fact]
-    public void Validate_HostWithoutSender_NamesFrom() =>
+    public void Validate_HostWithoutASender_ReportsTheFromSetting() =>
         Assert.Contains(
             "Mail:From",
             Assert.Single(new MailOptions { Host = "mail.example.org" }.Validate()),
@@ -16,7 +16,7 @@ public sealed class MailOptionsTests
         );
 
     [Fact]
-    public void Validate_UserWithoutPassword_NamesPassword() =>
+    public void Validate_UserWithoutAPassword_ReportsThePasswordSetting() =>
         Assert.Contains(
             "Mail:Password",
             Assert.Single(new MailOptions { User = "u" }.Validate()),
@@ -43,7 +43,7 @@ public sealed class MailOptionsTests
     [Theory]
     [InlineData("nobody")]
     [InlineData("a@example.org\nBcc: b@example.org")]
-    public void Validate_InvalidSender_NamesFrom(string from) =>
+    public void Validate_InvalidSender_ReportsTheFromSetting(string from) =>
         Assert.Contains(
             "Mail:From",
             Assert.Single(new MailOptions { From = from }.Validate()),
@@ -54,7 +54,7 @@ public sealed class MailOptionsTests
     [InlineData(MailSecurity.StartTls, 587)]
     [InlineData(MailSecurity.Tls, 465)]
     [InlineData(MailSecurity.None, 25)]
-    public void EffectivePort_NotGiven_FollowsTheSecurity(MailSecurity security, int port) =>
+    public void Port_WhenNotSet_DependsOnTheSecurityMode(MailSecurity security, int port) =>
         Assert.Equal(port, new MailOptions { Security = security }.EffectivePort);
 
     [Theory]
@@ -64,7 +64,7 @@ public sealed class MailOptionsTests
     [InlineData(true, 465, MailSecurity.Tls, 465)]
     [InlineData(null, 465, MailSecurity.Tls, 465)]
     [InlineData(false, null, MailSecurity.None, 25)]
-    public void EffectiveSecurity_NotGiven_FollowsUseTlsAndThePort(
+    public void SecurityMode_WhenNotSet_DependsOnUseTlsAndThePort(
         bool? useTls,
         int? port,
         MailSecurity security,

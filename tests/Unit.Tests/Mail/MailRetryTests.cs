@@ -17,5 +17,5 @@ public sealed class MailRetryTests
 
     [Fact]
     public void Next_AfterTheLastAttempt_ReturnsNull() =>
-        Assert.Null(MailRetry.GetNextAttempt(MailRetry.MaxTries, s_now));
+        Assert.Null(MailRetry.GetNextAttempt(MailRetry.MaxAttempts, s_now));
 }

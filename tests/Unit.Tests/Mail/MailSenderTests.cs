@@ -5,7 +5,7 @@ namespace Actors.Unit.Tests.Mail;
 public sealed class MailSenderTests : IDisposable
 {
     private static readonly object s_account = new { user = "actors", password = "pass word" };
-    private readonly string _authority = Path.GetTempFileName();
+    private readonly string _caCertificatePath = Path.GetTempFileName();
     private readonly FakeTimeProvider _time = new();
     private readonly MailSignal _signal = new();
     private readonly MailStore _store = TestStorage.Open<MailStore>();
@@ -13,10 +13,10 @@ public sealed class MailSenderTests : IDisposable
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Send_StartTlsAndPlain_ArrivesWhole()
+    public async Task Send_WithStartTlsAndPlainAuthentication_DeliversTheWholeMail()
     {
         await using var server = await MailServer.StartAsync(
-            _authority,
+            _caCertificatePath,
             new
             {
                 user = "actors",
@@ -37,7 +37,7 @@ public sealed class MailSenderTests : IDisposable
             }
         );
 
-        await SendAsync(Options(server, withAccount: true));
+        await SendAsync(CreateOptions(server, withAccount: true));
 
         var mail = await server.NextMailAsync();
         Assert.True((bool)mail["secure"]!);
@@ -50,16 +50,16 @@ public sealed class MailSenderTests : IDisposable
         Assert.Contains("<p>Bonjour &eacute; é</p>", (string)mail["html"]!, StringComparison.Ordinal);
         Assert.Equal(
             """{"name":"rapport d'été.pdf","type":"application/pdf","size":5000}""",
-            Unescaped(mail["attachments"]![0]!)
+            ToUnescapedJson(mail["attachments"]![0]!)
         );
         Assert.Equal(MailState.Sent, (await ReadAsync("m1", "ada@example.org")).State);
     }
 
     [Fact]
-    public async Task Send_ImplicitTlsAndLogin_Arrives()
+    public async Task Send_WithImplicitTlsAndLoginAuthentication_DeliversTheMail()
     {
         await using var server = await MailServer.StartAsync(
-            _authority,
+            _caCertificatePath,
             new
             {
                 user = "actors",
@@ -68,9 +68,9 @@ public sealed class MailSenderTests : IDisposable
                 secure = true,
             }
         );
-        await QueueAsync(Plain("m1", "ada@example.org"));
+        await QueueAsync(CreatePlainMail("m1", "ada@example.org"));
 
-        await SendAsync(Options(server, MailSecurity.Tls, withAccount: true));
+        await SendAsync(CreateOptions(server, MailSecurity.Tls, withAccount: true));
 
         Assert.True((bool)(await server.NextMailAsync())["secure"]!);
     }
@@ -78,10 +78,13 @@ public sealed class MailSenderTests : IDisposable
     [Fact]
     public async Task Send_ServerWithoutStartTls_StaysQueuedWithTheReason()
     {
-        await using var server = await MailServer.StartAsync(_authority, new { disabled = new[] { "STARTTLS" } });
-        await QueueAsync(Plain("m1", "ada@example.org"));
+        await using var server = await MailServer.StartAsync(
+            _caCertificatePath,
+            new { disabled = new[] { "STARTTLS" } }
+        );
+        await QueueAsync(CreatePlainMail("m1", "ada@example.org"));
 
-        await SendAsync(Options(server));
+        await SendAsync(CreateOptions(server));
 
         var row = await ReadAsync("m1", "ada@example.org");
         Assert.Equal(MailState.Queued, row.State);
@@ -91,9 +94,9 @@ public sealed class MailSenderTests : IDisposable
     [Fact]
     public async Task Send_UntrustedCertificate_RecordsTheReason()
     {
-        await using var server = await MailServer.StartAsync(_authority);
-        await QueueAsync(Plain("m1", "ada@example.org"));
-        var options = Options(server);
+        await using var server = await MailServer.StartAsync(_caCertificatePath);
+        await QueueAsync(CreatePlainMail("m1", "ada@example.org"));
+        var options = CreateOptions(server);
         options.Authority = null;
 
         await SendAsync(options);
@@ -108,10 +111,10 @@ public sealed class MailSenderTests : IDisposable
     [Fact]
     public async Task Send_MissingCredentials_StaysQueued()
     {
-        await using var server = await MailServer.StartAsync(_authority, s_account);
-        await QueueAsync(Plain("m1", "ada@example.org"));
+        await using var server = await MailServer.StartAsync(_caCertificatePath, s_account);
+        await QueueAsync(CreatePlainMail("m1", "ada@example.org"));
 
-        await SendAsync(Options(server));
+        await SendAsync(CreateOptions(server));
 
         Assert.Equal(MailState.Queued, (await ReadAsync("m1", "ada@example.org")).State);
     }
@@ -119,9 +122,9 @@ public sealed class MailSenderTests : IDisposable
     [Fact]
     public async Task Send_WrongPassword_StaysQueued()
     {
-        await using var server = await MailServer.StartAsync(_authority, s_account);
-        await QueueAsync(Plain("m1", "ada@example.org"));
-        var options = Options(server, withAccount: true);
+        await using var server = await MailServer.StartAsync(_caCertificatePath, s_account);
+        await QueueAsync(CreatePlainMail("m1", "ada@example.org"));
+        var options = CreateOptions(server, withAccount: true);
         options.Password = "wrong";
 
         await SendAsync(options);
@@ -133,12 +136,12 @@ public sealed class MailSenderTests : IDisposable
     }
 
     [Fact]
-    public async Task Send_OneRecipientRefused_IsFinalForThatOneOnly()
+    public async Task Send_OneRecipientRefused_FailsOnlyForThatRecipient()
     {
-        await using var server = await MailServer.StartAsync(_authority);
-        await QueueAsync(Plain("m1", "nobody@example.org", "ada@example.org"));
+        await using var server = await MailServer.StartAsync(_caCertificatePath);
+        await QueueAsync(CreatePlainMail("m1", "nobody@example.org", "ada@example.org"));
 
-        await SendAsync(Options(server));
+        await SendAsync(CreateOptions(server));
 
         Assert.Equal("ada@example.org", (string?)(await server.NextMailAsync())["to"]![0]);
         Assert.Equal(MailState.Failed, (await ReadAsync("m1", "nobody@example.org")).State);
@@ -148,15 +151,15 @@ public sealed class MailSenderTests : IDisposable
     [Fact]
     public async Task Send_RecipientDeferred_IsSentLaterUnderTheSameMessageId()
     {
-        await using var server = await MailServer.StartAsync(_authority);
-        await QueueAsync(Plain("m1", "later@example.org", "ada@example.org"));
+        await using var server = await MailServer.StartAsync(_caCertificatePath);
+        await QueueAsync(CreatePlainMail("m1", "later@example.org", "ada@example.org"));
 
-        await SendAsync(Options(server));
+        await SendAsync(CreateOptions(server));
         var first = await server.NextMailAsync();
         Assert.Equal(MailState.Queued, (await ReadAsync("m1", "later@example.org")).State);
-        Assert.Equal(0, await SendAsync(Options(server)));
+        Assert.Equal(0, await SendAsync(CreateOptions(server)));
         _time.Advance(TimeSpan.FromMinutes(2));
-        await SendAsync(Options(server));
+        await SendAsync(CreateOptions(server));
 
         var second = await server.NextMailAsync();
         Assert.Equal("later@example.org", (string?)second["to"]![0]);
@@ -172,7 +175,7 @@ public sealed class MailSenderTests : IDisposable
             Port = 9,
             From = "counter@example.org",
         };
-        await QueueAsync(Plain("m1", "a@example.org", "b@example.org"));
+        await QueueAsync(CreatePlainMail("m1", "a@example.org", "b@example.org"));
 
         await SendAsync(options);
 
@@ -181,27 +184,27 @@ public sealed class MailSenderTests : IDisposable
     }
 
     [Fact]
-    public async Task Enqueue_SameIdAgain_IsOneMail()
+    public async Task Enqueue_SameIdTwice_QueuesOneMail()
     {
-        await using var server = await MailServer.StartAsync(_authority);
-        await QueueAsync(Plain("m1", "ada@example.org"));
-        await QueueAsync(Plain("m1", "ada@example.org"));
+        await using var server = await MailServer.StartAsync(_caCertificatePath);
+        await QueueAsync(CreatePlainMail("m1", "ada@example.org"));
+        await QueueAsync(CreatePlainMail("m1", "ada@example.org"));
 
-        Assert.Equal(1, await SendAsync(Options(server)));
-        await QueueAsync(Plain("m1", "ada@example.org"));
-        Assert.Equal(0, await SendAsync(Options(server)));
+        Assert.Equal(1, await SendAsync(CreateOptions(server)));
+        await QueueAsync(CreatePlainMail("m1", "ada@example.org"));
+        Assert.Equal(0, await SendAsync(CreateOptions(server)));
     }
 
     [Fact]
     public async Task Enqueue_SmtpInjectionInAddress_IsRejected() =>
-        await Assert.ThrowsAsync<ArgumentException>(() => QueueAsync(Plain("m1", "a@example.org>\r\nDATA")));
+        await Assert.ThrowsAsync<ArgumentException>(() => QueueAsync(CreatePlainMail("m1", "a@example.org>\r\nDATA")));
 
-    public void Dispose() => File.Delete(_authority);
+    public void Dispose() => File.Delete(_caCertificatePath);
 
-    private static OutgoingMail Plain(string id, params string[] to) =>
+    private static OutgoingMail CreatePlainMail(string id, params string[] to) =>
         new(id, [.. to.Select(address => new MailParty(address))], "Subject", "Text");
 
-    private static string Unescaped(JsonNode node) =>
+    private static string ToUnescapedJson(JsonNode node) =>
         node.ToJsonString(
             new System.Text.Json.JsonSerializerOptions
             {
@@ -209,7 +212,7 @@ public sealed class MailSenderTests : IDisposable
             }
         );
 
-    private MailOptions Options(
+    private MailOptions CreateOptions(
         MailServer server,
         MailSecurity security = MailSecurity.StartTls,
         bool withAccount = false
@@ -219,7 +222,7 @@ public sealed class MailSenderTests : IDisposable
             Host = "127.0.0.1",
             Port = server.Port,
             Security = security,
-            Authority = _authority,
+            Authority = _caCertificatePath,
             From = "Le guichet <counter@example.org>",
             User = withAccount ? "actors" : null,
             Password = withAccount ? "pass word" : null,

@@ -11,7 +11,7 @@ public sealed class BbbQueryTests
     [Theory]
     [InlineData(BbbAlgorithm.Sha1, "1fcbb0c4fc1f039f73aa6d697d2db9ba7f803f17")]
     [InlineData(BbbAlgorithm.Sha256, "da9185f7f333cfdfcd6eeac32dca3777510c4c436020d8b887ba5515bd1d189e")]
-    public void Checksum_OfThePublishedCall_IsThePublishedOne(BbbAlgorithm algorithm, string expected) =>
+    public void Checksum_OfTheDocumentedExample_MatchesTheDocumentation(BbbAlgorithm algorithm, string expected) =>
         Assert.Equal(expected, BbbQuery.ComputeChecksum(algorithm, "create", Query, Secret));
 
     [Theory]
@@ -34,7 +34,7 @@ public sealed class BbbQueryTests
     [Theory]
     [InlineData("https://bbb.example.org/bigbluebutton/")]
     [InlineData("https://bbb.example.org/bigbluebutton")]
-    public void Address_OfAServerWithOrWithoutASlash_IsTheSame(string server)
+    public void ServerUrl_WithOrWithoutATrailingSlash_GivesTheSameRequestUrl(string server)
     {
         Assert.Equal(
             "https://bbb.example.org/bigbluebutton/api/create?a=b&checksum=c",

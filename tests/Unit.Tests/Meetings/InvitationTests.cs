@@ -12,7 +12,7 @@ public sealed class InvitationTests : IDisposable
     private static readonly string s_metadata =
         """{"start":"2027-03-28T01:30:00Z","duration":"45","place":"Mairie, salle 2; étage 1","prepare":["pièce d'identité","RIB"]}""";
 
-    private readonly string _authority = Path.GetTempFileName();
+    private readonly string _caCertificatePath = Path.GetTempFileName();
     private readonly FakeTimeProvider _time = new();
     private readonly MailSignal _signal = new();
     private readonly MailStore _store = TestStorage.Open<MailStore>();
@@ -20,7 +20,7 @@ public sealed class InvitationTests : IDisposable
     [Fact]
     public async Task Invitation_ContainsAValidCalendarEvent()
     {
-        var mail = await SendAsync(Invite(s_metadata));
+        var mail = await SendAsync(CreateInvitation(s_metadata));
 
         Assert.Equal("Rendez-vous : " + s_name, (string)mail["subject"]!);
         var (text, html) = ((string)mail["text"]!, (string)mail["html"]!);
@@ -60,8 +60,8 @@ public sealed class InvitationTests : IDisposable
     [Fact]
     public async Task Cancellation_CancelsTheSameCalendarEvent()
     {
-        var invited = (await SendAsync(Invite(s_metadata)))["appointments"]![0]!;
-        var cancelled = await SendAsync(Invite(s_metadata) with { Sequence = 1, IsCancelled = true });
+        var invited = (await SendAsync(CreateInvitation(s_metadata)))["appointments"]![0]!;
+        var cancelled = await SendAsync(CreateInvitation(s_metadata) with { Sequence = 1, IsCancelled = true });
 
         Assert.StartsWith("Annulé : ", (string)cancelled["subject"]!, StringComparison.Ordinal);
         Assert.DoesNotContain("https://", (string)cancelled["text"]!, StringComparison.Ordinal);
@@ -80,7 +80,7 @@ public sealed class InvitationTests : IDisposable
     [Fact]
     public async Task Invitation_InEnglish_UsesTheLinksValidityPeriod()
     {
-        var invitation = Invite("{}");
+        var invitation = CreateInvitation("{}");
         var mail = await SendAsync(
             invitation with
             {
@@ -105,16 +105,16 @@ public sealed class InvitationTests : IDisposable
     }
 
     [Fact]
-    public async Task Invitation_WithoutATime_HasNoAppointment() =>
-        Assert.Empty((await SendAsync(Invite("{}")))["appointments"]!.AsArray());
+    public async Task Invitation_WithoutATime_HasNoCalendarEvent() =>
+        Assert.Empty((await SendAsync(CreateInvitation("{}")))["appointments"]!.AsArray());
 
     [Fact]
-    public async Task Send_Repeated_IsOneMail()
+    public async Task Send_Repeated_SendsOneMail()
     {
         var invitations = CreateInvitations();
-        await invitations.SendAsync(Invite(s_metadata), CancellationToken.None);
-        await invitations.SendAsync(Invite(s_metadata), CancellationToken.None);
-        await invitations.SendAsync(Invite(s_metadata) with { Sequence = 1 }, CancellationToken.None);
+        await invitations.SendAsync(CreateInvitation(s_metadata), CancellationToken.None);
+        await invitations.SendAsync(CreateInvitation(s_metadata), CancellationToken.None);
+        await invitations.SendAsync(CreateInvitation(s_metadata) with { Sequence = 1 }, CancellationToken.None);
 
         Assert.Equal(
             2,
@@ -124,12 +124,12 @@ public sealed class InvitationTests : IDisposable
         );
     }
 
-    public void Dispose() => File.Delete(_authority);
+    public void Dispose() => File.Delete(_caCertificatePath);
 
     private const string Url =
         "https://counter.example.org/bbb/visio/meeting/11111111-2222-3333-4444-555555555555/join/link/1-0123456789abcdef0123456789abcdef/";
 
-    private static Invitation Invite(string metadata) =>
+    private static Invitation CreateInvitation(string metadata) =>
         new(
             s_meeting,
             1,
@@ -164,7 +164,7 @@ public sealed class InvitationTests : IDisposable
             Url
         );
 
-    private Invitations CreateInvitations() =>
+    private InvitationSender CreateInvitations() =>
         new(
             new MailQueue(_store, _signal, _time),
             new MailOptions { From = "Le guichet <counter@example.org>" },
@@ -173,13 +173,13 @@ public sealed class InvitationTests : IDisposable
 
     private async Task<JsonNode> SendAsync(Invitation invitation)
     {
-        await using var server = await MailServer.StartAsync(_authority);
+        await using var server = await MailServer.StartAsync(_caCertificatePath);
         await CreateInvitations().SendAsync(invitation, CancellationToken.None);
         var options = new MailOptions
         {
             Host = "127.0.0.1",
             Port = server.Port,
-            Authority = _authority,
+            Authority = _caCertificatePath,
             From = "Le guichet <counter@example.org>",
         };
         using var sender = new MailSender(_store, options, _signal, _time, NullLogger<MailSender>.Instance);

@@ -22,7 +22,7 @@ internal sealed class FakePushNetwork : INetwork
     public List<string> ResolvedHosts { get; } = [];
 
     /// <summary>The endpoints of all connection attempts.</summary>
-    public ConcurrentQueue<IPEndPoint> Dialed { get; } = [];
+    public ConcurrentQueue<IPEndPoint> ConnectionAttempts { get; } = [];
 
     public Task<IPAddress[]> ResolveAsync(string host, CancellationToken cancellationToken)
     {
@@ -32,7 +32,7 @@ internal sealed class FakePushNetwork : INetwork
 
     public async ValueTask<Stream> ConnectAsync(IPEndPoint endPoint, CancellationToken cancellationToken)
     {
-        Dialed.Enqueue(endPoint);
+        ConnectionAttempts.Enqueue(endPoint);
         if (Hangs)
         {
             await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, cancellationToken);

@@ -21,10 +21,10 @@ public sealed class GuardedConnectorTests : IAsyncLifetime
         _network.Resolve = _ => _network.ResolvedHosts.Count == 1 ? [s_public] : [s_private];
 
         await ConnectAsync();
-        Assert.Equal([s_public], Dialed);
+        Assert.Equal([s_public], AttemptedAddresses);
 
         await Assert.ThrowsAsync<SocketException>(ConnectAsync);
-        Assert.Equal([s_public], Dialed);
+        Assert.Equal([s_public], AttemptedAddresses);
         Assert.Equal(2, _network.ResolvedHosts.Count);
     }
 
@@ -36,7 +36,7 @@ public sealed class GuardedConnectorTests : IAsyncLifetime
 
         await Assert.ThrowsAsync<HttpRequestException>(ConnectAsync);
 
-        Assert.Equal([s_public, s_otherPublic], Dialed);
+        Assert.Equal([s_public, s_otherPublic], AttemptedAddresses);
     }
 
     [Fact]
@@ -47,7 +47,7 @@ public sealed class GuardedConnectorTests : IAsyncLifetime
 
         await ConnectAsync();
 
-        Assert.Equal([s_otherPublic, s_public], Dialed);
+        Assert.Equal([s_otherPublic, s_public], AttemptedAddresses);
     }
 
     [Theory]
@@ -65,7 +65,7 @@ public sealed class GuardedConnectorTests : IAsyncLifetime
         );
 
         Assert.Empty(_network.ResolvedHosts);
-        Assert.Empty(_network.Dialed);
+        Assert.Empty(_network.ConnectionAttempts);
     }
 
     [Fact]
@@ -78,7 +78,7 @@ public sealed class GuardedConnectorTests : IAsyncLifetime
         await Assert.ThrowsAsync<SocketException>(ConnectAsync);
     }
 
-    private IEnumerable<IPAddress> Dialed => _network.Dialed.Select(end => end.Address);
+    private IEnumerable<IPAddress> AttemptedAddresses => _network.ConnectionAttempts.Select(end => end.Address);
 
     private async Task ConnectAsync()
     {

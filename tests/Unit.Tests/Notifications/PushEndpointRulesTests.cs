@@ -16,7 +16,7 @@ public sealed class PushEndpointRulesTests
     [InlineData("https://[2606:4700:4700::1111]/x")]
     public void IsAllowed_PublicService_ReturnsTrue(string endpoint)
     {
-        Assert.True(Rules().IsAllowed(endpoint, out var uri, out var reason));
+        Assert.True(CreateRules().IsAllowed(endpoint, out var uri, out var reason));
         Assert.Equal(endpoint, uri.OriginalString);
         Assert.Null(reason);
     }
@@ -57,7 +57,7 @@ public sealed class PushEndpointRulesTests
     [InlineData("https://[64:ff9b::a9fe:a9fe]/x")]
     public void IsAllowed_InvalidOrPrivateEndpoint_ReturnsFalse(string endpoint)
     {
-        Assert.False(Rules().IsAllowed(endpoint, out var uri, out var reason));
+        Assert.False(CreateRules().IsAllowed(endpoint, out var uri, out var reason));
         Assert.Null(uri);
         Assert.NotEmpty(reason);
     }
@@ -67,8 +67,8 @@ public sealed class PushEndpointRulesTests
     {
         const string Start = "https://push.example.org/";
 
-        Assert.True(Rules().IsAllowed(Start + new string('x', 2_048 - Start.Length), out _, out _));
-        Assert.False(Rules().IsAllowed(Start + new string('x', 2_049 - Start.Length), out _, out _));
+        Assert.True(CreateRules().IsAllowed(Start + new string('x', 2_048 - Start.Length), out _, out _));
+        Assert.False(CreateRules().IsAllowed(Start + new string('x', 2_049 - Start.Length), out _, out _));
     }
 
     [Theory]
@@ -80,7 +80,7 @@ public sealed class PushEndpointRulesTests
     public void IsAllowed_PrivateEndpointsEnabled_AcceptsThem(string endpoint, bool expected) =>
         Assert.Equal(
             expected,
-            Rules(new PushOptions { AllowPrivateEndpoints = true }).IsAllowed(endpoint, out _, out _)
+            CreateRules(new PushOptions { AllowPrivateEndpoints = true }).IsAllowed(endpoint, out _, out _)
         );
 
     [Theory]
@@ -92,7 +92,7 @@ public sealed class PushEndpointRulesTests
     public void IsAllowed_WithAllowedHosts_AcceptsOnlyThoseAndTheirSubdomains(string endpoint, bool expected) =>
         Assert.Equal(
             expected,
-            Rules(new PushOptions { AllowedHosts = ["push.apple.com"] }).IsAllowed(endpoint, out _, out _)
+            CreateRules(new PushOptions { AllowedHosts = ["push.apple.com"] }).IsAllowed(endpoint, out _, out _)
         );
 
     [Theory]
@@ -152,6 +152,6 @@ public sealed class PushEndpointRulesTests
     public void PublicAddresses_FollowTheIanaRegistries(string address, bool expected) =>
         Assert.Equal(expected, PublicAddresses.IsPublic(IPAddress.Parse(address)));
 
-    private static PushEndpointRules Rules(PushOptions? settings = null) =>
+    private static PushEndpointRules CreateRules(PushOptions? settings = null) =>
         new(Options.Create(settings ?? new PushOptions()));
 }

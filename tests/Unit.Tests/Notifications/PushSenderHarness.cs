@@ -58,7 +58,7 @@ internal sealed class PushSenderHarness : IAsyncDisposable
     }
 
     /// <summary>Subscribes a new device and creates a message for it.</summary>
-    public PushMessage Message(string text = "hello")
+    public PushMessage CreateMessageForNewDevice(string text = "hello")
     {
         var device = Service.Subscribe();
         return new(

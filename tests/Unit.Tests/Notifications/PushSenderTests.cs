@@ -39,9 +39,9 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
 
         Assert.Equal(new PushResponse(PushAnswerKind.Accepted, Status: 201, RetryAfter: null, Detail: null), result);
         var push = await harness.Service.NextAsync(Cancel);
-        Assert.Equal(payload, await reader.ReadAsync(device, push.Body, Cancel));
+        Assert.Equal(payload, await reader.DecryptAsync(device, push.Body, Cancel));
         var otherDevice = harness.Service.Subscribe();
-        await Assert.ThrowsAsync<InvalidDataException>(() => reader.ReadAsync(otherDevice, push.Body, Cancel));
+        await Assert.ThrowsAsync<InvalidDataException>(() => reader.DecryptAsync(otherDevice, push.Body, Cancel));
     }
 
     [Fact]
@@ -50,7 +50,7 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
         await using var harness = await PushSenderHarness.StartAsync();
 
         await harness.SendAsync(
-            harness.Message() with
+            harness.CreateMessageForNewDevice() with
             {
                 TtlSeconds = 2_419_200,
                 Urgency = "high",
@@ -80,7 +80,7 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
     {
         await using var harness = await PushSenderHarness.StartAsync();
 
-        await harness.SendAsync(harness.Message());
+        await harness.SendAsync(harness.CreateMessageForNewDevice());
 
         var push = await harness.Service.NextAsync(Cancel);
         Assert.DoesNotContain(push.Headers.Keys, name => name is "urgency" or "topic");
@@ -117,10 +117,10 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
         await using var harness = await PushSenderHarness.StartAsync();
         harness.RespondWith(status);
 
-        var result = await harness.SendAsync(harness.Message());
+        var result = await harness.SendAsync(harness.CreateMessageForNewDevice());
 
         Assert.Equal((kind, kind is PushAnswerKind.Accepted ? 201 : status), (result.Kind, result.Status));
-        Assert.Equal(1, harness.Service.Requests);
+        Assert.Equal(1, harness.Service.RequestCount);
     }
 
     [Fact]
@@ -130,7 +130,7 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
         var device = harness.Service.Subscribe();
         harness.Service.Unsubscribe(device);
 
-        var result = await harness.SendAsync(harness.Message() with { Endpoint = device.Endpoint });
+        var result = await harness.SendAsync(harness.CreateMessageForNewDevice() with { Endpoint = device.Endpoint });
 
         Assert.Equal((PushAnswerKind.Gone, 410), (result.Kind, result.Status));
     }
@@ -154,9 +154,9 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
     {
         await using var harness = await PushSenderHarness.StartAsync();
         harness.RespondWith(429, header);
-        var limited = await harness.SendAsync(harness.Message());
+        var limited = await harness.SendAsync(harness.CreateMessageForNewDevice());
         harness.RespondWith(503, header);
-        var down = await harness.SendAsync(harness.Message());
+        var down = await harness.SendAsync(harness.CreateMessageForNewDevice());
 
         var expected = seconds is { } known ? TimeSpan.FromSeconds(known) : (TimeSpan?)null;
         Assert.Equal((PushAnswerKind.Retry, expected), (limited.Kind, limited.RetryAfter));
@@ -175,13 +175,13 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
         await using var inside = await PushServiceDouble.StartAsync();
         harness.RespondWith(status, location: inside.Subscribe().Endpoint.AbsoluteUri);
 
-        var result = await harness.SendAsync(harness.Message());
+        var result = await harness.SendAsync(harness.CreateMessageForNewDevice());
 
         Assert.Equal(
             (PushAnswerKind.Wrong, status, "a redirect is not followed"),
             (result.Kind, result.Status, result.Detail)
         );
-        Assert.Equal(0, inside.Requests);
+        Assert.Equal(0, inside.RequestCount);
     }
 
     [Fact]
@@ -195,7 +195,7 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
             await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, response.HttpContext.RequestAborted);
         };
 
-        var sending = harness.SendAsync(harness.Message());
+        var sending = harness.SendAsync(harness.CreateMessageForNewDevice());
         await requestReceived.Task.WaitAsync(Cancel);
         harness.Time.Advance(TimeSpan.FromMilliseconds(9_999));
         Assert.False(sending.IsCompleted);
@@ -217,10 +217,10 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
             return Task.CompletedTask;
         };
 
-        var result = await harness.SendAsync(harness.Message());
+        var result = await harness.SendAsync(harness.CreateMessageForNewDevice());
 
         Assert.Equal((PushAnswerKind.Retry, 0), (result.Kind, result.Status));
-        Assert.Equal(1, harness.Service.Requests);
+        Assert.Equal(1, harness.Service.RequestCount);
     }
 
     [Fact]
@@ -236,18 +236,18 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
             }
         };
 
-        var result = await harness.SendAsync(harness.Message());
+        var result = await harness.SendAsync(harness.CreateMessageForNewDevice());
 
         Assert.Equal(PushAnswerKind.Accepted, result.Kind);
         harness.RespondWith(201);
-        Assert.Equal(PushAnswerKind.Accepted, (await harness.SendAsync(harness.Message())).Kind);
+        Assert.Equal(PushAnswerKind.Accepted, (await harness.SendAsync(harness.CreateMessageForNewDevice())).Kind);
     }
 
     [Fact]
     public async Task Send_ConnectionRefused_ReturnsRetry()
     {
         await using var harness = await PushSenderHarness.StartAsync();
-        var message = harness.Message();
+        var message = harness.CreateMessageForNewDevice();
         await harness.Service.KillAsync();
 
         // The loopback address now refuses the connection.
@@ -265,7 +265,7 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
         harness.Network.Resolve = static _ => throw new SocketException((int)SocketError.HostNotFound);
 
         var result = await harness.SendAsync(
-            harness.Message() with
+            harness.CreateMessageForNewDevice() with
             {
                 Endpoint = new Uri("https://nowhere.example.test/push/secret"),
             }
@@ -285,7 +285,7 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
         var speaking = SpeakAsync();
 
         var result = await harness.SendAsync(
-            harness.Message() with
+            harness.CreateMessageForNewDevice() with
             {
                 Endpoint = new Uri(string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{port}/push/secret")),
             }
@@ -310,10 +310,10 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
         await using var harness = await PushSenderHarness.StartAsync();
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
-            harness.Sender.SendAsync(harness.Message(), new CancellationToken(canceled: true))
+            harness.Sender.SendAsync(harness.CreateMessageForNewDevice(), new CancellationToken(canceled: true))
         );
 
-        Assert.Equal(0, harness.Service.Requests);
+        Assert.Equal(0, harness.Service.RequestCount);
     }
 
     [Fact]
@@ -328,7 +328,7 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
         };
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
-            harness.Sender.SendAsync(harness.Message(), stop.Token)
+            harness.Sender.SendAsync(harness.CreateMessageForNewDevice(), stop.Token)
         );
     }
 
@@ -339,18 +339,18 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
 
         Assert.Equal(
             (PushAnswerKind.Wrong, 0),
-            Summarize(await harness.SendAsync(harness.Message() with { P256dh = new byte[65] }))
+            Summarize(await harness.SendAsync(harness.CreateMessageForNewDevice() with { P256dh = new byte[65] }))
         );
         Assert.Equal(
             (PushAnswerKind.Wrong, 0),
-            Summarize(await harness.SendAsync(harness.Message() with { Auth = new byte[15] }))
+            Summarize(await harness.SendAsync(harness.CreateMessageForNewDevice() with { Auth = new byte[15] }))
         );
         Assert.Equal(
             (PushAnswerKind.Wrong, 0),
-            Summarize(await harness.SendAsync(harness.Message(new string('x', 3_994))))
+            Summarize(await harness.SendAsync(harness.CreateMessageForNewDevice(new string('x', 3_994))))
         );
 
-        Assert.Equal(0, harness.Service.Requests);
+        Assert.Equal(0, harness.Service.RequestCount);
     }
 
     [Theory]
@@ -362,14 +362,14 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
         await using var harness = await PushSenderHarness.StartAsync();
 
         var result = await harness.SendAsync(
-            harness.Message() with
+            harness.CreateMessageForNewDevice() with
             {
                 Endpoint = new Uri(endpoint, UriKind.RelativeOrAbsolute),
             }
         );
 
         Assert.Equal(PushAnswerKind.Forbidden, result.Kind);
-        Assert.Empty(harness.Network.Dialed);
+        Assert.Empty(harness.Network.ConnectionAttempts);
     }
 
     [Fact]
@@ -377,10 +377,10 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
     {
         await using var harness = await PushSenderHarness.StartAsync(allowPrivate: false);
 
-        Assert.Equal(PushAnswerKind.Forbidden, (await harness.SendAsync(harness.Message())).Kind);
+        Assert.Equal(PushAnswerKind.Forbidden, (await harness.SendAsync(harness.CreateMessageForNewDevice())).Kind);
 
-        Assert.Empty(harness.Network.Dialed);
-        Assert.Equal(0, harness.Service.Requests);
+        Assert.Empty(harness.Network.ConnectionAttempts);
+        Assert.Equal(0, harness.Service.RequestCount);
     }
 
     [Fact]
@@ -390,12 +390,12 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
         harness.Network.Resolve = static _ =>
             [IPAddress.Loopback, IPAddress.Parse("10.0.0.1"), IPAddress.Parse("fe80::1")];
 
-        var inside = await harness.SendAsync(harness.Message());
+        var inside = await harness.SendAsync(harness.CreateMessageForNewDevice());
         harness.Network.Resolve = static _ => throw new SocketException((int)SocketError.HostNotFound);
 
-        Assert.Equal(await harness.SendAsync(harness.Message()), inside);
-        Assert.Empty(harness.Network.Dialed);
-        Assert.Equal(0, harness.Service.Requests);
+        Assert.Equal(await harness.SendAsync(harness.CreateMessageForNewDevice()), inside);
+        Assert.Empty(harness.Network.ConnectionAttempts);
+        Assert.Equal(0, harness.Service.RequestCount);
     }
 
     [Fact]
@@ -405,20 +405,22 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
         var validated = IPAddress.Parse("93.184.215.14");
         harness.Network.Resolve = _ => harness.Network.ResolvedHosts.Count == 1 ? [validated] : [IPAddress.Loopback];
 
-        Assert.Equal(PushAnswerKind.Accepted, (await harness.SendAsync(harness.Message())).Kind);
+        Assert.Equal(PushAnswerKind.Accepted, (await harness.SendAsync(harness.CreateMessageForNewDevice())).Kind);
 
-        Assert.Equal([new IPEndPoint(validated, harness.Service.Port)], harness.Network.Dialed);
+        Assert.Equal([new IPEndPoint(validated, harness.Service.Port)], harness.Network.ConnectionAttempts);
         Assert.Equal([PushServiceDouble.Host], harness.Network.ResolvedHosts);
     }
 
     [Fact]
-    public async Task Send_OverTls_IsHttp2OnSharedConnections()
+    public async Task Send_OverTls_UsesHttp2AndReusesConnections()
     {
         await using var harness = await PushSenderHarness.StartAsync(PushTransport.Tls);
-        await harness.SendAsync(harness.Message());
+        await harness.SendAsync(harness.CreateMessageForNewDevice());
         await harness.Service.NextAsync(Cancel);
 
-        var results = await Task.WhenAll(Enumerable.Range(0, 50).Select(_ => harness.SendAsync(harness.Message())));
+        var results = await Task.WhenAll(
+            Enumerable.Range(0, 50).Select(_ => harness.SendAsync(harness.CreateMessageForNewDevice()))
+        );
 
         Assert.All(results, result => Assert.Equal(PushAnswerKind.Accepted, result.Kind));
         for (var i = 0; i < results.Length; i++)
@@ -427,7 +429,7 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
         }
 
         // Allow a few connections, because .NET may open more while the first is still connecting.
-        Assert.InRange(harness.Network.Dialed.Count, 1, 5);
+        Assert.InRange(harness.Network.ConnectionAttempts.Count, 1, 5);
         Assert.Empty(harness.Service.Rejections);
     }
 
@@ -438,7 +440,7 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
     {
         await using var harness = await PushSenderHarness.StartAsync(transport);
 
-        Assert.Equal(PushAnswerKind.Accepted, (await harness.SendAsync(harness.Message())).Kind);
+        Assert.Equal(PushAnswerKind.Accepted, (await harness.SendAsync(harness.CreateMessageForNewDevice())).Kind);
 
         Assert.Equal(protocol, (await harness.Service.NextAsync(Cancel)).Protocol);
     }
@@ -450,16 +452,16 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
 
         Assert.Equal(
             new PushResponse(PushAnswerKind.Retry, Status: 0, RetryAfter: null, "SecureConnectionError"),
-            await harness.SendAsync(harness.Message())
+            await harness.SendAsync(harness.CreateMessageForNewDevice())
         );
-        Assert.Equal(0, harness.Service.Requests);
+        Assert.Equal(0, harness.Service.RequestCount);
     }
 
     [Fact]
     public async Task Send_CertificateNameMismatch_ReturnsRetry()
     {
         await using var harness = await PushSenderHarness.StartAsync(PushTransport.Tls);
-        var message = harness.Message();
+        var message = harness.CreateMessageForNewDevice();
 
         var result = await harness.SendAsync(
             message with
@@ -475,12 +477,15 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
     public async Task Send_AfterTheTokenIsRejected_CreatesANewOne()
     {
         await using var harness = await PushSenderHarness.StartAsync();
-        await harness.SendAsync(harness.Message());
-        await harness.SendAsync(harness.Message());
+        await harness.SendAsync(harness.CreateMessageForNewDevice());
+        await harness.SendAsync(harness.CreateMessageForNewDevice());
         harness.RespondWith(403);
-        Assert.Equal((PushAnswerKind.Refused, 403), Summarize(await harness.SendAsync(harness.Message())));
+        Assert.Equal(
+            (PushAnswerKind.Refused, 403),
+            Summarize(await harness.SendAsync(harness.CreateMessageForNewDevice()))
+        );
         harness.RespondWith(201);
-        await harness.SendAsync(harness.Message());
+        await harness.SendAsync(harness.CreateMessageForNewDevice());
 
         var tokens = new List<string>();
         for (var i = 0; i < 3; i++)

@@ -15,9 +15,9 @@ public sealed class VapidKeysTests
     [Fact]
     public async Task Get_OpensslKeyPair_IsUsedUnchanged()
     {
-        Assert.Empty(Problems(PublicFile, PrivateFile));
+        Assert.Empty(GetValidationErrors(PublicFile, PrivateFile));
 
-        var pair = await Keys(
+        var pair = await CreateKeys(
                 new PushOptions { PublicKey = PublicFile, PrivateKey = PrivateFile },
                 TestStorage.Open<SettingStore>()
             )
@@ -29,7 +29,7 @@ public sealed class VapidKeysTests
     [Fact]
     public void Validate_PaddedStandardBase64_IsAccepted() =>
         Assert.Empty(
-            Problems(
+            GetValidationErrors(
                 s_public.Replace('-', '+').Replace('_', '/') + "=",
                 PrivateFile.TrimEnd().Replace('-', '+').Replace('_', '/') + "="
             )
@@ -43,14 +43,14 @@ public sealed class VapidKeysTests
         var pairs = await Task.WhenAll(
             Enumerable
                 .Range(0, 20)
-                .Select(_ => Task.Run(async () => await Keys(new PushOptions(), store).GetAsync(Cancel), Cancel))
+                .Select(_ => Task.Run(async () => await CreateKeys(new PushOptions(), store).GetAsync(Cancel), Cancel))
         );
 
         var key = Assert.Single(pairs.Select(pair => (pair.PublicKey, pair.PrivateKey)).Distinct());
         Assert.True(VapidKeyPair.TryParse(key.PublicKey, key.PrivateKey, out _, out _));
         Assert.NotEqual(
             key.PublicKey,
-            (await Keys(new PushOptions(), TestStorage.Open<SettingStore>()).GetAsync(Cancel)).PublicKey
+            (await CreateKeys(new PushOptions(), TestStorage.Open<SettingStore>()).GetAsync(Cancel)).PublicKey
         );
     }
 
@@ -61,7 +61,7 @@ public sealed class VapidKeysTests
         await store.GetOrCreateAsync("vapid-key", () => new byte[32], Cancel);
 
         var exception = await Assert.ThrowsAsync<InvalidDataException>(async () =>
-            await Keys(new PushOptions(), store).GetAsync(Cancel)
+            await CreateKeys(new PushOptions(), store).GetAsync(Cancel)
         );
 
         Assert.Contains("vapid-key", exception.Message, StringComparison.Ordinal);
@@ -72,7 +72,7 @@ public sealed class VapidKeysTests
     {
         var other = VapidKeyPair.Create();
 
-        var problem = Assert.Single(Problems(other.PublicKey, PrivateFile));
+        var problem = Assert.Single(GetValidationErrors(other.PublicKey, PrivateFile));
 
         Assert.StartsWith("Push:PublicKey does not belong to Push:PrivateKey", problem, StringComparison.Ordinal);
         Assert.DoesNotContain(PrivateFile.TrimEnd(), problem, StringComparison.Ordinal);
@@ -84,7 +84,7 @@ public sealed class VapidKeysTests
     [InlineData("not base64!", "Push:PublicKey must be 65 bytes")]
     [InlineData("iDScyJc6Xqha9v9k1pmCVf-0QlLjGyzVuSmYrhd8Xgo", "Push:PublicKey must be 65 bytes")]
     public void Validate_MalformedPublicKey_NamesTheSetting(string key, string problem) =>
-        Assert.StartsWith(problem, Assert.Single(Problems(key, PrivateFile)), StringComparison.Ordinal);
+        Assert.StartsWith(problem, Assert.Single(GetValidationErrors(key, PrivateFile)), StringComparison.Ordinal);
 
     [Theory]
     [InlineData("", "Push:PublicKey and Push:PrivateKey belong together")]
@@ -93,7 +93,7 @@ public sealed class VapidKeysTests
     [InlineData("AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA", "Push:PrivateKey must be a key of P-256")]
     [InlineData("__________________________________________8", "Push:PrivateKey must be a key of P-256")]
     public void Validate_MalformedPrivateKey_NamesTheSetting(string key, string problem) =>
-        Assert.StartsWith(problem, Assert.Single(Problems(PublicFile, key)), StringComparison.Ordinal);
+        Assert.StartsWith(problem, Assert.Single(GetValidationErrors(PublicFile, key)), StringComparison.Ordinal);
 
     [Theory]
     [InlineData("it@example.org")]
@@ -131,9 +131,10 @@ public sealed class VapidKeysTests
         );
     }
 
-    private static VapidKeys Keys(PushOptions settings, SettingStore store) => new(Options.Create(settings), store);
+    private static VapidKeys CreateKeys(PushOptions settings, SettingStore store) =>
+        new(Options.Create(settings), store);
 
-    private static IReadOnlyList<string> Problems(string publicKey, string privateKey) =>
+    private static IReadOnlyList<string> GetValidationErrors(string publicKey, string privateKey) =>
         Read($"--Push:PublicKey={publicKey}", $"--Push:PrivateKey={privateKey}").Problems;
 
     private static (IServiceCollection Services, IReadOnlyList<string> Problems) Read(params string[] arguments)

@@ -3,37 +3,37 @@ namespace Actors.Unit.Tests.Notifications;
 public sealed class VapidTests
 {
     /// <summary>The example Authorization header from RFC 8292, section 2.4.</summary>
-    private const string Example =
+    private const string ExampleHeader =
         "vapid t=eyJ0eXAiOiJKV1QiLCJhbGciOiJFUzI1NiJ9.eyJhdWQiOiJodHRwczovL3B1c2guZXhhbXBsZS5uZXQiLCJleHAiOjE0NTM1MjM3NjgsInN1YiI6Im1haWx0bzpwdXNoQGV4YW1wbGUuY29tIn0.i3CYb7t4xfxCDquptFOepC9GAu_HLGkMlMuCGSK2rpiUfnK9ojFwDXb1JrErtmysazNjjvW2L9OkSSHzvoD1oA, k=BA1Hxzyi1RUM1b5wjxsn7nGxAszw2u61m164i3MrAIxHF6YK5h4SDYic-dRuU_RCPCfA5aq9ojSwk5Y2EmClBPs";
 
     private const string Origin = "https://push.example.net";
-    private static readonly DateTimeOffset s_exampleEnds = DateTimeOffset.FromUnixTimeSeconds(1_453_523_768);
-    private readonly FakeTimeProvider _time = new(s_exampleEnds.AddHours(-12));
+    private static readonly DateTimeOffset s_exampleExpiry = DateTimeOffset.FromUnixTimeSeconds(1_453_523_768);
+    private readonly FakeTimeProvider _time = new(s_exampleExpiry.AddHours(-12));
 
     [Fact]
-    public void Proof_Rfc8292Example_IsValid()
+    public void AuthorizationHeader_FromRfc8292_IsValid()
     {
-        var proof = VapidProof.Read(Example, Origin, _time.GetUtcNow());
+        var proof = VapidProof.Read(ExampleHeader, Origin, _time.GetUtcNow());
 
         Assert.Null(proof.Problem);
         Assert.Equal(
-            (Origin, s_exampleEnds, "mailto:push@example.com"),
+            (Origin, s_exampleExpiry, "mailto:push@example.com"),
             (proof.Audience, proof.Expires, proof.Subject)
         );
         Assert.Equal(
             "the signature is wrong",
             VapidProof
-                .Read(Example.Replace(".i3CY", ".i3CZ", StringComparison.Ordinal), Origin, _time.GetUtcNow())
+                .Read(ExampleHeader.Replace(".i3CY", ".i3CZ", StringComparison.Ordinal), Origin, _time.GetUtcNow())
                 .Problem
         );
-        Assert.Equal("it has ended", VapidProof.Read(Example, Origin, s_exampleEnds).Problem);
+        Assert.Equal("it has ended", VapidProof.Read(ExampleHeader, Origin, s_exampleExpiry).Problem);
         Assert.Equal(
             "it lasts longer than 24 hours",
-            VapidProof.Read(Example, Origin, s_exampleEnds.AddHours(-25)).Problem
+            VapidProof.Read(ExampleHeader, Origin, s_exampleExpiry.AddHours(-25)).Problem
         );
         Assert.StartsWith(
             "it is for",
-            VapidProof.Read(Example, "https://push.example.org", _time.GetUtcNow()).Problem,
+            VapidProof.Read(ExampleHeader, "https://push.example.org", _time.GetUtcNow()).Problem,
             StringComparison.Ordinal
         );
     }
@@ -91,6 +91,6 @@ public sealed class VapidTests
     [InlineData("https://10.0.0.1", false)]
     [InlineData("https://portal.local/", false)]
     [InlineData(VapidSubject.Placeholder, false)]
-    public void LooksReachable_MatchesApplesSubjectRules(string? subject, bool expected) =>
-        Assert.Equal(expected, VapidSubject.LooksReachable(subject));
+    public void VapidSubject_IsCheckedAgainstApplesRules(string? subject, bool expected) =>
+        Assert.Equal(expected, VapidSubject.HasPublicDomain(subject));
 }

@@ -3,7 +3,7 @@ namespace Actors.Unit.Tests.Permits;
 /// <summary>Tests the nine alert rules, with values just inside and just outside each limit.</summary>
 public sealed class AlertRulesTests
 {
-    private static readonly DateTimeOffset s_now = Rules.Paris("2026-12-17T12:00");
+    private static readonly DateTimeOffset s_now = Rules.ParseParisTime("2026-12-17T12:00");
 
     [Theory]
     [InlineData("2026-01-01", "2026-06-30", "")]
@@ -22,15 +22,21 @@ public sealed class AlertRulesTests
     [InlineData("2024-02-29", "2025-03-01", "103")]
     [InlineData("2027-02-28", "2028-02-28", "")]
     [InlineData("2027-02-28", "2028-02-29", "103")]
-    public void Accepted_MissingOrInvalidDates_RaiseAlerts(string? starts, string? ends, string codes) =>
+    public void AcceptedDossier_WithMissingOrInvalidDates_RaisesAlerts(string? starts, string? ends, string codes) =>
         Assert.Equal(
             codes,
-            Codes(Rules.CreateDossier(DossierState.Closed) with { Starts = Day(starts), Ends = Day(ends) })
+            GetAlertCodes(
+                Rules.CreateDossier(DossierState.Closed) with
+                {
+                    Starts = ParseDate(starts),
+                    Ends = ParseDate(ends),
+                }
+            )
         );
 
     [Fact]
-    public void Accepted_AsAnIntroduction_NeedsNoDates() =>
-        Assert.Equal("", Codes(Rules.CreateDossier(DossierState.Closed) with { IsIntroduction = true }));
+    public void Accepted_IntroductionDossier_NeedsNoDates() =>
+        Assert.Equal("", GetAlertCodes(Rules.CreateDossier(DossierState.Closed) with { IsIntroduction = true }));
 
     [Theory]
     [InlineData(DossierState.Closed, "104")]
@@ -38,7 +44,7 @@ public sealed class AlertRulesTests
     [InlineData(DossierState.WithoutContinuation, "300")]
     [InlineData(DossierState.Received, "")]
     [InlineData(DossierState.Unknown, "")]
-    public void Decided_ApplicantWritesAfterward_RaisesAnAlert(DossierState state, string codes)
+    public void ApplicantMessage_AfterTheDecision_RaisesAnAlert(DossierState state, string codes)
     {
         var record = Rules.CreateDossier(state) with
         {
@@ -46,33 +52,45 @@ public sealed class AlertRulesTests
             Ends = new DateOnly(2026, 6, 30),
             ReceivedAt = s_now.AddDays(-1),
             ProcessedAt = s_now.AddDays(-1),
-            Messages = [Message(isOurs: false, s_now.AddDays(-1).AddTicks(1))],
+            Messages = [CreateMessages(isOurs: false, s_now.AddDays(-1).AddTicks(1))],
         };
 
-        Assert.Equal(codes, Codes(record));
-        Assert.Equal("", Codes(record with { Messages = [Message(isOurs: false, s_now.AddDays(-1))] }));
+        Assert.Equal(codes, GetAlertCodes(record));
+        Assert.Equal("", GetAlertCodes(record with { Messages = [CreateMessages(isOurs: false, s_now.AddDays(-1))] }));
         Assert.Equal(
             "",
-            Codes(
+            GetAlertCodes(
                 record with
                 {
-                    Messages = [Message(isOurs: false, s_now.AddHours(-2)), Message(isOurs: true, s_now.AddHours(-1))],
+                    Messages =
+                    [
+                        CreateMessages(isOurs: false, s_now.AddHours(-2)),
+                        CreateMessages(isOurs: true, s_now.AddHours(-1)),
+                    ],
                 }
             )
         );
-        Assert.Equal("", Codes(record with { Messages = [] }));
+        Assert.Equal("", GetAlertCodes(record with { Messages = [] }));
     }
 
     [Theory]
     // The limit is seven days of wall-clock time.
     [InlineData("2026-12-10T12:00", "400")]
     [InlineData("2026-12-10T12:01", "")]
-    public void Received_ForSevenDays_RaisesAnAlert(string since, string codes)
+    public void ReceivedDossier_AfterSevenDays_RaisesAnAlert(string since, string codes)
     {
-        Assert.Equal(codes, Codes(Rules.CreateDossier(DossierState.Received) with { ReceivedAt = Rules.Paris(since) }));
+        Assert.Equal(
+            codes,
+            GetAlertCodes(Rules.CreateDossier(DossierState.Received) with { ReceivedAt = Rules.ParseParisTime(since) })
+        );
         Assert.Equal(
             codes.Replace("400", "500", StringComparison.Ordinal),
-            Codes(Rules.CreateDossier(DossierState.Initiated) with { InitiatedAt = Rules.Paris(since) })
+            GetAlertCodes(
+                Rules.CreateDossier(DossierState.Initiated) with
+                {
+                    InitiatedAt = Rules.ParseParisTime(since),
+                }
+            )
         );
     }
 
@@ -83,19 +101,19 @@ public sealed class AlertRulesTests
     // 2:30 does not exist on 29 March.
     [InlineData("2026-03-22T02:30", "2026-03-29T03:30")]
     [InlineData("2028-02-25T12:00", "2028-03-03T12:00")]
-    public void Received_DeadlineUsesLocalTime(string since, string limit)
+    public void ReviewDeadline_UsesLocalTime(string since, string limit)
     {
         var findings = Rules
             .Create()
             .Evaluate(
                 Rules.CreateDossier(DossierState.Received) with
                 {
-                    ReceivedAt = Rules.Paris(since),
+                    ReceivedAt = Rules.ParseParisTime(since),
                 },
-                Rules.Paris(since)
+                Rules.ParseParisTime(since)
             );
 
-        Assert.Equal(Rules.Paris(limit), findings.NextDeadline);
+        Assert.Equal(Rules.ParseParisTime(limit), findings.NextDeadline);
         Assert.Empty(findings.Codes);
         Assert.Equal(
             [AlertCode.ReceivedTooLong],
@@ -104,9 +122,9 @@ public sealed class AlertRulesTests
                 .Evaluate(
                     Rules.CreateDossier(DossierState.Received) with
                     {
-                        ReceivedAt = Rules.Paris(since),
+                        ReceivedAt = Rules.ParseParisTime(since),
                     },
-                    Rules.Paris(limit)
+                    Rules.ParseParisTime(limit)
                 )
                 .Codes
         );
@@ -122,31 +140,31 @@ public sealed class AlertRulesTests
     // Ascension is on 14 May, Whit Monday on 25 May, and Easter Monday on 6 April.
     [InlineData("2026-05-13T09:00", "2026-05-26T09:00")]
     [InlineData("2026-04-03T09:00", "2026-04-15T09:00")]
-    public void Received_WithWorkingDays_SkipsWeekendsAndHolidays(string since, string limit) =>
+    public void ReviewDeadline_InWorkingDays_SkipsWeekendsAndHolidays(string since, string limit) =>
         Assert.Equal(
-            Rules.Paris(limit),
+            Rules.ParseParisTime(limit),
             Rules
                 .Create(options => options.WorkingDays = true)
                 .Evaluate(
                     Rules.CreateDossier(DossierState.Received) with
                     {
-                        ReceivedAt = Rules.Paris(since),
+                        ReceivedAt = Rules.ParseParisTime(since),
                     },
-                    Rules.Paris(since)
+                    Rules.ParseParisTime(since)
                 )
                 .NextDeadline
         );
 
     [Fact]
-    public void Received_WithAConfiguredHoliday_SkipsIt() =>
+    public void ReviewDeadline_SkipsConfiguredHolidays() =>
         Assert.Equal(
-            Rules.Paris("2027-01-04T09:00"),
+            Rules.ParseParisTime("2027-01-04T09:00"),
             Rules
                 .Create(options => (options.WorkingDays, options.Holidays) = (true, ["2026-12-24"]))
                 .Evaluate(
                     Rules.CreateDossier(DossierState.Received) with
                     {
-                        ReceivedAt = Rules.Paris("2026-12-21T09:00"),
+                        ReceivedAt = Rules.ParseParisTime("2026-12-21T09:00"),
                     },
                     s_now
                 )
@@ -154,61 +172,61 @@ public sealed class AlertRulesTests
         );
 
     [Fact]
-    public void Received_WhileAwaitingTheApplicant_PausesTheDeadline()
+    public void ReviewDeadline_IsPausedWhileAwaitingTheApplicant()
     {
         // The staff write after two days, and the applicant replies ten days later.
         var record = Rules.CreateDossier(DossierState.Received) with
         {
-            ReceivedAt = Rules.Paris("2026-12-01T12:00"),
-            Messages = [Message(isOurs: true, Rules.Paris("2026-12-03T12:00"))],
+            ReceivedAt = Rules.ParseParisTime("2026-12-01T12:00"),
+            Messages = [CreateMessages(isOurs: true, Rules.ParseParisTime("2026-12-03T12:00"))],
         };
         var answered = record with
         {
-            Messages = record.Messages.Add(Message(isOurs: false, Rules.Paris("2026-12-13T12:00"))),
+            Messages = record.Messages.Add(CreateMessages(isOurs: false, Rules.ParseParisTime("2026-12-13T12:00"))),
         };
 
         Assert.Null(Rules.Create().Evaluate(record, s_now).NextDeadline);
         Assert.Empty(Rules.Create().Evaluate(record, s_now.AddYears(1)).Codes);
-        Assert.Equal(Rules.Paris("2026-12-18T12:00"), Rules.Create().Evaluate(answered, s_now).NextDeadline);
+        Assert.Equal(Rules.ParseParisTime("2026-12-18T12:00"), Rules.Create().Evaluate(answered, s_now).NextDeadline);
         Assert.Equal(
             [AlertCode.ReceivedTooLong],
-            Rules.Create().Evaluate(answered, Rules.Paris("2026-12-18T12:00")).Codes
+            Rules.Create().Evaluate(answered, Rules.ParseParisTime("2026-12-18T12:00")).Codes
         );
     }
 
     [Fact]
-    public void Received_QuestionSentBeforeReceipt_CountsFromTheReply()
+    public void ReviewDeadline_WithAQuestionSentBeforeReceipt_CountsFromTheReply()
     {
         var record = Rules.CreateDossier(DossierState.Received) with
         {
-            ReceivedAt = Rules.Paris("2026-12-10T12:00"),
+            ReceivedAt = Rules.ParseParisTime("2026-12-10T12:00"),
             Messages =
             [
-                Message(isOurs: true, Rules.Paris("2026-12-01T12:00")),
-                Message(isOurs: false, Rules.Paris("2026-12-12T12:00")),
+                CreateMessages(isOurs: true, Rules.ParseParisTime("2026-12-01T12:00")),
+                CreateMessages(isOurs: false, Rules.ParseParisTime("2026-12-12T12:00")),
             ],
         };
 
-        Assert.Equal(Rules.Paris("2026-12-19T12:00"), Rules.Create().Evaluate(record, s_now).NextDeadline);
+        Assert.Equal(Rules.ParseParisTime("2026-12-19T12:00"), Rules.Create().Evaluate(record, s_now).NextDeadline);
     }
 
     [Fact]
-    public void Received_QuestionSentAfterTheDeadline_KeepsTheAlert()
+    public void OverdueAlert_StaysOpenWhenStaffAskAQuestionAfterTheDeadline()
     {
         var record = Rules.CreateDossier(DossierState.Received) with
         {
-            ReceivedAt = Rules.Paris("2026-12-01T12:00"),
-            Messages = [Message(isOurs: true, Rules.Paris("2026-12-09T12:00"))],
+            ReceivedAt = Rules.ParseParisTime("2026-12-01T12:00"),
+            Messages = [CreateMessages(isOurs: true, Rules.ParseParisTime("2026-12-09T12:00"))],
         };
 
         Assert.Equal([AlertCode.ReceivedTooLong], Rules.Create().Evaluate(record, s_now).Codes);
     }
 
-    private static DossierMessages Message(bool isOurs, DateTimeOffset at) => new(isOurs, at, at);
+    private static DossierMessages CreateMessages(bool isOurs, DateTimeOffset at) => new(isOurs, at, at);
 
-    private static string Codes(Dossier record) =>
+    private static string GetAlertCodes(Dossier record) =>
         string.Join(' ', Rules.Create().Evaluate(record, s_now).Codes.Select(code => (int)code));
 
-    private static DateOnly? Day(string? text) =>
+    private static DateOnly? ParseDate(string? text) =>
         text is null ? null : DateOnly.Parse(text, CultureInfo.InvariantCulture);
 }

@@ -9,7 +9,7 @@ public sealed class DossierReaderTests
     );
 
     [Fact]
-    public void Read_ARecordOfTheSource_KeepsWhatIsNeeded()
+    public void Read_ValidRecord_ExtractsTheNeededFields()
     {
         var record = Read(_ => { });
 
@@ -39,15 +39,15 @@ public sealed class DossierReaderTests
 
         Assert.Equal(
             [
-                new DossierMessages(false, At("2026-01-02T10:00Z"), At("2026-01-04T10:00Z")),
-                new DossierMessages(true, At("2026-01-05T10:00Z"), At("2026-01-05T10:00Z")),
+                new DossierMessages(false, ParseTime("2026-01-02T10:00Z"), ParseTime("2026-01-04T10:00Z")),
+                new DossierMessages(true, ParseTime("2026-01-05T10:00Z"), ParseTime("2026-01-05T10:00Z")),
             ],
             record.Messages
         );
     }
 
     [Fact]
-    public void Read_ALocalMidnightAfterAnEmptyHeading_IsThatDay()
+    public void Read_DateAtLocalMidnightAfterAnEmptyHeading_KeepsThatDate()
     {
         var record = Read(dossier =>
             dossier["ds_data"]!["champs_private"] = JsonNode.Parse(
@@ -63,7 +63,10 @@ public sealed class DossierReaderTests
     [InlineData("2027-07-01T10:00")]
     [InlineData("2027-07-01 09:00:00 +0100")]
     public void Read_Timestamp_UsesDayFirstOrderAndTheConfiguredTimeZone(string time) =>
-        Assert.Equal(At("2027-07-01T08:00Z"), Read(dossier => dossier["metadata"]!["processed_at"] = time).ProcessedAt);
+        Assert.Equal(
+            ParseTime("2027-07-01T08:00Z"),
+            Read(dossier => dossier["metadata"]!["processed_at"] = time).ProcessedAt
+        );
 
     [Theory]
     [InlineData("Date de début APT ")]
@@ -130,7 +133,7 @@ public sealed class DossierReaderTests
     }
 
     [Fact]
-    public void Read_AnyChangeOfOneValue_NeverThrows()
+    public void Read_WithAnySingleValueCorrupted_NeverThrows()
     {
         string[] values =
         [
@@ -150,7 +153,7 @@ public sealed class DossierReaderTests
             "99999999999999999999",
             $"\"{new string('é', 5_000)}\"",
         ];
-        foreach (var path in Paths(new SampleDossier().Json, ""))
+        foreach (var path in GetJsonPaths(new SampleDossier().Json, ""))
         {
             foreach (var value in values)
             {
@@ -161,7 +164,7 @@ public sealed class DossierReaderTests
         }
     }
 
-    private static IEnumerable<string> Paths(JsonNode node, string path) =>
+    private static IEnumerable<string> GetJsonPaths(JsonNode node, string path) =>
         node switch
         {
             JsonObject parent => parent.SelectMany(member =>
@@ -172,7 +175,7 @@ public sealed class DossierReaderTests
         };
 
     private static IEnumerable<string> GetPathAndDescendants(JsonNode? node, string path) =>
-        node is null ? [path] : [path, .. Paths(node, path)];
+        node is null ? [path] : [path, .. GetJsonPaths(node, path)];
 
     private static Dossier Read(Action<JsonNode> change)
     {
@@ -228,6 +231,6 @@ public sealed class DossierReaderTests
         return Serialize(node);
     }
 
-    private static DateTimeOffset At(string time) =>
+    private static DateTimeOffset ParseTime(string time) =>
         DateTimeOffset.Parse(time, System.Globalization.CultureInfo.InvariantCulture);
 }

@@ -36,7 +36,7 @@ public sealed class FanOutTests
     [Fact]
     public async Task Run_OneItemFails_RethrowsItsException()
     {
-        var calls = FanOut.CountAsync(
+        var calls = FanOut.RunAndCountAsync(
             [1, 2],
             MaxConcurrency,
             item => item == 1 ? throw new IOException("one") : Task.FromResult(true),
@@ -50,7 +50,7 @@ public sealed class FanOutTests
     public async Task Run_DuringAnOutage_StopsEarly()
     {
         var attempts = 0;
-        var calls = FanOut.CountAsync(
+        var calls = FanOut.RunAndCountAsync(
             [.. Enumerable.Range(0, 100_000)],
             MaxConcurrency,
             async _ =>
@@ -70,7 +70,7 @@ public sealed class FanOutTests
     public async Task Run_WithManyBadItemsFirst_ReachesTheOthers()
     {
         var reached = false;
-        var calls = FanOut.CountAsync(
+        var calls = FanOut.RunAndCountAsync(
             [.. Enumerable.Range(0, 501)],
             MaxConcurrency,
             item =>
@@ -89,7 +89,7 @@ public sealed class FanOutTests
     public async Task Run_WithManyMissingFilesFirst_ReachesTheOthers()
     {
         var reached = false;
-        var calls = FanOut.CountAsync(
+        var calls = FanOut.RunAndCountAsync(
             [.. Enumerable.Range(0, 501)],
             MaxConcurrency,
             item =>
@@ -108,7 +108,7 @@ public sealed class FanOutTests
     public async Task Run_WithoutFailures_CountsTrueResults() =>
         Assert.Equal(
             5,
-            await FanOut.CountAsync(
+            await FanOut.RunAndCountAsync(
                 [.. Enumerable.Range(0, 10)],
                 MaxConcurrency,
                 item => Task.FromResult(item % 2 == 0),

@@ -7,7 +7,7 @@ public sealed class ListElementsTests
     [InlineData("""{"data":[]}""", "")]
     [InlineData("""{"data":[{"a":1},{"b":[{"c":"]}"}]}]}""", """{"a":1}|{"b":[{"c":"]}"}]}""")]
     [InlineData("""{ "x" : "{[\"\\" , "data" : [ {"a":"\\\""} , {} ] , "y": {"z":[1]} }""", """{"a":"\\\""}|{}""")]
-    public async Task Read_AList_GivesItsObjects(string text, string elements)
+    public async Task Read_JsonArray_ReturnsItsElements(string text, string elements)
     {
         // The result must not depend on the chunk size.
         for (var size = 1; size <= text.Length; size++)
@@ -17,7 +17,7 @@ public sealed class ListElementsTests
     }
 
     [Fact]
-    public async Task Read_AnObjectThatIsTooLarge_IsEmptyAndTheOthersFollow() =>
+    public async Task Read_OversizedElement_IsReturnedEmptyAndReadingContinues() =>
         Assert.Equal(
             ["", """{"b":2}"""],
             await ReadAsync($$"""{"data":[{"a":"{{new string('x', 100)}}"},{"b":2}]}""", 7, maxBytes: 50)

@@ -7,7 +7,7 @@ internal static class PermitExamples
 
     public static DossierGroup Paris { get; } = new("75", "75 - Paris");
 
-    public static PermitAlert Alert(string key = "1234-567890", AlertCode code = AlertCode.StartMissing) =>
+    public static PermitAlert CreateAlert(string key = "1234-567890", AlertCode code = AlertCode.StartMissing) =>
         new()
         {
             Key = key,
@@ -20,7 +20,7 @@ internal static class PermitExamples
             Instructors = "ada@direccte.gouv.fr, grace@direccte.gouv.fr",
         };
 
-    public static StoredReport Report(
+    public static StoredReport CreateReport(
         ReportCount? longer = null,
         ReportCount? shorter = null,
         ReportCount? refused = null
@@ -29,17 +29,20 @@ internal static class PermitExamples
             new MonthlyReport(
                 Paris,
                 new DateOnly(2026, 2, 1),
-                longer ?? Count(0),
-                shorter ?? Count(0),
-                refused ?? Count(0),
-                Count(3)
+                longer ?? CreateCount(0),
+                shorter ?? CreateCount(0),
+                refused ?? CreateCount(0),
+                CreateCount(3)
             ),
             Revision: 1,
             Time,
             MailedAt: null
         );
 
-    public static ReportCount Count(int dossiers, params IEnumerable<(string Nationality, int Count)> nationalities) =>
+    public static ReportCount CreateCount(
+        int dossiers,
+        params IEnumerable<(string Nationality, int Count)> nationalities
+    ) =>
         new(
             [.. Enumerable.Range(1, dossiers).Select(number => $"1234-{number}")],
             [.. nationalities.Select(item => new NationalityCount(item.Nationality, item.Count))]

@@ -7,7 +7,7 @@ namespace Actors.Unit.Tests.Permits;
 /// <summary>Tests the permit mails as a real SMTP server receives them.</summary>
 public sealed class PermitMailsTests : IDisposable
 {
-    private readonly string _authority = Path.GetTempFileName();
+    private readonly string _caCertificatePath = Path.GetTempFileName();
     private readonly TestClock _time = new();
     private readonly MailSignal _signal = new();
     private readonly MailStore _store = TestStorage.Open<MailStore>();
@@ -28,11 +28,11 @@ public sealed class PermitMailsTests : IDisposable
         };
 
     [Fact]
-    public async Task SendAlert_TooLong_MailsApplicantAndInstructors()
+    public async Task SendAlert_ForAnOverlongPermit_MailsApplicantAndInstructors()
     {
-        await using var server = await MailServer.StartAsync(_authority);
+        await using var server = await MailServer.StartAsync(_caCertificatePath);
 
-        Assert.True(await Mails.SendAlertAsync(AcceptedDossier, Alert(code: AlertCode.TooLong), Cancel));
+        Assert.True(await Mails.SendAlertAsync(AcceptedDossier, CreateAlert(code: AlertCode.TooLong), Cancel));
         Assert.Equal(2, await SendAsync(server));
 
         var mails = new[] { await server.NextMailAsync(), await server.NextMailAsync() };
@@ -55,8 +55,8 @@ public sealed class PermitMailsTests : IDisposable
     [Fact]
     public async Task SendAlert_Repeated_IsSentOnceUntilTheAlertReopens()
     {
-        await using var server = await MailServer.StartAsync(_authority);
-        var alert = Alert(code: AlertCode.TooLong);
+        await using var server = await MailServer.StartAsync(_caCertificatePath);
+        var alert = CreateAlert(code: AlertCode.TooLong);
         var record = AcceptedDossier with { Instructors = [] };
 
         Assert.True(await Mails.SendAlertAsync(record, alert, Cancel));
@@ -73,12 +73,12 @@ public sealed class PermitMailsTests : IDisposable
     [InlineData(AlertCode.MessageAfterRefusal)]
     [InlineData(AlertCode.ReceivedTooLong)]
     public async Task SendAlert_CodeWithoutAMail_ReturnsFalse(AlertCode code) =>
-        Assert.False(await Mails.SendAlertAsync(AcceptedDossier, Alert(code: code), Cancel));
+        Assert.False(await Mails.SendAlertAsync(AcceptedDossier, CreateAlert(code: code), Cancel));
 
     [Fact]
     public async Task SendAlert_InvalidAddresses_AreSkipped()
     {
-        await using var server = await MailServer.StartAsync(_authority);
+        await using var server = await MailServer.StartAsync(_caCertificatePath);
 
         Assert.False(
             await Mails.SendAlertAsync(
@@ -87,7 +87,7 @@ public sealed class PermitMailsTests : IDisposable
                     Email = "ada",
                     Instructors = ["a@b>\r\nDATA", ""],
                 },
-                Alert(),
+                CreateAlert(),
                 Cancel
             )
         );
@@ -98,7 +98,7 @@ public sealed class PermitMailsTests : IDisposable
                     Email = null,
                     Instructors = ["nobody at all", "agent@direccte.gouv.fr"],
                 },
-                Alert(),
+                CreateAlert(),
                 Cancel
             )
         );
@@ -108,11 +108,11 @@ public sealed class PermitMailsTests : IDisposable
     }
 
     [Fact]
-    public async Task SendReport_Report_IsAttachedForEachRecipient()
+    public async Task SendReport_AttachesTheReportForEachRecipient()
     {
-        await using var server = await MailServer.StartAsync(_authority);
+        await using var server = await MailServer.StartAsync(_caCertificatePath);
         _options.ReportRecipient = "head@example.org; nobody@example.org, none";
-        var report = Report(Count(7, ("Malienne", 7)), refused: Count(2));
+        var report = CreateReport(CreateCount(7, ("Malienne", 7)), refused: CreateCount(2));
 
         Assert.True(await Mails.SendReportAsync(report, Cancel));
         Assert.True(await Mails.SendReportAsync(report, Cancel));
@@ -135,39 +135,39 @@ public sealed class PermitMailsTests : IDisposable
         Assert.Equal(
             (MailState.Failed, MailState.Sent),
             (
-                await StateAsync("permit-report-75-2026-02-1>nobody@example.org"),
-                await StateAsync("permit-report-75-2026-02-1>head@example.org")
+                await GetMailStateAsync("permit-report-75-2026-02-1>nobody@example.org"),
+                await GetMailStateAsync("permit-report-75-2026-02-1>head@example.org")
             )
         );
     }
 
     [Fact]
-    public async Task SendReport_NewRevision_IsAnotherMail()
+    public async Task SendReport_NewRevision_SendsAnotherMail()
     {
-        await using var server = await MailServer.StartAsync(_authority);
+        await using var server = await MailServer.StartAsync(_caCertificatePath);
         _options.ReportRecipient = "head@example.org";
 
-        Assert.True(await Mails.SendReportAsync(Report(), Cancel));
-        Assert.True(await Mails.SendReportAsync(Report() with { Revision = 2 }, Cancel));
+        Assert.True(await Mails.SendReportAsync(CreateReport(), Cancel));
+        Assert.True(await Mails.SendReportAsync(CreateReport() with { Revision = 2 }, Cancel));
 
         Assert.Equal(2, await SendAsync(server));
     }
 
     [Fact]
-    public async Task Send_NoRecipientSet_IsFalse()
+    public async Task Send_WithoutConfiguredRecipients_ReturnsFalse()
     {
-        Assert.False(await Mails.SendReportAsync(Report(), Cancel));
-        Assert.False(await Mails.SendDashboardAsync(Week("x"), Cancel));
+        Assert.False(await Mails.SendReportAsync(CreateReport(), Cancel));
+        Assert.False(await Mails.SendDashboardAsync(CreateDashboard("x"), Cancel));
     }
 
     [Fact]
     public async Task Send_MarkupAndTemplateCodeInNames_StaysText()
     {
         const string Name = "<img src=x onerror=alert(1)> {{ groups }} {% raw %} &amp; \"é\"";
-        await using var server = await MailServer.StartAsync(_authority);
+        await using var server = await MailServer.StartAsync(_caCertificatePath);
         _options.DashboardRecipient = "head@example.org";
 
-        Assert.True(await Mails.SendDashboardAsync(Week(Name), Cancel));
+        Assert.True(await Mails.SendDashboardAsync(CreateDashboard(Name), Cancel));
         await SendAsync(server);
 
         var mail = await server.NextMailAsync();
@@ -184,7 +184,7 @@ public sealed class PermitMailsTests : IDisposable
     [Fact]
     public async Task Send_AllRecipientsRejected_IsNotRetried()
     {
-        await using var server = await MailServer.StartAsync(_authority);
+        await using var server = await MailServer.StartAsync(_caCertificatePath);
 
         Assert.True(
             await Mails.SendAlertAsync(
@@ -193,7 +193,7 @@ public sealed class PermitMailsTests : IDisposable
                     Email = "nobody1@example.org",
                     Instructors = ["nobody2@example.org"],
                 },
-                Alert(),
+                CreateAlert(),
                 Cancel
             )
         );
@@ -206,20 +206,20 @@ public sealed class PermitMailsTests : IDisposable
     [Fact]
     public async Task Send_MailServerHangs_TimesOutAndRetries()
     {
-        Assert.True(await Mails.SendAlertAsync(AcceptedDossier with { Instructors = [] }, Alert(), Cancel));
+        Assert.True(await Mails.SendAlertAsync(AcceptedDossier with { Instructors = [] }, CreateAlert(), Cancel));
         using var silent = new TcpListener(IPAddress.Loopback, 0);
         silent.Start();
-        var options = Options(((IPEndPoint)silent.LocalEndpoint).Port);
+        var options = CreateMailOptions(((IPEndPoint)silent.LocalEndpoint).Port);
         options.Timeout = TimeSpan.FromSeconds(1);
 
         Assert.Equal(1, await SendAsync(options));
-        await using var server = await MailServer.StartAsync(_authority);
+        await using var server = await MailServer.StartAsync(_caCertificatePath);
         _time.Advance(TimeSpan.FromMinutes(2));
         Assert.Equal(1, await SendAsync(server));
         Assert.Equal("ada@example.org", (string?)(await server.NextMailAsync())["to"]![0]);
     }
 
-    public void Dispose() => File.Delete(_authority);
+    public void Dispose() => File.Delete(_caCertificatePath);
 
     private PermitMails Mails =>
         new(
@@ -228,23 +228,23 @@ public sealed class PermitMailsTests : IDisposable
             Microsoft.Extensions.Options.Options.Create(_options)
         );
 
-    private static Dashboard Week(string name) =>
+    private static Dashboard CreateDashboard(string name) =>
         new(
             new DateOnly(2026, 3, 2),
             new DateOnly(2026, 3, 8),
             [new(new DossierGroup("75", name), 1, 2, 3, 4.5, 6, 7)]
         );
 
-    private MailOptions Options(int port) =>
+    private MailOptions CreateMailOptions(int port) =>
         new()
         {
             Host = "127.0.0.1",
             Port = port,
-            Authority = _authority,
+            Authority = _caCertificatePath,
             From = "Work In France <wif@example.org>",
         };
 
-    private Task<int> SendAsync(MailServer server) => SendAsync(Options(server.Port));
+    private Task<int> SendAsync(MailServer server) => SendAsync(CreateMailOptions(server.Port));
 
     private async Task<int> SendAsync(MailOptions options)
     {
@@ -252,5 +252,5 @@ public sealed class PermitMailsTests : IDisposable
         return await sender.SendDueAsync(Cancel);
     }
 
-    private async Task<MailState> StateAsync(string id) => (await _store.ReadAsync(id, Cancel))!.State;
+    private async Task<MailState> GetMailStateAsync(string id) => (await _store.ReadAsync(id, Cancel))!.State;
 }

@@ -20,7 +20,7 @@ public sealed class PermitRulesTests
     [InlineData("", "")]
     [InlineData("A B", "* *")]
     [InlineData("𝒜𝒷c", "*𝒷*")]
-    public void Mask_LeavesTheSecondCharacterAndBlanks(string name, string masked) =>
+    public void Mask_HidesAllButTheSecondCharacterAndSpaces(string name, string masked) =>
         Assert.Equal(masked, PermitRules.Mask(name));
 
     [Theory]
@@ -37,7 +37,7 @@ public sealed class PermitRulesTests
         );
 
     [Fact]
-    public void Validity_OfAnIntroduction_IsUnlimited() =>
+    public void Validity_OfAnIntroductionDossier_IsUnlimited() =>
         Assert.True(
             PermitRules
                 .CreatePermit(s_accepted with { IsIntroduction = true, Starts = null, Ends = null })!

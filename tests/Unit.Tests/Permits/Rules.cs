@@ -3,11 +3,11 @@ namespace Actors.Unit.Tests.Permits;
 /// <summary>Creates the alert rules, calendars and dossiers that permit tests use.</summary>
 internal static class Rules
 {
-    public static WorkCalendar Calendar(Action<PermitOptions>? configure = null) =>
-        new(Options(configure), new OptionsWrapper<PublicOptions>(new()));
+    public static WorkCalendar CreateCalendar(Action<PermitOptions>? configure = null) =>
+        new(CreateOptions(configure), new OptionsWrapper<PublicOptions>(new()));
 
     public static AlertRules Create(Action<PermitOptions>? configure = null) =>
-        new(Calendar(configure), Options(configure));
+        new(CreateCalendar(configure), CreateOptions(configure));
 
     public static Dossier CreateDossier(DossierState state) =>
         new()
@@ -18,13 +18,13 @@ internal static class Rules
         };
 
     /// <summary>Parses a local time in Paris.</summary>
-    public static DateTimeOffset Paris(string time)
+    public static DateTimeOffset ParseParisTime(string time)
     {
         var local = DateTime.Parse(time, System.Globalization.CultureInfo.InvariantCulture);
         return new DateTimeOffset(local, TimeZones.Find("Europe/Paris").GetUtcOffset(local));
     }
 
-    private static IOptions<PermitOptions> Options(Action<PermitOptions>? configure)
+    private static IOptions<PermitOptions> CreateOptions(Action<PermitOptions>? configure)
     {
         var options = new PermitOptions();
         configure?.Invoke(options);

@@ -2,7 +2,7 @@ namespace Actors.Unit.Tests.Printing;
 
 public sealed class PageRangesTests
 {
-    private const int Inputs = 200_000;
+    private const int FuzzInputCount = 200_000;
 
     [Theory]
     [InlineData("", 0, 0, "")]
@@ -21,7 +21,7 @@ public sealed class PageRangesTests
         var ranges = PageRanges.Parse(text);
 
         Assert.NotNull(ranges);
-        Assert.Equal((count, last, normalized), (ranges.Count, ranges.Last, ranges.Text));
+        Assert.Equal((count, last, normalized), (ranges.Count, ranges.HighestPage, ranges.Text));
     }
 
     [Theory]
@@ -57,13 +57,8 @@ public sealed class PageRangesTests
     [InlineData(10, "1-5,3,2", 1, true, 4)]
     [InlineData(10, "1", 3, false, 3)]
     [InlineData(10, "1-2147483647", 10_000, false, 21_474_836_470_000)]
-    public void Sheets_OfAPrint_AreCountedAsPrintApiDoes(
-        int pages,
-        string text,
-        int copies,
-        bool twoSided,
-        long sheets
-    ) => Assert.Equal(sheets, PageRanges.CountSheets(pages, new PrintOptions(text, copies, twoSided)));
+    public void SheetCount_MatchesTheLegacyApi(int pages, string text, int copies, bool twoSided, long sheets) =>
+        Assert.Equal(sheets, PageRanges.CountSheets(pages, new PrintOptions(text, copies, twoSided)));
 
     [Fact]
     public void Parse_RandomInputs_MatchTheReferenceImplementation()
@@ -72,7 +67,7 @@ public sealed class PageRangesTests
         var random = new Random(4);
         Span<char> text = stackalloc char[14];
         var accepted = 0;
-        for (var i = 0; i < Inputs; i++)
+        for (var i = 0; i < FuzzInputCount; i++)
         {
             var length = random.Next(text.Length + 1);
             for (var j = 0; j < length; j++)
@@ -81,21 +76,21 @@ public sealed class PageRangesTests
             }
 
             var input = new string(text[..length]);
-            var expected = Expand(input);
+            var expected = ParseNaively(input);
             var ranges = PageRanges.Parse(input);
             Assert.True((expected is null) == (ranges is null), input);
             if (ranges is not null)
             {
                 accepted++;
-                Assert.True((ranges.Count, ranges.Last) == expected, input);
+                Assert.True((ranges.Count, ranges.HighestPage) == expected, input);
             }
         }
 
-        Assert.InRange(accepted, Inputs / 20, Inputs);
+        Assert.InRange(accepted, FuzzInputCount / 20, FuzzInputCount);
     }
 
     // A naive reference implementation of the parser.
-    private static (long Count, int Last)? Expand(string input)
+    private static (long Count, int Last)? ParseNaively(string input)
     {
         var text = string.Concat(input.Where(character => !char.IsWhiteSpace(character)));
         if (text.Length == 0)

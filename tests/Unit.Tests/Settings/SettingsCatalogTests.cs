@@ -41,7 +41,8 @@ public sealed class SettingsCatalogTests
     }
 
     [Fact]
-    public void Read_ListAsOneText_IsSplit() => Assert.Equal(["a", "b"], Read("--Sample:Items=a, b").Options.Items);
+    public void Read_ListGivenAsOneString_IsSplitIntoItems() =>
+        Assert.Equal(["a", "b"], Read("--Sample:Items=a, b").Options.Items);
 
     [Theory]
     [InlineData("Number", "x", "whole number")]
@@ -111,7 +112,7 @@ public sealed class SettingsCatalogTests
     }
 
     [Fact]
-    public void Read_UnknownInFile_NamesTheSetting()
+    public void Read_UnknownSettingInAFile_IsReportedByName()
     {
         using var json = new MemoryStream(Encoding.UTF8.GetBytes("""{"Sample":{"Numbr":1},"Other":2}"""));
         var configuration = new ConfigurationBuilder().AddJsonStream(json).Build();

@@ -21,7 +21,7 @@ public sealed class SettingsInForceTests
         );
 
     [Fact]
-    public void Source_IsTheEffectiveOne_WithTheNameAsGiven()
+    public void Setting_ReportsItsEffectiveSourceAndOriginalName()
     {
         var (file, prefix) = (Path.GetTempFileName(), $"T{Guid.NewGuid():N}_");
         File.WriteAllText(file, """{"Mail":{"From":"file@example.org","Timeout":"00:00:07","Enabled":false}}""");

@@ -41,7 +41,7 @@ export class Camera {
   async start(): Promise<void> {
     this.stop();
     try {
-      this.stream = await this.open();
+      this.stream = await this.openStream();
       this.video.srcObject = this.stream;
       this.track?.addEventListener('ended', this.onEnded);
       await this.video.play();
@@ -61,12 +61,12 @@ export class Camera {
   }
 
   async canSwitch(): Promise<boolean> {
-    return (await this.list()).length > 1;
+    return (await this.listCameras()).length > 1;
   }
 
   /** Switches to the device's next camera. */
-  async next(): Promise<void> {
-    const cameras = await this.list();
+  async switchToNext(): Promise<void> {
+    const cameras = await this.listCameras();
     const current = this.track?.getSettings().deviceId;
     const index = cameras.findIndex(({ deviceId }) => deviceId === current);
     this.deviceId = cameras[(index + 1) % cameras.length]?.deviceId ?? null;
@@ -77,20 +77,20 @@ export class Camera {
     await this.track?.applyConstraints({ advanced: [{ torch: on } as MediaTrackConstraintSet] });
   }
 
-  private async open(): Promise<MediaStream> {
+  private async openStream(): Promise<MediaStream> {
     const size = { width: { ideal: 1280 }, height: { ideal: 1280 } };
-    const get = (which: MediaTrackConstraints) =>
-      navigator.mediaDevices.getUserMedia({ video: { ...which, ...size }, audio: false });
-    const facing = { facingMode: { ideal: 'environment' } };
-    if (this.deviceId === null) return get(facing);
+    const requestStream = (constraints: MediaTrackConstraints) =>
+      navigator.mediaDevices.getUserMedia({ video: { ...constraints, ...size }, audio: false });
+    const rearCamera = { facingMode: { ideal: 'environment' } };
+    if (this.deviceId === null) return requestStream(rearCamera);
     try {
-      return await get({ deviceId: { exact: this.deviceId } });
+      return await requestStream({ deviceId: { exact: this.deviceId } });
     } catch (error) {
       // If the selected camera was unplugged, fall back to any other.
       if (!(error instanceof Error) || !['OverconstrainedError', 'NotFoundError'].includes(error.name))
         throw error;
       this.deviceId = null;
-      return get(facing);
+      return requestStream(rearCamera);
     }
   }
 
@@ -98,7 +98,7 @@ export class Camera {
     return this.stream?.getVideoTracks()[0];
   }
 
-  private async list(): Promise<MediaDeviceInfo[]> {
+  private async listCameras(): Promise<MediaDeviceInfo[]> {
     return (await navigator.mediaDevices.enumerateDevices()).filter(({ kind }) => kind === 'videoinput');
   }
 }

@@ -39,18 +39,21 @@ async function createNativeDecoder(): Promise<Decoder | null> {
 /** Creates a decoder that runs in a worker, so that the video stays smooth. */
 function createZxingDecoder(): Decoder {
   const worker = new Worker(new URL('./zxing.worker.ts', import.meta.url), { type: 'module' });
-  const waiting = new Map<number, { resolve: (texts: string[]) => void; reject: (error: Error) => void }>();
+  const pendingRequests = new Map<
+    number,
+    { resolve: (texts: string[]) => void; reject: (error: Error) => void }
+  >();
   let lastId = 0;
 
   worker.addEventListener('message', ({ data }: MessageEvent<DecodeReply>) => {
-    const call = waiting.get(data.id);
-    waiting.delete(data.id);
+    const call = pendingRequests.get(data.id);
+    pendingRequests.delete(data.id);
     if (data.error === null) call?.resolve([...data.texts]);
     else call?.reject(new Error(data.error));
   });
   worker.addEventListener('error', () => {
-    for (const call of waiting.values()) call.reject(new Error('the decoder stopped'));
-    waiting.clear();
+    for (const call of pendingRequests.values()) call.reject(new Error('the decoder stopped'));
+    pendingRequests.clear();
   });
 
   return {
@@ -60,7 +63,7 @@ function createZxingDecoder(): Decoder {
         .getImageData(0, 0, frame.width, frame.height);
       return new Promise((resolve, reject) => {
         const id = ++lastId;
-        waiting.set(id, { resolve, reject });
+        pendingRequests.set(id, { resolve, reject });
         worker.postMessage({ id, pixels, thorough }, [pixels.data.buffer]);
       });
     },

@@ -1,23 +1,23 @@
 import type { Decoder } from './decoder';
 
-const retryMs = 100;
-const absenceMs = 1_000;
-const absentFrames = 3;
+const fallbackFrameIntervalMs = 100;
+const minAbsenceMs = 1_000;
+const minAbsentFrames = 3;
 
 /**
  * The longest side, in pixels, of the image in a quick decoding pass. Two frames in three get a quick pass.
  */
-const quickSide = 720;
+const quickMaxSide = 720;
 /** The longest side, in pixels, of the image in a thorough pass, which finds small or blurred codes. */
-const thoroughSide = 1080;
-const thoroughEvery = 3;
+const thoroughMaxSide = 1080;
+const framesPerThoroughPass = 3;
 
 /** Decodes video frames continuously, one at a time. */
 export class ScanLoop {
-  private readonly quick = document.createElement('canvas');
-  private readonly thorough = document.createElement('canvas');
-  private frames = 0;
-  private presence = new Presence();
+  private readonly quickCanvas = document.createElement('canvas');
+  private readonly thoroughCanvas = document.createElement('canvas');
+  private frameCount = 0;
+  private deduplicator = new CodeDeduplicator();
   private generation = 0;
 
   constructor(
@@ -27,45 +27,45 @@ export class ScanLoop {
   ) {}
 
   start(): void {
-    this.presence = new Presence();
-    this.schedule(++this.generation);
+    this.deduplicator = new CodeDeduplicator();
+    this.scheduleNextFrame(++this.generation);
   }
 
   stop(): void {
     this.generation++;
   }
 
-  private schedule(generation: number): void {
-    const run = () => void this.frame(generation);
+  private scheduleNextFrame(generation: number): void {
+    const run = () => void this.processFrame(generation);
     if ('requestVideoFrameCallback' in this.video) this.video.requestVideoFrameCallback(run);
-    else self.setTimeout(run, retryMs);
+    else self.setTimeout(run, fallbackFrameIntervalMs);
   }
 
-  private async frame(generation: number): Promise<void> {
+  private async processFrame(generation: number): Promise<void> {
     if (generation !== this.generation) return;
     try {
-      const isThorough = this.frames++ % thoroughEvery === thoroughEvery - 1;
-      const canvas = isThorough ? this.thorough : this.quick;
-      const isDrawn = this.draw(canvas, isThorough ? thoroughSide : quickSide);
+      const isThorough = this.frameCount++ % framesPerThoroughPass === framesPerThoroughPass - 1;
+      const canvas = isThorough ? this.thoroughCanvas : this.quickCanvas;
+      const isDrawn = this.drawFrame(canvas, isThorough ? thoroughMaxSide : quickMaxSide);
       const texts = isDrawn ? await this.decoder.decode(canvas, isThorough) : [];
       if (generation !== this.generation) return;
-      for (const text of this.presence.observe(texts, performance.now())) this.onCode(text);
+      for (const text of this.deduplicator.observe(texts, performance.now())) this.onCode(text);
     } catch (error) {
       // Skip a frame that fails to decode.
       console.warn(error);
     }
-    if (generation === this.generation) this.schedule(generation);
+    if (generation === this.generation) this.scheduleNextFrame(generation);
   }
 
   /** Draws the visible part of the video, scaled down to at most `maxSide` pixels. */
-  private draw(canvas: HTMLCanvasElement, maxSide: number): boolean {
+  private drawFrame(canvas: HTMLCanvasElement, maxSide: number): boolean {
     const { videoWidth, videoHeight, clientWidth, clientHeight } = this.video;
     if (videoWidth === 0 || videoHeight === 0) return false;
     // Decode only the part that the user sees, by cropping the frame as CSS `object-fit: cover` does.
-    const cover = Math.max(clientWidth / videoWidth, clientHeight / videoHeight);
+    const coverScale = Math.max(clientWidth / videoWidth, clientHeight / videoHeight);
     const isSized = clientWidth > 0 && clientHeight > 0;
-    const cropWidth = isSized ? Math.min(videoWidth, clientWidth / cover) : videoWidth;
-    const cropHeight = isSized ? Math.min(videoHeight, clientHeight / cover) : videoHeight;
+    const cropWidth = isSized ? Math.min(videoWidth, clientWidth / coverScale) : videoWidth;
+    const cropHeight = isSized ? Math.min(videoHeight, clientHeight / coverScale) : videoHeight;
     const [x, y] = [(videoWidth - cropWidth) / 2, (videoHeight - cropHeight) / 2];
     const scale = Math.min(1, maxSide / Math.max(cropWidth, cropHeight));
     const width = Math.round(cropWidth * scale);
@@ -81,7 +81,7 @@ export class ScanLoop {
 }
 
 /** Deduplicates QR codes across video frames. A code is reported again only after it has left the view. */
-export class Presence {
+export class CodeDeduplicator {
   private readonly inView = new Map<string, { seenAt: number; absences: number }>();
 
   /** Records the codes of one frame and returns those that just came into view. */
@@ -91,7 +91,7 @@ export class Presence {
       state.absences++;
       // Forget a code only after it has been missing for 3 frames and at least 1 second. Otherwise, one
       // blurred frame would make the same code count as a new scan.
-      if (state.absences >= absentFrames && nowMs - state.seenAt >= absenceMs) this.inView.delete(text);
+      if (state.absences >= minAbsentFrames && nowMs - state.seenAt >= minAbsenceMs) this.inView.delete(text);
     }
     return texts.filter((text) => {
       const isNew = !this.inView.has(text);

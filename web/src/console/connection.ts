@@ -5,24 +5,24 @@ declare const Blazor: {
   reconnect(): Promise<boolean>;
 };
 
-const webSockets = 1;
-const state = document.documentElement.classList;
+const webSocketsTransport = 1;
+const rootClasses = document.documentElement.classList;
 
 /**
  * Reconnects to the API and resumes the Blazor circuit (the page's server-side state). If the circuit is gone
  * or the user is signed out, reloads the page.
  */
 async function reconnect(): Promise<void> {
-  if (state.contains('offline')) return;
-  state.add('offline');
+  if (rootClasses.contains('offline')) return;
+  rootClasses.add('offline');
   for (;;) {
     await new Promise((resolve) => setTimeout(resolve, 1000));
-    const answer = await fetch('/console', { method: 'HEAD', signal: AbortSignal.timeout(10_000) }).catch(
+    const response = await fetch('/console', { method: 'HEAD', signal: AbortSignal.timeout(10_000) }).catch(
       () => null,
     );
-    if (!answer || answer.status >= 500) continue;
-    if (!answer.ok || !(await Blazor.reconnect().catch(() => false))) return location.reload();
-    state.remove('offline');
+    if (!response || response.status >= 500) continue;
+    if (!response.ok || !(await Blazor.reconnect().catch(() => false))) return location.reload();
+    rootClasses.remove('offline');
     // Tell Blazor about the dialogs that were closed and the input that was typed while disconnected.
     for (const dialog of document.querySelectorAll('dialog:not([open])'))
       dialog.dispatchEvent(new Event('close'));
@@ -38,7 +38,7 @@ export function connect(): Promise<void> {
     circuit: {
       // Skip SignalR's negotiation request, so that a load balancer does not need sticky sessions.
       configureSignalR: (builder: { withUrl(url: string, options: object): void }) =>
-        builder.withUrl('/_blazor', { skipNegotiation: true, transport: webSockets }),
+        builder.withUrl('/_blazor', { skipNegotiation: true, transport: webSocketsTransport }),
       reconnectionHandler: { onConnectionDown: reconnect, onConnectionUp: () => undefined },
     },
   });

@@ -4,14 +4,14 @@ import { sessionData } from '../ui/site-data';
 
 type Drafts = Record<string, Record<string, string | boolean> | undefined>;
 
-const fields = 'form[data-draft] [name]:not([type=password], [type=file])';
-const sent = '(sent)';
-const restored = new WeakSet<Element>();
+const draftFieldSelector = 'form[data-draft] [name]:not([type=password], [type=file])';
+const sentMarker = '(sent)';
+const seenElements = new WeakSet<Element>();
 
-const key = (): string => `drafts:${document.querySelector('main')?.dataset['user'] ?? ''}`;
-const read = (): Drafts => JSON.parse(sessionData.getItem(key()) ?? '{}') as Drafts;
-const write = (drafts: Drafts): boolean => sessionData.setItem(key(), JSON.stringify(drafts));
-const formOf = (field: HTMLInputElement): string => field.form?.dataset['draft'] ?? '';
+const getStorageKey = (): string => `drafts:${document.querySelector('main')?.dataset['user'] ?? ''}`;
+const loadDrafts = (): Drafts => JSON.parse(sessionData.getItem(getStorageKey()) ?? '{}') as Drafts;
+const storeDrafts = (drafts: Drafts): boolean => sessionData.setItem(getStorageKey(), JSON.stringify(drafts));
+const getDraftName = (field: HTMLInputElement): string => field.form?.dataset['draft'] ?? '';
 
 /**
  * Saves a field's value in its form's draft. The order of the edits is saved too, and fields are restored in
@@ -19,29 +19,29 @@ const formOf = (field: HTMLInputElement): string => field.form?.dataset['draft']
  */
 export function saveDraft({ target }: Event): void {
   const field = target as HTMLInputElement;
-  if (!field.matches(fields)) return;
-  const drafts = read();
-  const others = Object.entries(drafts[formOf(field)] ?? {}).filter(([name]) => name !== field.name);
+  if (!field.matches(draftFieldSelector)) return;
+  const drafts = loadDrafts();
+  const others = Object.entries(drafts[getDraftName(field)] ?? {}).filter(([name]) => name !== field.name);
   const value = field.type === 'checkbox' ? field.checked : field.value;
-  write({ ...drafts, [formOf(field)]: Object.fromEntries([...others, [field.name, value]]) });
+  storeDrafts({ ...drafts, [getDraftName(field)]: Object.fromEntries([...others, [field.name, value]]) });
 }
 
 /** Marks a draft as submitted, so that the form is restored with a warning if the response is lost. */
 export function markSent({ target }: Event): void {
-  const drafts = read();
+  const drafts = loadDrafts();
   const form = target as HTMLElement;
   const draft = drafts[form.dataset['draft'] ?? ''];
   form.removeAttribute('data-sent');
-  if (draft) draft[sent] = true;
-  write(drafts);
+  if (draft) draft[sentMarker] = true;
+  storeDrafts(drafts);
 }
 
 export function forgetDraft(form: string): void {
-  write({ ...read(), [form]: undefined });
+  storeDrafts({ ...loadDrafts(), [form]: undefined });
 }
 
 export function forgetDrafts(): void {
-  sessionData.removeItem(key());
+  sessionData.removeItem(getStorageKey());
 }
 
 /**
@@ -49,24 +49,24 @@ export function forgetDrafts(): void {
  * @param resend Whether to also send Blazor the saved values of the fields that were already on the page.
  */
 export function restoreDrafts(resend = false): void {
-  const drafts = read();
+  const drafts = loadDrafts();
   for (const button of document.querySelectorAll<HTMLElement>('[data-opens]')) {
     // Do not reopen a dialog while the user is typing.
     const isTyping = document.activeElement?.matches('input, textarea, dialog *');
-    if (isNew(button) && drafts[button.dataset['opens'] ?? ''] && !isTyping) button.click();
+    if (markIfNew(button) && drafts[button.dataset['opens'] ?? ''] && !isTyping) button.click();
   }
   for (const form of document.querySelectorAll<HTMLFormElement>('form[data-draft]')) {
     const draft = drafts[form.dataset['draft'] ?? ''] ?? {};
-    if (isNew(form) && draft[sent]) form.toggleAttribute('data-sent');
+    if (markIfNew(form) && draft[sentMarker]) form.toggleAttribute('data-sent');
     const order = Object.keys(draft);
-    const inputs = [...form.querySelectorAll<HTMLInputElement>(fields)];
+    const inputs = [...form.querySelectorAll<HTMLInputElement>(draftFieldSelector)];
     for (const field of inputs.sort((a, b) => order.indexOf(a.name) - order.indexOf(b.name))) {
-      restore(field, draft[field.name], resend);
+      restoreField(field, draft[field.name], resend);
     }
   }
 }
 
-function restore(field: HTMLElement, value: string | boolean | undefined, resend: boolean): void {
+function restoreField(field: HTMLElement, value: string | boolean | undefined, resend: boolean): void {
   // Wait to restore a drop-down list until Blazor has rendered the option that was selected.
   if (
     value &&
@@ -74,14 +74,14 @@ function restore(field: HTMLElement, value: string | boolean | undefined, resend
     ![...field.options].some((option) => option.value === value)
   )
     return;
-  const isFirst = isNew(field);
+  const isFirst = markIfNew(field);
   if (value === undefined || !(isFirst || resend)) return;
   if (isFirst) Object.assign(field, typeof value === 'boolean' ? { checked: value } : { value });
   for (const type of ['input', 'change']) field.dispatchEvent(new Event(type, { bubbles: true }));
 }
 
-function isNew(element: Element): boolean {
-  const isKnown = restored.has(element);
-  restored.add(element);
+function markIfNew(element: Element): boolean {
+  const isKnown = seenElements.has(element);
+  seenElements.add(element);
   return !isKnown;
 }

@@ -17,17 +17,17 @@ export async function saveFile(
 }
 
 /** Maps each open dialog to the element that had the focus before it opened. */
-const dialogs = new Map<HTMLDialogElement, Element | null>();
+const dialogOpeners = new Map<HTMLDialogElement, Element | null>();
 
 function showDialogs(): void {
-  for (const [dialog, opener] of dialogs) {
+  for (const [dialog, opener] of dialogOpeners) {
     if (dialog.isConnected) continue;
-    dialogs.delete(dialog);
+    dialogOpeners.delete(dialog);
     if (opener instanceof HTMLElement) opener.focus();
   }
   for (const dialog of document.querySelectorAll('dialog')) {
-    if (dialogs.has(dialog)) continue;
-    dialogs.set(dialog, document.activeElement);
+    if (dialogOpeners.has(dialog)) continue;
+    dialogOpeners.set(dialog, document.activeElement);
     dialog.addEventListener('close', () => forgetDraft(dialog.querySelector('form')?.dataset['draft'] ?? ''));
     dialog.showModal();
   }

@@ -1,12 +1,12 @@
 import { parseReaderPath } from '../shared/bridge';
 import { listReaders } from '../shared/database';
 import { registerWorker } from '../ui/worker';
-import { chooseLanguage, preferredLanguage } from '../i18n/preference';
+import { saveLanguage, getPreferredLanguage } from '../i18n/preference';
 import { byId, create, setText } from '../ui/dom';
-import { showPage, Texts } from '../ui/page-texts';
+import { setUpLocalisedPage, Texts } from '../ui/page-texts';
 import { words } from './texts';
 
-const texts = new Texts(preferredLanguage(), words);
+const texts = new Texts(getPreferredLanguage(), words);
 
 async function showKnownReaders(): Promise<void> {
   const readers = await listReaders();
@@ -20,7 +20,7 @@ async function showKnownReaders(): Promise<void> {
 }
 
 /** Returns the path of a pasted reader link for this origin, or null. */
-function readerPathIn(pasted: string): string | null {
+function parsePastedReaderLink(pasted: string): string | null {
   try {
     const url = new URL(pasted.trim(), location.origin);
     return url.origin === location.origin && parseReaderPath(url.pathname) ? url.pathname : null;
@@ -30,10 +30,10 @@ function readerPathIn(pasted: string): string | null {
   }
 }
 
-showPage(texts, chooseLanguage, () => undefined);
+setUpLocalisedPage(texts, saveLanguage, () => undefined);
 byId('paste').addEventListener('submit', (event) => {
   event.preventDefault();
-  const path = readerPathIn(byId<HTMLInputElement>('address').value);
+  const path = parsePastedReaderLink(byId<HTMLInputElement>('address').value);
   if (path) location.assign(path);
   else setText(byId('paste-error'), texts.text('door.invalid'));
 });

@@ -1,6 +1,6 @@
-import { dictionaries } from '../ui/page-texts';
+import { createDictionaries } from '../ui/page-texts';
 
-export const words = dictionaries(['fr', 'en'], {
+export const words = createDictionaries(['fr', 'en'], {
   title: ['Actors', 'Actors'],
   lead: [
     'Le guichet public : contrôler des certificats, imprimer, rencontrer, être prévenu.',

@@ -16,13 +16,13 @@ export class Translator extends Texts<MessageKey> {
   /**
    * Returns the translated message for an API error code, or the API's English description if there is none.
    */
-  reason({ code, description }: { readonly code: string; readonly description: string }): string {
+  describeApiError({ code, description }: { readonly code: string; readonly description: string }): string {
     const key = `reason.${code}`;
     return this.has(key) ? this.text(key) : description || code;
   }
 
   /** Formats how long ago something happened, such as "il y a 1 minute". */
-  ago(seconds: number): string {
+  formatAgo(seconds: number): string {
     if (seconds < 5) return this.text('time.now');
     const [value, unit] = toLargestUnit(seconds);
     const style = unit === 'second' ? 'short' : 'long';
@@ -31,7 +31,7 @@ export class Translator extends Texts<MessageKey> {
   }
 
   /** Formats a Unix time in seconds, omitting the date if it is today. */
-  moment(seconds: number, now = new Date()): string {
+  formatTime(seconds: number, now = new Date()): string {
     const date = new Date(seconds * 1000);
     const isToday = date.toDateString() === now.toDateString();
     const hour: Intl.DateTimeFormatOptions = { hour: '2-digit', minute: '2-digit' };

@@ -10,17 +10,22 @@ const storageKey = 'actors.language';
 const printStorageKey = 'actors.print.language';
 
 /** Returns the user's preferred language. The default is French, as in the API. */
-export const preferredLanguage = (): Language => preferred(storageKey, ['fr', 'en'], 'fr');
+export const getPreferredLanguage = (): Language => findPreferredLanguage(storageKey, ['fr', 'en'], 'fr');
 
-export const preferredPrintLanguage = (): PrintLanguage => preferred(printStorageKey, printLanguages, 'en');
+export const getPreferredPrintLanguage = (): PrintLanguage =>
+  findPreferredLanguage(printStorageKey, printLanguages, 'en');
 
-export const chooseLanguage = (language: Language): void => void localData.setItem(storageKey, language);
+export const saveLanguage = (language: Language): void => void localData.setItem(storageKey, language);
 
-export const choosePrintLanguage = (language: PrintLanguage): void =>
+export const savePrintLanguage = (language: PrintLanguage): void =>
   void localData.setItem(printStorageKey, language);
 
 /** Returns the saved language, or else the first supported language in the browser's preferences. */
-function preferred<Lang extends string>(key: string, supported: readonly Lang[], fallback: Lang): Lang {
+function findPreferredLanguage<Lang extends string>(
+  key: string,
+  supported: readonly Lang[],
+  fallback: Lang,
+): Lang {
   const wanted = [localData.getItem(key), ...navigator.languages.map((language) => language.split('-')[0])];
   const known = wanted.map((name) => supported.find((language) => language === name?.toLowerCase()));
   return known.find((language) => language !== undefined) ?? fallback;

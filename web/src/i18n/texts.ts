@@ -1,7 +1,7 @@
-import { dictionaries } from '../ui/page-texts';
+import { createDictionaries } from '../ui/page-texts';
 
 /** The texts of the reader page. */
-export const words = dictionaries(['fr', 'en'], {
+export const words = createDictionaries(['fr', 'en'], {
   'language.switch': ['English', 'Français'],
   'language.label': ['EN: English', 'FR : français'],
   'language.short': ['EN', 'FR'],

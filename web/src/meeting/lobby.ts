@@ -45,7 +45,7 @@ export function getLobbyState(lobby: Lobby, now: number): LobbyState {
 export const isOpen = (state: LobbyState): boolean => state === 'waiting' || state === 'running';
 
 /** Formats the remaining time as `1:05:09` or `5:09`, stopping at `0:00`. */
-export function countdown(ms: number): string {
+export function formatCountdown(ms: number): string {
   const seconds = Math.max(0, Math.ceil(ms / 1_000));
   const parts = [Math.floor(seconds / 3_600), Math.floor(seconds / 60) % 60, seconds % 60];
   const [hours, minutes, rest] = parts as [number, number, number];

@@ -1,13 +1,13 @@
-import { ClockWatch } from '../shared/clock';
+import { ClockJumpDetector } from '../shared/clock';
 import { ReconnectingHub } from '../shared/hub';
-import { chooseLanguage, preferredLanguage } from '../i18n/preference';
+import { saveLanguage, getPreferredLanguage } from '../i18n/preference';
 import { request, pause } from '../ui/ask';
 import { byId, create, setText } from '../ui/dom';
-import { showPage } from '../ui/page-texts';
+import { setUpLocalisedPage } from '../ui/page-texts';
 import { localData } from '../ui/site-data';
 import {
   applyChange,
-  countdown,
+  formatCountdown,
   isOpen,
   parseLinkKey,
   buildJoinUrl,
@@ -20,18 +20,18 @@ import { MeetingTexts, type TextKey } from './texts';
 const pollIntervalMs = 10_000;
 const retryMs = 5_000;
 const tickMs = 1_000;
-const nameKey = 'actors.meeting.name';
+const nameStorageKey = 'actors.meeting.name';
 
-const key = parseLinkKey(location.hash);
+const linkKey = parseLinkKey(location.hash);
 const guid = decodeURIComponent(location.pathname.split('/')[2] ?? '');
-const texts = new MeetingTexts(preferredLanguage());
+const texts = new MeetingTexts(getPreferredLanguage());
 let lobby: Lobby | null = null;
 /** Why the visitor's join link cannot be used, or null if it can be used. */
 let linkError: 'unknown' | 'link-used' | 'link-revoked' | null = null;
-let isLive = false;
+let isHubConnected = false;
 let isOffline = false;
 /** The API clock minus the device clock, in milliseconds. */
-let offset = 0;
+let clockOffsetMs = 0;
 
 function show(): void {
   setText(byId('connection'), isOffline ? texts.text('offline') : '');
@@ -42,7 +42,7 @@ function show(): void {
     return;
   }
 
-  const now = Date.now() + offset;
+  const now = Date.now() + clockOffsetMs;
   const state = getLobbyState(lobby, now);
   const { start, place, person } = lobby;
   document.title = `${texts.text(state)} · ${lobby.name}`;
@@ -54,7 +54,7 @@ function show(): void {
   setText(byId('place'), place === null ? '' : texts.text('place', { place }));
   showState(state, texts.text(`${state}-help`));
   byId('countdown').hidden = state !== 'early';
-  setText(byId('countdown'), state === 'early' ? countdown(Date.parse(lobby.opens!) - now) : '');
+  setText(byId('countdown'), state === 'early' ? formatCountdown(Date.parse(lobby.opens!) - now) : '');
   byId('enter').hidden = !isOpen(state);
   setText(
     byId('enter-button'),
@@ -71,11 +71,11 @@ function showState(state: TextKey, help: string): void {
 }
 
 async function refresh(): Promise<void> {
-  const headers: Record<string, string> = key === '' ? {} : { 'X-Meeting-Link': key };
+  const headers: Record<string, string> = linkKey === '' ? {} : { 'X-Meeting-Link': linkKey };
   const result = await request<Lobby>(`/api/meetings/${encodeURIComponent(guid)}`, { headers });
   isOffline = result.kind === 'offline';
   if (result.kind === 'ok') {
-    offset = Date.parse(result.value.now) - Date.now();
+    clockOffsetMs = Date.parse(result.value.now) - Date.now();
     if (!lobby)
       byId('prepare-list').replaceChildren(...result.value.prepare.map((item) => create('li', '', item)));
     lobby = result.value;
@@ -90,13 +90,13 @@ byId('enter').addEventListener('submit', (event) => {
   event.preventDefault();
   if (!lobby) return;
   const name = byId<HTMLInputElement>('full-name').value;
-  if (lobby.asksName) localData.setItem(nameKey, name);
+  if (lobby.asksName) localData.setItem(nameStorageKey, name);
   location.assign(buildJoinUrl(lobby.joinUrl, lobby.asksName ? name : ''));
 });
 
 async function run(): Promise<void> {
-  showPage(texts, chooseLanguage, show);
-  byId<HTMLInputElement>('full-name').value = localData.getItem(nameKey) ?? '';
+  setUpLocalisedPage(texts, saveLanguage, show);
+  byId<HTMLInputElement>('full-name').value = localData.getItem(nameStorageKey) ?? '';
   await refresh();
   while (!lobby && !linkError) {
     await pause(retryMs);
@@ -111,13 +111,13 @@ async function run(): Promise<void> {
     `/hubs/meetings?guid=${encodeURIComponent(guid)}`,
     { State: onChange },
     (connected) => {
-      isLive = connected;
+      isHubConnected = connected;
     },
   ).start();
-  const clock = new ClockWatch();
+  const clock = new ClockJumpDetector();
   window.setInterval(() => (clock.takeJump() === 0 ? show() : void refresh()), tickMs);
   window.setInterval(() => {
-    if (!isLive) void refresh();
+    if (!isHubConnected) void refresh();
   }, pollIntervalMs);
 }
 

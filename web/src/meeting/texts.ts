@@ -1,7 +1,7 @@
 import type { Language } from '../i18n/preference';
-import { dictionaries, PageTexts } from '../ui/page-texts';
+import { createDictionaries, PageTexts } from '../ui/page-texts';
 
-export const words = dictionaries(['fr', 'en'], {
+export const words = createDictionaries(['fr', 'en'], {
   title: ['Rendez-vous', 'Meeting'],
   loading: ['Un instant…', 'One moment…'],
   unknown: ['Ce lien ne mène à aucun rendez-vous.', 'This link leads to no meeting.'],

@@ -1,5 +1,5 @@
 /** A notification, as returned by the API. */
-export interface Notice {
+export interface NotificationItem {
   readonly id: string;
   readonly origin: string;
   readonly summary: string;
@@ -10,8 +10,8 @@ export interface Notice {
   readonly acked: boolean;
 }
 
-export interface NoticePage {
-  readonly items: readonly Notice[];
+export interface NotificationPage {
+  readonly items: readonly NotificationItem[];
   readonly unread: number;
   readonly cursor: string | null;
 }
@@ -46,7 +46,7 @@ export interface UserService {
   /** Sends a request to a path under /push/. Throws if it fails. */
   request<T>(method: string, path: string, body?: unknown): Promise<T>;
   /** Runs an action and displays any request error. */
-  attempt(act: () => Promise<void>): Promise<void>;
+  runAndShowErrors(action: () => Promise<void>): Promise<void>;
 }
 
 /**
@@ -57,7 +57,7 @@ export function fetchNotifications(
   service: UserService,
   onlyNew: boolean,
   cursor: string | null,
-): Promise<NoticePage> {
+): Promise<NotificationPage> {
   const query = new URLSearchParams({ new: String(onlyNew), limit: '20', ...(cursor ? { cursor } : {}) });
   return service.request('GET', `notifications?${query.toString()}`);
 }

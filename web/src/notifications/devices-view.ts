@@ -1,4 +1,4 @@
-import { actionButton } from '../ui/actions';
+import { createActionButton } from '../ui/actions';
 import { ApiError, pause } from '../ui/ask';
 import { byId, create, setText } from '../ui/dom';
 import type { Delivery, UserService, Device } from './api';
@@ -18,7 +18,7 @@ export function getOutcomeKey(delivery: Delivery | undefined): TextKey {
 /** Lists and manages the user's devices. */
 export class DevicesView {
   private devices: readonly Device[] = [];
-  private own: string | null = null;
+  private ownDeviceId: string | null = null;
   private readonly statusTexts = new Map<string, string>();
 
   constructor(
@@ -33,8 +33,8 @@ export class DevicesView {
 
   /** Reloads the devices. `own` is this browser's device ID, or null if it is not subscribed. */
   refresh(own: string | null): Promise<void> {
-    return this.service.attempt(async () => {
-      this.own = own;
+    return this.service.runAndShowErrors(async () => {
+      this.ownDeviceId = own;
       this.devices = (await this.service.request<{ items: readonly Device[] }>('GET', 'subscriptions')).items;
       byId('devices').hidden = false;
       this.show();
@@ -42,19 +42,19 @@ export class DevicesView {
   }
 
   show(): void {
-    byId('device-items').replaceChildren(...this.devices.map((device) => this.row(device)));
+    byId('device-items').replaceChildren(...this.devices.map((device) => this.createRow(device)));
     byId('no-devices').hidden = this.devices.length > 0;
     byId('remove-all').hidden = this.devices.length < 2;
   }
 
-  private row(device: Device): HTMLElement {
+  private createRow(device: Device): HTMLElement {
     const name = device.name ?? device.label;
-    const own = device.id === this.own ? ` (${this.texts.text('this-device')})` : '';
+    const own = device.id === this.ownDeviceId ? ` (${this.texts.text('this-device')})` : '';
     const button = (key: TextKey, act: () => Promise<void>) => {
       const text = this.texts.text(key);
-      return actionButton(text, `${text}: ${name}`, () => void act());
+      return createActionButton(text, `${text}: ${name}`, () => void act());
     };
-    const test = button('test', () => this.test(device));
+    const test = button('test', () => this.sendTestNotification(device));
     test.disabled = !device.on;
     const statusLine = create('p', 'help', this.statusTexts.get(device.id) ?? '');
     statusLine.setAttribute('role', 'status');
@@ -62,13 +62,13 @@ export class DevicesView {
       'li',
       'item',
       create('h3', '', `${name}${own}`),
-      create('p', 'meta', this.meta(device)),
+      create('p', 'meta', this.formatDeviceDetails(device)),
       create(
         'div',
         'buttons',
         test,
         button('rename', () => this.rename(device)),
-        button(device.on ? 'pause' : 'resume', () => this.change(device, { on: !device.on })),
+        button(device.on ? 'pause' : 'resume', () => this.updateDevice(device, { on: !device.on })),
         button('remove', () => this.remove(device.id)),
       ),
       statusLine,
@@ -77,13 +77,13 @@ export class DevicesView {
     return row;
   }
 
-  private meta({ name, label, lastSuccess, on, strikes, lastStatus }: Device): string {
+  private formatDeviceDetails({ name, label, lastSuccess, on, strikes, lastStatus }: Device): string {
     const { texts } = this;
     const parts = [
       name !== null && label,
       lastSuccess === null
         ? texts.text('device-never')
-        : texts.text('device-last', { moment: texts.moment(lastSuccess) }),
+        : texts.text('device-last', { moment: texts.formatDateTime(lastSuccess) }),
       !on && texts.text('device-off'),
       strikes > 0 && texts.text('device-strikes', { count: strikes, status: lastStatus ?? 0 }),
     ];
@@ -92,27 +92,27 @@ export class DevicesView {
 
   private async rename(device: Device): Promise<void> {
     const name = window.prompt(this.texts.text('device-name'), device.name ?? device.label);
-    if (name !== null) await this.change(device, { name: name.slice(0, 100) });
+    if (name !== null) await this.updateDevice(device, { name: name.slice(0, 100) });
   }
 
-  private change(device: Device, change: { name?: string; on?: boolean }): Promise<void> {
-    return this.service.attempt(async () => {
+  private updateDevice(device: Device, change: { name?: string; on?: boolean }): Promise<void> {
+    return this.service.runAndShowErrors(async () => {
       await this.service.request('PATCH', getDevicePath(device.id), change);
-      await this.refresh(this.own);
+      await this.refresh(this.ownDeviceId);
     });
   }
 
   /** Removes one device, or all devices if `device` is null. */
   private remove(device: string | null): Promise<void> {
-    return this.service.attempt(async () => {
+    return this.service.runAndShowErrors(async () => {
       await this.service.request('DELETE', device === null ? 'subscriptions' : getDevicePath(device));
       this.onRemoved(device);
     });
   }
 
   /** Sends a test notification and polls its delivery state until it is final. */
-  private test(device: Device): Promise<void> {
-    return this.service.attempt(async () => {
+  private sendTestNotification(device: Device): Promise<void> {
+    return this.service.runAndShowErrors(async () => {
       try {
         const { id } = await this.service.request<{ id: string }>('POST', `${getDevicePath(device.id)}/test`);
         this.showStatus(device, 'test-pending', null);
@@ -127,7 +127,7 @@ export class DevicesView {
           if (['test-shown', 'test-failed', 'test-expired', 'test-gone'].includes(outcome)) break;
           await pause(pollMs);
         }
-        await this.refresh(this.own);
+        await this.refresh(this.ownDeviceId);
       } catch (error) {
         if (!(error instanceof ApiError && error.code === 'too_often')) throw error;
         this.showStatus(device, 'test-refused', null);
@@ -136,10 +136,10 @@ export class DevicesView {
   }
 
   private showStatus(device: Device, key: TextKey, status: number | null): void {
-    const words = this.texts.text(key, { status: status ?? 0 });
-    this.statusTexts.set(device.id, words);
+    const message = this.texts.text(key, { status: status ?? 0 });
+    this.statusTexts.set(device.id, message);
     const row = byId('device-items').querySelector(`[data-device="${CSS.escape(device.id)}"]`);
     const statusLine = row?.querySelector<HTMLElement>('.help');
-    if (statusLine) setText(statusLine, words);
+    if (statusLine) setText(statusLine, message);
   }
 }

@@ -1,13 +1,13 @@
 import { toHttpUrl } from '../shared/push';
-import { actionButton } from '../ui/actions';
+import { createActionButton } from '../ui/actions';
 import { byId, create, setText } from '../ui/dom';
-import { fetchNotifications, type UserService, type Notice } from './api';
+import { fetchNotifications, type UserService, type NotificationItem } from './api';
 import type { NotificationTexts } from './texts';
 
 /** Lists unread or all notifications, newest first. */
 export class ListView {
   private onlyNew = true;
-  private items: readonly Notice[] = [];
+  private items: readonly NotificationItem[] = [];
   private unread = 0;
   private cursor: string | null = null;
   private latestRequestId = 0;
@@ -16,19 +16,19 @@ export class ListView {
     private readonly service: UserService,
     private readonly texts: NotificationTexts,
   ) {
-    byId('show-new').addEventListener('click', () => this.choose(true));
-    byId('show-all').addEventListener('click', () => this.choose(false));
-    byId('more').addEventListener('click', () => void this.more());
+    byId('show-new').addEventListener('click', () => this.setFilter(true));
+    byId('show-all').addEventListener('click', () => this.setFilter(false));
+    byId('more').addEventListener('click', () => void this.loadMore());
   }
 
   /** Reloads the list, including the extra pages that the user has loaded. */
   refresh(): Promise<void> {
     const requestId = ++this.latestRequestId;
-    return this.service.attempt(async () => {
-      const wanted = this.items.length;
+    return this.service.runAndShowErrors(async () => {
+      const shownCount = this.items.length;
       let page = await fetchNotifications(this.service, this.onlyNew, null);
       let items = [...page.items];
-      while (items.length < wanted && page.cursor) {
+      while (items.length < shownCount && page.cursor) {
         page = await fetchNotifications(this.service, this.onlyNew, page.cursor);
         items = [...items, ...page.items];
       }
@@ -51,20 +51,20 @@ export class ListView {
     );
     byId('show-new').setAttribute('aria-pressed', String(this.onlyNew));
     byId('show-all').setAttribute('aria-pressed', String(!this.onlyNew));
-    byId('items').replaceChildren(...this.items.map((notice) => this.row(notice)));
+    byId('items').replaceChildren(...this.items.map((notice) => this.createRow(notice)));
     byId('none').hidden = this.items.length > 0;
     setText(byId('none'), texts.text(this.onlyNew ? 'none-new' : 'none-all'));
     byId('more').hidden = this.cursor === null;
   }
 
-  private choose(onlyNew: boolean): void {
+  private setFilter(onlyNew: boolean): void {
     this.onlyNew = onlyNew;
     this.items = [];
     void this.refresh();
   }
 
-  private more(): Promise<void> {
-    return this.service.attempt(async () => {
+  private loadMore(): Promise<void> {
+    return this.service.runAndShowErrors(async () => {
       const page = await fetchNotifications(this.service, this.onlyNew, this.cursor);
       const known = new Set(this.items.map((item) => item.id));
       this.items = [...this.items, ...page.items.filter((item) => !known.has(item.id))];
@@ -73,20 +73,20 @@ export class ListView {
     });
   }
 
-  private mark(notice: Notice, verb: 'ack' | 'forget'): Promise<void> {
-    return this.service.attempt(async () => {
+  private markReadOrDelete(notice: NotificationItem, verb: 'ack' | 'forget'): Promise<void> {
+    return this.service.runAndShowErrors(async () => {
       await this.service.request('POST', `notifications/${encodeURIComponent(notice.id)}/${verb}`);
       await this.refresh();
     });
   }
 
-  private row(notice: Notice): HTMLElement {
+  private createRow(notice: NotificationItem): HTMLElement {
     const { texts } = this;
     const row = create('li', 'item', create('h3', '', notice.summary));
     row.dataset['new'] = String(!notice.acked);
     if (notice.locale) row.lang = notice.locale;
     const read = notice.acked ? ` · ${texts.text('acked')}` : '';
-    row.append(create('p', 'meta', `${notice.origin} · ${texts.moment(notice.created)}${read}`));
+    row.append(create('p', 'meta', `${notice.origin} · ${texts.formatDateTime(notice.created)}${read}`));
     if (notice.body) row.append(create('p', '', notice.body));
     const buttons = create('div', 'buttons');
     const url = toHttpUrl(notice.url, location.origin);
@@ -94,12 +94,14 @@ export class ListView {
       const link = create('a', 'button button-quiet', texts.text('open'));
       link.href = url;
       // Opening a notification marks it as read.
-      if (!notice.acked) link.addEventListener('click', () => void this.mark(notice, 'ack'));
+      if (!notice.acked) link.addEventListener('click', () => void this.markReadOrDelete(notice, 'ack'));
       buttons.append(link);
     }
     for (const verb of notice.acked ? (['forget'] as const) : (['ack', 'forget'] as const)) {
-      const about = `${texts.text(verb)}: ${notice.summary}`;
-      buttons.append(actionButton(texts.text(verb), about, () => void this.mark(notice, verb)));
+      const ariaLabel = `${texts.text(verb)}: ${notice.summary}`;
+      buttons.append(
+        createActionButton(texts.text(verb), ariaLabel, () => void this.markReadOrDelete(notice, verb)),
+      );
     }
     row.append(buttons);
     return row;

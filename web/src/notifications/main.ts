@@ -1,11 +1,11 @@
 import { ReconnectingHub } from '../shared/hub';
-import { closeNotifications, ownDevice } from '../shared/push';
+import { closeNotifications, loadOwnDevice } from '../shared/push';
 import { registerWorker } from '../ui/worker';
-import { chooseLanguage, preferredLanguage } from '../i18n/preference';
+import { saveLanguage, getPreferredLanguage } from '../i18n/preference';
 import { state, subscribe, unsubscribe, update, type PushState } from '../push/client';
 import { ApiError, requestOrThrow } from '../ui/ask';
 import { byId, setText } from '../ui/dom';
-import { PageTexts, showPage } from '../ui/page-texts';
+import { PageTexts, setUpLocalisedPage } from '../ui/page-texts';
 import { sessionData } from '../ui/site-data';
 import type { UserService } from './api';
 import { DevicesView } from './devices-view';
@@ -17,17 +17,17 @@ const pollIntervalMs = 15_000;
 const tokenKey = 'actors.user-token';
 
 const token = takeToken();
-const texts = new PageTexts(preferredLanguage(), words);
-let push: PushState | 'loading' = 'loading';
+const texts = new PageTexts(getPreferredLanguage(), words);
+let pushState: PushState | 'loading' = 'loading';
 let problem: { readonly key: TextKey; readonly reason: string } | null = null;
-let isLive = false;
+let isHubConnected = false;
 let isOffline = false;
 
 const service: UserService = {
   // `keepalive` lets a POST finish even if the user leaves the page, as when opening a notification's link.
   request: (method, path, body) =>
     requestOrThrow(`/push/${path}`, { method, body, token, keepalive: method === 'POST' }),
-  attempt,
+  runAndShowErrors,
 };
 const list = new ListView(service, texts);
 const devices = new DevicesView(service, texts, (device) => void onRemoved(device));
@@ -37,9 +37,9 @@ const preferences = new PreferencesView(service, texts, () =>
 
 /** Returns the user token, moving it from the URL fragment to session storage. */
 function takeToken(): string {
-  const given = new URLSearchParams(location.hash.replace(/^#/, '')).get('token');
-  if (given) {
-    sessionData.setItem(tokenKey, given);
+  const linkToken = new URLSearchParams(location.hash.replace(/^#/, '')).get('token');
+  if (linkToken) {
+    sessionData.setItem(tokenKey, linkToken);
     history.replaceState(null, '', location.pathname + location.search);
   }
   return sessionData.getItem(tokenKey) ?? '';
@@ -48,14 +48,17 @@ function takeToken(): string {
 function show(): void {
   setText(byId('problem'), problem ? texts.text(problem.key, { reason: problem.reason }) : '');
   setText(byId('connection'), isOffline ? texts.text('offline') : '');
-  setText(byId('push-words'), texts.text(push === 'loading' ? 'push-loading' : `push-${push}-words`));
-  byId('push-on').hidden = push !== 'off';
-  byId('push-off').hidden = push !== 'on';
+  setText(
+    byId('push-words'),
+    texts.text(pushState === 'loading' ? 'push-loading' : `push-${pushState}-words`),
+  );
+  byId('push-on').hidden = pushState !== 'off';
+  byId('push-off').hidden = pushState !== 'on';
 }
 
-async function attempt(act: () => Promise<void>): Promise<void> {
+async function runAndShowErrors(action: () => Promise<void>): Promise<void> {
   try {
-    await act();
+    await action();
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
     isOffline = error.code === 'offline';
@@ -76,22 +79,22 @@ function showFatalError(key: TextKey): void {
 }
 
 /** Runs an action that changes the push subscription, then displays the result. */
-async function change(act: () => Promise<unknown>): Promise<void> {
+async function changeSubscription(action: () => Promise<unknown>): Promise<void> {
   problem = null;
   try {
-    await act();
+    await action();
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
     if ((await state()) !== 'denied') problem = { key: 'push-failed', reason };
   }
-  push = await state();
+  pushState = await state();
   show();
-  await devices.refresh((await ownDevice())?.id ?? null);
+  await devices.refresh((await loadOwnDevice())?.id ?? null);
 }
 
 async function onRemoved(device: string | null): Promise<void> {
-  const own = (await ownDevice())?.id;
-  if (own !== undefined && (device === null || device === own)) await change(() => unsubscribe());
+  const own = (await loadOwnDevice())?.id;
+  if (own !== undefined && (device === null || device === own)) await changeSubscription(() => unsubscribe());
   else await devices.refresh(own ?? null);
 }
 
@@ -107,11 +110,11 @@ async function refreshList(): Promise<void> {
  */
 async function onRead(id: string): Promise<void> {
   await refreshList();
-  if (push === 'on') await closeNotifications(await navigator.serviceWorker.ready, id);
+  if (pushState === 'on') await closeNotifications(await navigator.serviceWorker.ready, id);
 }
 
 async function run(): Promise<void> {
-  showPage(texts, chooseLanguage, () => {
+  setUpLocalisedPage(texts, saveLanguage, () => {
     for (const view of [list, devices, preferences]) view.show();
     show();
   });
@@ -121,21 +124,21 @@ async function run(): Promise<void> {
     () => undefined,
   );
   show();
-  await Promise.all([refreshList(), preferences.refresh(), change(() => update({ token }))]);
+  await Promise.all([refreshList(), preferences.refresh(), changeSubscription(() => update({ token }))]);
   // Every hub event reloads the list.
   const methods = { Notification: refreshList, Unread: refreshList, Removed: onRead, Missed: refreshList };
   const onConnection = (connected: boolean) => {
-    if (connected && !isLive) void refreshList();
-    isLive = connected;
+    if (connected && !isHubConnected) void refreshList();
+    isHubConnected = connected;
   };
   void new ReconnectingHub('/hubs/notifications', methods, onConnection, { token }).start();
   window.setInterval(() => {
-    if (!isLive) void refreshList();
+    if (!isHubConnected) void refreshList();
   }, pollIntervalMs);
 }
 
-byId('push-on').addEventListener('click', () => void change(() => subscribe({ token })));
-byId('push-off').addEventListener('click', () => void change(() => unsubscribe()));
+byId('push-on').addEventListener('click', () => void changeSubscription(() => subscribe({ token })));
+byId('push-off').addEventListener('click', () => void changeSubscription(() => unsubscribe()));
 // Reload when the URL fragment changes, because the new fragment may hold another user's token.
 window.addEventListener('hashchange', () => location.reload());
 void run();

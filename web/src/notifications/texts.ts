@@ -1,6 +1,6 @@
-import { dictionaries, type PageTexts } from '../ui/page-texts';
+import { createDictionaries, type PageTexts } from '../ui/page-texts';
 
-export const words = dictionaries(['fr', 'en'], {
+export const words = createDictionaries(['fr', 'en'], {
   title: ['Notifications', 'Notifications'],
   'title-unread': ['({count}) Notifications', '({count}) Notifications'],
   push: ['Être prévenu sur cet appareil', 'Be told on this device'],

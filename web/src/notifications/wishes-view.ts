@@ -1,12 +1,12 @@
 import { byId, create, setText } from '../ui/dom';
-import { fetchNotifications, type UserService, type Notice, type Preferences } from './api';
+import { fetchNotifications, type UserService, type NotificationItem, type Preferences } from './api';
 import type { NotificationTexts } from './texts';
 
 /** The sender name (`origin`) of test notifications. It is left out of the senders that a user can mute. */
 const testOrigin = 'test';
 
 /** Returns the sorted names of the senders of `notices`, plus the senders that the user has muted. */
-export function listServices(notices: readonly Notice[], muted: readonly string[]): string[] {
+export function listSenders(notices: readonly NotificationItem[], muted: readonly string[]): string[] {
   return [...new Set([...notices.map((notice) => notice.origin), ...muted])]
     .filter((origin) => origin !== testOrigin)
     .sort((one, other) => one.localeCompare(other));
@@ -15,7 +15,7 @@ export function listServices(notices: readonly Notice[], muted: readonly string[
 /** The form for the user's preferences: quiet hours and muted senders. */
 export class PreferencesView {
   private readonly zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
-  private readonly isQuiet = byId<HTMLInputElement>('quiet-on');
+  private readonly quietHoursCheckbox = byId<HTMLInputElement>('quiet-on');
   private readonly from = byId<HTMLInputElement>('quiet-from');
   private readonly to = byId<HTMLInputElement>('quiet-to');
 
@@ -24,7 +24,7 @@ export class PreferencesView {
     private readonly texts: NotificationTexts,
     private readonly onSaved: () => void,
   ) {
-    this.isQuiet.addEventListener('change', () => this.show());
+    this.quietHoursCheckbox.addEventListener('change', () => this.show());
     byId('quiet').addEventListener('submit', (event) => {
       event.preventDefault();
       void this.save();
@@ -34,22 +34,22 @@ export class PreferencesView {
   show(): void {
     setText(byId('quiet-help'), this.texts.text('quiet-help', { zone: this.zone }));
     // Hide the time fields while quiet hours are off.
-    byId('hours').hidden = byId('quiet-help').hidden = !this.isQuiet.checked;
+    byId('hours').hidden = byId('quiet-help').hidden = !this.quietHoursCheckbox.checked;
   }
 
   refresh(): Promise<void> {
-    return this.service.attempt(async () => {
+    return this.service.runAndShowErrors(async () => {
       const [{ mutedOrigins, quiet }, { items }] = await Promise.all([
         this.service.request<Preferences>('GET', 'preferences'),
         fetchNotifications(this.service, false, null),
       ]);
-      this.isQuiet.checked = quiet !== null;
+      this.quietHoursCheckbox.checked = quiet !== null;
       if (quiet) {
         this.from.value = quiet.from;
         this.to.value = quiet.to;
       }
       this.show();
-      this.showServices(listServices(items, mutedOrigins), mutedOrigins);
+      this.showSenders(listSenders(items, mutedOrigins), mutedOrigins);
       byId('wishes').hidden = false;
     });
   }
@@ -59,16 +59,16 @@ export class PreferencesView {
     const to = this.to.value;
     const timeZone = this.zone;
     const services = [...byId('service-items').querySelectorAll<HTMLInputElement>('input')];
-    return this.service.attempt(async () => {
+    return this.service.runAndShowErrors(async () => {
       await this.service.request('PUT', 'preferences', {
         mutedOrigins: services.filter((service) => !service.checked).map((service) => service.value),
-        quiet: this.isQuiet.checked ? { from, to, timeZone } : null,
+        quiet: this.quietHoursCheckbox.checked ? { from, to, timeZone } : null,
       } satisfies Preferences);
       this.onSaved();
     });
   }
 
-  private showServices(services: readonly string[], muted: readonly string[]): void {
+  private showSenders(services: readonly string[], muted: readonly string[]): void {
     const rows = services.map((service) => {
       const box = create('input', '');
       box.type = 'checkbox';

@@ -16,7 +16,7 @@ const maxAddresses = 3;
 
 // Matches a formatted link code. The fields are later inserted into SDP, so they must not contain spaces or line
 // breaks. RFC 8839 §5.4 gives the lengths.
-const pattern =
+const linkCodePattern =
   /^AL1:([A-Za-z\d+/]{43}) ([A-Za-z\d+/]{4,64}) ([A-Za-z\d+/]{22,64})((?: (?:[\da-f.:]{2,45}|[\da-f-]{36}\.local) \d{1,5}){0,3})$/;
 
 export function formatCode({ fingerprint, ufrag, password, addresses }: LinkCode): string {
@@ -26,7 +26,7 @@ export function formatCode({ fingerprint, ufrag, password, addresses }: LinkCode
 
 export function parseCode(text: unknown): LinkCode | null {
   const [, fingerprint, ufrag, password, endpoints = ''] =
-    (typeof text === 'string' && pattern.exec(text)) || [];
+    (typeof text === 'string' && linkCodePattern.exec(text)) || [];
   if (!fingerprint || !ufrag || !password) return null;
   const addresses = parseAddresses(endpoints, / (\S+) (\d+)/g);
   return addresses.every(({ port }) => port <= 0xffff) ? { fingerprint, ufrag, password, addresses } : null;
@@ -38,7 +38,7 @@ export function parseCode(text: unknown): LinkCode | null {
  * the other phone which of its link codes was scanned.
  */
 export const formatDisplayCode = (own: LinkCode, scanned: LinkCode | null): string =>
-  scanned ? `${formatCode(own)}=${getTag(scanned)}` : formatCode(own);
+  scanned ? `${formatCode(own)}=${getFingerprintTag(scanned)}` : formatCode(own);
 
 /**
  * Decides what to do with a link code scanned from another phone's screen.
@@ -46,14 +46,14 @@ export const formatDisplayCode = (own: LinkCode, scanned: LinkCode | null): stri
  * @returns Null to ignore the code. Otherwise, `renew` says whether this phone must create a new connection,
  * and `connect` says whether to connect to `code` now.
  */
-export function pairingStep(
+export function decidePairingAction(
   text: string,
   own: { readonly code: LinkCode; readonly other: LinkCode | null } | null,
 ) {
-  const [shown, tag] = text.split('=');
-  const code = parseCode(shown);
+  const [codeText, tag] = text.split('=');
+  const code = parseCode(codeText);
   if (!code || code.fingerprint === own?.code.fingerprint) return null;
-  const isUsable = tag === undefined || (own !== null && tag === getTag(own.code));
+  const isUsable = tag === undefined || (own !== null && tag === getFingerprintTag(own.code));
   if (isUsable && code.fingerprint === own?.other?.fingerprint) return null;
   const renew = !own || own.other !== null;
   // Do not connect if the tag shows that the other phone scanned an outdated code of this phone. The other
@@ -61,20 +61,20 @@ export function pairingStep(
   return { code, renew, connect: tag === undefined || (isUsable && !renew) };
 }
 
-const getTag = ({ fingerprint }: LinkCode): string => fingerprint.slice(0, 4);
+const getFingerprintTag = ({ fingerprint }: LinkCode): string => fingerprint.slice(0, 4);
 
 /** Extracts this phone's link code from its WebRTC session description (SDP). */
-export function parseDescription(sdp: string): LinkCode {
-  const field = (name: string) => new RegExp(`^a=${name}(\\S+)`, 'im').exec(sdp)![1]!;
-  const bytes = field('fingerprint:sha-256 ').split(':');
+export function extractLinkCode(sdp: string): LinkCode {
+  const readAttribute = (name: string) => new RegExp(`^a=${name}(\\S+)`, 'im').exec(sdp)![1]!;
+  const bytes = readAttribute('fingerprint:sha-256 ').split(':');
   const endpoints = parseAddresses(sdp.toLowerCase(), /^a=candidate:\S+ 1 udp \d+ (\S+) (\d+) typ host/gm);
   // Prefer addresses typical of Wi-Fi over those of the mobile network.
   const rank = ({ host }: (typeof endpoints)[number]) =>
     [/^(192\.168|172\.(1[6-9]|2\d|3[01]))\./, /^10\./, /\./, /:/].findIndex((kind) => kind.test(host));
   return {
     fingerprint: btoa(String.fromCharCode(...bytes.map((byte) => parseInt(byte, 16)))).replace('=', ''),
-    ufrag: field('ice-ufrag:'),
-    password: field('ice-pwd:'),
+    ufrag: readAttribute('ice-ufrag:'),
+    password: readAttribute('ice-pwd:'),
     addresses: endpoints.sort((a, b) => rank(a) - rank(b)).slice(0, maxAddresses),
   };
 }
@@ -121,13 +121,16 @@ export const buildCandidates = ({ addresses }: LinkCode, round: number): RTCIceC
  * name (`….local`) hides the address, so it is assumed to match.
  */
 export function mayShareNetwork(one: LinkCode, other: LinkCode): boolean {
-  const network = (host: string) => host.split(/[.:]/, 2).join();
+  const getNetworkPrefix = (host: string) => host.split(/[.:]/, 2).join();
   return one.addresses.some((a) =>
     other.addresses.some(
-      (b) => a.host.endsWith('.local') || b.host.endsWith('.local') || network(a.host) === network(b.host),
+      (b) =>
+        a.host.endsWith('.local') ||
+        b.host.endsWith('.local') ||
+        getNetworkPrefix(a.host) === getNetworkPrefix(b.host),
     ),
   );
 }
 
-const parseAddresses = (text: string, place: RegExp) =>
-  [...text.matchAll(place)].map(([, host = '', port]) => ({ host, port: Number(port) }));
+const parseAddresses = (text: string, addressPattern: RegExp) =>
+  [...text.matchAll(addressPattern)].map(([, host = '', port]) => ({ host, port: Number(port) }));

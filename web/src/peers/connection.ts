@@ -1,4 +1,4 @@
-import { buildSdpAnswer, buildCandidates, parseDescription, type LinkCode } from './code';
+import { buildSdpAnswer, buildCandidates, extractLinkCode, type LinkCode } from './code';
 
 const gatherTimeoutMs = 3_000;
 /**
@@ -20,7 +20,7 @@ export class Connection {
     readonly channel: RTCDataChannel,
     private readonly offer: RTCSessionDescriptionInit,
   ) {
-    this.code = parseDescription(offer.sdp!);
+    this.code = extractLinkCode(offer.sdp!);
   }
 
   /** Creates a connection without opening ports. Call `listen` to add the addresses to its `code`. */
@@ -30,7 +30,7 @@ export class Connection {
     return new Connection(peer, channel, await peer.createOffer());
   }
 
-  static async listening(): Promise<Connection> {
+  static async createListening(): Promise<Connection> {
     const connection = await Connection.prepare();
     await connection.listen();
     return connection;
@@ -54,7 +54,7 @@ export class Connection {
       self.setTimeout(resolve, gatherTimeoutMs);
       check();
     });
-    this.code = parseDescription(this.peer.localDescription!.sdp);
+    this.code = extractLinkCode(this.peer.localDescription!.sdp);
   }
 
   /**

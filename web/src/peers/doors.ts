@@ -1,4 +1,4 @@
-import type { ReaderContact } from '../shared/server';
+import type { ReaderLastSeen } from '../shared/server';
 import { keptSeconds } from '../shared/tally';
 
 /** Another reader of the campaign, and how current this phone's copy of its scans is. */
@@ -30,7 +30,7 @@ export interface PeerPhone {
  * A door counts as reachable if this phone's copy of its scans is at most this old. The value leaves room for
  * the 20-second heartbeat between phones and the 30-second refresh from the API.
  */
-const freshSeconds = 70;
+const reachableWithinSeconds = 70;
 /** A door that has not been heard from for this long is hidden. It was probably used on an earlier day. */
 const hideAfterSeconds = keptSeconds / 2;
 
@@ -40,29 +40,34 @@ const hideAfterSeconds = keptSeconds / 2;
  */
 export function listDoors(
   phones: readonly PeerPhone[],
-  contacts: readonly ReaderContact[],
+  contacts: readonly ReaderLastSeen[],
   { now, lastSync, isOnline }: { now: number; lastSync: number; isOnline: boolean },
 ): Door[] {
   const hasLink = phones.some(({ link }) => link === 'up');
   const doors = new Map<string, Door>();
-  const consider = (door: Door) => {
+  const addOrMerge = (door: Door) => {
     const known = doors.get(door.reader);
-    const best = known && rank(known) <= rank(door) ? known : door;
+    const best = known && getConnectionRank(known) <= getConnectionRank(door) ? known : door;
     doors.set(door.reader, { ...best, knownAt: Math.max(door.knownAt, known?.knownAt ?? 0) });
   };
   for (const { reader, name, knownAt, link } of phones) {
     // The phone's scans arrive through other phones if its data is recent without a direct link. This test
     // does not work for a link that has just gone down, because the data from that link is still recent.
-    const isRelayed = hasLink && knownAt > now - (link === 'down' ? 0 : freshSeconds);
-    consider({ reader, name, way: getPeerWay(link, isRelayed), knownAt });
+    const isRelayed = hasLink && knownAt > now - (link === 'down' ? 0 : reachableWithinSeconds);
+    addOrMerge({ reader, name, way: getPeerWay(link, isRelayed), knownAt });
   }
   for (const { reader, name, contact } of contacts) {
     const knownAt = Math.min(contact, lastSync);
-    consider({ reader, name, way: isOnline && knownAt > now - freshSeconds ? 'server' : 'silent', knownAt });
+    addOrMerge({
+      reader,
+      name,
+      way: isOnline && knownAt > now - reachableWithinSeconds ? 'server' : 'silent',
+      knownAt,
+    });
   }
   return [...doors.values()]
     .filter(({ way, knownAt }) => way === 'linked' || knownAt > now - hideAfterSeconds)
-    .sort((a, b) => rank(b) - rank(a) || a.name.localeCompare(b.name));
+    .sort((a, b) => getConnectionRank(b) - getConnectionRank(a) || a.name.localeCompare(b.name));
 }
 
 function getPeerWay(link: PeerPhone['link'], isRelayed: boolean): Door['way'] {
@@ -71,4 +76,5 @@ function getPeerWay(link: PeerPhone['link'], isRelayed: boolean): Door['way'] {
   return link === 'down' ? 'broken' : 'silent';
 }
 
-const rank = ({ way }: Door): number => ['linked', 'server', 'relayed', 'broken', 'silent'].indexOf(way);
+const getConnectionRank = ({ way }: Door): number =>
+  ['linked', 'server', 'relayed', 'broken', 'silent'].indexOf(way);

@@ -8,7 +8,7 @@ import {
   type StoredReader,
   type TallyRecord,
 } from '../shared/database';
-import type { Json, PeersResponse } from '../shared/server';
+import type { JsonObject, PeersResponse } from '../shared/server';
 import { insideChange, isDisplacedBy, isRefusalOf, keptSeconds } from '../shared/tally';
 import { createKey, importKey, sign, verify } from './signed';
 
@@ -30,7 +30,7 @@ export interface Pass {
 }
 
 /** The local copy of one phone's signed scans, which are numbered from 1. */
-export interface Log {
+export interface PhoneLog {
   pass: Pass;
   signedPass: Signed;
   readonly key: CryptoKey;
@@ -70,7 +70,7 @@ interface Identity {
   readonly revocations?: Signed;
 }
 
-export interface Context {
+export interface ReaderContext {
   readonly reader: StoredReader;
   /** The estimated API time, in Unix seconds. */
   readonly now: number;
@@ -92,16 +92,16 @@ const decisionWaitSeconds = 0.2;
  * A peer may skip some of a phone's scans only if they are at least this old, because old scans get deleted.
  * The value is the retention period minus one hour for clock skew.
  */
-const gapSeconds = keptSeconds - 3600;
+const minGapAgeSeconds = keptSeconds - 3600;
 /**
  * If a peer says that the API already has a scan, this phone waits this long to see the scan in the scan log.
  * If the scan does not appear, this phone relays it.
  */
-const confirmSeconds = 120;
+const relayAfterSeconds = 120;
 /** How far in the future a head's time may be. The margin allows for clock differences between phones. */
-const skewSeconds = 300;
+const maxClockSkewSeconds = 300;
 /** How long a scan is kept if it may not have reached the API. */
-const undeliveredSeconds = 30 * 86_400;
+const undeliveredRetentionSeconds = 30 * 86_400;
 /**
  * The API issues a new pass at every poll, but this phone keeps its current pass while more than 98% of its
  * lifetime remains. That saves traffic, because each new pass must be sent to every phone.
@@ -110,13 +110,13 @@ const renewalThreshold = 0.98;
 
 /** Stores the campaign's phones and their scans. Accepts only data with a valid signature. */
 export class Ledger {
-  readonly logs = new Map<string, Log>();
+  readonly logs = new Map<string, PhoneLog>();
   revocations: { signed: Signed; readers: ReadonlySet<string>; issued: number } | null = null;
   private passKey: CryptoKey | null = null;
   private queue: Promise<unknown> = Promise.resolve();
 
   private constructor(
-    private readonly context: Context,
+    private readonly context: ReaderContext,
     private readonly database: () => Promise<ActorsDb>,
     private identity: Identity,
   ) {}
@@ -125,7 +125,7 @@ export class Ledger {
    * Loads the ledger from the database. If no key pair is stored, creates one. Other phones then see this
    * device as a new phone.
    */
-  static async open(context: Context, database = openDatabase): Promise<Ledger> {
+  static async open(context: ReaderContext, database = openDatabase): Promise<Ledger> {
     const db = await database();
     const stored = (await db.get('meta', `identity-${context.reader.uuid}`)) as Identity | undefined;
     const ledger = new Ledger(context, database, stored ?? (await createKey()));
@@ -156,27 +156,30 @@ export class Ledger {
   }
 
   /** This phone's log, or null until the API has issued a pass. */
-  get own(): Log | null {
+  get own(): PhoneLog | null {
     return this.logs.get(this.identity.phone ?? '') ?? null;
   }
 
   isRevoked = (reader: string): boolean => this.revocations?.readers.has(reader) ?? false;
 
-  mayLink = (log: Log | null): boolean =>
+  mayLink = (log: PhoneLog | null): boolean =>
     log !== null && log.pass.expires > this.context.now && !this.isRevoked(log.pass.reader);
 
-  sign = (kind: string, members: object): Promise<Signed> => sign(this.identity.privateKey, kind, members);
+  sign = (kind: string, fields: object): Promise<Signed> => sign(this.identity.privateKey, kind, fields);
 
   async acceptPollResponse({ pass, passKey, revocations }: PeersResponse): Promise<void> {
-    const fresh = JSON.parse(pass.text) as Pass;
-    if (this.identity.phone !== fresh.phone || this.identity.passKey !== passKey) {
-      await this.saveIdentity({ phone: fresh.phone, passKey });
+    const newPass = JSON.parse(pass.text) as Pass;
+    if (this.identity.phone !== newPass.phone || this.identity.passKey !== passKey) {
+      await this.saveIdentity({ phone: newPass.phone, passKey });
       this.passKey = await importKey(passKey);
     }
-    const held = this.own?.pass;
-    const share = held ? (held.expires - fresh.issued) / (fresh.expires - fresh.issued) : 0;
-    const hasChanged = held?.name !== fresh.name || held.direction !== fresh.direction;
-    if (share < renewalThreshold || share > 1 || hasChanged) await this.acceptPass(pass);
+    const currentPass = this.own?.pass;
+    const remainingFraction = currentPass
+      ? (currentPass.expires - newPass.issued) / (newPass.expires - newPass.issued)
+      : 0;
+    const hasChanged = currentPass?.name !== newPass.name || currentPass.direction !== newPass.direction;
+    if (remainingFraction < renewalThreshold || remainingFraction > 1 || hasChanged)
+      await this.acceptPass(pass);
     await this.acceptRevocations(revocations);
   }
 
@@ -186,41 +189,41 @@ export class Ledger {
    * @returns Null if the pass is not for this campaign, expired over 24 hours ago, or exceeds the limit on
    * phones.
    */
-  acceptPass(value: unknown): Promise<Log | null> {
+  acceptPass(value: unknown): Promise<PhoneLog | null> {
     return this.enqueue(async () => {
-      const read = this.passKey && (await verify(this.passKey, 'pass', value));
-      if (!read) return null;
-      const pass = read.payload as Json & Pass;
+      const verified = this.passKey && (await verify(this.passKey, 'pass', value));
+      if (!verified) return null;
+      const pass = verified.payload as JsonObject & Pass;
       const known = this.logs.get(pass.phone);
       if (known && known.pass.issued >= pass.issued) return known;
       if (pass.expires < this.context.now - keptSeconds || (!known && !this.hasRoomFor(pass))) return null;
-      const passes = { pass, signedPass: read.signed };
+      const passes = { pass, signedPass: verified.signed };
       const log = known
         ? Object.assign(known, passes)
         : { ...passes, key: await importKey(pass.key), count: 0, last: 0, knownAt: 0, head: null };
       if (!known && this.isRevoked(pass.reader) && pass.phone !== this.identity.phone) return log;
       this.logs.set(pass.phone, log);
-      await this.save(log);
+      await this.savePhone(log);
       return log;
     });
   }
 
   async acceptRevocations(value: unknown): Promise<void> {
-    const read = this.passKey && (await verify(this.passKey, 'revocations', value));
-    if (!read) return;
-    const { readers, issued } = read.payload as { readers: string[]; issued: number };
+    const verified = this.passKey && (await verify(this.passKey, 'revocations', value));
+    if (!verified) return;
+    const { readers, issued } = verified.payload as { readers: string[]; issued: number };
     const known = this.revocations;
     if (known && known.issued >= issued) return;
-    this.revocations = { signed: read.signed, readers: new Set(readers), issued };
+    this.revocations = { signed: verified.signed, readers: new Set(readers), issued };
     if (readers.join() !== [...(known?.readers ?? [])].join())
-      await this.saveIdentity({ revocations: read.signed });
+      await this.saveIdentity({ revocations: verified.signed });
   }
 
   /**
    * Gives each of this phone's new scans a sequence number and a signature. Returns whether there were any.
    * The result is stored before it is sent to peers, so that a crash cannot cause a number to be used twice.
    */
-  seal(): Promise<boolean> {
+  signNewScans(): Promise<boolean> {
     return this.enqueue(async () => {
       const { own } = this;
       const db = await this.database();
@@ -247,14 +250,14 @@ export class Ledger {
       );
       const tx = db.transaction(['pointage', 'peerScans', 'phones'], 'readwrite', { durability: 'strict' });
       const tally = tx.objectStore('pointage');
-      const unmark = async ({ event_uuid }: TallyRecord) => {
+      const clearUnshared = async ({ event_uuid }: TallyRecord) => {
         const record = await tally.get(event_uuid);
         if (record) await tally.put({ ...record, unshared: undefined });
       };
       const next = { ...own, count: own.count + rows.length, last: shared.at(-1)?.time ?? own.last };
       await Promise.all([
         ...rows.map((row) => tx.objectStore('peerScans').add(row)),
-        ...ready.map(unmark),
+        ...ready.map(clearUnshared),
         this.putPhone(tx.objectStore('phones'), next),
         tx.done,
       ]);
@@ -274,16 +277,16 @@ export class Ledger {
     own.head = { ...head, signed: await this.sign('head', { phone: own.pass.phone, ...head }) };
   }
 
-  acceptHead(log: Log, value: unknown): Promise<void> {
+  acceptHead(log: PhoneLog, value: unknown): Promise<void> {
     return this.enqueue(async () => {
-      const read = this.acceptsFrom(log) && (await verify(log.key, 'head', value));
-      if (!read) return;
-      const { phone, count, time } = read.payload;
+      const verified = this.canAcceptFrom(log) && (await verify(log.key, 'head', value));
+      if (!verified) return;
+      const { phone, count, time } = verified.payload;
       if (phone !== log.pass.phone || typeof count !== 'number' || typeof time !== 'number') return;
-      if (time <= (log.head?.time ?? 0) || time > this.context.now + skewSeconds) return;
-      log.head = { signed: read.signed, count, time };
+      if (time <= (log.head?.time ?? 0) || time > this.context.now + maxClockSkewSeconds) return;
+      log.head = { signed: verified.signed, count, time };
       log.knownAt = this.knownAt(log);
-      await this.save(log);
+      await this.savePhone(log);
     });
   }
 
@@ -291,31 +294,31 @@ export class Ledger {
    * Verifies scans from a peer and appends the new ones to a phone's log, stopping at the first invalid scan.
    * Returns the number appended.
    */
-  acceptScans(log: Log, first: number, values: readonly unknown[]): Promise<number> {
+  acceptScans(log: PhoneLog, first: number, values: readonly unknown[]): Promise<number> {
     return this.enqueue(async () => {
-      if (!this.acceptsFrom(log)) return 0;
-      const unknown = values.slice(Math.max(0, log.count - first + 1));
+      if (!this.canAcceptFrom(log)) return 0;
+      const newValues = values.slice(Math.max(0, log.count - first + 1));
       const next = { ...log };
       const scans: { scan: SharedScan; signed: Signed }[] = [];
-      for (const read of await Promise.all(unknown.map((value) => verify(log.key, 'scan', value)))) {
-        const scan = read && read.signed.text.length <= maxScanLength && parseScan(read.payload);
+      for (const verified of await Promise.all(newValues.map((value) => verify(log.key, 'scan', value)))) {
+        const scan = verified && verified.signed.text.length <= maxScanLength && parseScan(verified.payload);
         if (!scan || scan.phone !== log.pass.phone) break;
         if (scan.number <= next.count) continue;
         // Stop if scan numbers were skipped, unless the skipped scans are old enough to have been deleted.
         // Otherwise, a phone that forwards scans could hide some of them.
-        if (scan.number > next.count + 1 && scan.after > this.context.now - gapSeconds) break;
-        scans.push({ scan, signed: read.signed });
+        if (scan.number > next.count + 1 && scan.after > this.context.now - minGapAgeSeconds) break;
+        scans.push({ scan, signed: verified.signed });
         Object.assign(next, { count: scan.number, last: Math.min(scan.timestamp, this.context.now) });
       }
       if (scans.length === 0) return 0;
       next.knownAt = this.knownAt(next);
-      await this.store(next, scans);
+      await this.storeScans(next, scans);
       Object.assign(log, next);
       return scans.length;
     });
   }
 
-  async read(log: Log, after: number, limit: number): Promise<PeerScan[]> {
+  async read(log: PhoneLog, after: number, limit: number): Promise<PeerScan[]> {
     const { phone } = log.pass;
     return (await this.database()).getAll(
       'peerScans',
@@ -334,8 +337,10 @@ export class Ledger {
       const tx = (await this.database()).transaction(['peerScans', 'phones'], 'readwrite');
       const scans = tx.objectStore('peerScans');
       const old = await scans.index('time').getAll(IDBKeyRange.upperBound(now - keptSeconds));
-      const spent = old.filter(({ due, time }) => due === undefined || time < now - undeliveredSeconds);
-      await Promise.all(spent.map(({ phone, number }) => scans.delete([phone, number])));
+      const deletable = old.filter(
+        ({ due, time }) => due === undefined || time < now - undeliveredRetentionSeconds,
+      );
+      await Promise.all(deletable.map(({ phone, number }) => scans.delete([phone, number])));
       for (const [phone, log] of this.logs) {
         if (log === this.own || log.pass.expires >= now - keptSeconds) continue;
         if ((await scans.count(IDBKeyRange.bound([phone, 0], [phone, Infinity]))) > 0) continue;
@@ -351,47 +356,58 @@ export class Ledger {
   }
 
   private hasRoomFor({ phone, reader }: Pass): boolean {
-    const ofReader = [...this.logs.values()].filter(({ pass }) => pass.reader === reader).length;
-    return phone === this.identity.phone || (this.logs.size < maxPhones && ofReader < maxPhonesPerReader);
+    const readerPhoneCount = [...this.logs.values()].filter(({ pass }) => pass.reader === reader).length;
+    return (
+      phone === this.identity.phone || (this.logs.size < maxPhones && readerPhoneCount < maxPhonesPerReader)
+    );
   }
 
-  private acceptsFrom = (log: Log): boolean => log !== this.own && !this.isRevoked(log.pass.reader);
+  private canAcceptFrom = (log: PhoneLog): boolean => log !== this.own && !this.isRevoked(log.pass.reader);
 
-  private knownAt({ knownAt, last, count, head }: Log): number {
+  private knownAt({ knownAt, last, count, head }: PhoneLog): number {
     const headTime = head && head.count <= count ? head.time : 0;
     return Math.min(this.context.now, Math.max(knownAt, last, headTime));
   }
 
   /** Stores each scan twice: as a `TallyRecord` for duplicate checks, and in its signed form for forwarding. */
-  private async store(log: Log, scans: readonly { scan: SharedScan; signed: Signed }[]): Promise<void> {
+  private async storeScans(
+    log: PhoneLog,
+    scans: readonly { scan: SharedScan; signed: Signed }[],
+  ): Promise<void> {
     const { reader, now } = this.context;
     const tx = (await this.database()).transaction(['pointage', 'peerScans', 'phones'], 'readwrite');
     const tally = tx.objectStore('pointage');
     const certificates = [...new Set(scans.map(({ scan }) => scan.certificate))];
-    const [taken, lists] = await Promise.all([
+    const [existingRecords, lists] = await Promise.all([
       Promise.all(scans.map(({ scan }) => tally.get(scan.event))),
       Promise.all(certificates.map((certificate) => tally.index('certificate_uuid').getAll(certificate))),
     ]);
-    const events = new Map(taken.flatMap((record) => (record ? [[record.event_uuid, record] as const] : [])));
+    const events = new Map(
+      existingRecords.flatMap((record) => (record ? [[record.event_uuid, record] as const] : [])),
+    );
     const byCertificate = new Map(certificates.map((certificate, index) => [certificate, lists[index]!]));
     const writes: Promise<unknown>[] = [this.putPhone(tx.objectStore('phones'), log), tx.done];
     for (const { scan, signed } of scans) {
       writes.push(tx.objectStore('peerScans').put(this.toRow(scan, signed)));
       // Ignore the scan locally if its direction is not allowed, such as an exit from an entry-only reader.
       // It is still relayed to the API, which knows whether the reader's direction was different at the time.
-      if (!allows(log.pass, scan.type)) continue;
+      if (!allowsScanType(log.pass, scan.type)) continue;
       const known = byCertificate.get(scan.certificate)!;
-      const isItsOwn = ({ event_uuid, reader: by }: TallyRecord) =>
+      const isUndoTargetOfSameReader = ({ event_uuid, reader: by }: TallyRecord) =>
         event_uuid === scan.related && (isOwn(reader, by) ? reader.id : by) === log.pass.reader;
       // As in the API, a reader can undo only its own scans.
-      if (scan.type === 'undo' && !known.some(isItsOwn)) continue;
-      const same = events.get(scan.event);
+      if (scan.type === 'undo' && !known.some(isUndoTargetOfSameReader)) continue;
+      const sameIdRecord = events.get(scan.event);
       const subject = { certificate_uuid: scan.certificate, reader: log.pass.reader };
-      if (same && isRefusalOf(reader, subject, same)) continue;
-      if (same && !isDisplacedBy({ type: scan.type, certificate_uuid: scan.certificate }, same)) continue;
+      if (sameIdRecord && isRefusalOf(reader, subject, sameIdRecord)) continue;
+      if (
+        sameIdRecord &&
+        !isDisplacedBy({ type: scan.type, certificate_uuid: scan.certificate }, sameIdRecord)
+      )
+        continue;
       const time = Math.min(Math.max(scan.timestamp, log.pass.notBefore ?? 0), now);
       const record: TallyRecord = {
-        event_uuid: same ? crypto.randomUUID() : scan.event,
+        event_uuid: sameIdRecord ? crypto.randomUUID() : scan.event,
         certificate_uuid: scan.certificate,
         sent: 1,
         timestamp: time,
@@ -404,8 +420,10 @@ export class Ledger {
         own: false,
         related: scan.related,
       };
-      const marks = same ? {} : { peerChange: insideChange(record, known), awaited: scan.offline };
-      writes.push(tally.add({ ...record, ...marks }));
+      const pendingFields = sameIdRecord
+        ? {}
+        : { peerChange: insideChange(record, known), awaited: scan.offline };
+      writes.push(tally.add({ ...record, ...pendingFields }));
       events.set(record.event_uuid, record);
       known.push(record);
     }
@@ -416,12 +434,12 @@ export class Ledger {
     const time = Math.min(timestamp, this.context.now);
     // Set when to relay the scan to the API: now if it was made offline, and in two minutes if a peer made it
     // online. The second case guards against a peer that falsely claims that the API has the scan.
-    const dueIfOnline = phone === this.identity.phone ? undefined : time + confirmSeconds;
+    const dueIfOnline = phone === this.identity.phone ? undefined : time + relayAfterSeconds;
     const due = offline ? time : dueIfOnline;
     return { phone, number, campaign: this.campaign, event, time, signed, due };
   }
 
-  private async save(log: Log): Promise<void> {
+  private async savePhone(log: PhoneLog): Promise<void> {
     const tx = (await this.database()).transaction('phones', 'readwrite');
     await Promise.all([this.putPhone(tx.store, log), tx.done]);
   }
@@ -432,7 +450,7 @@ export class Ledger {
    */
   private async putPhone(
     phones: { get(phone: string): Promise<StoredPhone | undefined>; put(row: StoredPhone): Promise<unknown> },
-    { pass: { phone }, signedPass: pass, count, last, knownAt }: Log,
+    { pass: { phone }, signedPass: pass, count, last, knownAt }: PhoneLog,
   ): Promise<void> {
     const stored = await phones.get(phone);
     const progress = stored && stored.count > count ? stored : { count, last, knownAt };
@@ -452,7 +470,7 @@ export class Ledger {
   }
 }
 
-function allows({ direction }: Pass, type: string): boolean {
+function allowsScanType({ direction }: Pass, type: string): boolean {
   if (type === 'exit') return direction !== 'entry';
   return type !== 'seen' || direction !== 'exit';
 }
@@ -460,7 +478,7 @@ function allows({ direction }: Pass, type: string): boolean {
 const isUuid = (value: unknown): boolean =>
   typeof value === 'string' && /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/.test(value);
 
-function parseScan(payload: Json): SharedScan | null {
+function parseScan(payload: JsonObject): SharedScan | null {
   const { number, after, event, certificate, timestamp, type, related, offline } = payload;
   const isValid =
     Number.isSafeInteger(number) &&
@@ -470,5 +488,5 @@ function parseScan(payload: Json): SharedScan | null {
     (type === 'undo' || type === 'resolve'
       ? isUuid(related)
       : (type === 'seen' || type === 'exit') && related === undefined);
-  return isValid ? (payload as Json & SharedScan) : null;
+  return isValid ? (payload as JsonObject & SharedScan) : null;
 }

@@ -1,8 +1,8 @@
-import type { Json } from '../shared/server';
+import type { JsonObject } from '../shared/server';
 import { formatCode, mayShareNetwork, parseCode, type LinkCode } from './code';
 import { Connection } from './connection';
-import { Gossip, type Refusal } from './gossip';
-import type { Ledger, Log } from './ledger';
+import { Gossip, type LinkRejection } from './gossip';
+import type { Ledger, PhoneLog } from './ledger';
 
 /**
  * A link counts as down after this long without a message (two missed heartbeats). A page that the phone has
@@ -11,8 +11,8 @@ import type { Ledger, Log } from './ledger';
 const idleTimeoutMs = 50_000;
 /** The delay before an ended link is closed, so that its last message can still be sent. */
 const closeDelayMs = 1_000;
-const probeMs = 5_000;
-const successorGraceMs = 10_000;
+const networkProbeIntervalMs = 5_000;
+const replacementGraceMs = 10_000;
 
 export interface LinkOwner {
   readonly ledger: Ledger;
@@ -21,7 +21,7 @@ export interface LinkOwner {
 }
 
 /** The two spare connections that a phone prepares, so that it can reconnect to a peer without the API. */
-interface Pair<T> {
+interface SparePair<T> {
   /**
    * The spare connection that opens its ports in advance. The peer learns its addresses while the link still
    * works.
@@ -40,7 +40,7 @@ interface Pair<T> {
  */
 export class Link {
   gossip: Gossip | null = null;
-  refusal: Refusal | null = null;
+  refusal: LinkRejection | null = null;
   isEnded = false;
   /** The `performance.now()` time at which the link went down, or null while it is up. */
   downSince: number | null = null;
@@ -48,9 +48,9 @@ export class Link {
    * The links that try to replace this one over its spare connections, or null if no reconnection has
    * started.
    */
-  successors: Link[] | null = null;
-  private spares: Pair<Connection> | null = null;
-  private otherSpares: Pair<LinkCode> | null = null;
+  replacementLinks: Link[] | null = null;
+  private spares: SparePair<Connection> | null = null;
+  private peerSpares: SparePair<LinkCode> | null = null;
   private generation = 0;
   private isRenewing = false;
 
@@ -64,13 +64,13 @@ export class Link {
     public deadline: number,
   ) {
     // Firefox may deliver a message before the open event.
-    connection.channel.onopen = () => this.begin();
-    connection.channel.onmessage = ({ data }) => this.begin().receive(data);
+    connection.channel.onopen = () => this.ensureGossip();
+    connection.channel.onmessage = ({ data }) => this.ensureGossip().receive(data);
   }
 
   /** The local copy of the other phone's scans, or null until both phones have accepted each other. */
-  get peer(): Log | null {
-    return this.gossip?.isJoined ? this.gossip.peer : null;
+  get peer(): PhoneLog | null {
+    return this.gossip?.isHandshakeComplete ? this.gossip.peer : null;
   }
 
   get isUp(): boolean {
@@ -91,8 +91,8 @@ export class Link {
     if (this.isRenewing) return;
     this.isRenewing = true;
     try {
-      const spares = { home: await Connection.listening(), away: await Connection.prepare() };
-      if (this.isEnded) return closeBoth(spares);
+      const spares = { home: await Connection.createListening(), away: await Connection.prepare() };
+      if (this.isEnded) return closeSpares(spares);
       this.spares = spares;
       const [home, away] = [spares.home, spares.away].map(({ code }) => formatCode(code));
       this.gossip!.send({ kind: 'spares', generation: this.generation, home, away });
@@ -103,23 +103,25 @@ export class Link {
 
   /** Reconnects over the spare connections, passing each new link to `adopt`. */
   async reconnect(adopt: (link: Link) => void): Promise<void> {
-    const { spares, otherSpares } = this;
-    const successors: Link[] = [];
-    this.successors = successors;
-    if (!spares || !otherSpares) return;
+    const { spares, peerSpares } = this;
+    const replacementLinks: Link[] = [];
+    this.replacementLinks = replacementLinks;
+    if (!spares || !peerSpares) return;
     this.spares = null;
-    successors.push(...[spares.home, spares.away].map((spare) => new Link(this.owner, spare, Infinity)));
-    successors.forEach(adopt);
+    replacementLinks.push(
+      ...[spares.home, spares.away].map((spare) => new Link(this.owner, spare, Infinity)),
+    );
+    replacementLinks.forEach(adopt);
     // The addresses of the peer's `away` connection are not known yet, and Firefox times out without any
     // address. Pass the addresses of the peer's `home` connection as placeholders.
-    await spares.home.connectTo({ ...otherSpares.away, addresses: otherSpares.home.addresses });
-    while (!(await isInNetworkOf(otherSpares.home))) {
-      await new Promise((resolve) => self.setTimeout(resolve, probeMs));
+    await spares.home.connectTo({ ...peerSpares.away, addresses: peerSpares.home.addresses });
+    while (!(await isOnSameNetwork(peerSpares.home))) {
+      await new Promise((resolve) => self.setTimeout(resolve, networkProbeIntervalMs));
       if (spares.away.isClosed) return;
     }
     if (spares.away.isClosed) return;
     await spares.away.listen();
-    await spares.away.connectTo(otherSpares.home);
+    await spares.away.connectTo(peerSpares.home);
   }
 
   close(): void {
@@ -128,7 +130,7 @@ export class Link {
     this.connection.close();
   }
 
-  private begin(): Gossip {
+  private ensureGossip(): Gossip {
     const { connection, owner } = this;
     return (this.gossip ??= new Gossip(owner.ledger, {
       fingerprints: { own: connection.code.fingerprint, other: connection.other!.fingerprint },
@@ -146,22 +148,22 @@ export class Link {
     }));
   }
 
-  private handleSpares(message: Json): void {
+  private handleSpares(message: JsonObject): void {
     const generation = Number(message.generation);
     const [home, away] = [parseCode(message.home), parseCode(message.away)];
     if (generation > this.generation) this.renewSpares(generation).catch(console.warn);
-    if (generation === this.generation && home && away) this.otherSpares = { home, away };
+    if (generation === this.generation && home && away) this.peerSpares = { home, away };
   }
 
   private dropSpares(): void {
-    if (this.spares) closeBoth(this.spares);
+    if (this.spares) closeSpares(this.spares);
     // Give the replacement links 10 more seconds before they are dropped. The peer may already be using one.
-    for (const link of this.successors ?? []) link.deadline = performance.now() + successorGraceMs;
-    this.spares = this.otherSpares = this.successors = null;
+    for (const link of this.replacementLinks ?? []) link.deadline = performance.now() + replacementGraceMs;
+    this.spares = this.peerSpares = this.replacementLinks = null;
   }
 }
 
-function closeBoth({ home, away }: Pair<Connection>): void {
+function closeSpares({ home, away }: SparePair<Connection>): void {
   home.close();
   away.close();
 }
@@ -170,8 +172,8 @@ function closeBoth({ home, away }: Pair<Connection>): void {
  * Returns whether this phone appears to be on the same network as the peer. It uses a throwaway connection to
  * find this phone's IP addresses, because a spare connection can look them up only once.
  */
-async function isInNetworkOf(other: LinkCode): Promise<boolean> {
-  const probe = await Connection.listening();
+async function isOnSameNetwork(other: LinkCode): Promise<boolean> {
+  const probe = await Connection.createListening();
   probe.close();
   return mayShareNetwork(probe.code, other);
 }

@@ -2,17 +2,17 @@ import { Connection } from './connection';
 import type { Ledger } from './ledger';
 import { Link, type LinkOwner } from './link';
 
-const superviseMs = 1_000;
+const linkCheckIntervalMs = 1_000;
 const heartbeatMs = 20_000;
 /** How long a link must be down before its spare connections are used. Most interruptions end sooner. */
 const reconnectAfterMs = 3_000;
-const giveUpMs = 3_600_000;
+const dropAfterDownMs = 3_600_000;
 
 /** Manages this phone's links. Keeps at most one working link per peer and forwards data between links. */
 export class Mesh implements LinkOwner {
   private readonly links = new Set<Link>();
   private readonly timers = [
-    self.setInterval(() => this.supervise(), superviseMs),
+    self.setInterval(() => this.checkLinks(), linkCheckIntervalMs),
     self.setInterval(() => void this.heartbeat(), heartbeatMs),
   ];
   private isStopped = false;
@@ -32,15 +32,15 @@ export class Mesh implements LinkOwner {
    * Creates a link and starts listening. The caller connects it once the other phone's link code is known.
    */
   async open(timeoutMs: number): Promise<Link> {
-    const link = new Link(this, await Connection.listening(), performance.now() + timeoutMs);
-    this.adopt(link);
+    const link = new Link(this, await Connection.createListening(), performance.now() + timeoutMs);
+    this.addLink(link);
     return link;
   }
 
   /** Sends new local scans to the peers. */
   async share(): Promise<void> {
     try {
-      if (!this.isStopped && (await this.ledger.seal()))
+      if (!this.isStopped && (await this.ledger.signNewScans()))
         for (const link of this.links) link.gossip?.shareScans();
     } catch (error) {
       // The scans stay marked as unshared and are retried at the next heartbeat.
@@ -62,8 +62,8 @@ export class Mesh implements LinkOwner {
   onJoined(link: Link): void {
     // Only the phone with the smaller ID drops duplicate links. Otherwise, each phone could close the link that the
     // other kept.
-    const isChooser = this.ledger.own!.pass.phone < link.peer!.pass.phone;
-    if (isChooser) for (const duplicate of this.findDuplicates(link)) this.drop(duplicate);
+    const hasSmallerId = this.ledger.own!.pass.phone < link.peer!.pass.phone;
+    if (hasSmallerId) for (const duplicate of this.findDuplicates(link)) this.drop(duplicate);
     void this.heartbeat();
     this.onChange('doors');
   }
@@ -81,13 +81,13 @@ export class Mesh implements LinkOwner {
     for (const link of this.links) if (link.isConnected) link.gossip!.heartbeat();
   }
 
-  private supervise(): void {
+  private checkLinks(): void {
     const now = performance.now();
     for (const link of this.links) {
       if (link.isEnded) this.drop(link);
       else if (!link.peer) this.checkHandshake(link, now);
-      else if (link.isConnected) this.resume(link);
-      else this.recover(link, now);
+      else if (link.isConnected) this.handleLinkUp(link);
+      else this.handleLinkDown(link, now);
     }
   }
 
@@ -96,26 +96,26 @@ export class Mesh implements LinkOwner {
     if (now > link.deadline || link.connection.isClosed) this.drop(link);
   }
 
-  private resume(link: Link): void {
+  private handleLinkUp(link: Link): void {
     if (link.downSince === null) return;
     link.downSince = null;
-    if (link.successors) link.renewSpares().catch(console.warn);
+    if (link.replacementLinks) link.renewSpares().catch(console.warn);
     void this.heartbeat();
   }
 
-  private recover(link: Link, now: number): void {
+  private handleLinkDown(link: Link, now: number): void {
     link.downSince ??= now;
     const downMs = now - link.downSince;
-    if (downMs > giveUpMs || this.findDuplicates(link).some(({ isConnected }) => isConnected))
+    if (downMs > dropAfterDownMs || this.findDuplicates(link).some(({ isConnected }) => isConnected))
       this.drop(link);
-    else if (downMs >= reconnectAfterMs && !link.successors)
-      link.reconnect((next) => this.adopt(next)).catch(console.warn);
+    else if (downMs >= reconnectAfterMs && !link.replacementLinks)
+      link.reconnect((next) => this.addLink(next)).catch(console.warn);
   }
 
   private findDuplicates = (link: Link): Link[] =>
     this.joined.filter((other) => other !== link && other.peer === link.peer);
 
-  private adopt(link: Link): void {
+  private addLink(link: Link): void {
     if (this.isStopped) link.close();
     else this.links.add(link);
   }

@@ -1,5 +1,5 @@
 import type { Signed } from '../shared/database';
-import { isJson } from '../shared/server';
+import { isJsonObject } from '../shared/server';
 
 const curve = { name: 'ECDSA', namedCurve: 'P-256' };
 const algorithm = { name: 'ECDSA', hash: 'SHA-256' };
@@ -23,20 +23,20 @@ export const importKey = (publicKey: string): Promise<CryptoKey> =>
  * Serialises and signs a JSON payload.
  * @param kind The payload type. It is signed too, so that one type of payload cannot be passed off as another.
  */
-export async function sign(key: CryptoKey, kind: string, members: object): Promise<Signed> {
-  const text = JSON.stringify({ kind, ...members });
+export async function sign(key: CryptoKey, kind: string, fields: object): Promise<Signed> {
+  const text = JSON.stringify({ kind, ...fields });
   return { text, signature: toBase64(await crypto.subtle.sign(algorithm, key, encode(text))) };
 }
 
 /** Verifies the signature and kind of a signed value and returns its payload, or null if it is invalid. */
 export async function verify(key: CryptoKey, kind: string, value: unknown) {
-  if (!isJson(value)) return null;
+  if (!isJsonObject(value)) return null;
   const { text, signature } = value;
   if (typeof text !== 'string' || typeof signature !== 'string' || text.length > maxLength) return null;
   try {
     if (!(await crypto.subtle.verify(algorithm, key, fromBase64(signature), encode(text)))) return null;
     const payload: unknown = JSON.parse(text);
-    return isJson(payload) && payload.kind === kind ? { payload, signed: { text, signature } } : null;
+    return isJsonObject(payload) && payload.kind === kind ? { payload, signed: { text, signature } } : null;
   } catch {
     // The base64 or the JSON is malformed.
     return null;

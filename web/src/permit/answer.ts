@@ -30,7 +30,7 @@ export type Outcome =
 const defaultWaitSeconds = 60;
 
 /** Checks a permit. Returns `invalid` only when the API says so explicitly, never after an error. */
-export async function check({ number, born }: PermitQuery): Promise<Outcome> {
+export async function checkPermit({ number, born }: PermitQuery): Promise<Outcome> {
   const result = await request(`/api/v1/apt_validity_check/${number}/${born}`, {
     // A response that is not JSON comes from a proxy or a Wi-Fi login page. Treat it as empty.
     read: async (response): Promise<unknown> => response.json().catch(() => null),
@@ -71,10 +71,10 @@ export function describeOutcome(
   const permit = kind === 'valid' ? outcome.permit : null;
   const values = {
     number: query.number,
-    born: texts.day(query.born),
-    from: permit?.date_de_debut_apt ? texts.day(permit.date_de_debut_apt) : '',
-    to: permit?.date_de_fin_apt ? texts.day(permit.date_de_fin_apt) : '',
-    time: kind === 'limited' ? texts.hour(nextMinute(at, outcome.waitSeconds)) : '',
+    born: texts.formatCalendarDate(query.born),
+    from: permit?.date_de_debut_apt ? texts.formatCalendarDate(permit.date_de_debut_apt) : '',
+    to: permit?.date_de_fin_apt ? texts.formatCalendarDate(permit.date_de_fin_apt) : '',
+    time: kind === 'limited' ? texts.hour(addAndRoundUpToMinute(at, outcome.waitSeconds)) : '',
   };
   const steps: Readonly<Record<Outcome['kind'], readonly (TextKey | false)[]>> = {
     valid: ['valid-1', Boolean(permit?.siret) && 'valid-2', values.to !== '' && 'valid-3'],
@@ -92,14 +92,14 @@ export function describeOutcome(
 }
 
 function listFacts(permit: Permit, texts: PermitTexts): readonly Fact[] {
-  const own = (key: TextKey, value: string) => ({ name: texts.text(key), value, isFrench: false });
+  const createFact = (key: TextKey, value: string) => ({ name: texts.text(key), value, isFrench: false });
   return [
-    own('holder', `${permit.prenom} ${permit.nom}`),
-    own('birth', texts.day(permit.date_de_naissance)),
-    own('permit', String(permit.ds_id)),
-    own('siret', formatSiret(permit.siret ?? '')),
+    createFact('holder', `${permit.prenom} ${permit.nom}`),
+    createFact('birth', texts.formatCalendarDate(permit.date_de_naissance)),
+    createFact('permit', String(permit.ds_id)),
+    createFact('siret', formatSiret(permit.siret ?? '')),
     ...permit.champs.map(({ value, type_de_champ: field }) => ({
-      name: texts.field(field.libelle),
+      name: texts.translateFieldLabel(field.libelle),
       value: value ?? '',
       isFrench: true,
     })),
@@ -111,5 +111,5 @@ export const formatSiret = (siret: string): string =>
   siret.replace(/^(\d{3})(\d{3})(\d{3})(\d{5})$/, '$1 $2 $3 $4');
 
 /** Returns the time `seconds` after `from`, rounded up to a whole minute because it is displayed without seconds. */
-const nextMinute = (from: Date, seconds: number): Date =>
+const addAndRoundUpToMinute = (from: Date, seconds: number): Date =>
   new Date(Math.ceil((from.getTime() + seconds * 1_000) / 60_000) * 60_000);

@@ -1,7 +1,7 @@
-import { chooseLanguage, preferredLanguage } from '../i18n/preference';
+import { saveLanguage, getPreferredLanguage } from '../i18n/preference';
 import { byId, create, setText } from '../ui/dom';
-import { showPage } from '../ui/page-texts';
-import { describeOutcome, check, type Outcome } from './answer';
+import { setUpLocalisedPage } from '../ui/page-texts';
+import { describeOutcome, checkPermit, type Outcome } from './answer';
 import {
   parseBirthDate,
   buildSharedLink,
@@ -21,28 +21,28 @@ const iconPaths: Readonly<Record<Outcome['kind'], string>> = {
   offline: 'M12 4v10M12 19v.5',
 };
 
-const texts = new PermitTexts(preferredLanguage());
-let shown: { readonly question: PermitQuery; readonly outcome: Outcome; readonly at: Date } | null = null;
+const texts = new PermitTexts(getPreferredLanguage());
+let lastCheck: { readonly query: PermitQuery; readonly outcome: Outcome; readonly at: Date } | null = null;
 let isChecking = false;
 /** The fields that failed validation at the last submission. */
 let invalidFields: readonly ('number' | 'born')[] = [];
 
-const field = (id: 'number' | 'born') => byId<HTMLInputElement>(id);
+const getInput = (id: 'number' | 'born') => byId<HTMLInputElement>(id);
 
 function show(): void {
   setText(byId('progress'), isChecking ? texts.text('checking') : '');
   for (const id of ['number', 'born'] as const) {
     setText(byId(`${id}-problem`), invalidFields.includes(id) ? texts.text(`${id}-problem`) : '');
-    field(id).setAttribute('aria-invalid', String(invalidFields.includes(id)));
+    getInput(id).setAttribute('aria-invalid', String(invalidFields.includes(id)));
   }
-  byId('answer').hidden = shown === null;
-  document.title = `${shown ? texts.text(shown.outcome.kind) : 'Actors'} · ${texts.text('title')}`;
-  if (shown) showAnswer(shown.outcome, shown.question, shown.at);
+  byId('answer').hidden = lastCheck === null;
+  document.title = `${lastCheck ? texts.text(lastCheck.outcome.kind) : 'Actors'} · ${texts.text('title')}`;
+  if (lastCheck) showResult(lastCheck.outcome, lastCheck.query, lastCheck.at);
 }
 
-function showAnswer(outcome: Outcome, question: PermitQuery, at: Date): void {
-  const answer = describeOutcome(outcome, question, at, texts);
-  const isKnown = outcome.kind === 'valid' || outcome.kind === 'invalid';
+function showResult(outcome: Outcome, query: PermitQuery, at: Date): void {
+  const answer = describeOutcome(outcome, query, at, texts);
+  const hasVerdict = outcome.kind === 'valid' || outcome.kind === 'invalid';
   byId('answer').dataset['kind'] = outcome.kind;
   document.getElementById('sign')?.setAttribute('d', iconPaths[outcome.kind]);
   setText(byId('verdict'), answer.verdict);
@@ -55,44 +55,44 @@ function showAnswer(outcome: Outcome, question: PermitQuery, at: Date): void {
     }),
   );
   byId('steps').replaceChildren(...answer.steps.map((step) => create('li', '', step)));
-  setText(byId('moment'), texts.text('moment', { time: texts.moment(at) }));
+  setText(byId('moment'), texts.text('moment', { time: texts.formatDateTime(at) }));
   setText(byId('shared'), '');
-  byId('again').hidden = isKnown;
-  byId('share').hidden = !isKnown;
+  byId('again').hidden = hasVerdict;
+  byId('share').hidden = !hasVerdict;
 }
 
-async function runCheck(question: PermitQuery): Promise<void> {
+async function runCheck(query: PermitQuery): Promise<void> {
   if (isChecking) return;
   isChecking = true;
   // Clear the previous result, which could be mistaken for the result of this check.
-  shown = null;
-  field('number').value = question.number;
-  field('born').value = formatInputDate(question.born);
+  lastCheck = null;
+  getInput('number').value = query.number;
+  getInput('born').value = formatInputDate(query.born);
   show();
-  const outcome = await check(question);
+  const outcome = await checkPermit(query);
   isChecking = false;
-  shown = { question, outcome, at: new Date() };
+  lastCheck = { query, outcome, at: new Date() };
   show();
   // Focus the result for screen readers and scroll to it, because on a phone it is above the form.
   byId('verdict').focus();
   byId('answer').scrollIntoView({ block: 'start' });
 }
 
-function send(): void {
-  const number = parsePermitNumber(field('number').value);
-  const born = parseBirthDate(field('born').value, new Date());
-  shown = null;
+function submitForm(): void {
+  const number = parsePermitNumber(getInput('number').value);
+  const born = parseBirthDate(getInput('born').value, new Date());
+  lastCheck = null;
   invalidFields = [
     ...(number === null ? (['number'] as const) : []),
     ...(born === null ? (['born'] as const) : []),
   ];
   show();
   if (number !== null && born !== null) void runCheck({ number, born });
-  else if (invalidFields[0]) field(invalidFields[0]).focus();
+  else if (invalidFields[0]) getInput(invalidFields[0]).focus();
 }
 
-async function share(question: PermitQuery): Promise<void> {
-  const link = buildSharedLink(question, location.href);
+async function share(query: PermitQuery): Promise<void> {
+  const link = buildSharedLink(query, location.href);
   try {
     await navigator.clipboard.writeText(link);
     setText(byId('shared'), texts.text('shared'));
@@ -106,22 +106,22 @@ async function share(question: PermitQuery): Promise<void> {
  * If the page was opened from a shared link, checks the permit that the link names. Also removes the permit
  * number and date of birth from the URL, so that the browser's next user cannot see them.
  */
-function open(): void {
-  const question = parseSharedLink(location.hash, new Date());
+function checkSharedLink(): void {
+  const query = parseSharedLink(location.hash, new Date());
   if (location.hash) history.replaceState(null, '', location.pathname + location.search);
-  if (question) void runCheck(question);
+  if (query) void runCheck(query);
 }
 
 byId('check').addEventListener('submit', (event) => {
   event.preventDefault();
-  send();
+  submitForm();
 });
 byId('again').addEventListener('click', () => {
-  if (shown) void runCheck(shown.question);
+  if (lastCheck) void runCheck(lastCheck.query);
 });
 byId('share').addEventListener('click', () => {
-  if (shown) void share(shown.question);
+  if (lastCheck) void share(lastCheck.query);
 });
-window.addEventListener('hashchange', open);
-showPage(texts, chooseLanguage, show);
-open();
+window.addEventListener('hashchange', checkSharedLink);
+setUpLocalisedPage(texts, saveLanguage, show);
+checkSharedLink();

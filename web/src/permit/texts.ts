@@ -1,7 +1,7 @@
 import type { Language } from '../i18n/preference';
-import { dictionaries, PageTexts } from '../ui/page-texts';
+import { createDictionaries, PageTexts } from '../ui/page-texts';
 
-export const words = dictionaries(['fr', 'en'], {
+export const words = createDictionaries(['fr', 'en'], {
   title: ['Vérifier une autorisation de travail', 'Check a work permit'],
   lead: [
     'Employeur, agent de contrôle ou titulaire : sachez si une autorisation provisoire de travail est valable aujourd’hui.',
@@ -121,7 +121,7 @@ export class PermitTexts extends PageTexts<TextKey> {
   }
 
   /** Translates the French label of a field in a permit application, if a translation exists. */
-  field(label: string): string {
+  translateFieldLabel(label: string): string {
     const key = label.trim().replace('’', "'");
     return this.has(key) ? this.text(key) : label;
   }

@@ -1,7 +1,7 @@
 import type { Job } from '../printing/jobs';
 import type { PrintOptions } from '../printing/pages';
 import { request, readProblem, type ApiResult, type ErrorResponse } from '../ui/ask';
-import { formatNames } from './formats';
+import { joinFormatNames } from './formats';
 import type { TextKey } from './texts';
 
 /** A file, as returned by the API. */
@@ -38,14 +38,14 @@ export class PrintApi {
     filename: string,
     options: PrintOptions,
   ): Promise<ApiResult<{ readonly pin: string }>> {
-    const body = { ...owner, filename, source: 'actors-print', options: toContract(options) };
+    const body = { ...owner, filename, source: 'actors-print', options: toApiOptions(options) };
     return request(`${this.prefix}/file`, { body });
   }
 
   change(pin: string, options: PrintOptions): Promise<ApiResult<unknown>> {
-    return request(this.address(`${this.prefix}/file`, pin), {
+    return request(this.buildUrl(`${this.prefix}/file`, pin), {
       method: 'PATCH',
-      body: { options: toContract(options) },
+      body: { options: toApiOptions(options) },
     });
   }
 
@@ -61,11 +61,11 @@ export class PrintApi {
   }
 
   find(pin: string): Promise<ApiResult<PrintFile>> {
-    return request(this.address('/api/print/files', pin));
+    return request(this.buildUrl('/api/print/files', pin));
   }
 
   cancelJob(pin: string): Promise<ApiResult<unknown>> {
-    return request(this.address('/api/print/files', pin, '/job'), { method: 'DELETE' });
+    return request(this.buildUrl('/api/print/files', pin, '/job'), { method: 'DELETE' });
   }
 
   /** Downloads a file for the preview. Returns null on failure. */
@@ -86,7 +86,7 @@ export class PrintApi {
   upload(
     pin: string,
     file: File,
-    onProgress: (part: number) => void,
+    onProgress: (fraction: number) => void,
     signal: AbortSignal,
     conversion: { readonly fill: boolean } | null,
   ): Promise<ApiResult<unknown>> {
@@ -104,20 +104,23 @@ export class PrintApi {
         else resolve(readProblem(status, responseText, xhr.getResponseHeader('retry-after')));
       });
       signal.addEventListener('abort', () => xhr.abort());
-      if (conversion) xhr.open('PUT', this.address('/api/print/files', pin, '/document', conversion));
-      else xhr.open('POST', this.address(`${this.prefix}/file`, pin));
+      if (conversion) xhr.open('PUT', this.buildUrl('/api/print/files', pin, '/document', conversion));
+      else xhr.open('POST', this.buildUrl(`${this.prefix}/file`, pin));
       xhr.send(conversion ? file : form);
     });
   }
 
-  private address(route: string, pin: string, rest = '', more: object = {}): string {
+  private buildUrl(route: string, pin: string, suffix = '', extraQuery: object = {}): string {
     const surname = this.surname();
-    const query = new URLSearchParams({ ...more, ...(surname === undefined ? {} : { surname }) }).toString();
-    return `${route}/${encodeURIComponent(pin)}${rest}${query && '?'}${query}`;
+    const query = new URLSearchParams({
+      ...extraQuery,
+      ...(surname === undefined ? {} : { surname }),
+    }).toString();
+    return `${route}/${encodeURIComponent(pin)}${suffix}${query && '?'}${query}`;
   }
 }
 
-const toContract = ({ pages, copies, twoSided }: PrintOptions): object => ({
+const toApiOptions = ({ pages, copies, twoSided }: PrintOptions): object => ({
   pages,
   copies,
   two_sided: twoSided,
@@ -143,21 +146,21 @@ interface Limits {
 /** A retry delay of at least this long is displayed in minutes instead of seconds. */
 const longWaitSeconds = 100;
 
-export const problem = (key: TextKey, values: Problem['values'] = {}): Problem => ({ key, values });
+export const createProblem = (key: TextKey, values: Problem['values'] = {}): Problem => ({ key, values });
 
-export const megabytes = (bytes: number): number => Math.floor(bytes / 1024 / 1024);
+export const toMegabytes = (bytes: number): number => Math.floor(bytes / 1024 / 1024);
 
-export const limitValues = ({ maxSize, maxSheets, formats }: Limits): Problem['values'] => ({
-  size: megabytes(maxSize),
+export const getLimitPlaceholders = ({ maxSize, maxSheets, formats }: Limits): Problem['values'] => ({
+  size: toMegabytes(maxSize),
   sheets: maxSheets,
-  formats: formatNames(formats),
+  formats: joinFormatNames(formats),
 });
 
 /**
  * Returns the message that explains why the personal printer rejected a document, given the API's error code.
  */
 export const problemFromCode = (code: string, limits: Limits): Problem =>
-  problem(keys[code] ?? 'not-converted', { ...limitValues(limits), pages: '?' });
+  createProblem(errorTextKeys[code] ?? 'not-converted', { ...getLimitPlaceholders(limits), pages: '?' });
 
 /**
  * Returns the error message for a result, or null on success.
@@ -170,16 +173,16 @@ export function toProblem(
   pages = 0,
 ): Problem | null {
   if (result.kind === 'ok') return null;
-  if (result.kind === 'offline') return problem('offline');
+  if (result.kind === 'offline') return createProblem('offline');
   const seconds = result.retryAfterSeconds ?? 60;
   // Read the number of sheets left in the quota from the error message. The legacy API has no field for it.
   const left = /(\d+) are left/.exec(result.message)?.[1];
   let key = getErrorKey(operation, result);
   if (key === 'wait' && seconds >= longWaitSeconds) key = 'wait-long';
   if (key === 'quota' && left) key = 'quota-left';
-  return problem(key, {
+  return createProblem(key, {
     status: result.status,
-    ...limitValues(limits),
+    ...getLimitPlaceholders(limits),
     pages: pages || '?',
     seconds,
     minutes: Math.ceil(seconds / 60),
@@ -191,7 +194,7 @@ export function toProblem(
  * Maps API errors to text keys. An entry is looked up first by error code, then by operation and HTTP status, and
  * finally by HTTP status alone.
  */
-const keys: Readonly<Record<string, TextKey>> = {
+const errorTextKeys: Readonly<Record<string, TextKey>> = {
   file_format: 'wrong-format',
   file_not_converted: 'not-converted',
   file_too_large: 'too-large',
@@ -230,7 +233,7 @@ function getErrorKey(operation: Operation, { status, code, message }: ErrorRespo
   if (operation === 'upload' && message.includes('count of page')) return 'too-many-sheets';
   if (operation === 'upload' && message.includes('end is missing')) return 'truncated';
   if (operation === 'upload' && message.includes('orrupted')) return 'corrupted';
-  return keys[code] ?? keys[`${operation} ${status}`] ?? keys[status] ?? 'failed';
+  return errorTextKeys[code] ?? errorTextKeys[`${operation} ${status}`] ?? errorTextKeys[status] ?? 'failed';
 }
 
 /** Returns whether a retried upload was rejected only because an earlier attempt succeeded. */

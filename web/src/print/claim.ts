@@ -12,7 +12,7 @@ export interface Claim {
  * Returns the current claim, or null if there is none or it has expired. The claim is kept in
  * `history.state`, which survives a reload even if the browser blocks local storage.
  */
-export function currentClaim(): Claim | null {
+export function getCurrentClaim(): Claim | null {
   const claim = history.state as Claim | null;
   return claim && claim.expiresAt > Date.now() ? claim : null;
 }

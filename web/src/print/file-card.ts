@@ -7,12 +7,12 @@ import { Preview } from './preview';
 import type { SentFile } from './sent-file';
 import type { PrintTexts } from './texts';
 
-const copiedMs = 2_000;
+const copiedLabelMs = 2_000;
 
 let lastId = 0;
 
 /** Clones the card template and makes its element IDs unique. */
-function fromTemplate(texts: PrintTexts): HTMLElement {
+function createCardElement(texts: PrintTexts): HTMLElement {
   const { content } = byId<HTMLTemplateElement>('file-card');
   const element = content.firstElementChild!.cloneNode(true) as HTMLElement;
   lastId++;
@@ -43,7 +43,7 @@ export class FileCard {
     private readonly texts: PrintTexts,
     onRetry: () => void,
   ) {
-    this.element = fromTemplate(texts);
+    this.element = createCardElement(texts);
     this.pages = this.part('[name=pages]');
     this.copies = this.part('[name=copies]');
     this.twoSided = this.part('[name=two-sided]');
@@ -56,7 +56,7 @@ export class FileCard {
       approve: () => this.approve(),
       refit: () => {
         this.part<HTMLDetailsElement>('details').open = false;
-        file.refit(!file.fill);
+        file.setPhotoFill(!file.fill);
         onRetry();
       },
       stop: () => file.stop(),
@@ -72,7 +72,7 @@ export class FileCard {
     });
     const options = this.part<HTMLDetailsElement>('details');
     options.addEventListener('input', () =>
-      file.choose({
+      file.setOptions({
         pages: this.pages.value.replace(/\s/g, ''),
         copies: this.copies.valueAsNumber,
         twoSided: this.twoSided.checked,
@@ -88,8 +88,8 @@ export class FileCard {
 
   show(): void {
     const { file, texts } = this;
-    const { phase, job, problem, isProof } = file;
-    const isReady = phase === 'ready' && !isProof;
+    const { phase, job, problem, needsApproval } = file;
+    const isReady = phase === 'ready' && !needsApproval;
     const isSending = phase === 'sending' || phase === 'checking';
     const select = this.part<HTMLInputElement>('[name=select]');
     select.checked = file.isSelected;
@@ -97,17 +97,17 @@ export class FileCard {
     const bar = this.part<HTMLProgressElement>('progress');
     if (phase === 'checking') bar.removeAttribute('value');
     else bar.value = file.progress;
-    this.setPartText('.name', file.name);
-    this.setPartText('.phase', this.describePhase());
-    this.setPartText('.pin', isReady ? (file.pin ?? '') : '');
+    this.setElementText('.name', file.name);
+    this.setElementText('.phase', this.describePhase());
+    this.setElementText('.pin', isReady ? (file.pin ?? '') : '');
     this.part('.pin').setAttribute('aria-label', `${texts.text('pin')} ${[...(file.pin ?? '')].join(' ')}`);
-    this.setPartText('.job', job ? describeJob(job, texts) : '');
+    this.setElementText('.job', job ? describeJob(job, texts) : '');
     this.part('.job').dataset['state'] = job?.state ?? '';
-    this.setPartText('.problem', problem ? texts.text(problem.key, problem.values) : '');
-    this.setPartText('.expiry', isReady ? this.describeExpiry() : '');
-    this.setPartText('[name=copy]', texts.text(this.isCopied ? 'copied' : 'copy'));
-    this.setPartText('[name=refit]', texts.text(file.fill ? 'fit' : 'fill'));
-    const shown = {
+    this.setElementText('.problem', problem ? texts.text(problem.key, problem.values) : '');
+    this.setElementText('.expiry', isReady ? this.describeExpiry() : '');
+    this.setElementText('[name=copy]', texts.text(this.isCopied ? 'copied' : 'copy'));
+    this.setElementText('[name=refit]', texts.text(file.fill ? 'fit' : 'fill'));
+    const visibility = {
       refit: isPhoto(file.format),
       select: isReady,
       copy: isReady && 'clipboard' in navigator,
@@ -116,12 +116,12 @@ export class FileCard {
       again: file.canRetry,
       stop: isSending || phase === 'waiting',
       remove: phase === 'ready' || phase === 'refused',
-      options: file.pin !== null && (isReady || file.canRetry || (isProof && file.storedName !== null)),
+      options: file.pin !== null && (isReady || file.canRetry || (needsApproval && file.storedName !== null)),
     };
-    for (const [name, isShown] of Object.entries(shown)) this.part(`[name=${name}]`).hidden = !isShown;
+    for (const [name, isShown] of Object.entries(visibility)) this.part(`[name=${name}]`).hidden = !isShown;
     bar.hidden = !isSending;
-    this.element.classList.toggle('is-proof', isProof);
-    if (isProof && file.storedName !== null && file.storedName !== this.previewedName) {
+    this.element.classList.toggle('is-proof', needsApproval);
+    if (needsApproval && file.storedName !== null && file.storedName !== this.previewedName) {
       this.previewedName = file.storedName;
       this.part<HTMLDetailsElement>('details').open = true;
     }
@@ -142,12 +142,15 @@ export class FileCard {
 
   private showOptions(): void {
     const { texts } = this;
-    const { sheets, optionsError: fault, options } = this.file;
-    const count = sheets === null ? '' : ` · ${texts.text('sheets', { count: texts.number(sheets) })}`;
-    this.setPartText('summary', texts.text('options') + count);
+    const { sheets, optionsError, options } = this.file;
+    const count = sheets === null ? '' : ` · ${texts.text('sheets', { count: texts.formatNumber(sheets) })}`;
+    this.setElementText('summary', texts.text('options') + count);
     this.pages.placeholder = texts.text('pages-all');
-    this.pages.setAttribute('aria-invalid', String(fault?.key === 'pages-form' || fault?.key === 'beyond'));
-    this.copies.setAttribute('aria-invalid', String(fault?.key === 'copies-form'));
+    this.pages.setAttribute(
+      'aria-invalid',
+      String(optionsError?.key === 'pages-form' || optionsError?.key === 'beyond'),
+    );
+    this.copies.setAttribute('aria-invalid', String(optionsError?.key === 'copies-form'));
     // Do not overwrite a field while the user is typing in it.
     if (document.activeElement !== this.pages) this.pages.value = options.pages;
     if (document.activeElement !== this.copies) this.copies.value = String(options.copies);
@@ -159,13 +162,13 @@ export class FileCard {
     return this.element.querySelector<T>(selector)!;
   }
 
-  private setPartText(selector: string, words: string): void {
+  private setElementText(selector: string, words: string): void {
     setText(this.part(selector), words);
   }
 
   private describePhase(): string {
-    const { phase, progress, isProof, format } = this.file;
-    if (isProof) return this.texts.text('proof');
+    const { phase, progress, needsApproval, format } = this.file;
+    if (needsApproval) return this.texts.text('proof');
     if (phase === 'checking' && format !== 'pdf') return this.texts.text('converting');
     if (phase === 'waiting' || phase === 'checking') return this.texts.text(phase);
     const part = new Intl.NumberFormat(this.texts.language, { style: 'percent' }).format(progress);
@@ -177,7 +180,7 @@ export class FileCard {
     if (expiresAt === null) return '';
     if (expiresAt <= Date.now()) return this.texts.text('expired');
     const time = formatTimeUntil(expiresAt, Date.now(), this.texts.language);
-    return this.texts.text('expires', { time, moment: this.texts.moment(new Date(expiresAt)) });
+    return this.texts.text('expires', { time, moment: this.texts.formatDateTime(new Date(expiresAt)) });
   }
 
   private async copy(): Promise<void> {
@@ -192,7 +195,7 @@ export class FileCard {
     window.setTimeout(() => {
       this.isCopied = false;
       this.show();
-    }, copiedMs);
+    }, copiedLabelMs);
   }
 
   private async share(): Promise<void> {
@@ -205,7 +208,7 @@ export class FileCard {
   }
 
   private remove(): void {
-    if (this.file.phase !== 'ready' || this.file.isProof) this.file.stop();
+    if (this.file.phase !== 'ready' || this.file.needsApproval) this.file.stop();
     else if (window.confirm(this.texts.text('remove-sure', { name: this.file.name })))
       void this.file.remove();
   }

@@ -6,11 +6,11 @@ const extensions: Readonly<Record<string, readonly string[]>> = {
   jpeg: ['jpg', 'jpeg'],
   heic: ['heic', 'heif'],
 };
-const photos = ['jpeg', 'png', 'heic', 'webp'];
+const photoFormats = ['jpeg', 'png', 'heic', 'webp'];
 
-export const allFormats = ['pdf', ...photos, 'docx', 'odt', 'xlsx', 'ods', 'pptx', 'odp', 'rtf', 'txt'];
+export const allFormats = ['pdf', ...photoFormats, 'docx', 'odt', 'xlsx', 'ods', 'pptx', 'odp', 'rtf', 'txt'];
 
-export const isPhoto = (format: string | null): boolean => photos.includes(format ?? '');
+export const isPhoto = (format: string | null): boolean => photoFormats.includes(format ?? '');
 
 /** Returns the extensions and MIME types for a file picker or share target. */
 export const acceptedTypes = (formats: readonly string[]): string[] =>
@@ -33,4 +33,4 @@ export function detectFormat(
   return formats.find((format) => acceptedTypes([format]).some((type) => hints.includes(type))) ?? null;
 }
 
-export const formatNames = (formats: readonly string[]): string => formats.join(', ').toUpperCase();
+export const joinFormatNames = (formats: readonly string[]): string => formats.join(', ').toUpperCase();

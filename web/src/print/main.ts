@@ -1,16 +1,16 @@
-import { choosePrintLanguage, preferredPrintLanguage } from '../i18n/preference';
+import { savePrintLanguage, getPreferredPrintLanguage } from '../i18n/preference';
 import type { PrintConfiguration } from '../printing/jobs';
 import { takeSharedFiles } from '../shared/shared-files';
 import { retryUntilOk } from '../ui/ask';
 import { byId, create, setText } from '../ui/dom';
-import { whenInstallable } from '../ui/installable';
-import { PageTexts, showPage } from '../ui/page-texts';
-import { limitValues, PrintApi, problem, toProblem, type Owner, type Problem } from './api';
-import { claimTerminal, currentClaim, setClaim } from './claim';
+import { offerInstallWhenAvailable } from '../ui/installable';
+import { PageTexts, setUpLocalisedPage } from '../ui/page-texts';
+import { getLimitPlaceholders, PrintApi, createProblem, toProblem, type Owner, type Problem } from './api';
+import { claimTerminal, getCurrentClaim, setClaim } from './claim';
 import { FileCard } from './file-card';
 import { acceptedTypes } from './formats';
-import { forgetAll, myFiles, rememberedOwner, rememberOwner } from './my-files';
-import { parseLinkCode, PrintDialog } from './print-dialog';
+import { forgetAll, loadMyFiles, loadOwner, rememberOwner } from './my-files';
+import { parseQrTokenFromHash, PrintDialog } from './print-dialog';
 import { PrinterPanel } from './printer';
 import { SentFile, type PrintService } from './sent-file';
 import { words, type TextKey } from './texts';
@@ -18,22 +18,22 @@ import { words, type TextKey } from './texts';
 const retryDelayMs = 5_000;
 const maxFilesPerJob = 10;
 
-const texts = new PageTexts(preferredPrintLanguage(), words);
-let owner = rememberedOwner();
+const texts = new PageTexts(getPreferredPrintLanguage(), words);
+let owner = loadOwner();
 let limits: PrintConfiguration | null = null;
 let cards: readonly FileCard[] = [];
 /** The upload queue. Uploads run one at a time, so that the first file is ready sooner. */
-let sending: Promise<void> = Promise.resolve();
+let uploadQueue: Promise<void> = Promise.resolve();
 let claimTimer = 0;
 let printer: PrinterPanel | null = null;
 
-const field = (id: string) => byId<HTMLInputElement>(id);
+const getInput = (id: string) => byId<HTMLInputElement>(id);
 
 function show(): void {
   byId('owner').hidden = owner !== null;
   byId('known-owner').hidden = owner === null;
   if (owner) setText(byId('owner-name'), `${owner.surname} · ${owner.number}`);
-  if (limits) setText(byId('limits'), texts.text('limits', limitValues(limits)));
+  if (limits) setText(byId('limits'), texts.text('limits', getLimitPlaceholders(limits)));
   printer?.show();
   showClaim();
   for (const card of cards) card.show();
@@ -41,7 +41,7 @@ function show(): void {
 }
 
 function showClaim(): void {
-  const claim = currentClaim();
+  const claim = getCurrentClaim();
   byId('linked').hidden = claim === null;
   window.clearTimeout(claimTimer);
   if (!claim) return;
@@ -55,29 +55,29 @@ function showProblem(id: string, shown: Problem | null): void {
   setText(byId(id), shown ? texts.text(shown.key, shown.values) : '');
 }
 
-async function followLink(service: PrintService): Promise<void> {
-  const code = parseLinkCode(location.hash);
+async function claimTerminalFromLink(service: PrintService): Promise<void> {
+  const code = parseQrTokenFromHash(location.hash);
   if (code === '') return;
   showProblem('page-problem', toProblem('print', await claimTerminal(code), service.limits));
   showClaim();
 }
 
-function selected(): readonly SentFile[] {
+function getSelectedFiles(): readonly SentFile[] {
   return cards.map(({ file }) => file).filter((file) => file.isSelected && file.phase === 'ready');
 }
 
 function showSelection(): void {
-  const files = selected();
+  const files = getSelectedFiles();
   byId('no-files').hidden = cards.length > 0;
   byId('selection').hidden = files.length === 0;
   const sheets = files.reduce((sum, file) => sum + (file.sheets ?? 0), 0);
-  const values = { files: texts.number(files.length), sheets: texts.number(sheets) };
+  const values = { files: texts.formatNumber(files.length), sheets: texts.formatNumber(sheets) };
   setText(byId('selection-words'), texts.text('selection', values));
 }
 
-function typedOwner(): Owner | null {
-  const surname = field('surname').value.trim();
-  const number = field('number').value.trim();
+function readOwnerForm(): Owner | null {
+  const surname = getInput('surname').value.trim();
+  const number = getInput('number').value.trim();
   return surname === '' || number === '' ? null : { surname, number };
 }
 
@@ -85,7 +85,7 @@ function createService(configuration: PrintConfiguration): PrintService {
   return {
     api: new PrintApi(configuration.prefix, () => owner?.surname),
     limits: configuration,
-    owner: () => owner ?? typedOwner(),
+    owner: () => owner ?? readOwnerForm(),
     onOwnerAccepted: (known) => {
       owner = known;
       byId('no-storage').hidden = rememberOwner(known);
@@ -98,7 +98,7 @@ function createService(configuration: PrintConfiguration): PrintService {
 }
 
 function addCard(file: SentFile, isNew: boolean): void {
-  const card = new FileCard(file, texts, () => send(file));
+  const card = new FileCard(file, texts, () => enqueueUpload(file));
   let { phase } = file;
   file.onChange = () => {
     if (file.phase === 'removed') {
@@ -119,23 +119,23 @@ function addCard(file: SentFile, isNew: boolean): void {
 }
 
 /** Shows the form for the member's surname and number, with a message that says why they are needed. */
-function promptForOwner(why: TextKey): void {
+function promptForOwner(messageKey: TextKey): void {
   if (owner) {
-    field('surname').value = owner.surname;
-    field('number').value = owner.number;
+    getInput('surname').value = owner.surname;
+    getInput('number').value = owner.number;
   }
   owner = null;
-  setText(byId('owner-problem'), texts.text(why));
+  setText(byId('owner-problem'), texts.text(messageKey));
   show();
 }
 
-function send(file: SentFile): void {
-  sending = sending.then(() => file.send());
+function enqueueUpload(file: SentFile): void {
+  uploadQueue = uploadQueue.then(() => file.send());
 }
 
 /** Retries the files that failed for one of these reasons, after the current upload completes. */
 function retryUploads(...reasons: readonly TextKey[]): void {
-  sending = sending.then(async () => {
+  uploadQueue = uploadQueue.then(async () => {
     for (const { file } of cards) {
       if (file.phase !== 'refused' || !reasons.some((reason) => reason === file.problem?.key)) continue;
       await file.send();
@@ -146,23 +146,23 @@ function retryUploads(...reasons: readonly TextKey[]): void {
   });
 }
 
-function accept(service: PrintService, files: readonly File[]): void {
+function addFiles(service: PrintService, files: readonly File[]): void {
   if (files.length === 0) return;
   for (const chosen of files) {
     const file = new SentFile(service, chosen.name, chosen);
     addCard(file, true);
-    send(file);
+    enqueueUpload(file);
   }
   if (!service.owner()) {
     promptForOwner('owner-missing');
-    (field('surname').value.trim() === '' ? field('surname') : field('number')).focus();
+    (getInput('surname').value.trim() === '' ? getInput('surname') : getInput('number')).focus();
   }
   show();
 }
 
 async function print(service: PrintService, code: string): Promise<Problem | null> {
-  const files = selected();
-  if (files.length > maxFilesPerJob) return problem('too-many-files');
+  const files = getSelectedFiles();
+  if (files.length > maxFilesPerJob) return createProblem('too-many-files');
   for (const file of files) {
     if (!(await file.save())) return file.problem;
   }
@@ -182,7 +182,7 @@ async function print(service: PrintService, code: string): Promise<Problem | nul
  */
 async function printNow(service: PrintService, dialog: PrintDialog): Promise<void> {
   showProblem('selection-problem', null);
-  const claim = currentClaim();
+  const claim = getCurrentClaim();
   if (!claim) return dialog.open();
   const button = byId<HTMLButtonElement>('print-now');
   button.disabled = true;
@@ -190,18 +190,18 @@ async function printNow(service: PrintService, dialog: PrintDialog): Promise<voi
   button.disabled = false;
 }
 
-function listen(service: PrintService): void {
+function addEventListeners(service: PrintService): void {
   const dialog = new PrintDialog(service.limits.qrTokenPrefix, texts, (code) => print(service, code));
-  const picker = field('picker');
+  const picker = getInput('picker');
   picker.accept = acceptedTypes(service.limits.formats).join();
   picker.disabled = false;
   picker.addEventListener('change', () => {
-    accept(service, [...(picker.files ?? [])]);
+    addFiles(service, [...(picker.files ?? [])]);
     // Reset the picker, so that the same file can be selected again.
     picker.value = '';
   });
   byId('owner').addEventListener('change', () => {
-    if (!typedOwner()) return;
+    if (!readOwnerForm()) return;
     setText(byId('owner-problem'), '');
     retryUploads('not-a-member', 'owner-missing');
   });
@@ -216,11 +216,11 @@ function listen(service: PrintService): void {
   page.addEventListener('drop', (event) => {
     event.preventDefault();
     page.classList.remove('is-dragging');
-    accept(service, [...(event.dataTransfer?.files ?? [])]);
+    addFiles(service, [...(event.dataTransfer?.files ?? [])]);
   });
   byId('print-now').addEventListener('click', () => void printNow(service, dialog));
   for (const event of ['hashchange', 'online'])
-    window.addEventListener(event, () => void followLink(service));
+    window.addEventListener(event, () => void claimTerminalFromLink(service));
   window.addEventListener('online', () => retryUploads('offline'));
   window.addEventListener('beforeunload', (event) => {
     const isSending = cards.some(({ file }) => ['waiting', 'sending', 'checking'].includes(file.phase));
@@ -239,12 +239,12 @@ function createPrinterPanel(service: PrintService): PrinterPanel {
   return new PrinterPanel(
     {
       ...service,
-      promptForOwner: (why) => {
-        promptForOwner(why);
-        field('surname').focus();
+      promptForOwner: (messageKey) => {
+        promptForOwner(messageKey);
+        getInput('surname').focus();
       },
       add: (pin, name) => {
-        const file = SentFile.remembered(service, { pin, name, expiresAt: null });
+        const file = SentFile.fromExistingPin(service, { pin, name, expiresAt: null });
         addCard(file, true);
         void file.refresh();
       },
@@ -253,26 +253,26 @@ function createPrinterPanel(service: PrintService): PrinterPanel {
   );
 }
 
-async function begin(): Promise<void> {
+async function initialise(): Promise<void> {
   limits = await retryUntilOk<PrintConfiguration>('/api/print/configuration', retryDelayMs, (isAnswered) =>
     setText(byId('page-problem'), isAnswered ? '' : texts.text('no-configuration')),
   );
   const service = createService(limits);
-  listen(service);
-  void followLink(service);
-  for (const file of myFiles(Date.now())) addCard(SentFile.remembered(service, file), false);
+  addEventListeners(service);
+  void claimTerminalFromLink(service);
+  for (const file of loadMyFiles(Date.now())) addCard(SentFile.fromExistingPin(service, file), false);
   printer = createPrinterPanel(service);
   void printer.refresh();
   show();
   // Add the files that another app shared with this page. If the browser blocks storage, there are none.
-  accept(service, await takeSharedFiles().catch(() => []));
+  addFiles(service, await takeSharedFiles().catch(() => []));
   if (location.hash === '#share-lost') setText(byId('page-problem'), texts.text('share-lost'));
   await refreshAll();
 }
 
 /** Makes the page installable and registers the service worker that receives shared files. */
 async function setUpApp(): Promise<void> {
-  whenInstallable('actors.print.install-later', {
+  offerInstallWhenAvailable('actors.print.install-later', {
     show(install, later) {
       byId('install-now').onclick = install;
       byId('install-later').onclick = later;
@@ -301,10 +301,10 @@ byId('forget').addEventListener('click', () => {
   location.reload();
 });
 byId('owner').addEventListener('submit', (event) => event.preventDefault());
-showPage(texts, choosePrintLanguage, () => {
+setUpLocalisedPage(texts, savePrintLanguage, () => {
   localiseApp();
   show();
 });
 // A failure is not fatal, because only receiving shared files needs the service worker.
 setUpApp().catch(console.warn);
-void begin();
+void initialise();

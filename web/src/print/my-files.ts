@@ -12,12 +12,12 @@ export interface MyFile {
 const filesKey = 'actors.print.files';
 const ownerKey = 'actors.print.owner';
 const printerKey = 'actors.print.printer';
-const linkedKey = 'actors.print.printer-from-link';
+const printerFromLinkKey = 'actors.print.printer-from-link';
 const maxFiles = 50;
 
 /** Returns the unexpired files, newest first. */
-export function myFiles(now: number): readonly MyFile[] {
-  const files = read(filesKey);
+export function loadMyFiles(now: number): readonly MyFile[] {
+  const files = readJson(filesKey);
   return (Array.isArray(files) ? (files as (Partial<MyFile> | null)[]) : [])
     .filter((file): file is MyFile => typeof file?.pin === 'string' && typeof file.name === 'string')
     .filter(({ expiresAt }) => expiresAt > now)
@@ -25,38 +25,38 @@ export function myFiles(now: number): readonly MyFile[] {
 }
 
 export function rememberFile(file: MyFile, now: number): void {
-  write(filesKey, [file, ...myFiles(now).filter(({ pin }) => pin !== file.pin)].slice(0, maxFiles));
+  writeJson(filesKey, [file, ...loadMyFiles(now).filter(({ pin }) => pin !== file.pin)].slice(0, maxFiles));
 }
 
-export function forgetFile(forgotten: string, now: number): void {
-  const others = myFiles(now).filter(({ pin }) => pin !== forgotten);
-  write(filesKey, others);
+export function forgetFile(pinToForget: string, now: number): void {
+  const others = loadMyFiles(now).filter(({ pin }) => pin !== pinToForget);
+  writeJson(filesKey, others);
 }
 
-export function rememberedOwner(): Owner | null {
-  const owner = read(ownerKey) as Partial<Owner> | null;
+export function loadOwner(): Owner | null {
+  const owner = readJson(ownerKey) as Partial<Owner> | null;
   return typeof owner?.surname === 'string' && typeof owner.number === 'string' ? (owner as Owner) : null;
 }
 
 /** Saves the member's surname and number on this device. Returns false if storage is unavailable. */
 export function rememberOwner(owner: Owner): boolean {
-  return write(ownerKey, owner);
+  return writeJson(ownerKey, owner);
 }
 
 /** Returns the secret that identifies the member's personal printer, or null if none is saved on this device. */
-export function rememberedPrinter(): string | null {
-  const secret = read(printerKey);
+export function loadPrinterSecret(): string | null {
+  const secret = readJson(printerKey);
   return typeof secret === 'string' ? secret : null;
 }
 
 /** Returns whether the saved personal printer was opened from a link instead of being created on this device. */
 export function isPrinterFromLink(): boolean {
-  return read(linkedKey) === true;
+  return readJson(printerFromLinkKey) === true;
 }
 
 /** Saves the printer's secret. Returns false if storage is unavailable. */
 export function rememberPrinter(secret: string | null, isFromLink: boolean): boolean {
-  return write(linkedKey, isFromLink) && write(printerKey, secret);
+  return writeJson(printerFromLinkKey, isFromLink) && writeJson(printerKey, secret);
 }
 
 /** Deletes the saved owner, files and printer from this device. */
@@ -64,10 +64,10 @@ export function forgetAll(): void {
   localData.removeItem(ownerKey);
   localData.removeItem(filesKey);
   localData.removeItem(printerKey);
-  localData.removeItem(linkedKey);
+  localData.removeItem(printerFromLinkKey);
 }
 
-function read(key: string): unknown {
+function readJson(key: string): unknown {
   try {
     return JSON.parse(localData.getItem(key) ?? 'null');
   } catch {
@@ -75,6 +75,6 @@ function read(key: string): unknown {
   }
 }
 
-function write(key: string, value: unknown): boolean {
+function writeJson(key: string, value: unknown): boolean {
   return localData.setItem(key, JSON.stringify(value));
 }

@@ -1,13 +1,13 @@
 import type { PDFDocumentProxy } from 'pdfjs-dist';
-import { pageNumbers } from '../printing/pages';
+import { expandPageRange } from '../printing/pages';
 import { openPdf, renderPage } from '../printing/pdf';
 import { button, create, setText } from '../ui/dom';
 import type { SentFile } from './sent-file';
 import type { PrintTexts } from './texts';
 
-const pageSize = 12;
+const thumbnailsPerView = 12;
 const thumbnailDpi = 22;
-const proofDpi = 40;
+const approvalDpi = 40;
 
 /** Loads and unloads PDFs one at a time, because all previews share one pdf.js worker. */
 let loadQueue: Promise<void> = Promise.resolve();
@@ -16,10 +16,10 @@ let loadQueue: Promise<void> = Promise.resolve();
 export class Preview {
   private readonly help: HTMLElement;
   private readonly grid: HTMLElement;
-  private readonly earlier: HTMLElement;
-  private readonly later: HTMLElement;
-  private first = 1;
-  private isWanted = false;
+  private readonly previousButton: HTMLElement;
+  private readonly nextButton: HTMLElement;
+  private firstPage = 1;
+  private isOpen = false;
   private hasFailed = false;
   private pdf: PDFDocumentProxy | null = null;
 
@@ -28,23 +28,23 @@ export class Preview {
     private readonly file: SentFile,
     private readonly texts: PrintTexts,
   ) {
-    const part = (selector: string) => card.querySelector<HTMLElement>(selector)!;
-    this.help = part('.preview-help');
-    this.grid = part('.thumbnails');
-    this.earlier = part('[name=earlier]');
-    this.later = part('[name=later]');
-    this.earlier.addEventListener('click', () => this.turn(-pageSize));
-    this.later.addEventListener('click', () => this.turn(pageSize));
+    const findElement = (selector: string) => card.querySelector<HTMLElement>(selector)!;
+    this.help = findElement('.preview-help');
+    this.grid = findElement('.thumbnails');
+    this.previousButton = findElement('[name=earlier]');
+    this.nextButton = findElement('[name=later]');
+    this.previousButton.addEventListener('click', () => this.moveBy(-thumbnailsPerView));
+    this.nextButton.addEventListener('click', () => this.moveBy(thumbnailsPerView));
   }
 
   open(): void {
-    this.isWanted = true;
+    this.isOpen = true;
     loadQueue = loadQueue.then(() => this.load());
   }
 
   /** Unloads the document, because phones have little memory. */
   close(): void {
-    this.isWanted = false;
+    this.isOpen = false;
     loadQueue = loadQueue.then(() => this.unload());
   }
 
@@ -53,9 +53,9 @@ export class Preview {
     const count = this.pdf?.numPages ?? 0;
     setText(this.help, texts.text(this.hasFailed ? 'preview-failed' : 'preview-help'));
     this.help.hidden = !this.hasFailed && count < 2;
-    this.earlier.hidden = this.first === 1;
-    this.later.hidden = this.first + pageSize > count;
-    const chosen = this.chosen(count);
+    this.previousButton.hidden = this.firstPage === 1;
+    this.nextButton.hidden = this.firstPage + thumbnailsPerView > count;
+    const chosen = this.getSelectedPages(count);
     for (const thumbnail of this.grid.querySelectorAll<HTMLButtonElement>('button')) {
       const page = Number(thumbnail.value);
       thumbnail.setAttribute('aria-pressed', String(chosen.includes(page)));
@@ -64,10 +64,10 @@ export class Preview {
   }
 
   private async load(): Promise<void> {
-    if (!this.isWanted || this.pdf) return;
+    if (!this.isOpen || this.pdf) return;
     try {
-      const content = await this.file.content();
-      this.pdf = content && this.isWanted ? await openPdf(content) : null;
+      const content = await this.file.loadPdfBytes();
+      this.pdf = content && this.isOpen ? await openPdf(content) : null;
       this.hasFailed = content === null;
     } catch {
       // pdf.js cannot parse every file that the API accepts.
@@ -75,33 +75,33 @@ export class Preview {
     }
     this.show();
     await this.draw();
-    if (this.file.isProof) this.grid.closest('li')?.scrollIntoView({ block: 'start' });
+    if (this.file.needsApproval) this.grid.closest('li')?.scrollIntoView({ block: 'start' });
   }
 
   private async unload(): Promise<void> {
     const { pdf } = this;
     this.pdf = null;
-    this.first = 1;
+    this.firstPage = 1;
     this.grid.replaceChildren();
     await pdf?.destroy();
   }
 
-  private turn(by: number): void {
-    this.first += by;
+  private moveBy(by: number): void {
+    this.firstPage += by;
     void this.draw();
   }
 
   private async draw(): Promise<void> {
-    const { pdf, first } = this;
+    const { pdf, firstPage: first } = this;
     if (!pdf) return;
-    const count = Math.min(pageSize, pdf.numPages - first + 1);
-    const thumbnails = Array.from({ length: count }, (_, i) => this.thumbnail(first + i));
+    const count = Math.min(thumbnailsPerView, pdf.numPages - first + 1);
+    const thumbnails = Array.from({ length: count }, (_, i) => this.createThumbnail(first + i));
     this.grid.replaceChildren(...thumbnails);
     this.show();
     for (const [i, thumbnail] of thumbnails.entries()) {
-      if (this.pdf !== pdf || this.first !== first) return;
+      if (this.pdf !== pdf || this.firstPage !== first) return;
       try {
-        const dotsPerInch = this.file.isProof ? proofDpi : thumbnailDpi;
+        const dotsPerInch = this.file.needsApproval ? approvalDpi : thumbnailDpi;
         const { canvas } = await renderPage(pdf, first + i, dotsPerInch * Math.min(2, devicePixelRatio));
         thumbnail.prepend(canvas);
       } catch {
@@ -110,7 +110,7 @@ export class Preview {
     }
   }
 
-  private thumbnail(page: number): HTMLButtonElement {
+  private createThumbnail(page: number): HTMLButtonElement {
     const thumbnail = button('thumbnail', '', () => this.toggle(page));
     thumbnail.append(create('span', '', String(page)));
     thumbnail.value = String(page);
@@ -119,15 +119,15 @@ export class Preview {
 
   private toggle(page: number): void {
     const count = this.pdf?.numPages ?? 0;
-    const pages = togglePage(this.chosen(count), page, count);
+    const pages = togglePage(this.getSelectedPages(count), page, count);
     // At least one page must stay selected.
     if (pages === null) return;
-    this.file.choose({ ...this.file.options, pages });
+    this.file.setOptions({ ...this.file.options, pages });
     void this.file.save();
   }
 
-  private chosen(count: number): readonly number[] {
-    const numbers = pageNumbers(this.file.options.pages, count);
+  private getSelectedPages(count: number): readonly number[] {
+    const numbers = expandPageRange(this.file.options.pages, count);
     return typeof numbers === 'string' ? [] : numbers;
   }
 }

@@ -10,7 +10,7 @@ export class PrintDialog {
   private isBusy = false;
   private scanner: Scanner | null = null;
   /** Counts camera stops. If it changes while the camera is starting, the camera is turned off again. */
-  private opened = 0;
+  private cameraGeneration = 0;
 
   /**
    * Creates the dialog.
@@ -45,22 +45,22 @@ export class PrintDialog {
 
   private async startCamera(): Promise<void> {
     this.stopCamera();
-    const { opened } = this;
+    const { cameraGeneration } = this;
     this.showCamera(true, '');
-    const { scan } = await import('./scanner');
+    const { startScanner: scan } = await import('./scanner');
     const onCode = (text: string) => void this.send(text);
     const result = await scan(byId<HTMLVideoElement>('video'), onCode, () => this.stopCamera('failed'));
-    const isWanted = opened === this.opened;
+    const isStillNeeded = cameraGeneration === this.cameraGeneration;
     if (typeof result !== 'string') {
-      if (isWanted) this.scanner = result;
+      if (isStillNeeded) this.scanner = result;
       else result.stop();
-    } else if (isWanted) {
+    } else if (isStillNeeded) {
       this.stopCamera(result);
     }
   }
 
   private stopCamera(error?: 'denied' | 'missing' | 'busy' | 'failed'): void {
-    this.opened++;
+    this.cameraGeneration++;
     this.scanner?.stop();
     this.scanner = null;
     this.showCamera(false, error ? this.texts.text(`camera-${error}`) : '');
@@ -76,14 +76,14 @@ export class PrintDialog {
     if (this.isBusy || !this.dialog.open) return;
     this.isBusy = true;
     this.showProblem('');
-    const refused = await this.print(code);
+    const problem = await this.print(code);
     this.isBusy = false;
-    if (refused) this.showProblem(this.texts.text(refused.key, refused.values));
+    if (problem) this.showProblem(this.texts.text(problem.key, problem.values));
     else this.dialog.close();
   }
 
-  private showProblem(words: string): void {
-    setText(byId('print-problem'), words);
+  private showProblem(message: string): void {
+    setText(byId('print-problem'), message);
   }
 }
 
@@ -100,5 +100,5 @@ export function normaliseCode(text: string, prefix: string): string {
 }
 
 /** Returns the code in `/print#qr=…`, or an empty string. */
-export const parseLinkCode = (hash: string): string =>
+export const parseQrTokenFromHash = (hash: string): string =>
   new URLSearchParams(hash.replace(/^#/, '')).get('qr')?.trim() ?? '';

@@ -1,8 +1,8 @@
 import type { PrintConfiguration } from '../printing/jobs';
 import { request, type ApiResult } from '../ui/ask';
 import { byId, setText } from '../ui/dom';
-import { problem, toProblem, problemFromCode, type Owner, type Problem } from './api';
-import { isPrinterFromLink, rememberedPrinter, rememberPrinter } from './my-files';
+import { createProblem, toProblem, problemFromCode, type Owner, type Problem } from './api';
+import { isPrinterFromLink, loadPrinterSecret, rememberPrinter } from './my-files';
 import type { PrintTexts } from './texts';
 
 interface PrinterMail {
@@ -27,7 +27,7 @@ export interface PrinterPage {
   readonly limits: PrintConfiguration;
   owner(): Owner | null;
   onOwnerAccepted(owner: Owner): void;
-  promptForOwner(why: 'not-a-member' | 'printer-who'): void;
+  promptForOwner(reason: 'not-a-member' | 'printer-who'): void;
   /** Adds a file that was received by IPP or email. */
   add(pin: string, name: string): void;
 }
@@ -38,13 +38,13 @@ const maxFiles = 50;
 
 /** Shows the member's personal printer: its IPP address and the PINs of the documents sent to it. */
 export class PrinterPanel {
-  private secret = rememberedPrinter();
+  private secret = loadPrinterSecret();
   private isFromLink = isPrinterFromLink();
   private printer: Printer | null = null;
   private problem: Problem | null = null;
   private mailProblem: Problem | null = null;
   private timer = 0;
-  private readonly added = new Set<number>();
+  private readonly addedJobIds = new Set<number>();
 
   constructor(
     private readonly page: PrinterPage,
@@ -53,8 +53,8 @@ export class PrinterPanel {
     const actions = { create: () => this.create(), notify: () => this.notify(), end: () => this.end() };
     for (const [name, act] of Object.entries(actions))
       byId(`printer-${name}`).addEventListener('click', () => void act());
-    this.submitMailForm('mail-request', 'POST', 'mail/codes', 'address');
-    this.submitMailForm('mail-confirm', 'PUT', 'mail', 'code');
+    this.setUpMailForm('mail-request', 'POST', 'mail/codes', 'address');
+    this.setUpMailForm('mail-confirm', 'PUT', 'mail', 'code');
     document.addEventListener('visibilitychange', () => void this.refresh());
     window.addEventListener('hashchange', () => void this.refresh());
     byId('printer').hidden = false;
@@ -62,13 +62,14 @@ export class PrinterPanel {
 
   /** Fetches the printer's state and keeps polling while the page is visible. */
   async refresh(): Promise<void> {
-    await this.followLink();
+    await this.importPrinterFromLink();
     const { secret } = this;
     if (secret === null || document.hidden) return this.show();
     const result = await request<Printer>(`${route}/${secret}`);
     if (secret !== this.secret) return;
-    if (result.kind === 'ok') this.accept(result.value);
-    else if (result.kind === 'refused' && result.status === 404) this.use(null, problem('printer-gone'));
+    if (result.kind === 'ok') this.applyPrinterState(result.value);
+    else if (result.kind === 'refused' && result.status === 404)
+      this.setPrinter(null, createProblem('printer-gone'));
     this.show();
     window.clearTimeout(this.timer);
     this.timer = window.setTimeout(() => void this.refresh(), pollIntervalMs);
@@ -82,14 +83,17 @@ export class PrinterPanel {
     byId('printer-new').hidden = this.secret !== null;
     byId('printer-known').hidden = printer === null;
     const newest = printer?.jobs[0];
-    const why = newest?.problem ? problemFromCode(newest.problem, this.page.limits) : null;
-    setText(byId('printer-refused'), why ? `${newest?.name} — ${texts.text(why.key, why.values)}` : '');
+    const reason = newest?.problem ? problemFromCode(newest.problem, this.page.limits) : null;
+    setText(
+      byId('printer-refused'),
+      reason ? `${newest?.name} — ${texts.text(reason.key, reason.values)}` : '',
+    );
     if (!printer) return;
     const { address, mail } = printer;
     const command = `lpadmin -p counter -E -v ${address} -m everywhere`;
     const lines = { address, linux: command, macos: command, windows: address.replace(/^ipp/, 'http') };
     for (const [name, line] of Object.entries(lines)) setText(byId(`printer-${name}`), line);
-    showProblem('printer-owner', problem('printer-owner', { surname: printer.surname }));
+    showProblem('printer-owner', createProblem('printer-owner', { surname: printer.surname }));
     const code = byId<HTMLImageElement>('printer-code');
     code.alt = texts.text('printer-code');
     if (!code.src.includes(this.secret ?? '')) code.src = `${route}/${this.secret}/qr.svg`;
@@ -97,24 +101,27 @@ export class PrinterPanel {
     byId('printer-mail').hidden = mail === null;
     if (!mail) return;
     const { to, from, pending } = mail;
-    const unbound = this.isFromLink ? 'mail-elsewhere' : 'mail-new';
-    showProblem('printer-mail-help', problem(from ? 'mail-known' : unbound, { to, from: from ?? '' }));
-    showProblem('mail-address-label', problem(from ? 'mail-other-address' : 'mail-address'));
-    showProblem('mail-code-label', problem('mail-code', { pending: pending ?? '' }));
+    const unconfirmedHelpKey = this.isFromLink ? 'mail-elsewhere' : 'mail-new';
+    showProblem(
+      'printer-mail-help',
+      createProblem(from ? 'mail-known' : unconfirmedHelpKey, { to, from: from ?? '' }),
+    );
+    showProblem('mail-address-label', createProblem(from ? 'mail-other-address' : 'mail-address'));
+    showProblem('mail-code-label', createProblem('mail-code', { pending: pending ?? '' }));
     showProblem('mail-problem', this.mailProblem);
     // Hide the email forms for a printer opened from a link. A stranger may have created the link, and would
     // receive the documents that the member sends by email.
     byId('mail-request').hidden = this.isFromLink;
     byId('mail-confirm').hidden = this.isFromLink || pending === null;
-    const write = byId<HTMLAnchorElement>('printer-write');
-    write.hidden = from === null;
-    write.href = `mailto:${to}`;
+    const mailLink = byId<HTMLAnchorElement>('printer-write');
+    mailLink.hidden = from === null;
+    mailLink.href = `mailto:${to}`;
   }
 
   /**
    * Makes a form send its one field to the API when it is submitted. `path` is relative to the printer's URL.
    */
-  private submitMailForm(id: string, method: string, path: string, field: 'address' | 'code'): void {
+  private setUpMailForm(id: string, method: string, path: string, field: 'address' | 'code'): void {
     const input = byId<HTMLInputElement>(`mail-${field}`);
     let isSending = false;
     const send = async () => {
@@ -136,11 +143,11 @@ export class PrinterPanel {
     });
   }
 
-  private accept(printer: Printer): void {
+  private applyPrinterState(printer: Printer): void {
     this.printer = printer;
     for (const { id, pin, name } of printer.jobs.slice(0, maxFiles).reverse()) {
-      if (pin !== null && !this.added.has(id)) this.page.add(pin, name);
-      this.added.add(id);
+      if (pin !== null && !this.addedJobIds.has(id)) this.page.add(pin, name);
+      this.addedJobIds.add(id);
     }
   }
 
@@ -148,7 +155,7 @@ export class PrinterPanel {
    * If the URL ends in `#printer=…`, saves that personal printer on this device. The user is first asked to
    * confirm the owner's surname, because the printer's owner can read everything that is printed through it.
    */
-  private async followLink(): Promise<void> {
+  private async importPrinterFromLink(): Promise<void> {
     const linked = /^#printer=(\w+)$/.exec(location.hash)?.[1];
     if (linked === undefined) return;
     history.replaceState(null, '', location.pathname);
@@ -157,13 +164,13 @@ export class PrinterPanel {
     // Never let a link replace the printer saved on this device. A stranger can create a printer in the
     // member's name, send the link, and then read the member's documents.
     if (await this.hasPrinter()) {
-      this.problem = problem('printer-kept');
+      this.problem = createProblem('printer-kept');
       return;
     }
     const result = await request<Printer>(`${route}/${linked}`);
     if (result.kind !== 'ok') this.problem = this.toProblem(result);
     else if (window.confirm(this.texts.text('printer-link', { surname: result.value.surname })))
-      this.use(linked, null, true);
+      this.setPrinter(linked, null, true);
   }
 
   private async hasPrinter(): Promise<boolean> {
@@ -183,7 +190,7 @@ export class PrinterPanel {
     button.disabled = false;
     if (result.kind === 'refused' && result.status === 403) return this.page.promptForOwner('not-a-member');
     if (result.kind === 'ok') this.page.onOwnerAccepted(owner);
-    this.use(result.kind === 'ok' ? result.value.secret : null, this.toProblem(result));
+    this.setPrinter(result.kind === 'ok' ? result.value.secret : null, this.toProblem(result));
     await this.refresh();
   }
 
@@ -197,18 +204,18 @@ export class PrinterPanel {
   private async end(): Promise<void> {
     if (!window.confirm(this.texts.text('printer-end-sure'))) return;
     const result = await request(`${route}/${this.secret}`, { method: 'DELETE' });
-    if (result.kind === 'ok') this.use(null);
+    if (result.kind === 'ok') this.setPrinter(null);
     else this.problem = this.toProblem(result);
     this.show();
   }
 
-  private use(secret: string | null, why: Problem | null = null, isFromLink = false): void {
+  private setPrinter(secret: string | null, reason: Problem | null = null, isFromLink = false): void {
     this.isFromLink = isFromLink;
     this.secret = secret;
     this.printer = null;
     this.mailProblem = null;
     const isStored = rememberPrinter(secret, isFromLink);
-    this.problem = isStored || secret === null ? why : problem('printer-no-storage');
+    this.problem = isStored || secret === null ? reason : createProblem('printer-no-storage');
   }
 
   private toProblem(result: ApiResult<unknown>): Problem | null {

@@ -7,18 +7,18 @@ export interface Scanner {
 }
 
 /** The decoder is created once and reused each time the camera opens. */
-let decoding: Promise<Decoder> | null = null;
+let decoderPromise: Promise<Decoder> | null = null;
 
 /** Starts the camera and reports each code that comes into view until stopped. */
-export async function scan(
+export async function startScanner(
   video: HTMLVideoElement,
   onCode: (text: string) => void,
   onEnded: () => void,
 ): Promise<Scanner | CameraErrorKind> {
   const camera = new Camera(video, onEnded);
   try {
-    decoding ??= createDecoder();
-    const [decoder] = await Promise.all([decoding, camera.start()]);
+    decoderPromise ??= createDecoder();
+    const [decoder] = await Promise.all([decoderPromise, camera.start()]);
     const loop = new ScanLoop(video, decoder, onCode);
     loop.start();
     return {

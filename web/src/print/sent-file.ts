@@ -1,10 +1,10 @@
 import { isInProgress, type Job, type PrintConfiguration } from '../printing/jobs';
-import { pageNumbers, sheetCount, type PrintOptions } from '../printing/pages';
+import { expandPageRange, countSheets, type PrintOptions } from '../printing/pages';
 import type { ApiResult } from '../ui/ask';
 import {
   isUploadedAlready,
-  limitValues,
-  problem,
+  getLimitPlaceholders,
+  createProblem,
   toProblem,
   type Operation,
   type Owner,
@@ -27,7 +27,7 @@ export interface PrintService {
 
 export type Phase = 'waiting' | 'sending' | 'checking' | 'refused' | 'ready' | 'removed';
 
-const retryableProblems: readonly string[] = [
+const retryableProblemKeys: readonly string[] = [
   'offline',
   'wait',
   'busy',
@@ -63,17 +63,17 @@ export class SentFile {
   expiresAt: number | null = null;
   isSelected = false;
   /** Whether the converted document awaits the user's approval. The PIN is hidden until then. */
-  isProof = false;
+  needsApproval = false;
   /** Whether a photo is cropped to fill the page instead of being scaled to fit inside it. */
   fill = false;
   /** The name under which the API stores the content. */
   storedName: string | null = null;
   onChange: () => void = () => undefined;
-  private pages = 0;
-  private saved: PrintOptions = this.options;
+  private pageCount = 0;
+  private savedOptions: PrintOptions = this.options;
   private timer: ReturnType<typeof setTimeout> | undefined;
-  private transfer = new AbortController();
-  private isRemembered = false;
+  private uploadAbort = new AbortController();
+  private isSavedOnDevice = false;
 
   constructor(
     private readonly service: PrintService,
@@ -85,13 +85,13 @@ export class SentFile {
     this.phase = file ? 'waiting' : 'ready';
   }
 
-  static remembered(
+  static fromExistingPin(
     service: PrintService,
     { pin, name, expiresAt }: Omit<MyFile, 'expiresAt'> & { expiresAt: number | null },
   ): SentFile {
     const file = new SentFile(service, name, null, pin);
     file.expiresAt = expiresAt;
-    file.isRemembered = true;
+    file.isSavedOnDevice = true;
     return file;
   }
 
@@ -102,7 +102,7 @@ export class SentFile {
 
   get canRetry(): boolean {
     return (
-      this.phase === 'refused' && (this.problem === null || retryableProblems.includes(this.problem.key))
+      this.phase === 'refused' && (this.problem === null || retryableProblemKeys.includes(this.problem.key))
     );
   }
 
@@ -111,18 +111,20 @@ export class SentFile {
     const { maxSheets } = this.service.limits;
     const { copies, pages } = this.options;
     if (!Number.isInteger(copies) || copies < 1 || copies > maxSheets)
-      return problem('copies-form', { sheets: maxSheets });
-    const numbers = pageNumbers(pages, this.pages);
-    if (numbers === 'form') return problem('pages-form');
+      return createProblem('copies-form', { sheets: maxSheets });
+    const numbers = expandPageRange(pages, this.pageCount);
+    if (numbers === 'form') return createProblem('pages-form');
     // Report a page number beyond the last page only if the page count is known, which is after the upload.
-    if (numbers === 'beyond' && this.pages > 0) return problem('beyond', { pages: this.pages });
-    return (this.sheets ?? 0) > maxSheets ? problem('too-many-sheets', { sheets: maxSheets }) : null;
+    if (numbers === 'beyond' && this.pageCount > 0) return createProblem('beyond', { pages: this.pageCount });
+    return (this.sheets ?? 0) > maxSheets ? createProblem('too-many-sheets', { sheets: maxSheets }) : null;
   }
 
   /** The number of sheets, or null if the page count is unknown or the page range is invalid. */
   get sheets(): number | null {
-    const numbers = pageNumbers(this.options.pages, this.pages);
-    return this.pages === 0 || typeof numbers === 'string' ? null : sheetCount(numbers.length, this.options);
+    const numbers = expandPageRange(this.options.pages, this.pageCount);
+    return this.pageCount === 0 || typeof numbers === 'string'
+      ? null
+      : countSheets(numbers.length, this.options);
   }
 
   /** Registers and uploads the file. Can be called again to retry after a failure. */
@@ -130,30 +132,31 @@ export class SentFile {
     if (!this.file || this.phase === 'removed' || this.phase === 'ready') return;
     const validationError = this.validate(this.file);
     if (validationError) return this.setPhase('refused', validationError);
-    this.transfer = new AbortController();
-    const { signal } = this.transfer;
+    this.uploadAbort = new AbortController();
+    const { signal } = this.uploadAbort;
     this.setPhase('sending');
     if (this.pin === null) await this.register(signal);
     if (this.pin === null || signal.aborted) return;
-    if (this.options !== this.saved && !(await this.save())) return this.setPhase('refused', this.problem);
+    if (this.options !== this.savedOptions && !(await this.save()))
+      return this.setPhase('refused', this.problem);
     const result = await this.service.api.upload(
       this.pin,
       this.file,
-      (part) => this.onProgress(part),
+      (fraction) => this.onProgress(fraction),
       signal,
       this.format === 'pdf' ? null : { fill: this.fill },
     );
     if (signal.aborted) return;
     if (result.kind !== 'ok' && !isUploadedAlready(result))
       return this.setPhase('refused', this.toProblem('upload', result));
-    this.isProof = this.format !== 'pdf';
-    this.isSelected = !this.isProof;
+    this.needsApproval = this.format !== 'pdf';
+    this.isSelected = !this.needsApproval;
     this.setPhase('ready');
     await this.refresh();
   }
 
   approve(): void {
-    this.isProof = false;
+    this.needsApproval = false;
     this.isSelected = true;
     this.onChange();
   }
@@ -162,11 +165,11 @@ export class SentFile {
    * Sets whether a photo is cropped to fill the page. This deletes the uploaded file and its PIN, because an
    * upload cannot be changed. The caller must then call `send` again.
    */
-  refit(fill: boolean): void {
-    this.release();
+  setPhotoFill(fill: boolean): void {
+    this.deleteUpload();
     this.fill = fill;
-    this.isProof = false;
-    this.isRemembered = false;
+    this.needsApproval = false;
+    this.isSavedOnDevice = false;
     this.pin = null;
     this.storedName = null;
     this.progress = 0;
@@ -175,18 +178,18 @@ export class SentFile {
 
   /** Cancels the upload and deletes the file and its PIN. */
   stop(): void {
-    this.transfer.abort();
-    this.release();
-    this.end();
+    this.uploadAbort.abort();
+    this.deleteUpload();
+    this.markRemoved();
   }
 
   /** Returns the PDF bytes, from the local file if it is a PDF and otherwise from the API. */
-  async content(): Promise<Uint8Array | null> {
+  async loadPdfBytes(): Promise<Uint8Array | null> {
     if (this.file && this.format === 'pdf') return new Uint8Array(await this.file.arrayBuffer());
     return this.storedName === null ? null : this.service.api.content(this.storedName);
   }
 
-  choose(options: PrintOptions): void {
+  setOptions(options: PrintOptions): void {
     this.options = options;
     this.showProblem(this.optionsError);
   }
@@ -195,10 +198,10 @@ export class SentFile {
   async save(): Promise<boolean> {
     this.showProblem(this.optionsError);
     if (this.problem) return false;
-    if (this.pin === null || this.options === this.saved) return true;
+    if (this.pin === null || this.options === this.savedOptions) return true;
     const requested = this.options;
     const result = await this.service.api.change(this.pin, requested);
-    if (result.kind === 'ok') this.saved = requested;
+    if (result.kind === 'ok') this.savedOptions = requested;
     this.showProblem(this.toProblem('change', result));
     return result.kind === 'ok';
   }
@@ -207,18 +210,18 @@ export class SentFile {
   async refresh(): Promise<void> {
     clearTimeout(this.timer);
     if (this.pin === null || this.phase !== 'ready') return;
-    const { saved, pin } = this;
+    const { savedOptions, pin } = this;
     const result = await this.service.api.find(pin);
     if (this.isRemoved() || pin !== this.pin) return;
-    if (result.kind === 'ok') this.accept(result.value, saved);
+    if (result.kind === 'ok') this.applyFileState(result.value, savedOptions);
     else if (result.kind === 'refused' && result.status === 404) return this.handleDeleted(this.pin);
     this.onChange();
-    const pause = getPollIntervalMs(this.job, this.service.isHidden());
-    if (pause === null) return;
+    const intervalMs = getPollIntervalMs(this.job, this.service.isHidden());
+    if (intervalMs === null) return;
     const isLimited = result.kind === 'refused' && result.status === 429;
     this.timer = setTimeout(
       () => void this.refresh(),
-      isLimited ? (result.retryAfterSeconds ?? 60) * 1_000 : pause,
+      isLimited ? (result.retryAfterSeconds ?? 60) * 1_000 : intervalMs,
     );
   }
 
@@ -231,49 +234,49 @@ export class SentFile {
 
   async remove(): Promise<void> {
     const owner = this.service.owner();
-    if (this.pin === null) return this.end();
-    if (!owner) return this.showProblem(problem('owner-missing'));
+    if (this.pin === null) return this.markRemoved();
+    if (!owner) return this.showProblem(createProblem('owner-missing'));
     const result = await this.service.api.remove(this.pin, owner);
-    if (result.kind === 'ok' || (result.kind === 'refused' && result.status === 404)) this.end();
+    if (result.kind === 'ok' || (result.kind === 'refused' && result.status === 404)) this.markRemoved();
     else this.showProblem(this.toProblem('remove', result));
   }
 
   private async register(signal: AbortSignal): Promise<void> {
     const owner = this.service.owner();
-    if (!owner) return this.setPhase('refused', problem('owner-missing'));
+    if (!owner) return this.setPhase('refused', createProblem('owner-missing'));
     const requested = this.options;
     const result = await this.service.api.register(owner, this.name, requested);
     if (result.kind !== 'ok') return this.setPhase('refused', this.toProblem('register', result));
     this.pin = result.value.pin;
-    this.saved = requested;
+    this.savedOptions = requested;
     this.service.onOwnerAccepted(owner);
     if (signal.aborted) void this.service.api.remove(this.pin, owner);
   }
 
-  private accept(info: PrintFile, savedBefore: PrintOptions): void {
-    this.pages = info.pages;
+  private applyFileState(info: PrintFile, savedBefore: PrintOptions): void {
+    this.pageCount = info.pages;
     this.storedName = info.storedName;
     if (info.job && info.job.id !== this.job?.id) this.isSelected = false;
     this.job = info.job;
     this.expiresAt = Date.parse(info.expiresAt);
     // Adopt the API's print options, unless the user has unsaved changes or made changes during the request.
-    if (this.options === savedBefore) this.options = this.saved = info.options;
+    if (this.options === savedBefore) this.options = this.savedOptions = info.options;
     // Save the file in this device's file list only once. Saving it at every poll would bring it back after
     // the user clears the list.
-    if (!this.isRemembered)
+    if (!this.isSavedOnDevice)
       rememberFile({ pin: info.pin, name: this.name, expiresAt: this.expiresAt }, Date.now());
-    this.isRemembered = true;
+    this.isSavedOnDevice = true;
   }
 
   private handleDeleted(pin: string): void {
     forgetFile(pin, Date.now());
     // If the file was uploaded during this visit, show an error. If it is from an earlier visit, just remove
     // it.
-    if (this.file) this.setPhase('refused', problem('pin-gone'));
-    else this.end();
+    if (this.file) this.setPhase('refused', createProblem('pin-gone'));
+    else this.markRemoved();
   }
 
-  private release(): void {
+  private deleteUpload(): void {
     clearTimeout(this.timer);
     const owner = this.service.owner();
     if (this.pin === null) return;
@@ -281,7 +284,7 @@ export class SentFile {
     forgetFile(this.pin, Date.now());
   }
 
-  private end(): void {
+  private markRemoved(): void {
     clearTimeout(this.timer);
     if (this.pin !== null) forgetFile(this.pin, Date.now());
     this.setPhase('removed');
@@ -293,25 +296,25 @@ export class SentFile {
 
   private validate(file: File): Problem | null {
     const { limits } = this.service;
-    if (this.format === null) return problem('wrong-format', limitValues(limits));
-    if (file.size > limits.maxSize) return problem('too-large', limitValues(limits));
-    if (file.size === 0) return problem(this.format === 'pdf' ? 'corrupted' : 'not-converted');
+    if (this.format === null) return createProblem('wrong-format', getLimitPlaceholders(limits));
+    if (file.size > limits.maxSize) return createProblem('too-large', getLimitPlaceholders(limits));
+    if (file.size === 0) return createProblem(this.format === 'pdf' ? 'corrupted' : 'not-converted');
     return this.optionsError;
   }
 
-  private onProgress(part: number): void {
-    this.progress = part;
-    this.setPhase(part < 1 ? 'sending' : 'checking');
+  private onProgress(fraction: number): void {
+    this.progress = fraction;
+    this.setPhase(fraction < 1 ? 'sending' : 'checking');
   }
 
   private toProblem(operation: Operation, result: ApiResult<unknown>): Problem | null {
-    return toProblem(operation, result, this.service.limits, this.pages);
+    return toProblem(operation, result, this.service.limits, this.pageCount);
   }
 
-  private setPhase(phase: Phase, why: Problem | null = null): void {
+  private setPhase(phase: Phase, reason: Problem | null = null): void {
     if (this.isRemoved()) return;
     this.phase = phase;
-    this.showProblem(why);
+    this.showProblem(reason);
   }
 
   private showProblem(shown: Problem | null): void {

@@ -1,7 +1,7 @@
 import type { PrintLanguage } from '../i18n/preference';
-import { dictionaries, type PageTexts } from '../ui/page-texts';
+import { createDictionaries, type PageTexts } from '../ui/page-texts';
 
-export const words = dictionaries(['ru', 'fr', 'en'], {
+export const words = createDictionaries(['ru', 'fr', 'en'], {
   title: ['Печать', 'Imprimer', 'Print'],
   who: ['Кто печатает', 'Qui imprime', 'Who prints'],
   surname: ['Фамилия', 'Nom de famille', 'Surname'],

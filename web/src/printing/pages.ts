@@ -8,15 +8,15 @@ export interface PrintOptions {
 /** Why a page range is invalid: bad syntax (`form`), or a page number above the page count (`beyond`). */
 export type PagesProblem = 'form' | 'beyond';
 
-const part = /^([1-9]\d{0,8})(?:-([1-9]\d{0,8}))?$/;
+const rangePattern = /^([1-9]\d{0,8})(?:-([1-9]\d{0,8}))?$/;
 
 /** Expands a page range such as `1-3,7` into page numbers in print order, or returns why it is invalid. */
-export function pageNumbers(text: string, count: number): readonly number[] | PagesProblem {
+export function expandPageRange(text: string, count: number): readonly number[] | PagesProblem {
   const parts = text.replace(/\s/g, '');
   if (parts === '') return Array.from({ length: count }, (_, i) => i + 1);
   const numbers: number[] = [];
   for (const piece of parts.split(',')) {
-    const match = part.exec(piece);
+    const match = rangePattern.exec(piece);
     if (!match) return 'form';
     const from = Number(match[1]);
     const to = Number(match[2] ?? match[1]);
@@ -28,6 +28,6 @@ export function pageNumbers(text: string, count: number): readonly number[] | Pa
 }
 
 /** Returns the number of sheets of paper needed. */
-export function sheetCount(pages: number, { copies, twoSided }: PrintOptions): number {
+export function countSheets(pages: number, { copies, twoSided }: PrintOptions): number {
   return (twoSided ? Math.ceil(pages / 2) : pages) * copies;
 }

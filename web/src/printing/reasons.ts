@@ -1,8 +1,8 @@
 import type { PrintLanguage } from '../i18n/preference';
-import { dictionaries } from '../ui/page-texts';
+import { createDictionaries } from '../ui/page-texts';
 
 /** The localised reasons that terminals report for a stopped or failed job. */
-const reasons = dictionaries(['ru', 'fr', 'en'], {
+const reasons = createDictionaries(['ru', 'fr', 'en'], {
   'paper-out': ['кончилась бумага', 'plus de papier', 'no paper'],
   'paper-jam': ['застряла бумага', 'bourrage papier', 'paper jam'],
   'toner-out': ['кончился тонер', 'plus de toner', 'no toner'],

@@ -1,12 +1,12 @@
 import {
   decodeBase64Url,
   closeNotifications,
-  flush,
+  flushOutbox,
   forgetDevice,
   hasStorage,
   usesKey,
   saveDevice,
-  ownDevice,
+  loadOwnDevice,
 } from '../shared/push';
 import { request, ApiError, requestOrThrow } from '../ui/ask';
 
@@ -31,7 +31,7 @@ export interface Subscribed {
 }
 
 /** This browser's device ID if it is subscribed for a different user than the current one. Otherwise null. */
-let foreignDevice: string | null = null;
+let otherUsersDeviceId: string | null = null;
 
 /**
  * Returns the push state for the user whose token was last passed to `update`. `install` means that the site must
@@ -43,8 +43,8 @@ export async function state(): Promise<PushState> {
   }
   if (!(await hasStorage())) return 'unsupported';
   if (Notification.permission === 'denied') return 'denied';
-  const own = await ownDevice();
-  return Notification.permission === 'granted' && own && own.id !== foreignDevice ? 'on' : 'off';
+  const own = await loadOwnDevice();
+  return Notification.permission === 'granted' && own && own.id !== otherUsersDeviceId ? 'on' : 'off';
 }
 
 /** Subscribes this browser. Call it from a click handler, because the browser prompts for permission. */
@@ -53,33 +53,33 @@ export async function subscribe(options: PushOptions): Promise<Subscribed> {
     throw new ApiError('denied', 'Notification permission was denied.');
   }
   if (!(await hasStorage())) throw new ApiError('unsupported', 'The browser blocks site data.');
-  const own = await ownDevice();
+  const own = await loadOwnDevice();
   if (own && (await fetchDeviceStatus(own.id, options)) !== 'listed') {
     // This browser has a subscription that is not registered for this user. End it first, so that messages
     // meant for the previous user do not arrive.
     await endSubscription(options);
   }
-  return renew(options);
+  return registerSubscription(options);
 }
 
 /** Renews this user's subscription, or returns undefined if there is none. Call it on every page load. */
 export async function update(options: PushOptions): Promise<Subscribed | undefined> {
-  foreignDevice = null;
-  const own = await ownDevice();
+  otherUsersDeviceId = null;
+  const own = await loadOwnDevice();
   if (!own || (await state()) !== 'on') return undefined;
   if (parseUserId(own.token) !== parseUserId(options.token)) {
-    foreignDevice = own.id;
+    otherUsersDeviceId = own.id;
     return undefined;
   }
-  await flush();
+  await flushOutbox();
   const status = await fetchDeviceStatus(own.id, options);
-  if (status === 'listed') return renew(options);
+  if (status === 'listed') return registerSubscription(options);
   // The API no longer lists this device. Subscribe again if the subscription expired. Otherwise the user
   // removed this device on purpose, so unsubscribe.
   const subscription = await (await getWorker(options)).pushManager.getSubscription();
   if (!subscription || status === 'expired') {
     await subscription?.unsubscribe();
-    return renew(options);
+    return registerSubscription(options);
   }
   await endSubscription(options);
   return undefined;
@@ -88,10 +88,12 @@ export async function update(options: PushOptions): Promise<Subscribed | undefin
 /** Unsubscribes this browser. Does nothing if the subscription belongs to a different user. */
 export async function unsubscribe(options: Partial<PushOptions> = {}): Promise<void> {
   if (!(await hasStorage())) return;
-  const own = await ownDevice();
-  const isForeign =
-    own && options.token ? parseUserId(own.token) !== parseUserId(options.token) : own?.id === foreignDevice;
-  if (!isForeign) await endSubscription(options);
+  const own = await loadOwnDevice();
+  const belongsToOtherUser =
+    own && options.token
+      ? parseUserId(own.token) !== parseUserId(options.token)
+      : own?.id === otherUsersDeviceId;
+  if (!belongsToOtherUser) await endSubscription(options);
 }
 
 const getBaseUrl = (options: PushOptions): string => (options.base ?? location.origin).replace(/\/$/, '');
@@ -102,7 +104,7 @@ const getWorker = async (options: Partial<PushOptions>) => options.worker ?? nav
 const parseUserId = (token: string): string | undefined =>
   new TextDecoder().decode(decodeBase64Url(token.slice('usr_'.length, token.indexOf('.')))).split('\n')[2];
 
-async function renew(options: PushOptions): Promise<Subscribed> {
+async function registerSubscription(options: PushOptions): Promise<Subscribed> {
   const base = getBaseUrl(options);
   const worker = await getWorker(options);
   const { publicKey } = await requestOrThrow<{ publicKey: string }>(`${base}/push/public-key`, {
@@ -117,7 +119,7 @@ async function renew(options: PushOptions): Promise<Subscribed> {
     userVisibleOnly: true,
     applicationServerKey: decodeBase64Url(publicKey),
   });
-  const replaces = (await ownDevice())?.id ?? null;
+  const replaces = (await loadOwnDevice())?.id ?? null;
   const { device, token } = await requestOrThrow<{ device: Subscribed; token: string }>(
     `${base}/push/subscriptions`,
     {
@@ -149,7 +151,7 @@ async function endSubscription(options: Partial<PushOptions>): Promise<void> {
   const worker = await getWorker(options);
   await (await worker.pushManager.getSubscription())?.unsubscribe();
   await closeNotifications(worker);
-  const own = await ownDevice();
+  const own = await loadOwnDevice();
   // Tell the API, but ignore a failure. The API also finds out from the push service when it next sends a
   // message.
   if (own)

@@ -1,5 +1,5 @@
-import { byId, create, setText, useIcon } from '../ui/dom';
-import { isUnreliableAccept, type ScanResult } from './judge';
+import { byId, create, setText, setIcon } from '../ui/dom';
+import { isAcceptedWithIncompleteData, type ScanResult } from './judge';
 import { translator } from './messages';
 
 const dismissAfterMs = 2_500;
@@ -8,90 +8,97 @@ const metadataDismissAfterMs = 6_000;
 /** How long a warning or error stays on the screen in kiosk mode, where no operator can dismiss it. */
 const kioskDismissAfterMs = 5_000;
 /** The minimum time for which an accepted scan is displayed before the next result replaces it. */
-const holdMs = 700;
+const acceptedMinDisplayMs = 700;
 /** The minimum time for which a warning or rejection is displayed, so that the operator can read it. */
-const problemHoldMs = 2_000;
+const problemMinDisplayMs = 2_000;
 
 /**
  * Shows a scan result full screen, with a colour, icon and text. Accepted scans are dismissed automatically.
  */
 export class ScanResultView {
-  answer: ScanResult | null = null;
+  result: ScanResult | null = null;
   /** In kiosk mode, all results are dismissed automatically and undo is hidden. */
   isKiosk = false;
   private readonly dialog = byId<HTMLDialogElement>('answer');
   private timer = 0;
-  private isTimed = false;
+  private isAutoDismissing = false;
   private shownAt = 0;
 
   constructor(
     /** Returns the warning to show with an accepted entry, if any. */
-    private readonly warning: () => string,
+    private readonly getWarning: () => string,
     /** Returns the names of the doors that are directly linked to this phone. */
-    private readonly linked: () => readonly string[],
+    private readonly getLinkedDoorNames: () => readonly string[],
     onDismissed: () => void,
     onUndo: (event: string) => void,
   ) {
     byId('answer-undo').addEventListener('click', () => {
-      if (this.answer && isEvent(this.answer)) onUndo(this.answer.event);
+      if (this.result && isAcceptedScan(this.result)) onUndo(this.result.event);
     });
     this.dialog.addEventListener('click', () => this.dismiss());
     this.dialog.addEventListener('close', () => {
       this.dismissAfter(null);
-      this.answer = null;
+      this.result = null;
       onDismissed();
     });
   }
 
   /** Resolves when the next result may replace the current one. */
-  async whenFree(): Promise<void> {
-    if (!this.answer) return;
+  async waitUntilReplaceable(): Promise<void> {
+    if (!this.result) return;
     const isAccepted =
-      (isEvent(this.answer) || this.answer.tone === 'valid') && !isUnreliableAccept(this.answer);
-    const leftMs = (isAccepted ? holdMs : problemHoldMs) - (performance.now() - this.shownAt);
-    if (leftMs <= 0) return;
+      (isAcceptedScan(this.result) || this.result.tone === 'valid') &&
+      !isAcceptedWithIncompleteData(this.result);
+    const remainingMs =
+      (isAccepted ? acceptedMinDisplayMs : problemMinDisplayMs) - (performance.now() - this.shownAt);
+    if (remainingMs <= 0) return;
     await new Promise<void>((resolve) => {
-      self.setTimeout(resolve, leftMs);
+      self.setTimeout(resolve, remainingMs);
       this.dialog.addEventListener('close', () => resolve(), { once: true });
     });
   }
 
-  show(answer: ScanResult, now: number): void {
-    this.answer = answer;
+  show(result: ScanResult, now: number): void {
+    this.result = result;
     this.shownAt = performance.now();
-    const { tone, certificate } = answer;
-    const isLocal = isEvent(answer) && answer.local;
-    const isUnreliable = isUnreliableAccept(answer);
+    const { tone, certificate } = result;
+    const isLocal = isAcceptedScan(result) && result.local;
+    const isUnreliable = isAcceptedWithIncompleteData(result);
     Object.assign(this.dialog.dataset, {
       tone,
       unreliable: isUnreliable,
       local: isLocal,
-      reason: tone === 'refused' ? answer.reason : '',
+      reason: tone === 'refused' ? result.reason : '',
       certificate: certificate?.certificate ?? '',
     });
-    useIcon(byId('answer-use'), isUnreliable ? 'unconfirmed' : tone);
-    const linked = this.linked();
-    const isAlone = isLocal && linked.length === 0;
-    const word = isAlone ? (`answer.${answer.tone}-local` as const) : (`answer.${tone}` as const);
-    const isBack = tone === 'first' && answer.returning;
-    const usualWord = isBack ? 'answer.returning' : word;
-    setText(byId('answer-word'), translator.text(isUnreliable ? 'answer.incomplete' : usualWord));
+    setIcon(byId('answer-use'), isUnreliable ? 'unconfirmed' : tone);
+    const linked = this.getLinkedDoorNames();
+    const isUnlinkedLocal = isLocal && linked.length === 0;
+    const titleKey = isUnlinkedLocal ? (`answer.${result.tone}-local` as const) : (`answer.${tone}` as const);
+    const isReentry = tone === 'first' && result.returning;
+    const reliableTitleKey = isReentry ? 'answer.returning' : titleKey;
+    setText(byId('answer-word'), translator.text(isUnreliable ? 'answer.incomplete' : reliableTitleKey));
     const names = linked.slice(0, 3).join(', ') + (linked.length > 3 ? '…' : '');
-    const mark = translator.text(isAlone ? 'answer.local-mark' : 'answer.linked-mark', { names });
+    const mark = translator.text(isUnlinkedLocal ? 'answer.local-mark' : 'answer.linked-mark', { names });
     setText(byId('answer-mark'), isLocal ? mark : '');
-    byId('answer-reason').replaceChildren(...reasons(answer, now).map((line) => create('p', '', line)));
-    const { name, entries } = splitData(certificate?.data);
-    const nameless = certificate ? translator.text('answer.nameless', { id: shortId(certificate) }) : '';
-    setText(byId('answer-name'), name || nameless);
-    byId('answer-data').replaceChildren(...rows(entries));
-    const lines = [tone === 'first' ? this.warning() : '', ...notes(answer)];
+    byId('answer-reason').replaceChildren(
+      ...getReasonLines(result, now).map((line) => create('p', '', line)),
+    );
+    const { name, entries } = splitNameFromData(certificate?.data);
+    const fallbackName = certificate
+      ? translator.text('answer.nameless', { id: formatShortId(certificate) })
+      : '';
+    setText(byId('answer-name'), name || fallbackName);
+    byId('answer-data').replaceChildren(...createDefinitionRows(entries));
+    const lines = [tone === 'first' ? this.getWarning() : '', ...getNoteLines(result)];
     setText(byId('answer-notes'), lines.filter(Boolean).join('\n'));
-    byId('answer-undo').hidden = this.isKiosk || !isEvent(answer);
+    byId('answer-undo').hidden = this.isKiosk || !isAcceptedScan(result);
     byId('answer-metadata').replaceChildren();
     if (!this.dialog.open) this.dialog.showModal();
     byId('answer-dismiss').focus();
     this.dialog.querySelector('.answer-body')!.scrollTop = 0;
-    if (isEvent(answer) && !isUnreliable) this.dismissAfter(isLocal ? localDismissAfterMs : dismissAfterMs);
+    if (isAcceptedScan(result) && !isUnreliable)
+      this.dismissAfter(isLocal ? localDismissAfterMs : dismissAfterMs);
     else this.dismissAfter(this.isKiosk ? kioskDismissAfterMs : null);
   }
 
@@ -100,13 +107,13 @@ export class ScanResultView {
    * result on the screen for longer. If `metadata` is null, says that it is unavailable offline.
    */
   showMetadata(certificate: string, metadata: Readonly<Record<string, string>> | null): void {
-    if (this.answer?.certificate?.certificate !== certificate) return;
+    if (this.result?.certificate?.certificate !== certificate) return;
     const entries = Object.entries(metadata ?? {});
     if (metadata && entries.length === 0) return;
-    if (metadata && this.isTimed) this.dismissAfter(metadataDismissAfterMs);
+    if (metadata && this.isAutoDismissing) this.dismissAfter(metadataDismissAfterMs);
     byId('answer-metadata').replaceChildren(
       create('p', '', translator.text(metadata ? 'answer.metadata' : 'answer.metadata-offline')),
-      ...(metadata ? [create('dl', '', ...rows(entries))] : []),
+      ...(metadata ? [create('dl', '', ...createDefinitionRows(entries))] : []),
     );
   }
 
@@ -116,69 +123,72 @@ export class ScanResultView {
 
   private dismissAfter(delayMs: number | null): void {
     self.clearTimeout(this.timer);
-    this.isTimed = delayMs !== null;
+    this.isAutoDismissing = delayMs !== null;
     if (delayMs !== null) this.timer = self.setTimeout(() => this.dismiss(), delayMs);
   }
 }
 
 /** Returns whether the result is an accepted entry or exit, which can be undone. */
-export const isEvent = (answer: ScanResult): answer is Extract<ScanResult, { tone: 'first' | 'left' }> =>
-  answer.tone === 'first' || answer.tone === 'left';
+export const isAcceptedScan = (
+  result: ScanResult,
+): result is Extract<ScanResult, { tone: 'first' | 'left' }> =>
+  result.tone === 'first' || result.tone === 'left';
 
-const rows = (entries: readonly (readonly [string, string])[]): HTMLElement[] =>
+const createDefinitionRows = (entries: readonly (readonly [string, string])[]): HTMLElement[] =>
   entries.flatMap(([key, value]) => [create('dt', '', key), create('dd', '', value)]);
 
-function reasons(answer: ScanResult, now: number): string[] {
-  if (isUnreliableAccept(answer)) return [translator.text('answer.incomplete-reason')];
-  switch (answer.tone) {
+function getReasonLines(result: ScanResult, now: number): string[] {
+  if (isAcceptedWithIncompleteData(result)) return [translator.text('answer.incomplete-reason')];
+  switch (result.tone) {
     case 'seen': {
-      const { first } = answer;
+      const { first } = result;
       if (!first || !(first.mine || first.readerName)) return [translator.text('answer.seen-unknown')];
-      const ago = translator.ago(Math.max(0, now - first.time));
-      const values = { ago, time: translator.moment(first.time), reader: first.readerName };
+      const ago = translator.formatAgo(Math.max(0, now - first.time));
+      const values = { ago, time: translator.formatTime(first.time), reader: first.readerName };
       const seen = translator.text(first.mine ? 'answer.seen-by-you' : 'answer.seen-by', values);
       return first.pending ? [seen, translator.text('answer.seen-pending')] : [seen];
     }
     case 'refused': {
-      const { reason, time, detail = '' } = answer;
-      const values = { time: time === null ? '' : translator.moment(time), reason: detail };
+      const { reason, time, detail = '' } = result;
+      const values = { time: time === null ? '' : translator.formatTime(time), reason: detail };
       return [translator.text(`refused.${reason}`, values)];
     }
     case 'valid':
       return [];
     default: {
-      const { tone, ownScanAt } = answer;
+      const { tone, ownScanAt } = result;
       if (ownScanAt === null)
         return tone === 'unconfirmed' ? [translator.text('answer.unconfirmed-note')] : [];
       const key = tone === 'unconfirmed' ? 'answer.unconfirmed-again' : 'answer.confirmed-own';
-      return [translator.text(key, { time: translator.moment(ownScanAt) })];
+      return [translator.text(key, { time: translator.formatTime(ownScanAt) })];
     }
   }
 }
 
-function notes(answer: ScanResult): string[] {
+function getNoteLines(result: ScanResult): string[] {
   const lines: string[] = [];
-  if (isEvent(answer) && answer.local) lines.push(translator.text('answer.local-note'));
-  if (answer.incomplete && !isUnreliableAccept(answer)) lines.push(translator.text('answer.incomplete-note'));
-  if (answer.outdated) lines.push(translator.text('answer.outdated'));
-  const end = answer.certificate?.validityEnd ?? null;
-  if (end !== null && answer.tone !== 'refused' && answer.tone !== 'left') {
-    lines.push(translator.text('answer.valid-until', { time: translator.moment(end) }));
+  if (isAcceptedScan(result) && result.local) lines.push(translator.text('answer.local-note'));
+  if (result.incomplete && !isAcceptedWithIncompleteData(result))
+    lines.push(translator.text('answer.incomplete-note'));
+  if (result.outdated) lines.push(translator.text('answer.outdated'));
+  const end = result.certificate?.validityEnd ?? null;
+  if (end !== null && result.tone !== 'refused' && result.tone !== 'left') {
+    lines.push(translator.text('answer.valid-until', { time: translator.formatTime(end) }));
   }
   return lines;
 }
 
-const nameKeys = /^(name|nom complet|full name|fullname|display_name|nom|last_name|title|titre)$/i;
-const givenKeys = /^(prénom|prenom|first_name|firstname|given_name|given name)$/i;
+const nameFieldPattern = /^(name|nom complet|full name|fullname|display_name|nom|last_name|title|titre)$/i;
+const givenNameFieldPattern = /^(prénom|prenom|first_name|firstname|given_name|given name)$/i;
 
 /**
  * Splits the fields of a certificate's QR code into the attendee's name and the other fields. If no field
  * looks like a name, the first field is used.
  */
-export function splitData(data: Readonly<Record<string, string>> | null | undefined) {
+export function splitNameFromData(data: Readonly<Record<string, string>> | null | undefined) {
   const all = Object.entries(data ?? {}).filter(([, value]) => value.trim() !== '');
-  const given = all.find(([key]) => givenKeys.test(key.trim()));
-  const family = all.find(([key]) => nameKeys.test(key.trim())) ?? (given ? undefined : all[0]);
+  const given = all.find(([key]) => givenNameFieldPattern.test(key.trim()));
+  const family = all.find(([key]) => nameFieldPattern.test(key.trim())) ?? (given ? undefined : all[0]);
   const parts = [given?.[1], family?.[1]].filter((part) => part !== undefined);
   return { name: parts.join(' '), entries: all.filter((entry) => entry !== given && entry !== family) };
 }
@@ -187,11 +197,11 @@ export function splitData(data: Readonly<Record<string, string>> | null | undefi
  * Returns the first eight characters of a certificate's UUID, to display when the attendee has no name. The
  * full UUID is not shown, because it is a credential.
  */
-export const shortId = ({ certificate }: { readonly certificate: string }): string =>
+export const formatShortId = ({ certificate }: { readonly certificate: string }): string =>
   `${certificate.slice(0, 8)}…`;
 
 /** Shows the last entry or exit on this device, with an undo button. */
-export class LastScan {
+export class LastScanView {
   private last: { readonly event: string; readonly name: string; readonly at: number } | null = null;
 
   constructor(onUndo: (event: string) => void) {
@@ -201,10 +211,10 @@ export class LastScan {
     });
   }
 
-  remember(answer: ScanResult, at: number): void {
-    if (!isEvent(answer)) return;
-    const name = splitData(answer.certificate.data).name || shortId(answer.certificate);
-    this.last = { event: answer.event, name, at };
+  remember(result: ScanResult, at: number): void {
+    if (!isAcceptedScan(result)) return;
+    const name = splitNameFromData(result.certificate.data).name || formatShortId(result.certificate);
+    this.last = { event: result.event, name, at };
     this.render();
   }
 
@@ -217,6 +227,6 @@ export class LastScan {
     byId('last-scan').hidden = this.last === null;
     if (!this.last) return;
     const { at, name } = this.last;
-    setText(byId('last-scan-text'), translator.text('scan.last', { time: translator.moment(at), name }));
+    setText(byId('last-scan-text'), translator.text('scan.last', { time: translator.formatTime(at), name }));
   }
 }

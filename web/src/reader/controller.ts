@@ -1,39 +1,39 @@
 import { byId } from '../ui/dom';
 import { requestBackgroundSync } from '../ui/worker';
-import { ScanResultView, isEvent, LastScan } from './answer-view';
+import { ScanResultView, isAcceptedScan, LastScanView } from './answer-view';
 import type { DoorsView } from './doors-view';
-import { signal, unlockSound } from './feedback';
-import { isUnreliableAccept, type ScanResult } from './judge';
-import { Kiosk } from './kiosk';
+import { playFeedback, unlockSound } from './feedback';
+import { isAcceptedWithIncompleteData, type ScanResult } from './judge';
+import { KioskMode } from './kiosk';
 import { notices, translator } from './messages';
 import { ReviewList } from './review';
 import { ScanService } from './scan-service';
-import { listenToCodes, listenToTabs, SearchPanel } from './search';
-import type { Session, Snapshot } from './session';
-import { Stage } from './stage';
+import { listenToShortCodes, listenToTabs, SearchPanel } from './search';
+import type { Session, SessionSnapshot } from './session';
+import { CameraView } from './stage';
 import { CounterView, StatusBar } from './status';
 import { checkEviction, warnIfAtRisk } from './storage';
-import { listenToWedge } from './wedge';
+import { listenToKeyboardScanner } from './wedge';
 
 const tickMs = 1_000;
-const undoneMs = 4_000;
+const undoNoticeMs = 4_000;
 /**
  * The reasons for rejecting a code that are reported to the API. `malformed` is left out, because the camera
  * often sees QR codes that are not tickets.
  */
-const recordedProblems: readonly string[] = ['forged', 'foreign', 'expired', 'early', 'revoked'];
+const reportedRejectionReasons: readonly string[] = ['forged', 'foreign', 'expired', 'early', 'revoked'];
 
 /** Connects a session to the page's views. */
 export class Controller {
-  private readonly answers = new ScanResultView(
-    () => this.counter.warning(),
-    () => this.doors?.linked ?? [],
+  private readonly resultView = new ScanResultView(
+    () => this.counter.getCapacityWarning(),
+    () => this.doors?.linkedDoorNames ?? [],
     () => this.render(),
     (event) => void this.undo(event),
   );
-  private readonly lastScan = new LastScan((event) => void this.undo(event));
-  private readonly stage = new Stage((text) => this.read(text));
-  private readonly kiosk: Kiosk;
+  private readonly lastScan = new LastScanView((event) => void this.undo(event));
+  private readonly cameraView = new CameraView((text) => this.handleScannedText(text));
+  private readonly kiosk: KioskMode;
   private readonly scans: ScanService;
   private readonly statusBar: StatusBar;
   private readonly counter: CounterView;
@@ -42,30 +42,30 @@ export class Controller {
   private readonly selectTab: ReturnType<typeof listenToTabs>;
   /** The view of the other doors. It is loaded lazily, so that it does not delay the first scan. */
   private doors: DoorsView | null = null;
-  private snapshot: Snapshot | null = null;
+  private snapshot: SessionSnapshot | null = null;
   private isRefreshing = false;
-  private refreshAgain = false;
+  private isRefreshPending = false;
 
   constructor(private readonly session: Session) {
     this.scans = new ScanService(
       session,
-      this.answers,
-      (busy) => this.stage.setBusy(busy),
-      (answer) => this.answered(answer),
+      this.resultView,
+      (busy) => this.cameraView.setBusy(busy),
+      (result) => this.handleResult(result),
     );
     this.statusBar = new StatusBar(session);
     this.counter = new CounterView(session);
     this.reviews = new ReviewList(session);
     this.search = new SearchPanel(session, (certificate) => this.scans.submit(certificate));
-    listenToCodes(session, (certificate) => this.scans.submit(certificate));
+    listenToShortCodes(session, (certificate) => this.scans.submit(certificate));
     this.selectTab = listenToTabs((mode) => {
-      if (mode === 'scan') this.stage.resume();
-      else this.stage.pause();
+      if (mode === 'scan') this.cameraView.resume();
+      else this.cameraView.pause();
       if (mode === 'code') byId('code').focus();
       if (mode === 'search') this.search.open();
     });
-    this.kiosk = new Kiosk((isLocked) => {
-      this.answers.isKiosk = isLocked;
+    this.kiosk = new KioskMode((isLocked) => {
+      this.resultView.isKiosk = isLocked;
       byId<HTMLButtonElement>('counter').disabled = isLocked;
       byId<HTMLButtonElement>('doors-list').disabled = isLocked;
       if (!isLocked) return;
@@ -73,13 +73,13 @@ export class Controller {
       this.selectTab('scan');
       for (const dialog of document.querySelectorAll('dialog')) dialog.close();
     });
-    listenToWedge((text) => {
+    listenToKeyboardScanner((text) => {
       // Ignore hardware scanners while an error screen replaces the reader.
       if (byId('app').hidden) return;
       unlockSound();
-      this.read(text);
+      this.handleScannedText(text);
     });
-    document.addEventListener('visibilitychange', () => this.visibilityChanged());
+    document.addEventListener('visibilitychange', () => this.handleVisibilityChange());
     self.addEventListener('online', () => this.wake());
     self.addEventListener('offline', () => this.wake());
     document.addEventListener('pointerdown', unlockSound, { once: true });
@@ -87,35 +87,36 @@ export class Controller {
   }
 
   async start(): Promise<void> {
-    this.stage.render();
+    this.cameraView.render();
     await this.refresh();
     this.session.start();
     void this.loadDoors();
     await checkEviction();
-    await this.stage.startIfAllowed();
+    await this.cameraView.startIfAllowed();
   }
 
   /** Stops scanning while the reader cannot be used. */
   suspend(): void {
-    this.stage.stop();
-    this.answers.dismiss();
+    this.cameraView.stop();
+    this.resultView.dismiss();
   }
 
   /** Reloads the state from the database and renders it. */
   async refresh(): Promise<void> {
     this.doors?.share();
     if (this.isRefreshing) {
-      this.refreshAgain = true;
+      this.isRefreshPending = true;
       return;
     }
     this.isRefreshing = true;
     try {
-      this.snapshot = await this.session.snapshot();
+      this.snapshot = await this.session.loadSnapshot();
       const { cursor, pending } = this.snapshot;
       notices.hide('database');
-      this.reviews.request();
+      this.reviews.scheduleRefresh();
       this.search.refresh();
-      if (cursor.refusal) notices.show('refused', { values: { reason: translator.reason(cursor.refusal) } });
+      if (cursor.refusal)
+        notices.show('refused', { values: { reason: translator.describeApiError(cursor.refusal) } });
       else notices.hide('refused');
       await warnIfAtRisk(pending);
       await this.scans.recheck();
@@ -126,14 +127,15 @@ export class Controller {
       this.isRefreshing = false;
     }
     this.render();
-    if (!this.refreshAgain) return;
-    this.refreshAgain = false;
+    if (!this.isRefreshPending) return;
+    this.isRefreshPending = false;
     await this.refresh();
   }
 
   /** Renders the page again after a language change. */
-  retranslate(): void {
-    for (const part of [this.stage, this.kiosk, this.lastScan, notices, this.reviews, this]) part.render();
+  renderAfterLanguageChange(): void {
+    for (const part of [this.cameraView, this.kiosk, this.lastScan, notices, this.reviews, this])
+      part.render();
     this.search.refresh();
   }
 
@@ -146,7 +148,7 @@ export class Controller {
 
   private tick(): void {
     // While a sync runs, reload the state from the database so that the status bar shows the progress.
-    if (this.session.loop.isRunning && !this.isRefreshing) void this.refresh();
+    if (this.session.syncLoop.isRunning && !this.isRefreshing) void this.refresh();
     else this.render();
   }
 
@@ -155,7 +157,7 @@ export class Controller {
       const { DoorsView } = await import('./doors-view');
       this.doors ??= new DoorsView(
         this.session,
-        this.stage,
+        this.cameraView,
         () => this.render(),
         () => this.selectTab('scan'),
       );
@@ -172,42 +174,43 @@ export class Controller {
   }
 
   /** Handles a scanned certificate or pairing code. Pairing codes are ignored in kiosk mode. */
-  private read(text: string): void {
+  private handleScannedText(text: string): void {
     if (!text.startsWith('AL1:')) this.scans.submit(text);
-    else if (!this.answers.isKiosk) void this.doors?.pairing.handleCode(text);
+    else if (!this.resultView.isKiosk) void this.doors?.pairing.handleCode(text);
   }
 
-  private visibilityChanged(): void {
+  private handleVisibilityChange(): void {
     if (document.visibilityState === 'hidden') {
-      this.stage.pause();
+      this.cameraView.pause();
       if (this.snapshot && this.snapshot.pending > 0) void requestBackgroundSync();
       return;
     }
     this.wake();
-    this.stage.resume();
+    this.cameraView.resume();
   }
 
-  private answered(answer: ScanResult): void {
-    signal(isUnreliableAccept(answer) ? 'unconfirmed' : answer.tone);
-    this.lastScan.remember(answer, this.session.now);
-    const certificate = answer.certificate?.certificate ?? '';
-    if (answer.tone !== 'refused') void this.showMetadata(certificate);
-    else if (recordedProblems.includes(answer.reason)) void this.session.refused(certificate, answer.reason);
+  private handleResult(result: ScanResult): void {
+    playFeedback(isAcceptedWithIncompleteData(result) ? 'unconfirmed' : result.tone);
+    this.lastScan.remember(result, this.session.now);
+    const certificate = result.certificate?.certificate ?? '';
+    if (result.tone !== 'refused') void this.showMetadata(certificate);
+    else if (reportedRejectionReasons.includes(result.reason))
+      void this.session.recordRejectedCode(certificate, result.reason);
     void this.refresh();
-    if (answer.tone !== 'unconfirmed' && !(isEvent(answer) && answer.local)) return;
-    this.session.loop.request();
+    if (result.tone !== 'unconfirmed' && !(isAcceptedScan(result) && result.local)) return;
+    this.session.syncLoop.request();
     void requestBackgroundSync();
   }
 
   private async showMetadata(certificate: string): Promise<void> {
-    this.answers.showMetadata(certificate, await this.session.metadata(certificate));
+    this.resultView.showMetadata(certificate, await this.session.loadMetadata(certificate));
   }
 
   private async undo(event: string): Promise<void> {
     await this.session.undo(event);
     this.lastScan.forget();
     notices.show('undone');
-    self.setTimeout(() => notices.hide('undone'), undoneMs);
+    self.setTimeout(() => notices.hide('undone'), undoNoticeMs);
     await this.refresh();
   }
 }

@@ -4,7 +4,7 @@ import { translator } from './messages';
 import { Pairing } from './pairing';
 import { Peers } from './peers';
 import type { Session } from './session';
-import type { Stage } from './stage';
+import type { CameraView } from './stage';
 
 /** The number of doors on the main screen. The dialog lists all of them. */
 const maxVisibleDoors = 3;
@@ -17,17 +17,17 @@ export class DoorsView {
   private readonly dialog = byId<HTMLDialogElement>('doors-dialog');
   private doors: readonly Door[] = [];
   private lastSync: number | null = null;
-  private shown = '';
+  private lastRenderedJson = '';
 
   constructor(
     private readonly session: Session,
-    stage: Stage,
+    cameraView: CameraView,
     onChange: () => void,
     showCamera: () => void,
   ) {
     this.peers = new Peers(session, onChange);
     session.doors = this;
-    this.pairing = new Pairing(this.peers, stage, showCamera);
+    this.pairing = new Pairing(this.peers, cameraView, showCamera);
     byId('doors-list').addEventListener('click', () => {
       this.dialog.showModal();
       this.render(this.lastSync);
@@ -42,7 +42,7 @@ export class DoorsView {
   }
 
   /** The names of the directly linked doors. */
-  get linked(): string[] {
+  get linkedDoorNames(): string[] {
     return this.doors.filter(({ way }) => way === 'linked').map(({ name }) => name);
   }
 
@@ -50,7 +50,7 @@ export class DoorsView {
    * Whether this phone receives the scans of every recently active door, directly or through other phones.
    */
   get areAllReachable(): boolean {
-    const doors = this.peers.doors(this.lastSync);
+    const doors = this.peers.getDoors(this.lastSync);
     const isMissing = ({ way, knownAt }: Door) =>
       way !== 'linked' && way !== 'relayed' && knownAt > this.session.now - activeWithinSeconds;
     return doors.some(({ way }) => way === 'linked') && !doors.some(isMissing);
@@ -71,30 +71,30 @@ export class DoorsView {
 
   render(lastSync: number | null): void {
     this.lastSync = lastSync;
-    const doors = this.peers.doors(lastSync);
+    const doors = this.peers.getDoors(lastSync);
     this.doors = doors;
     const { canLink } = this.peers;
-    const isOffline = this.session.link.link !== 'online';
-    const isCutOff = doors.some(({ way }) => way === 'broken' || way === 'silent');
-    const isAlone = canLink && isOffline && doors.every(({ way }) => way === 'silent');
+    const isOffline = this.session.connectivity.status !== 'online';
+    const hasUnreachableDoor = doors.some(({ way }) => way === 'broken' || way === 'silent');
+    const isIsolated = canLink && isOffline && doors.every(({ way }) => way === 'silent');
     const root = byId('doors');
-    root.hidden = !this.session.reader.tally || (doors.length === 0 && !isAlone);
-    root.dataset.linked = String(this.linked.length > 0);
-    root.dataset.trouble = String(isOffline && isCutOff);
-    byId('doors-connect').hidden = !isAlone && !(canLink && isOffline && isCutOff);
+    root.hidden = !this.session.reader.tally || (doors.length === 0 && !isIsolated);
+    root.dataset.linked = String(this.linkedDoorNames.length > 0);
+    root.dataset.trouble = String(isOffline && hasUnreachableDoor);
+    byId('doors-connect').hidden = !isIsolated && !(canLink && isOffline && hasUnreachableDoor);
     byId('doors-add').hidden = !canLink;
-    byId('doors-advice').hidden = !isAlone;
+    byId('doors-advice').hidden = !isIsolated;
     setText(byId('doors-advice'), translator.text(doors.length > 0 ? 'doors.advice' : 'doors.advice-alone'));
     const lines = doors
       .slice(0, maxVisibleDoors)
-      .map((door) => ({ way: door.way, text: this.describe(door, 'doors') }));
-    const more = doors.length - lines.length;
-    const shown = JSON.stringify([lines, more, translator.language]);
-    if (shown !== this.shown) {
-      this.shown = shown;
+      .map((door) => ({ way: door.way, text: this.describeDoor(door, 'doors') }));
+    const hiddenCount = doors.length - lines.length;
+    const json = JSON.stringify([lines, hiddenCount, translator.language]);
+    if (json !== this.lastRenderedJson) {
+      this.lastRenderedJson = json;
       byId('doors-lines').replaceChildren(
-        ...lines.map(({ way, text }) => marked(create('span', 'door', text), way)),
-        ...(more > 0 ? [create('span', '', translator.plural('doors.more', more))] : []),
+        ...lines.map(({ way, text }) => setWayAttribute(create('span', 'door', text), way)),
+        ...(hiddenCount > 0 ? [create('span', '', translator.plural('doors.more', hiddenCount))] : []),
       );
     }
     if (this.dialog.open) this.renderDialog();
@@ -104,21 +104,21 @@ export class DoorsView {
   private renderDialog(): void {
     const rows = this.doors.flatMap((door) => [
       create('dt', '', door.name),
-      marked(create('dd', 'door', this.describe(door, 'doors.long')), door.way),
+      setWayAttribute(create('dd', 'door', this.describeDoor(door, 'doors.long')), door.way),
     ]);
     byId('doors-rows').replaceChildren(...rows);
     setText(byId('doors-text'), translator.text(rows.length > 0 ? 'doors.text' : 'counter.reader-none'));
   }
 
-  private describe(door: Door, texts: 'doors' | 'doors.long'): string {
+  private describeDoor(door: Door, texts: 'doors' | 'doors.long'): string {
     return translator.text(`${texts}.${door.way}`, {
       name: door.name,
-      ago: translator.ago(Math.max(0, this.session.now - door.knownAt)),
+      ago: translator.formatAgo(Math.max(0, this.session.now - door.knownAt)),
     });
   }
 }
 
-function marked(element: HTMLElement, way: Door['way']): HTMLElement {
+function setWayAttribute(element: HTMLElement, way: Door['way']): HTMLElement {
   element.dataset.way = way;
   return element;
 }

@@ -4,7 +4,7 @@ import { localData } from '../ui/site-data';
 const storageKey = 'actors.sound';
 let audio: AudioContext | null = null;
 
-const note =
+const createNote =
   (wave: OscillatorType, frequency: number, start: number, seconds: number) =>
   (context: AudioContext): void => {
     const oscillator = context.createOscillator();
@@ -21,24 +21,27 @@ const note =
     oscillator.stop(from + seconds + 0.02);
   };
 
-const yes = { vibration: [60], notes: [note('sine', 880, 0, 0.12), note('sine', 1320, 0.12, 0.2)] };
+const acceptedSignal = {
+  vibration: [60],
+  notes: [createNote('sine', 880, 0, 0.12), createNote('sine', 1320, 0.12, 0.2)],
+};
 
 /** The sound and vibration of each result, distinct enough to recognise without looking at the screen. */
 const signals = {
-  valid: yes,
-  first: yes,
-  left: { vibration: [60], notes: [note('sine', 1320, 0, 0.12), note('sine', 880, 0.12, 0.2)] },
+  valid: acceptedSignal,
+  first: acceptedSignal,
+  left: { vibration: [60], notes: [createNote('sine', 1320, 0, 0.12), createNote('sine', 880, 0.12, 0.2)] },
   seen: {
     vibration: [120, 100, 120],
-    notes: [note('triangle', 520, 0, 0.18), note('triangle', 520, 0.28, 0.18)],
+    notes: [createNote('triangle', 520, 0, 0.18), createNote('triangle', 520, 0.28, 0.18)],
   },
-  refused: { vibration: [500], notes: [note('square', 150, 0, 0.7)] },
+  refused: { vibration: [500], notes: [createNote('square', 150, 0, 0.7)] },
   unconfirmed: {
     vibration: [60, 60, 60, 60, 60],
     notes: [
-      note('triangle', 700, 0, 0.09),
-      note('triangle', 700, 0.16, 0.09),
-      note('triangle', 500, 0.32, 0.2),
+      createNote('triangle', 700, 0, 0.09),
+      createNote('triangle', 700, 0.16, 0.09),
+      createNote('triangle', 500, 0.32, 0.2),
     ],
   },
 } satisfies Record<ScanResult['tone'], unknown>;
@@ -57,7 +60,7 @@ export function unlockSound(): void {
   if (audio.state === 'suspended') void audio.resume();
 }
 
-export function signal(tone: ScanResult['tone']): void {
+export function playFeedback(tone: ScanResult['tone']): void {
   const { vibration, notes } = signals[tone];
   navigator.vibrate?.(vibration);
   if (!isSoundOn() || audio?.state !== 'running') return;

@@ -1,5 +1,10 @@
-import { CertificateVerifier, validityAt, type Reading, type SigningKey } from '../shared/certificate';
-import { serverNow } from '../shared/clock';
+import {
+  CertificateVerifier,
+  getValidityAt,
+  type VerificationResult,
+  type SigningKey,
+} from '../shared/certificate';
+import { estimateApiTime } from '../shared/clock';
 import {
   isOwn,
   openDatabase,
@@ -31,7 +36,7 @@ interface CertificateContext {
   readonly incomplete?: boolean;
 }
 
-interface Scan extends CertificateContext {
+interface RecordedScan extends CertificateContext {
   readonly event: string;
   /**
    * If this scan repeats one that the API had not confirmed, the time of the earlier scan. Otherwise null.
@@ -42,7 +47,7 @@ interface Scan extends CertificateContext {
 }
 
 /** The earlier entry of an attendee who is already checked in. */
-interface SeenBefore {
+interface EarlierEntry {
   readonly time: number;
   readonly readerName: string;
   /** Whether this reader made the earlier scan. */
@@ -56,11 +61,11 @@ export type ScanResult =
   /** The certificate is valid. Nothing is recorded, because this reader only verifies certificates. */
   | (CertificateContext & { readonly tone: 'valid' })
   /** An accepted entry (`first`) or exit (`left`). `local` means that this device decided without the API. */
-  | (Scan & { readonly tone: 'first' | 'left'; readonly local: boolean })
+  | (RecordedScan & { readonly tone: 'first' | 'left'; readonly local: boolean })
   /** The scan is stored, but the API has not confirmed it yet. */
-  | (Scan & { readonly tone: 'unconfirmed' })
+  | (RecordedScan & { readonly tone: 'unconfirmed' })
   /** The attendee is already checked in. */
-  | (CertificateContext & { readonly tone: 'seen'; readonly first: SeenBefore | null })
+  | (CertificateContext & { readonly tone: 'seen'; readonly first: EarlierEntry | null })
   | (Partial<CertificateContext> & {
       readonly tone: 'refused';
       readonly reason: ProblemReason;
@@ -72,43 +77,44 @@ export type ScanResult =
  * Returns whether the attendee was accepted using incomplete data: without the API, and before this device
  * had downloaded all scans and revocations.
  */
-export function isUnreliableAccept(answer: ScanResult): boolean {
-  const isLocalAccept = answer.tone === 'valid' || (answer.tone === 'first' && answer.local);
-  return isLocalAccept && answer.incomplete === true;
+export function isAcceptedWithIncompleteData(result: ScanResult): boolean {
+  const isLocalAccept = result.tone === 'valid' || (result.tone === 'first' && result.local);
+  return isLocalAccept && result.incomplete === true;
 }
 
 /** The result of submitting one scan to the API. */
-export type Submission =
+export type SubmitResult =
   | { readonly kind: 'decided'; readonly outcome: EventOutcome }
   | { readonly kind: 'offline' }
   /** The request timed out, but may have been processed. */
   | { readonly kind: 'unknown' };
 
 /** The members of `Session` that `ScanEvaluator` uses. */
-export interface JudgeSession {
+export interface ScanEvaluationContext {
   readonly reader: StoredReader;
   readonly direction: Direction;
   /** Reloads the signing keys and returns whether they changed. */
   refreshKeys(): Promise<boolean>;
   /** Submits a scan to the API. */
-  submit(record: TallyRecord): Promise<Submission>;
+  submit(record: TallyRecord): Promise<SubmitResult>;
 }
 
 /** Verifies a scanned code, records the scan and determines the result to display. */
-export class Judge {
+export class ScanEvaluator {
   private verifier: { keys: readonly SigningKey[]; verifier: CertificateVerifier } | null = null;
 
   constructor(
-    private readonly session: JudgeSession,
+    private readonly session: ScanEvaluationContext,
     private readonly database: () => Promise<ActorsDb> = openDatabase,
   ) {}
 
-  async judgeText(text: string): Promise<ScanResult> {
-    let reading = await this.read(text);
-    if (reading.kind === 'foreign' && (await this.session.refreshKeys())) reading = await this.read(text);
-    if (reading.kind !== 'signed') return refused(reading.kind);
-    const { certificate, issuedAt, notBefore, expires, data } = reading.claims;
-    return this.judge({
+  async evaluateText(text: string): Promise<ScanResult> {
+    let verification = await this.verifyText(text);
+    if (verification.kind === 'foreign' && (await this.session.refreshKeys()))
+      verification = await this.verifyText(text);
+    if (verification.kind !== 'signed') return createRefusedResult(verification.kind);
+    const { certificate, issuedAt, notBefore, expires, data } = verification.claims;
+    return this.evaluate({
       certificate,
       campaign: this.session.reader.campaign.slug,
       version: issuedAt,
@@ -124,47 +130,47 @@ export class Judge {
    * Decides whether to accept a certificate, and records the scan. The certificate must be authentic: from a
    * verified QR code, a short code lookup or a name search.
    */
-  async judge(shown: StoredCertificate): Promise<ScanResult> {
+  async evaluate(presented: StoredCertificate): Promise<ScanResult> {
     // Check whether the downloaded data is complete before reading it. In the opposite order, the download
     // could finish in between, and a result based on partial data would be marked as complete.
     const incomplete = await this.isIncomplete();
-    const certificate = await this.remember(shown);
+    const certificate = await this.saveCertificate(presented);
     const { reader, direction } = this.session;
-    const about = { certificate, outdated: certificate.version > shown.version, incomplete };
+    const context = { certificate, outdated: certificate.version > presented.version, incomplete };
     // Allow an exit even if the certificate has since expired or been revoked.
-    if (reader.tally && direction === 'exit') return this.tally(about, direction);
-    if (certificate.revoked) return refused('revoked', about);
-    const validity = validityAt(certificate, serverNow(reader));
-    if (validity !== 'valid') return refused(validity, about);
-    return reader.tally ? this.tally(about, direction) : { tone: 'valid', ...about };
+    if (reader.tally && direction === 'exit') return this.recordAndDecide(context, direction);
+    if (certificate.revoked) return createRefusedResult('revoked', context);
+    const validity = getValidityAt(certificate, estimateApiTime(reader));
+    if (validity !== 'valid') return createRefusedResult(validity, context);
+    return reader.tally ? this.recordAndDecide(context, direction) : { tone: 'valid', ...context };
   }
 
-  private async tally(about: CertificateContext, direction: Direction): Promise<ScanResult> {
+  private async recordAndDecide(context: CertificateContext, direction: Direction): Promise<ScanResult> {
     const { reader } = this.session;
     try {
       const db = await this.database();
-      const { kind, record } = await recordScan(db, reader, about.certificate.certificate, direction);
-      if (kind === 'seen') return answerSeen(record, reader, about);
+      const { kind, record } = await recordScan(db, reader, context.certificate.certificate, direction);
+      if (kind === 'seen') return createDuplicateResult(record, reader, context);
       const ownScanAt = kind === 'mine' ? record.time : null;
-      const event = { event: record.event_uuid, ownScanAt, returning: record.returning ?? false, ...about };
-      const submission = knownOutcome(record) ?? (await this.session.submit(record));
+      const event = { event: record.event_uuid, ownScanAt, returning: record.returning ?? false, ...context };
+      const submission = getStoredOutcome(record) ?? (await this.session.submit(record));
       const earlier =
         kind === 'new' && submission.kind === 'offline' ? await yieldToEarlier(db, reader, record) : null;
-      if (earlier) return answerSeen(earlier, reader, about);
-      const answer =
+      if (earlier) return createDuplicateResult(earlier, reader, context);
+      const result =
         submission.kind === 'decided'
-          ? answerFromServer(event, submission.outcome, reader)
-          : answerLocally(event, submission.kind, direction);
-      await updateRecord(db, record.event_uuid, { answer: givenAnswer(answer) });
-      return answer;
+          ? createResultFromDecision(event, submission.outcome, reader)
+          : createLocalResult(event, submission.kind, direction);
+      await updateRecord(db, record.event_uuid, { answer: toStoredAnswer(result) });
+      return result;
     } catch (error) {
       // The scan could not be stored, so reject it.
       const detail = error instanceof Error ? error.message : String(error);
-      return { ...refused('not-saved', about), detail };
+      return { ...createRefusedResult('not-saved', context), detail };
     }
   }
 
-  private async read(text: string): Promise<Reading> {
+  private async verifyText(text: string): Promise<VerificationResult> {
     const { keys } = this.session.reader;
     if (this.verifier?.keys !== keys) this.verifier = { keys, verifier: new CertificateVerifier(keys) };
     return this.verifier.verifier.read(text);
@@ -180,33 +186,46 @@ export class Judge {
     }
   }
 
-  private async remember(shown: StoredCertificate): Promise<StoredCertificate> {
+  private async saveCertificate(presented: StoredCertificate): Promise<StoredCertificate> {
     try {
-      return await rememberCertificate(await this.database(), shown);
+      return await rememberCertificate(await this.database(), presented);
     } catch {
       // Ignore the storage failure, because a reader that only verifies certificates needs no storage. A
       // reader that records scans reports the failure when it stores the scan.
-      return shown;
+      return presented;
     }
   }
 }
 
 /** Returns the API's decision on a scan if it is stored on this device, or null. */
-export function knownOutcome({ sent, outcome, first, returning = false }: TallyRecord): Submission | null {
+export function getStoredOutcome({
+  sent,
+  outcome,
+  first,
+  returning = false,
+}: TallyRecord): SubmitResult | null {
   if (sent === 0 || !outcome) return null;
   return { kind: 'decided', outcome: { outcome, first: first ?? null, returning } };
 }
 
-function answerSeen(record: TallyRecord, reader: StoredReader, about: CertificateContext): ScanResult {
+function createDuplicateResult(
+  record: TallyRecord,
+  reader: StoredReader,
+  context: CertificateContext,
+): ScanResult {
   const { time, reader_name: readerName, sent } = record;
   return {
     tone: 'seen',
     first: { time, readerName, mine: isOwn(reader, record.reader), pending: sent === 0 },
-    ...about,
+    ...context,
   };
 }
 
-function answerFromServer(event: Scan, decision: EventOutcome, reader: StoredReader): ScanResult {
+function createResultFromDecision(
+  event: RecordedScan,
+  decision: EventOutcome,
+  reader: StoredReader,
+): ScanResult {
   const { outcome, first, returning = false } = decision;
   const { certificate, outdated } = event;
   switch (outcome) {
@@ -228,7 +247,7 @@ function answerFromServer(event: Scan, decision: EventOutcome, reader: StoredRea
       // Only `unconfirmed` is expected here. The other four are outcomes of undo and resolve events.
       return { tone: 'unconfirmed', ...event };
     default:
-      return refused(outcome, { certificate, outdated });
+      return createRefusedResult(outcome, { certificate, outdated });
   }
 }
 
@@ -237,19 +256,23 @@ function answerFromServer(event: Scan, decision: EventOutcome, reader: StoredRea
  * attendee is accepted. After a timeout, or if the scan repeats an unconfirmed one, the result is
  * `unconfirmed`.
  */
-function answerLocally(event: Scan, submission: 'offline' | 'unknown', direction: Direction): ScanResult {
+function createLocalResult(
+  event: RecordedScan,
+  submission: 'offline' | 'unknown',
+  direction: Direction,
+): ScanResult {
   return submission === 'offline' && event.ownScanAt === null
     ? { tone: direction === 'exit' ? 'left' : 'first', local: true, ...event }
     : { tone: 'unconfirmed', ...event };
 }
 
-type Refused = Extract<ScanResult, { tone: 'refused' }>;
+type RefusedResult = Extract<ScanResult, { tone: 'refused' }>;
 
-const refused = (reason: ProblemReason, about?: CertificateContext): Refused => ({
+const createRefusedResult = (reason: ProblemReason, context?: CertificateContext): RefusedResult => ({
   tone: 'refused',
   reason,
-  time: getProblemTime(reason, about?.certificate),
-  ...about,
+  time: getProblemTime(reason, context?.certificate),
+  ...context,
 });
 
 /** Returns the end of validity for `expired`, the start of validity for `early`, and otherwise null. */
@@ -258,7 +281,7 @@ export function getProblemTime(reason: ProblemReason, certificate?: StoredCertif
   return reason === 'early' ? (certificate?.validityStart ?? null) : null;
 }
 
-function givenAnswer(answer: ScanResult): NonNullable<TallyRecord['answer']> {
-  if (answer.tone === 'first' || answer.tone === 'left') return answer.local ? 'local' : 'confirmed';
-  return answer.tone === 'valid' ? 'confirmed' : answer.tone;
+function toStoredAnswer(result: ScanResult): NonNullable<TallyRecord['answer']> {
+  if (result.tone === 'first' || result.tone === 'left') return result.local ? 'local' : 'confirmed';
+  return result.tone === 'valid' ? 'confirmed' : result.tone;
 }

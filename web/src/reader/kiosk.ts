@@ -3,11 +3,11 @@ import { localData } from '../ui/site-data';
 import { translator } from './messages';
 
 const storageKey = 'actors.kiosk';
-const iterations = 200_000;
+const pbkdf2Iterations = 200_000;
 const attemptsBeforeBackoff = 5;
 const firstWaitMs = 30_000;
 const maxWaitMs = 900_000;
-const minLength = 4;
+const minCodeLength = 4;
 
 interface StoredLock {
   readonly salt: string;
@@ -22,16 +22,16 @@ type UnlockResult = 'unlocked' | 'wrong' | { readonly waitSeconds: number };
  * Stores and checks the code that unlocks a reader in kiosk mode. The code is stored as a PBKDF2 hash. After
  * five wrong codes, the user must wait before each new attempt, even after a reload.
  */
-export class KioskLock {
+export class KioskModeLock {
   get isLocked(): boolean {
     return localData.getItem(storageKey) !== null;
   }
 
   /** Turns kiosk mode on, with `code` as the unlock code. Returns false if the code is too short. */
   async lock(code: string): Promise<boolean> {
-    if (code.length < minLength) return false;
+    if (code.length < minCodeLength) return false;
     const salt = toHex(crypto.getRandomValues(new Uint8Array(16)));
-    this.store({ salt, hash: await hashCode(code, salt), tries: 0, waitUntil: 0 });
+    this.store({ salt, hash: await hashUnlockCode(code, salt), tries: 0, waitUntil: 0 });
     return true;
   }
 
@@ -39,11 +39,11 @@ export class KioskLock {
     const stored = localData.getItem(storageKey);
     if (stored === null) return 'unlocked';
     const lock = JSON.parse(stored) as StoredLock;
-    const leftMs = lock.waitUntil - Date.now();
+    const remainingMs = lock.waitUntil - Date.now();
     // Enforce the wait after wrong codes. Skip it if it exceeds the maximum, which means that the clock was
     // set back.
-    if (leftMs > 0 && leftMs <= maxWaitMs) return { waitSeconds: Math.ceil(leftMs / 1000) };
-    if ((await hashCode(code, lock.salt)) === lock.hash) {
+    if (remainingMs > 0 && remainingMs <= maxWaitMs) return { waitSeconds: Math.ceil(remainingMs / 1000) };
+    if ((await hashUnlockCode(code, lock.salt)) === lock.hash) {
       localData.removeItem(storageKey);
       return 'unlocked';
     }
@@ -61,21 +61,26 @@ export class KioskLock {
   }
 }
 
-async function hashCode(code: string, salt: string): Promise<string> {
-  const bytes = new TextEncoder();
-  const key = await crypto.subtle.importKey('raw', bytes.encode(code), 'PBKDF2', false, ['deriveBits']);
-  const parameters = { name: 'PBKDF2', hash: 'SHA-256', salt: bytes.encode(salt), iterations };
+async function hashUnlockCode(code: string, salt: string): Promise<string> {
+  const encoder = new TextEncoder();
+  const key = await crypto.subtle.importKey('raw', encoder.encode(code), 'PBKDF2', false, ['deriveBits']);
+  const parameters = {
+    name: 'PBKDF2',
+    hash: 'SHA-256',
+    salt: encoder.encode(salt),
+    iterations: pbkdf2Iterations,
+  };
   return toHex(new Uint8Array(await crypto.subtle.deriveBits(parameters, key, 256)));
 }
 
-const toHex = (bytes: Uint8Array): string =>
-  Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
+const toHex = (encoder: Uint8Array): string =>
+  Array.from(encoder, (byte) => byte.toString(16).padStart(2, '0')).join('');
 
 /** Locks the page for unattended use and unlocks it with a code. */
-export class Kiosk {
+export class KioskMode {
   private readonly dialog = byId<HTMLDialogElement>('kiosk-dialog');
   private readonly field = byId<HTMLInputElement>('kiosk-code');
-  private readonly lock = new KioskLock();
+  private readonly lock = new KioskModeLock();
 
   constructor(private readonly onChange: (isLocked: boolean) => void) {
     byId('kiosk').addEventListener('click', () => {

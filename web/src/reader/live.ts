@@ -1,22 +1,22 @@
-import { backoffMs, type SyncResult } from '../shared/sync';
+import { getBackoffMs, type SyncResult } from '../shared/sync';
 
-export type Link = 'online' | 'offline' | 'slow';
+export type Connectivity = 'online' | 'offline' | 'slow';
 
-const timeoutsUntilDown = 2;
+const timeoutsBeforeSkippingApi = 2;
 /** After repeated timeouts, scans are decided locally for this long without calling the API. */
-const downMs = 15_000;
+const skipAfterTimeoutsMs = 15_000;
 /** After a network error, scans are decided locally for this long, or until a sync succeeds. */
-const lostMs = 10_000;
+const skipAfterNetworkErrorMs = 10_000;
 
 /** Tracks API connectivity as a circuit breaker, so that scans do not wait for repeated timeouts. */
-export class LinkState {
+export class ConnectivityTracker {
   private timeouts = 0;
   private downUntil = 0;
-  private current: Link = 'online';
+  private current: Connectivity = 'online';
 
-  constructor(private readonly onChange: (link: Link) => void) {}
+  constructor(private readonly onChange: (link: Connectivity) => void) {}
 
-  get link(): Link {
+  get status(): Connectivity {
     return navigator.onLine ? this.current : 'offline';
   }
 
@@ -29,35 +29,36 @@ export class LinkState {
   record(result: SyncResult['kind'] | 'ok'): void {
     if (result === 'busy') return;
     if (result === 'offline') {
-      this.downUntil = Math.max(this.downUntil, performance.now() + lostMs);
+      this.downUntil = Math.max(this.downUntil, performance.now() + skipAfterNetworkErrorMs);
       this.current = 'offline';
     } else if (result === 'unknown') {
       this.timeouts++;
-      if (this.timeouts >= timeoutsUntilDown) this.downUntil = performance.now() + downMs;
+      if (this.timeouts >= timeoutsBeforeSkippingApi)
+        this.downUntil = performance.now() + skipAfterTimeoutsMs;
       this.current = 'slow';
     } else {
       this.timeouts = 0;
       this.downUntil = 0;
       this.current = 'online';
     }
-    this.onChange(this.link);
+    this.onChange(this.status);
   }
 
   /** Handles the browser's online and offline events. */
-  networkChanged(): void {
+  handleNetworkChange(): void {
     if (navigator.onLine) this.downUntil = 0;
-    this.onChange(this.link);
+    this.onChange(this.status);
   }
 }
 
 const intervalMs = 30_000;
 const refusedIntervalMs = 300_000;
-const busyMs = 3_000;
+const busyRetryMs = 3_000;
 
 /** Runs one sync at a time, on request or every 30 seconds, with backoff after failures. */
 export class SyncLoop {
   isRunning = false;
-  private again = false;
+  private isRerunRequested = false;
   private failures = 0;
   private timer = 0;
 
@@ -69,14 +70,14 @@ export class SyncLoop {
 
   request(): void {
     if (this.isRunning) {
-      this.again = true;
+      this.isRerunRequested = true;
       return;
     }
     self.clearTimeout(this.timer);
-    void this.cycle();
+    void this.runOnce();
   }
 
-  private async cycle(): Promise<void> {
+  private async runOnce(): Promise<void> {
     this.isRunning = true;
     this.onChange(null);
     let result: SyncResult;
@@ -91,24 +92,24 @@ export class SyncLoop {
     const failed = result.kind === 'offline' || result.kind === 'unknown';
     this.failures = failed ? this.failures + 1 : 0;
     this.onChange(result);
-    const runAgain = this.again && !failed;
-    this.again = false;
-    if (runAgain) void this.cycle();
-    else this.timer = self.setTimeout(() => this.request(), this.delayAfter(result));
+    const runAgain = this.isRerunRequested && !failed;
+    this.isRerunRequested = false;
+    if (runAgain) void this.runOnce();
+    else this.timer = self.setTimeout(() => this.request(), this.getNextDelayMs(result));
   }
 
-  private delayAfter(result: SyncResult): number {
+  private getNextDelayMs(result: SyncResult): number {
     switch (result.kind) {
       case 'busy':
-        return busyMs;
+        return busyRetryMs;
       case 'refused':
         return refusedIntervalMs;
       case 'synced':
-        return result.unconfirmed > 0 ? backoffMs(2) : intervalMs;
+        return result.unconfirmed > 0 ? getBackoffMs(2) : intervalMs;
       case 'offline':
-        return backoffMs(this.failures);
+        return getBackoffMs(this.failures);
       case 'unknown':
-        return Math.max(backoffMs(this.failures), (result.retryAfterSeconds ?? 0) * 1000);
+        return Math.max(getBackoffMs(this.failures), (result.retryAfterSeconds ?? 0) * 1000);
     }
   }
 }

@@ -1,8 +1,8 @@
 import wasmUrl from 'zxing-wasm/reader/zxing_reader.wasm?url';
 import decoderUrl from '../camera/zxing.worker.ts?worker&url';
-import { chooseLanguage, preferredLanguage } from '../i18n';
+import { saveLanguage, getPreferredLanguage } from '../i18n';
 import { parseReaderPath } from '../shared/bridge';
-import { validityAt } from '../shared/certificate';
+import { getValidityAt } from '../shared/certificate';
 import { onDatabaseTrouble, openDatabase, type StoredReader } from '../shared/database';
 import { countPending } from '../shared/tally';
 import { byId, create } from '../ui/dom';
@@ -12,11 +12,11 @@ import { notices, offerInstallation, StartScreen, setLanguage, translator } from
 import { openReader, Session } from './session';
 import { openStorage } from './storage';
 
-const offlineReadyMs = 8_000;
+const offlineReadyNoticeMs = 8_000;
 const retryMs = 5_000;
 
-setLanguage(preferredLanguage());
-const opening = new StartScreen();
+setLanguage(getPreferredLanguage());
+const startScreen = new StartScreen();
 let session: Session | null = null;
 let controller: Controller | null = null;
 
@@ -25,11 +25,11 @@ function main(): void {
   byId('opening-language').addEventListener('click', switchLanguage);
   const address = parseReaderPath(location.pathname);
   if (!address) {
-    opening.show('unknown');
+    startScreen.show('unknown');
   } else if (!self.isSecureContext) {
-    opening.show('insecure');
+    startScreen.show('insecure');
   } else {
-    opening.show('loading');
+    startScreen.show('loading');
     const manifest = create('link', '');
     manifest.rel = 'manifest';
     manifest.href = `/qrcode/${encodeURIComponent(address.campaign)}/reader/${address.reader}/manifest.webmanifest`;
@@ -46,15 +46,15 @@ function main(): void {
 
 function switchLanguage(): void {
   const language = translator.language === 'fr' ? 'en' : 'fr';
-  chooseLanguage(language);
+  saveLanguage(language);
   setLanguage(language);
-  opening.render();
-  controller?.retranslate();
+  startScreen.render();
+  controller?.renderAfterLanguageChange();
 }
 
 function onOfflineReady(): void {
   const hide = () => notices.hide('offline-ready');
-  self.setTimeout(hide, offlineReadyMs);
+  self.setTimeout(hide, offlineReadyNoticeMs);
   notices.show('offline-ready', { actions: [['notice.understood', hide]] });
 }
 
@@ -73,7 +73,7 @@ async function open(uuid: string): Promise<void> {
     else waitForNetwork(uuid);
   } catch (error) {
     console.error(error);
-    opening.show('storage');
+    startScreen.show('storage');
   }
 }
 
@@ -85,9 +85,9 @@ function preload(): void {
 }
 
 async function run(reader: StoredReader): Promise<void> {
-  session = new Session(reader, () => void changed());
+  session = new Session(reader, () => void onSessionChanged());
   controller = new Controller(session);
-  await changed();
+  await onSessionChanged();
   const refreshed = session.refreshConfiguration();
   await controller.start();
   await refreshed;
@@ -97,33 +97,33 @@ async function run(reader: StoredReader): Promise<void> {
  * Updates the page after the session changes. Shows an error screen instead of the camera if the reader has
  * expired, is not valid yet, or was rejected by the API.
  */
-async function changed(): Promise<void> {
+async function onSessionChanged(): Promise<void> {
   if (!session || !controller) return;
   await session.checkClock();
   const { reader, problem } = session;
-  const validity = validityAt(reader, session.now);
+  const validity = getValidityAt(reader, session.now);
   if (validity !== 'valid') {
     controller.suspend();
     const time = validity === 'expired' ? reader.validityEnd : reader.validityStart;
-    opening.show(validity, { time: translator.moment(time!) }, await countUnsent(reader.uuid));
+    startScreen.show(validity, { time: translator.formatTime(time!) }, await countUnsent(reader.uuid));
   } else if (problem) {
     controller.suspend();
     await showProblem(reader.uuid, problem);
   } else {
-    opening.hide();
+    startScreen.hide();
   }
   await controller.refresh();
 }
 
 async function showProblem(uuid: string, problem: NonNullable<Session['problem']>): Promise<void> {
   const kind = problem.status === 404 ? 'unknown' : 'refused';
-  opening.show(kind, { reason: translator.reason(problem) }, await countUnsent(uuid));
+  startScreen.show(kind, { reason: translator.describeApiError(problem) }, await countUnsent(uuid));
 }
 
 const countUnsent = async (uuid: string): Promise<number> => countPending(await openDatabase(), uuid);
 
 function waitForNetwork(uuid: string): void {
-  opening.show('offline');
+  startScreen.show('offline');
   const retry = () => {
     self.clearTimeout(timer);
     self.removeEventListener('online', retry);

@@ -1,6 +1,6 @@
 import { translatePage, Translator, type Language, type MessageKey } from '../i18n';
 import { byId, create, setText } from '../ui/dom';
-import { whenInstallable } from '../ui/installable';
+import { offerInstallWhenAvailable } from '../ui/installable';
 
 /** The translator for the current language. */
 export let translator = new Translator('fr');
@@ -12,7 +12,7 @@ export function setLanguage(language: Language): void {
 }
 
 /** The severity of each notice. The notices are listed in order of display priority. */
-const levels = {
+const noticeLevels = {
   database: 'error',
   refused: 'error',
   full: 'error',
@@ -26,7 +26,7 @@ const levels = {
   'offline-ready': 'info',
 } as const;
 
-export type NoticeId = keyof typeof levels;
+export type NoticeId = keyof typeof noticeLevels;
 
 export interface Notice {
   /** Overrides the notice's default text. */
@@ -52,13 +52,18 @@ class Notices {
   }
 
   render(): void {
-    const all = (Object.keys(levels) as NoticeId[]).filter((id) => this.shown.has(id));
-    const hint = all.find((id) => levels[id] === 'info');
-    const visible = all.filter((id) => id === hint || levels[id] !== 'info').slice(0, 2);
-    byId('notices').replaceChildren(...visible.map((id) => this.build(id, this.shown.get(id)!)));
+    const all = (Object.keys(noticeLevels) as NoticeId[]).filter((id) => this.shown.has(id));
+    const firstInfoId = all.find((id) => noticeLevels[id] === 'info');
+    const visible = all.filter((id) => id === firstInfoId || noticeLevels[id] !== 'info').slice(0, 2);
+    byId('notices').replaceChildren(
+      ...visible.map((id) => this.createNoticeElement(id, this.shown.get(id)!)),
+    );
   }
 
-  private build(id: NoticeId, { text = `notice.${id}`, values, actions = [] }: Notice): HTMLElement {
+  private createNoticeElement(
+    id: NoticeId,
+    { text = `notice.${id}`, values, actions = [] }: Notice,
+  ): HTMLElement {
     const buttons = actions.map(([label, run]) => {
       const button = create('button', 'notice-action', translator.text(label));
       button.type = 'button';
@@ -71,7 +76,7 @@ class Notices {
       create('p', 'notice-text', translator.text(text, values)),
       ...buttons,
     );
-    element.dataset.level = levels[id];
+    element.dataset.level = noticeLevels[id];
     element.dataset.notice = id;
     return element;
   }
@@ -80,13 +85,13 @@ class Notices {
 export const notices = new Notices();
 
 /** Shows an installation notice if the browser supports installation. */
-export function offerInstallation(to: Pick<Notices, 'show' | 'hide'> = notices): void {
-  whenInstallable('actors.install-later', {
+export function offerInstallation(target: Pick<Notices, 'show' | 'hide'> = notices): void {
+  offerInstallWhenAvailable('actors.install-later', {
     show(install, later) {
       const actions = [['notice.install-action', install] as const, ['notice.later', later] as const];
-      to.show('install', { actions });
+      target.show('install', { actions });
     },
-    hide: () => to.hide('install'),
+    hide: () => target.hide('install'),
   });
 }
 
@@ -95,14 +100,14 @@ type StartScreenKind =
 
 /** The loading or error screen that is shown instead of the reader. */
 export class StartScreen {
-  private last: Parameters<StartScreen['show']> = ['loading'];
+  private lastShowArguments: Parameters<StartScreen['show']> = ['loading'];
 
   constructor() {
     byId('opening-retry').addEventListener('click', () => location.reload());
   }
 
   show(kind: StartScreenKind, values: Readonly<Record<string, string>> = {}, pending = 0): void {
-    this.last = [kind, values, pending];
+    this.lastShowArguments = [kind, values, pending];
     const canRetry = kind !== 'loading' && kind !== 'insecure';
     byId('app').hidden = true;
     byId('opening').hidden = false;
@@ -115,7 +120,7 @@ export class StartScreen {
 
   /** Renders the screen again in the current language. */
   render(): void {
-    if (!byId('opening').hidden) this.show(...this.last);
+    if (!byId('opening').hidden) this.show(...this.lastShowArguments);
   }
 
   hide(): void {

@@ -1,15 +1,15 @@
-import { formatDisplayCode, pairingStep } from '../peers/code';
+import { formatDisplayCode, decidePairingAction } from '../peers/code';
 import type { Link } from '../peers/link';
 import { byId, setText } from '../ui/dom';
-import { qrPicture } from '../ui/qr-picture';
-import { signal } from './feedback';
+import { createQrSvg } from '../ui/qr-picture';
+import { playFeedback } from './feedback';
 import { translator } from './messages';
 import type { Peers } from './peers';
-import type { Stage } from './stage';
+import type { CameraView } from './stage';
 
-const unreachableMs = 15_000;
+const connectTimeoutMs = 15_000;
 /** How long the panel stays open after pairing, because the other phone may still be scanning this screen. */
-const doneMs = 4_000;
+const closeAfterPairingMs = 4_000;
 
 /** Links two phones without the API. Each phone shows its connection details as a QR code and scans the other's. */
 export class Pairing {
@@ -18,7 +18,7 @@ export class Pairing {
   private joinedAt: number | null = null;
   private isOpen = false;
   private isFailed = false;
-  private isTooEarly = false;
+  private isRescanNeeded = false;
   private queue: Promise<void> = Promise.resolve();
   /**
    * The fingerprint of the last pairing code that led to a link or a rejection. Further scans of that code are
@@ -28,7 +28,7 @@ export class Pairing {
 
   constructor(
     private readonly peers: Peers,
-    private readonly stage: Stage,
+    private readonly cameraView: CameraView,
     private readonly showCamera: () => void,
   ) {
     byId('pairing-close').addEventListener('click', () => this.close());
@@ -39,7 +39,7 @@ export class Pairing {
   open(): Promise<void> {
     return this.enqueue(() => {
       this.handledFingerprint = null;
-      return this.begin();
+      return this.startPairing();
     });
   }
 
@@ -52,15 +52,15 @@ export class Pairing {
   /** Handles a pairing code scanned from the other phone, opening the panel if necessary. */
   handleCode(text: string): Promise<void> {
     return this.enqueue(async () => {
-      const step = pairingStep(text, this.link && !this.link.isEnded ? this.link.connection : null);
-      if (!step || step.code.fingerprint === this.handledFingerprint) return;
-      if (step.renew) await this.begin();
-      this.isTooEarly = !step.connect;
-      if (!step.connect || !this.link) return;
+      const action = decidePairingAction(text, this.link && !this.link.isEnded ? this.link.connection : null);
+      if (!action || action.code.fingerprint === this.handledFingerprint) return;
+      if (action.renew) await this.startPairing();
+      this.isRescanNeeded = !action.connect;
+      if (!action.connect || !this.link) return;
       this.scannedAt = performance.now();
-      signal('valid');
-      await this.link.connection.connectTo(step.code);
-      this.draw(this.link);
+      playFeedback('valid');
+      await this.link.connection.connectTo(action.code);
+      this.drawPairingCode(this.link);
     });
   }
 
@@ -68,23 +68,23 @@ export class Pairing {
     byId('pairing').hidden = !this.isOpen;
     document.body.dataset.pairing = String(this.isOpen);
     if (!this.isOpen) return;
-    const state = this.state();
+    const state = this.getState();
     if (state === 'done' && this.joinedAt === null) {
       this.joinedAt = performance.now();
-      signal('first');
+      playFeedback('first');
     }
-    if (performance.now() - (this.joinedAt ?? Infinity) > doneMs) return this.close();
+    if (performance.now() - (this.joinedAt ?? Infinity) > closeAfterPairingMs) return this.close();
     byId('pairing').dataset.state = state;
     const name = this.link?.peer?.pass.name ?? '';
     setText(byId('pairing-text'), translator.text(`pairing.${state}`, { name }));
-    const isUnderWay = ['starting', 'scan', 'again', 'scanned'].includes(state);
-    byId('pairing-code').hidden = !isUnderWay && state !== 'no-network' && state !== 'unreachable';
-    byId('pairing-retry').hidden = isUnderWay || state === 'done';
+    const isInProgress = ['starting', 'scan', 'again', 'scanned'].includes(state);
+    byId('pairing-code').hidden = !isInProgress && state !== 'no-network' && state !== 'unreachable';
+    byId('pairing-retry').hidden = isInProgress || state === 'done';
     if (this.link?.peer || this.link?.refusal)
       this.handledFingerprint = this.link.connection.other!.fingerprint;
   }
 
-  private state() {
+  private getState() {
     const { link } = this;
     const ledger = this.peers.mesh?.ledger;
     if (ledger?.isRevoked(ledger.own?.pass.reader ?? '')) return 'refused';
@@ -94,37 +94,37 @@ export class Pairing {
     if (this.isFailed || link?.isEnded) return 'failed';
     if (!link) return 'starting';
     const { other, code } = link.connection;
-    if (other) return performance.now() - this.scannedAt < unreachableMs ? 'scanned' : 'unreachable';
-    if (this.isTooEarly) return 'again';
+    if (other) return performance.now() - this.scannedAt < connectTimeoutMs ? 'scanned' : 'unreachable';
+    if (this.isRescanNeeded) return 'again';
     return code.addresses.length > 0 ? 'scan' : 'no-network';
   }
 
-  private async begin(): Promise<void> {
+  private async startPairing(): Promise<void> {
     this.reset();
     this.isOpen = true;
     this.showCamera();
     this.render();
     byId('pairing-title').focus();
     // Browsers reveal the local IP address only to pages with camera permission.
-    await Promise.all([this.stage.startUnlessOn(), this.peers.acquireLinks({ steal: true })]);
+    await Promise.all([this.cameraView.startUnlessOn(), this.peers.acquireLinks({ steal: true })]);
     const link = await this.peers.mesh!.open(Infinity);
     if (!this.isOpen) return link.close();
     this.link = link;
-    this.draw(link);
+    this.drawPairingCode(link);
   }
 
-  private draw({ connection }: Link): void {
-    byId('pairing-code').replaceChildren(qrPicture(formatDisplayCode(connection.code, connection.other)));
+  private drawPairingCode({ connection }: Link): void {
+    byId('pairing-code').replaceChildren(createQrSvg(formatDisplayCode(connection.code, connection.other)));
   }
 
   private enqueue(work: () => Promise<void>): Promise<void> {
-    const failed = (error: unknown) => {
+    const markFailed = (error: unknown) => {
       console.warn(error);
       this.isFailed = true;
     };
     this.queue = this.queue
       .then(work)
-      .catch(failed)
+      .catch(markFailed)
       .then(() => this.render());
     return this.queue;
   }
@@ -132,7 +132,7 @@ export class Pairing {
   private reset(): void {
     if (!this.link?.peer) this.link?.close();
     this.link = this.joinedAt = null;
-    this.isFailed = this.isTooEarly = false;
+    this.isFailed = this.isRescanNeeded = false;
     byId('pairing-code').replaceChildren();
   }
 }

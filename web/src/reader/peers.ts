@@ -5,7 +5,7 @@ import { Mesh } from '../peers/mesh';
 import { Rendezvous } from '../peers/rendezvous';
 import { onChangeAnnounced } from '../shared/bridge';
 import { isOwn } from '../shared/database';
-import type { ReaderContact } from '../shared/server';
+import type { ReaderLastSeen } from '../shared/server';
 import type { Session } from './session';
 import { isInMemory } from './storage';
 
@@ -14,8 +14,8 @@ import { isInMemory } from './storage';
  * because automatic reconnection does not always work, for example after a router restart.
  */
 const reconnectGraceMs = 20_000;
-const contactsEveryMs = 25_000;
-const pruneEveryMs = 3_600_000;
+const lastSeenRefreshIntervalMs = 25_000;
+const pruneIntervalMs = 3_600_000;
 /**
  * The maximum random delay before uploading other phones' scans. It keeps all phones from uploading the same
  * scan at the same time: the later ones find it in the scan log and skip it.
@@ -27,10 +27,10 @@ export class Peers {
   /** The open links. Null if the browser lacks WebRTC or another tab of this reader manages the links. */
   mesh: Mesh | null = null;
   private rendezvous: Rendezvous | null = null;
-  private contacts: readonly ReaderContact[] = [];
-  private contactsAt = Number.NEGATIVE_INFINITY;
+  private readersLastSeen: readonly ReaderLastSeen[] = [];
+  private lastSeenFetchedAt = Number.NEGATIVE_INFINITY;
   private prunedAt = Number.NEGATIVE_INFINITY;
-  private acquiring: Promise<void> = Promise.resolve();
+  private pendingLockRequest: Promise<void> = Promise.resolve();
   private relayTimer: number | null = null;
 
   constructor(
@@ -53,7 +53,7 @@ export class Peers {
     this.rendezvous?.request();
     if (document.visibilityState === 'hidden') return;
     await this.acquireLinks({ ifAvailable: true });
-    if (this.canLink && !this.mesh && (await this.session.refreshContacts()))
+    if (this.canLink && !this.mesh && (await this.session.refreshReadersLastSeen()))
       await this.acquireLinks({ steal: true });
   }
 
@@ -62,21 +62,21 @@ export class Peers {
    * links.
    */
   async acquireLinks(options: LockOptions): Promise<void> {
-    await this.acquiring;
+    await this.pendingLockRequest;
     if (this.mesh || !this.canLink) return;
-    this.acquiring = new Promise((resolve) => {
-      const keep = async (lock: object | null) => {
+    this.pendingLockRequest = new Promise((resolve) => {
+      const holdLock = async (lock: object | null) => {
         if (lock) await this.start();
         resolve();
         if (lock) await new Promise(() => {});
       };
       // Web Locks are unavailable when storage is blocked.
-      const held = isInMemory
-        ? keep({})
-        : navigator.locks.request(`actors-peers-${this.session.reader.uuid}`, options, keep);
-      held.catch(() => resolve(this.stop()));
+      const lockRequest = isInMemory
+        ? holdLock({})
+        : navigator.locks.request(`actors-peers-${this.session.reader.uuid}`, options, holdLock);
+      lockRequest.catch(() => resolve(this.stop()));
     });
-    await this.acquiring;
+    await this.pendingLockRequest;
   }
 
   /** Sends new local scans and undos to the peers. */
@@ -85,8 +85,8 @@ export class Peers {
   }
 
   /** Returns the campaign's other readers, each with the state of its connection to this phone. */
-  doors(lastSync: number | null): Door[] {
-    const { reader, now, link } = this.session;
+  getDoors(lastSync: number | null): Door[] {
+    const { reader, now, connectivity: link } = this.session;
     const { ledger, joined = [] } = this.mesh ?? {};
     const isReconnecting = ({ downSince }: Link) =>
       performance.now() - (downSince ?? Infinity) < reconnectGraceMs;
@@ -105,17 +105,17 @@ export class Peers {
       // Hide phones that use this same reader, unless they are linked. Such a phone is usually this browser
       // itself, under an ID that it had earlier.
       .filter((phone) => phone.link !== null || !isOwn(reader, phone.reader));
-    const contacts = this.contacts.filter((contact) => !isOwn(reader, contact.reader));
+    const contacts = this.readersLastSeen.filter((contact) => !isOwn(reader, contact.reader));
     const doors = listDoors(phones, contacts, {
       now,
       lastSync: lastSync ?? 0,
-      isOnline: link.link === 'online',
+      isOnline: link.status === 'online',
     });
     return doors.filter((door) => !ledger?.isRevoked(door.reader));
   }
 
   private async start(): Promise<void> {
-    this.contacts = await this.session.contacts();
+    this.readersLastSeen = await this.session.loadReadersLastSeen();
     const ledger = await Ledger.open(this.session);
     if (this.mesh) return;
     this.mesh = new Mesh(ledger, (kind) => (kind === 'scans' ? this.onPeerScans() : this.onChange()));
@@ -133,20 +133,23 @@ export class Peers {
   }
 
   private onPeerScans(): void {
-    this.session.changed();
-    if (this.session.link.link !== 'online') return;
+    this.session.notifyChanged();
+    if (this.session.connectivity.status !== 'online') return;
     this.relayTimer ??= self.setTimeout(() => {
       this.relayTimer = null;
-      void this.session.relay();
+      void this.session.syncIfRelayNeeded();
     }, Math.random() * maxRelayJitterMs);
   }
 
   private async onPolled(ledger: Ledger): Promise<void> {
-    if (performance.now() - this.contactsAt >= contactsEveryMs && (await this.session.refreshContacts())) {
-      this.contactsAt = performance.now();
-      this.contacts = await this.session.contacts();
+    if (
+      performance.now() - this.lastSeenFetchedAt >= lastSeenRefreshIntervalMs &&
+      (await this.session.refreshReadersLastSeen())
+    ) {
+      this.lastSeenFetchedAt = performance.now();
+      this.readersLastSeen = await this.session.loadReadersLastSeen();
     }
-    if (performance.now() - this.prunedAt >= pruneEveryMs) {
+    if (performance.now() - this.prunedAt >= pruneIntervalMs) {
       this.prunedAt = performance.now();
       await ledger.prune();
     }

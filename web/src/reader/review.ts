@@ -2,8 +2,8 @@ import { isOwn, openDatabase, type StoredCertificate, type TallyRecord } from '.
 import type { ReviewItem } from '../shared/review';
 import { isScanProblem } from '../shared/outcomes';
 import { button, byId, create, setText } from '../ui/dom';
-import { splitData } from './answer-view';
-import { signal } from './feedback';
+import { splitNameFromData } from './answer-view';
+import { playFeedback } from './feedback';
 import { getProblemTime } from './judge';
 import { notices, translator } from './messages';
 import type { Session } from './session';
@@ -13,7 +13,7 @@ const minPauseMs = 250;
  * The pause between refreshes, as a multiple of the last refresh's duration. This keeps refreshes of a large
  * database from slowing down scanning.
  */
-const pauseFactor = 20;
+const pauseToRefreshRatio = 20;
 const maxRows = 200;
 
 /** Lists the scans that need manual review, and alerts the operator to new duplicate entries. */
@@ -21,7 +21,7 @@ export class ReviewList {
   private readonly dialog = byId<HTMLDialogElement>('review-dialog');
   private items: readonly ReviewItem[] = [];
   private conflicts: ReadonlySet<string> | null = null;
-  private shown = '';
+  private lastRenderedJson = '';
   private timer: number | null = null;
   private pauseMs = 0;
 
@@ -31,7 +31,7 @@ export class ReviewList {
   }
 
   /** Schedules a refresh, coalescing repeated requests. */
-  request(): void {
+  scheduleRefresh(): void {
     this.timer ??= self.setTimeout(() => void this.refresh(), this.pauseMs);
   }
 
@@ -48,22 +48,22 @@ export class ReviewList {
     this.timer = null;
     const startedAt = performance.now();
     try {
-      this.items = await this.session.review();
+      this.items = await this.session.listReviewItems();
     } catch {
       // Ignore a failed read. The code that writes to the database already reports storage failures.
       return;
     } finally {
-      this.pauseMs = Math.max(minPauseMs, (performance.now() - startedAt) * pauseFactor);
+      this.pauseMs = Math.max(minPauseMs, (performance.now() - startedAt) * pauseToRefreshRatio);
     }
     this.render();
-    const known = this.conflicts;
+    const previousConflicts = this.conflicts;
     const conflicts = this.items.flatMap(({ kind, record }) =>
       kind === 'conflict' ? record.event_uuid : [],
     );
     this.conflicts = new Set(conflicts);
     if (conflicts.length === 0) notices.hide('conflict');
-    if (known && conflicts.some((event) => !known.has(event))) {
-      signal('unconfirmed');
+    if (previousConflicts && conflicts.some((event) => !previousConflicts.has(event))) {
+      playFeedback('unconfirmed');
       notices.show('conflict', { actions: [['notice.see', () => this.open()]] });
     }
   }
@@ -79,8 +79,8 @@ export class ReviewList {
     // Do not rebuild the list if it has not changed. Rebuilding could replace a button while it is being
     // tapped.
     const content = JSON.stringify([translator.language, items]);
-    if (content === this.shown) return;
-    this.shown = content;
+    if (content === this.lastRenderedJson) return;
+    this.lastRenderedJson = content;
     const db = await openDatabase();
     const rows = items.map(async (item) => {
       const certificate = await db.get('certificates', item.certificate);
@@ -88,8 +88,8 @@ export class ReviewList {
         'li',
         'review-item',
         create('p', 'review-kind', translator.text(`review.${item.kind}`)),
-        create('p', 'review-name', splitData(certificate?.data).name || item.certificate.slice(0, 8)),
-        create('p', '', this.explain(item, certificate)),
+        create('p', 'review-name', splitNameFromData(certificate?.data).name || item.certificate.slice(0, 8)),
+        create('p', '', this.describeItem(item, certificate)),
         button('button button-quiet', translator.text('review.resolve'), () => {
           byId('review-close').focus();
           void this.session.resolve(item.record);
@@ -102,20 +102,20 @@ export class ReviewList {
     byId('review-list').replaceChildren(...(await Promise.all(rows)));
   }
 
-  private explain(item: ReviewItem, certificate: StoredCertificate | undefined): string {
+  private describeItem(item: ReviewItem, certificate: StoredCertificate | undefined): string {
     const { record } = item;
     if (item.kind === 'conflict') {
       return translator.text('review.conflict-text', {
-        firstTime: translator.moment(item.first.time),
+        firstTime: translator.formatTime(item.first.time),
         firstReader: this.getReaderName(item.first),
-        laterTime: translator.moment(record.time),
+        laterTime: translator.formatTime(record.time),
         laterReader: this.getReaderName(record),
       });
     }
     const time = isScanProblem(record.outcome) ? getProblemTime(record.outcome, certificate) : null;
-    const values = { time: time === null ? '' : translator.moment(time) };
+    const values = { time: time === null ? '' : translator.formatTime(time) };
     const problem = isScanProblem(record.outcome) ? translator.text(`refused.${record.outcome}`, values) : '';
-    return `${translator.moment(record.time)} · ${record.refusal ?? problem}`;
+    return `${translator.formatTime(record.time)} · ${record.refusal ?? problem}`;
   }
 
   private getReaderName({ reader, reader_name }: TallyRecord): string {

@@ -3,7 +3,7 @@ import type { ScanResultView } from './answer-view';
 import type { ScanResult } from './judge';
 import type { Session } from './session';
 
-const maxWaiting = 8;
+const maxQueuedScans = 8;
 
 /**
  * Queues scans and evaluates them one at a time. They come from the camera, a hardware scanner, the short code
@@ -17,33 +17,35 @@ export class ScanService {
     private readonly session: Session,
     private readonly view: ScanResultView,
     private readonly onBusy: (busy: boolean) => void,
-    private readonly onAnswer: (answer: ScanResult) => void,
+    private readonly onResult: (result: ScanResult) => void,
   ) {}
 
-  submit(shown: string | StoredCertificate): void {
-    if (this.waiting.length < maxWaiting) this.waiting.push(shown);
+  submit(input: string | StoredCertificate): void {
+    if (this.waiting.length < maxQueuedScans) this.waiting.push(input);
     if (!this.isRunning) void this.run();
   }
 
   /** If the screen shows an unconfirmed scan and the API's decision has now arrived, shows that decision. */
   async recheck(): Promise<void> {
-    const { answer } = this.view;
-    if (this.isRunning || answer?.tone !== 'unconfirmed') return;
-    const record = await (await openDatabase()).get('pointage', answer.event);
-    if (record?.sent === 1 && this.view.answer === answer) this.submit(answer.certificate);
+    const { result } = this.view;
+    if (this.isRunning || result?.tone !== 'unconfirmed') return;
+    const record = await (await openDatabase()).get('pointage', result.event);
+    if (record?.sent === 1 && this.view.result === result) this.submit(result.certificate);
   }
 
   private async run(): Promise<void> {
     this.isRunning = true;
-    for (let shown = this.waiting.shift(); shown !== undefined; shown = this.waiting.shift()) {
-      await this.view.whenFree();
+    for (let input = this.waiting.shift(); input !== undefined; input = this.waiting.shift()) {
+      await this.view.waitUntilReplaceable();
       this.onBusy(true);
       await this.session.checkClock();
-      const { judge } = this.session;
-      const answer = await (typeof shown === 'string' ? judge.judgeText(shown) : judge.judge(shown));
+      const { evaluator } = this.session;
+      const result = await (typeof input === 'string'
+        ? evaluator.evaluateText(input)
+        : evaluator.evaluate(input));
       this.onBusy(false);
-      this.view.show(answer, this.session.now);
-      this.onAnswer(answer);
+      this.view.show(result, this.session.now);
+      this.onResult(result);
     }
     this.isRunning = false;
   }

@@ -1,10 +1,10 @@
 import { parseShortCode } from '../shared/certificate';
 import type { StoredCertificate } from '../shared/database';
-import { matchesName, nameWords } from '../shared/names';
+import { matchesName, splitNameIntoWords } from '../shared/names';
 import { byId, create, setText } from '../ui/dom';
-import { shortId, splitData } from './answer-view';
+import { formatShortId, splitNameFromData } from './answer-view';
 import { translator } from './messages';
-import type { CodeProblem, Session } from './session';
+import type { ShortCodeProblem, Session } from './session';
 
 const modes = ['scan', 'code', 'search'] as const;
 type Mode = (typeof modes)[number];
@@ -36,16 +36,19 @@ export function listenToTabs(onMode: (mode: Mode) => void): (mode: Mode) => void
 }
 
 /** Sets up the form for the short code that is printed under a QR code. */
-export function listenToCodes(session: Session, onFound: (certificate: StoredCertificate) => void): void {
+export function listenToShortCodes(
+  session: Session,
+  onFound: (certificate: StoredCertificate) => void,
+): void {
   const field = byId<HTMLInputElement>('code');
-  const show = (problem: CodeProblem | null) => {
+  const show = (problem: ShortCodeProblem | null) => {
     field.setAttribute('aria-invalid', String(problem !== null));
     setText(byId('code-error'), problem ? translator.text(`code.${problem}`) : '');
     if (problem) field.select();
   };
   const check = async () => {
     const code = parseShortCode(field.value);
-    const found = code ? await session.byCode(code) : 'invalid';
+    const found = code ? await session.findByShortCode(code) : 'invalid';
     if (typeof found === 'string') {
       show(found);
       return;
@@ -62,20 +65,20 @@ export function listenToCodes(session: Session, onFound: (certificate: StoredCer
 }
 
 const maxResults = 30;
-const typingPauseMs = 150;
+const debounceMs = 150;
 
 /** Searches the certificates stored on this device by name. */
 export class SearchPanel {
   private readonly field = byId<HTMLInputElement>('search');
   private readonly results = byId('search-results');
   private timer = 0;
-  private shown = '';
+  private lastRenderedJson = '';
 
   constructor(
     private readonly session: Session,
     private readonly onChosen: (certificate: StoredCertificate) => void,
   ) {
-    this.field.addEventListener('input', () => this.searchSoon());
+    this.field.addEventListener('input', () => this.scheduleSearch());
   }
 
   open(): void {
@@ -85,33 +88,33 @@ export class SearchPanel {
 
   /** Repeats the search after the data or the language has changed. */
   refresh(): void {
-    if (!byId('panel-search').hidden) this.searchSoon();
+    if (!byId('panel-search').hidden) this.scheduleSearch();
   }
 
-  private searchSoon(): void {
+  private scheduleSearch(): void {
     self.clearTimeout(this.timer);
-    this.timer = self.setTimeout(() => void this.search(), typingPauseMs);
+    this.timer = self.setTimeout(() => void this.search(), debounceMs);
   }
 
   private async search(): Promise<void> {
-    const named = (await this.session.certificates()).filter(({ data }) => data !== null);
+    const named = (await this.session.listCertificates()).filter(({ data }) => data !== null);
     const found = findByName(named, this.field.value);
-    setText(byId('search-status'), this.summary(found.length, named.length));
+    setText(byId('search-status'), this.describeResults(found.length, named.length));
     this.show(found.slice(0, maxResults));
   }
 
   /** Renders the results if they have changed, preserving the focus. */
   private show(found: readonly StoredCertificate[]): void {
     const content = JSON.stringify([translator.language, found]);
-    if (content === this.shown) return;
-    this.shown = content;
+    if (content === this.lastRenderedJson) return;
+    this.lastRenderedJson = content;
     const focused = this.results.querySelector<HTMLElement>(':focus')?.dataset.certificate;
-    const items = found.map((certificate) => this.item(certificate));
+    const items = found.map((certificate) => this.createResultButton(certificate));
     this.results.replaceChildren(...items.map((item) => create('li', '', item)));
     if (focused) items.find((item) => item.dataset.certificate === focused)?.focus();
   }
 
-  private summary(found: number, known: number): string {
+  private describeResults(found: number, known: number): string {
     if (known === 0) return translator.text('search.empty');
     if (this.field.value.trim() === '') return '';
     return found === 0
@@ -119,13 +122,13 @@ export class SearchPanel {
       : translator.plural('search.results', found);
   }
 
-  private item(certificate: StoredCertificate): HTMLElement {
-    const { name, entries } = splitData(certificate.data);
-    const more = entries.map(([, value]) => value).join(' · ') || shortId(certificate);
+  private createResultButton(certificate: StoredCertificate): HTMLElement {
+    const { name, entries } = splitNameFromData(certificate.data);
+    const details = entries.map(([, value]) => value).join(' · ') || formatShortId(certificate);
     const button = create(
       'button',
       'result',
-      create('span', '', create('span', 'result-name', name), create('span', 'result-more', more)),
+      create('span', '', create('span', 'result-name', name), create('span', 'result-more', details)),
       create('span', 'result-action', translator.text('search.check')),
     );
     button.type = 'button';
@@ -136,6 +139,6 @@ export class SearchPanel {
 }
 
 function findByName(certificates: readonly StoredCertificate[], typed: string): StoredCertificate[] {
-  const words = nameWords(typed);
+  const words = splitNameIntoWords(typed);
   return certificates.filter(({ data }) => matchesName(Object.values(data ?? {}).join(' '), words));
 }

@@ -1,5 +1,5 @@
 import { announceChange, onChangeAnnounced } from '../shared/bridge';
-import { ClockWatch, offsetAfterJump, serverNow } from '../shared/clock';
+import { ClockJumpDetector, estimateOffsetAfterJump, estimateApiTime } from '../shared/clock';
 import {
   isOwn,
   openDatabase,
@@ -13,22 +13,22 @@ import { ReconnectingHub } from '../shared/hub';
 import { hasScansToRelay } from '../shared/relay';
 import { otherReaders, review, type OtherReader, type ReviewItem } from '../shared/review';
 import {
-  fetchByCode,
+  fetchByShortCode,
   fetchConfiguration,
-  fetchContacts,
+  fetchReadersLastSeen,
   fetchMetadata,
   parseCounters,
   parseOutcome,
   type EventOutcome,
   type Failure,
-  type ReaderContact,
-  type Reply,
+  type ReaderLastSeen,
+  type ApiReply,
 } from '../shared/server';
 import {
-  backoffMs,
-  exchangeAll,
+  getBackoffMs,
+  syncWithoutLock,
   syncCertificates,
-  syncOne,
+  syncSingleScan,
   syncReader,
   type SyncResult,
 } from '../shared/sync';
@@ -49,13 +49,13 @@ import {
   saveCounters,
   unsentInsideChange,
 } from '../shared/tally';
-import { Judge, knownOutcome, type Submission } from './judge';
-import { LinkState, SyncLoop } from './live';
+import { ScanEvaluator, getStoredOutcome, type SubmitResult } from './judge';
+import { ConnectivityTracker, SyncLoop } from './live';
 import { isInMemory } from './storage';
 
-export type Snapshot = Awaited<ReturnType<Session['snapshot']>>;
+export type SessionSnapshot = Awaited<ReturnType<Session['loadSnapshot']>>;
 
-export type CodeProblem = 'invalid' | 'not-found' | 'offline' | 'limited';
+export type ShortCodeProblem = 'invalid' | 'not-found' | 'offline' | 'limited';
 
 // The timeout for a scan sent over SignalR, after which the scan is sent again over HTTP. It is short,
 // because the connection may be dead. The API ignores the duplicate, which has the same event ID.
@@ -63,57 +63,57 @@ const hubTimeoutMs = 800;
 const httpTimeoutMs = 2_000;
 /** The longest time to wait for the API's response to a scan before sending the scan to peers. */
 const shareAfterMs = 250;
-const certificatesEveryMs = 60_000;
-const pruneEveryMs = 3_600_000;
+const certificateSyncIntervalMs = 60_000;
+const pruneIntervalMs = 3_600_000;
 
 /** Holds the state of an open reader: its storage, API connection and scan evaluation. Does not access the DOM. */
 export class Session {
-  readonly judge = new Judge(this);
-  readonly link: LinkState;
-  readonly loop: SyncLoop;
+  readonly evaluator = new ScanEvaluator(this);
+  readonly connectivity: ConnectivityTracker;
+  readonly syncLoop: SyncLoop;
   /** The direction that the operator selected. Used only if the reader scans both entries and exits. */
-  chosen: Direction = 'entry';
+  selectedDirection: Direction = 'entry';
   /** The error with which the API last rejected this reader, or null if the API accepts the reader. */
   problem: Extract<Failure, { kind: 'refused' }> | null = null;
   /** The links to other phones, or null until that module has loaded. */
   doors: { share(): void; readonly areAllReachable: boolean } | null = null;
   private readonly hub: ReconnectingHub;
-  private readonly clock = new ClockWatch();
+  private readonly clock = new ClockJumpDetector();
   /**
    * The forward jumps of the device clock, in seconds, that were assumed to be the phone waking from sleep.
    * The list is cleared whenever the time is fetched from the API.
    */
   private ignoredJumps: number[] = [];
-  private clockChecked: Promise<unknown> = Promise.resolve();
-  private isConfigurationDue = false;
-  private isLive = false;
-  private certificatesAt = Number.NEGATIVE_INFINITY;
+  private pendingClockCorrection: Promise<unknown> = Promise.resolve();
+  private needsConfigurationRefresh = false;
+  private isHubConnected = false;
+  private certificatesSyncedAt = Number.NEGATIVE_INFINITY;
   private prunedAt = Number.NEGATIVE_INFINITY;
 
   constructor(
     public reader: StoredReader,
     private readonly onChange: () => void,
   ) {
-    this.link = new LinkState(onChange);
-    this.loop = new SyncLoop(
+    this.connectivity = new ConnectivityTracker(onChange);
+    this.syncLoop = new SyncLoop(
       () => this.synchronise(),
-      (result) => this.synchronised(result),
+      (result) => this.onSyncStateChanged(result),
     );
     // Hub messages are lost while disconnected, so sync whenever the connection state changes.
     this.hub = new ReconnectingHub(
       `/hubs/readers?reader=${reader.uuid}`,
       {
-        Events: (message) => this.receive(message),
-        Counters: (message) => this.count(message),
-        Conflict: () => this.loop.request(),
-        Configuration: () => this.configurationChanged(),
+        Events: (message) => this.handleEventsMessage(message),
+        Counters: (message) => this.handleCountersMessage(message),
+        Conflict: () => this.syncLoop.request(),
+        Configuration: () => this.handleConfigurationChange(),
       },
       (connected) => {
-        if (connected) this.link.record('ok');
-        if (connected !== this.isLive) this.loop.request();
-        this.isLive = connected;
+        if (connected) this.connectivity.record('ok');
+        if (connected !== this.isHubConnected) this.syncLoop.request();
+        this.isHubConnected = connected;
       },
-      { delayMs: backoffMs },
+      { delayMs: getBackoffMs },
     );
     onChangeAnnounced(onChange);
   }
@@ -121,29 +121,29 @@ export class Session {
   /** The direction of the next scan. */
   get direction(): Direction {
     const { direction = 'entry' } = this.reader;
-    return direction === 'both' ? this.chosen : direction;
+    return direction === 'both' ? this.selectedDirection : direction;
   }
 
   /** The estimated API time, in Unix seconds. */
   get now(): number {
-    return serverNow(this.reader);
+    return estimateApiTime(this.reader);
   }
 
   /** Detects a jump of the device clock and waits until `now` has been corrected for it. */
   async checkClock(): Promise<void> {
     const jump = this.clock.takeJump();
-    if (jump !== 0) this.clockChecked = this.followClock(jump).catch(console.error);
-    await this.clockChecked;
+    if (jump !== 0) this.pendingClockCorrection = this.handleClockJump(jump).catch(console.error);
+    await this.pendingClockCorrection;
   }
 
   start(): void {
     if (this.reader.tally) void this.hub.start();
-    this.loop.request();
+    this.syncLoop.request();
   }
 
   /** Reconnects and syncs. Called when the network may have returned. */
   wake(): void {
-    this.link.networkChanged();
+    this.connectivity.handleNetworkChange();
     this.start();
   }
 
@@ -151,89 +151,92 @@ export class Session {
    * Returns the sync state, the number of unsent scans and the occupancy. The occupancy also counts the scans
    * that have not reached the API yet.
    */
-  async snapshot() {
+  async loadSnapshot() {
     const db = await openDatabase();
-    const [cursor, pending, counters, heard] = await Promise.all([
+    const [cursor, pending, counters, peerChange] = await Promise.all([
       loadCursor(db, this.reader.uuid),
       pendingOf(db, this.reader.uuid),
       loadCounters(db, this.reader.campaign.slug),
       peerInsideChange(db, this.reader.campaign.slug),
     ]);
-    const inside = Math.max(0, (counters?.inside ?? 0) + unsentInsideChange(pending) + heard);
+    const inside = Math.max(0, (counters?.inside ?? 0) + unsentInsideChange(pending) + peerChange);
     return { cursor, pending: pending.length, counters: counters && { ...counters, inside } };
   }
 
   /**
    * Returns the scans that need review. Reads all of the campaign's scans, so do not call it on every change.
    */
-  async review(): Promise<ReviewItem[]> {
-    return review(await this.records());
+  async listReviewItems(): Promise<ReviewItem[]> {
+    return review(await this.loadRecords());
   }
 
   /** Returns the other readers. Reads all of the campaign's scans, so do not call it on every change. */
-  async otherReaders(): Promise<OtherReader[]> {
-    return otherReaders(await this.records(), await this.contacts(), (id) => isOwn(this.reader, id));
+  async listOtherReaders(): Promise<OtherReader[]> {
+    return otherReaders(await this.loadRecords(), await this.loadReadersLastSeen(), (id) =>
+      isOwn(this.reader, id),
+    );
   }
 
   /** Returns when each reader was last online, from the local cache. */
-  async contacts(): Promise<readonly ReaderContact[]> {
-    return ((await (await openDatabase()).get('meta', this.contactsKey)) ?? []) as readonly ReaderContact[];
+  async loadReadersLastSeen(): Promise<readonly ReaderLastSeen[]> {
+    return ((await (await openDatabase()).get('meta', this.lastSeenStorageKey)) ??
+      []) as readonly ReaderLastSeen[];
   }
 
   /** Starts a sync if there are scans from other phones to relay to the API. */
-  async relay(): Promise<void> {
-    if (await hasScansToRelay(await openDatabase(), this.reader)) this.loop.request();
+  async syncIfRelayNeeded(): Promise<void> {
+    if (await hasScansToRelay(await openDatabase(), this.reader)) this.syncLoop.request();
   }
 
   /** Notifies this page and other tabs that the database has changed. */
-  changed(): void {
+  notifyChanged(): void {
     announceChange();
     this.onChange();
   }
 
   /** Fetches and caches when each reader was last online. Returns false on failure. */
-  async refreshContacts(): Promise<boolean> {
-    const reply = this.link.isKnownToBeDown ? null : await fetchContacts(this.reader.uuid);
+  async refreshReadersLastSeen(): Promise<boolean> {
+    const reply = this.connectivity.isKnownToBeDown ? null : await fetchReadersLastSeen(this.reader.uuid);
     if (reply?.kind !== 'ok') return false;
-    await (await openDatabase()).put('meta', reply.value, this.contactsKey);
+    await (await openDatabase()).put('meta', reply.value, this.lastSeenStorageKey);
     return true;
   }
 
-  async certificates(): Promise<StoredCertificate[]> {
+  async listCertificates(): Promise<StoredCertificate[]> {
     return (await openDatabase()).getAllFromIndex('certificates', 'campaign', this.reader.campaign.slug);
   }
 
   /** Undoes an entry or exit made on this device. */
   async undo(event: string): Promise<void> {
     await recordUndo(await openDatabase(), this.reader, event);
-    this.loop.request();
-    this.changed();
+    this.syncLoop.request();
+    this.notifyChanged();
   }
 
   /** Marks a scan in the review list as dealt with, which removes it from every reader's list. */
   async resolve(scan: TallyRecord): Promise<void> {
     await recordResolve(await openDatabase(), this.reader, scan);
-    this.loop.request();
-    this.changed();
+    this.syncLoop.request();
+    this.notifyChanged();
   }
 
   /** Records that this device rejected a scanned code, and queues that event for the API. */
-  async refused(certificate: string, reason: string): Promise<void> {
+  async recordRejectedCode(certificate: string, reason: string): Promise<void> {
     if (!this.reader.tally) return;
     await recordRefused(await openDatabase(), this.reader, certificate, reason);
-    this.loop.request();
+    this.syncLoop.request();
   }
 
   /** Looks up a certificate by its short code. This requires the API. */
-  async byCode(code: string): Promise<StoredCertificate | CodeProblem> {
-    const reply = await fetchByCode(this.reader.uuid, code);
+  async findByShortCode(code: string): Promise<StoredCertificate | ShortCodeProblem> {
+    const reply = await fetchByShortCode(this.reader.uuid, code);
     if (reply.kind === 'ok') return { ...reply.value, campaign: this.reader.campaign.slug };
     if (reply.kind === 'refused') return 'not-found';
     return reply.kind === 'offline' || reply.retryAfterSeconds === null ? 'offline' : 'limited';
   }
 
   /** Fetches a certificate's metadata. Returns null if the API is unreachable. */
-  async metadata(certificate: string): Promise<Record<string, string> | null> {
+  async loadMetadata(certificate: string): Promise<Record<string, string> | null> {
     if (this.reader.readableMetadata.length === 0) return {};
     const reply = await fetchMetadata(this.reader.campaign.slug, this.reader.uuid, certificate);
     if (reply.kind === 'ok') return reply.value;
@@ -242,7 +245,7 @@ export class Session {
 
   async refreshConfiguration(): Promise<void> {
     const reply = await openReader(this.reader.uuid);
-    this.isConfigurationDue = reply.kind !== 'ok';
+    this.needsConfigurationRefresh = reply.kind !== 'ok';
     if (reply.kind === 'ok') {
       this.reader = reply.value;
       this.problem = null;
@@ -254,40 +257,40 @@ export class Session {
 
   /** Reloads the configuration and returns whether the signing keys changed. */
   async refreshKeys(): Promise<boolean> {
-    if (this.link.isKnownToBeDown) return false;
-    const kids = () => this.reader.keys.map(({ kid }) => kid).join();
-    const before = kids();
+    if (this.connectivity.isKnownToBeDown) return false;
+    const getKeyIds = () => this.reader.keys.map(({ kid }) => kid).join();
+    const before = getKeyIds();
     await this.refreshConfiguration();
-    return kids() !== before;
+    return getKeyIds() !== before;
   }
 
   /** Submits a scan over the hub, falling back to HTTP, and stores the API's decision. */
-  async submit(record: TallyRecord): Promise<Submission> {
+  async submit(record: TallyRecord): Promise<SubmitResult> {
     const db = await openDatabase();
-    const slow = self.setTimeout(() => this.doors?.share(), shareAfterMs);
-    const submission = await this.sendScan(db, record).finally(() => self.clearTimeout(slow));
+    const shareTimer = self.setTimeout(() => this.doors?.share(), shareAfterMs);
+    const submission = await this.sendScan(db, record).finally(() => self.clearTimeout(shareTimer));
     announceChange();
     if (submission.kind === 'decided') return submission;
     // A background sync may have received the API's decision in the meantime, so check the database.
     const stored = await db.get('pointage', record.event_uuid);
-    return (stored && knownOutcome(stored)) ?? submission;
+    return (stored && getStoredOutcome(stored)) ?? submission;
   }
 
-  private async sendScan(db: ActorsDb, record: TallyRecord): Promise<Submission> {
-    if (this.link.isKnownToBeDown || (await awaitsRelay(db, record))) return { kind: 'offline' };
+  private async sendScan(db: ActorsDb, record: TallyRecord): Promise<SubmitResult> {
+    if (this.connectivity.isKnownToBeDown || (await awaitsRelay(db, record))) return { kind: 'offline' };
     // Use HTTP instead of SignalR if older scans are still unsent. Only the HTTP request can tell the API
     // that they will follow.
-    const overtakes = (await countPending(db, this.reader.uuid)) > 1;
-    const answer = overtakes ? null : await this.sendScanOverHub(record);
-    if (answer) {
-      await recordOutcome(db, record.event_uuid, answer);
-      this.link.record('ok');
-      return { kind: 'decided', outcome: answer };
+    const hasOtherUnsent = (await countPending(db, this.reader.uuid)) > 1;
+    const decision = hasOtherUnsent ? null : await this.sendScanOverHub(record);
+    if (decision) {
+      await recordOutcome(db, record.event_uuid, decision);
+      this.connectivity.record('ok');
+      return { kind: 'decided', outcome: decision };
     }
-    const reply = await syncOne(db, this.reader, record, httpTimeoutMs);
-    if (reply.kind !== 'refused') this.link.record(reply.kind);
+    const reply = await syncSingleScan(db, this.reader, record, httpTimeoutMs);
+    if (reply.kind !== 'refused') this.connectivity.record(reply.kind);
     if (reply.kind === 'offline') return reply;
-    if (reply.kind === 'ok' && reply.value.more) this.loop.request();
+    if (reply.kind === 'ok' && reply.value.more) this.syncLoop.request();
     // The request got no usable response, perhaps because the Wi-Fi has no internet access. If this phone
     // receives every door's scans from peers, it can safely decide as if it were offline.
     if (reply.kind === 'unknown' && this.doors?.areAllReachable) return { kind: 'offline' };
@@ -303,25 +306,26 @@ export class Session {
       type: record.type,
       now: Date.now() / 1000,
     };
-    const answer = this.hub.open?.invoke('Scan', request).then(parseOutcome, () => null) ?? null;
-    return withTimeout(hubTimeoutMs, answer);
+    const decision =
+      this.hub.activeConnection?.invoke('Scan', request).then(parseOutcome, () => null) ?? null;
+    return withTimeout(hubTimeoutMs, decision);
   }
 
-  private async followClock(jump: number): Promise<void> {
-    const clockOffset = offsetAfterJump(this.reader.clockOffset, jump, this.ignoredJumps);
+  private async handleClockJump(jump: number): Promise<void> {
+    const clockOffset = estimateOffsetAfterJump(this.reader.clockOffset, jump, this.ignoredJumps);
     if (jump > 0 && clockOffset === this.reader.clockOffset) this.ignoredJumps.push(jump);
     if (clockOffset !== this.reader.clockOffset) {
       this.reader = { ...this.reader, clockOffset };
       await saveClockOffset(await openDatabase(), this.reader);
     }
-    await withTimeout(this.link.isKnownToBeDown ? 0 : httpTimeoutMs, this.refreshConfiguration());
+    await withTimeout(this.connectivity.isKnownToBeDown ? 0 : httpTimeoutMs, this.refreshConfiguration());
   }
 
-  private get contactsKey(): string {
+  private get lastSeenStorageKey(): string {
     return `contacts-${this.reader.campaign.slug}`;
   }
 
-  private async records(): Promise<TallyRecord[]> {
+  private async loadRecords(): Promise<TallyRecord[]> {
     return (await openDatabase()).getAllFromIndex('pointage', 'campaign', this.reader.campaign.slug);
   }
 
@@ -330,44 +334,44 @@ export class Session {
     const db = await openDatabase();
     const { tally } = this.reader;
     // Web Locks are unavailable when storage is blocked.
-    const sync = isInMemory ? exchangeAll : syncReader;
+    const sync = isInMemory ? syncWithoutLock : syncReader;
     const result: SyncResult = tally ? await sync(db, this.reader) : { kind: 'synced', unconfirmed: 0 };
     if (result.kind !== 'synced') return result;
-    if (this.isConfigurationDue) await this.refreshConfiguration();
+    if (this.needsConfigurationRefresh) await this.refreshConfiguration();
     // Delete old scans only after a successful sync. While offline, they are the only way to detect
     // duplicates.
-    if (performance.now() - this.prunedAt >= pruneEveryMs) {
+    if (performance.now() - this.prunedAt >= pruneIntervalMs) {
       this.prunedAt = performance.now();
       await pruneScans(db, this.now);
     }
-    if (performance.now() - this.certificatesAt < certificatesEveryMs) return result;
+    if (performance.now() - this.certificatesSyncedAt < certificateSyncIntervalMs) return result;
     const reply = await syncCertificates(db, this.reader);
     if (reply.kind === 'offline' || reply.kind === 'unknown') return tally ? result : reply;
-    this.certificatesAt = performance.now();
+    this.certificatesSyncedAt = performance.now();
     return result;
   }
 
-  private synchronised(result: SyncResult | null): void {
-    if (result) this.link.record(result.kind);
+  private onSyncStateChanged(result: SyncResult | null): void {
+    if (result) this.connectivity.record(result.kind);
     if (result?.kind === 'refused') void this.refreshConfiguration();
     if (result?.kind === 'synced') announceChange();
     this.onChange();
   }
 
-  private async receive(message: unknown): Promise<void> {
-    if (!(await applyPush(await openDatabase(), this.reader, message))) this.loop.request();
-    this.changed();
+  private async handleEventsMessage(message: unknown): Promise<void> {
+    if (!(await applyPush(await openDatabase(), this.reader, message))) this.syncLoop.request();
+    this.notifyChanged();
   }
 
-  private async count(message: unknown): Promise<void> {
+  private async handleCountersMessage(message: unknown): Promise<void> {
     await saveCounters(await openDatabase(), this.reader, parseCounters(message));
     this.onChange();
   }
 
-  private async configurationChanged(): Promise<void> {
-    this.certificatesAt = Number.NEGATIVE_INFINITY;
+  private async handleConfigurationChange(): Promise<void> {
+    this.certificatesSyncedAt = Number.NEGATIVE_INFINITY;
     await this.refreshConfiguration();
-    this.loop.request();
+    this.syncLoop.request();
   }
 }
 
@@ -376,7 +380,7 @@ const withTimeout = <T>(timeoutMs: number, work: Promise<T> | null): Promise<T |
   Promise.race([work, new Promise<null>((resolve) => self.setTimeout(() => resolve(null), timeoutMs))]);
 
 /** Fetches the reader's configuration and stores it durably before returning. */
-export async function openReader(uuid: string): Promise<Reply<StoredReader>> {
+export async function openReader(uuid: string): Promise<ApiReply<StoredReader>> {
   const reply = await fetchConfiguration(uuid);
   if (reply.kind !== 'ok') return reply;
   const tx = (await openDatabase()).transaction('readers', 'readwrite', { durability: 'strict' });

@@ -1,16 +1,16 @@
 import { Camera, CameraError } from '../camera/camera';
 import { createDecoder, type Decoder } from '../camera/decoder';
 import { ScanLoop } from '../camera/scan-loop';
-import { byId, setText, useIcon } from '../ui/dom';
+import { byId, setText, setIcon } from '../ui/dom';
 import { isSoundOn, toggleSound, unlockSound } from './feedback';
 import { translator } from './messages';
 import { askForPersistence } from './storage';
 
 /** How long a scan may take before the "checking" hint appears. */
-const slowMs = 400;
+const checkingHintDelayMs = 400;
 
 /** The camera view and its controls. */
-export class Stage {
+export class CameraView {
   private readonly root = byId('panel-scan');
   private readonly video = byId<HTMLVideoElement>('video');
   private readonly message = byId('camera-message');
@@ -19,8 +19,8 @@ export class Stage {
   private readonly camera = new Camera(this.video, () => this.stop());
   private decoder: Promise<Decoder> | null = null;
   private loop: ScanLoop | null = null;
-  private starting = false;
-  private slowTimer = 0;
+  private isStarting = false;
+  private checkingHintTimer = 0;
   private wakeLock: WakeLockSentinel | null = null;
 
   constructor(private readonly onCode: (text: string) => void) {
@@ -32,7 +32,7 @@ export class Stage {
       this.stop();
       byId('start').focus();
     });
-    byId('switch').addEventListener('click', () => void this.attempt(() => this.camera.next()));
+    byId('switch').addEventListener('click', () => void this.startScanning(() => this.camera.switchToNext()));
     byId('sound').addEventListener('click', () => {
       toggleSound();
       this.render();
@@ -51,7 +51,7 @@ export class Stage {
   }
 
   async start(): Promise<void> {
-    await this.attempt(() => this.camera.start());
+    await this.startScanning(() => this.camera.start());
   }
 
   async startUnlessOn(): Promise<void> {
@@ -79,32 +79,32 @@ export class Stage {
 
   setBusy(busy: boolean): void {
     this.root.dataset.busy = String(busy);
-    self.clearTimeout(this.slowTimer);
-    const showSlow = () => setText(this.hint, translator.text('scan.checking'));
-    if (busy) this.slowTimer = self.setTimeout(showSlow, slowMs);
+    self.clearTimeout(this.checkingHintTimer);
+    const showCheckingHint = () => setText(this.hint, translator.text('scan.checking'));
+    if (busy) this.checkingHintTimer = self.setTimeout(showCheckingHint, checkingHintDelayMs);
     else this.showHint();
   }
 
   render(): void {
     const cameraState = this.camera.isOn ? 'on' : 'off';
-    this.root.dataset.camera = this.starting ? 'starting' : cameraState;
+    this.root.dataset.camera = this.isStarting ? 'starting' : cameraState;
     byId('stage-tools').hidden = !this.camera.isOn;
     this.showHint();
     const isLit = this.torch.getAttribute('aria-pressed') === 'true';
-    label(this.torch, translator.text(isLit ? 'scan.torch-off' : 'scan.torch-on'));
+    setLabel(this.torch, translator.text(isLit ? 'scan.torch-off' : 'scan.torch-on'));
     const soundOn = isSoundOn();
-    label(byId('sound'), translator.text(soundOn ? 'scan.sound-off' : 'scan.sound-on'));
+    setLabel(byId('sound'), translator.text(soundOn ? 'scan.sound-off' : 'scan.sound-on'));
     byId('sound').setAttribute('aria-pressed', String(soundOn));
-    useIcon(byId('sound-icon'), soundOn ? 'sound' : 'mute');
+    setIcon(byId('sound-icon'), soundOn ? 'sound' : 'mute');
   }
 
   private showHint(): void {
     setText(this.hint, this.camera.isOn ? translator.text('scan.hint') : '');
   }
 
-  private async attempt(start: () => Promise<void>): Promise<void> {
-    if (this.starting) return;
-    this.starting = true;
+  private async startScanning(start: () => Promise<void>): Promise<void> {
+    if (this.isStarting) return;
+    this.isStarting = true;
     this.loop?.stop();
     setText(this.message, translator.text('camera.starting'));
     this.root.dataset.camera = 'starting';
@@ -123,17 +123,17 @@ export class Stage {
     } catch (error) {
       this.decoder = null;
       this.camera.stop();
-      setText(this.message, this.explain(error));
+      setText(this.message, this.describeError(error));
     } finally {
-      this.starting = false;
+      this.isStarting = false;
       this.render();
     }
   }
 
-  private explain(error: unknown): string {
-    const trouble = error instanceof CameraError ? error.kind : 'failed';
+  private describeError(error: unknown): string {
+    const errorKind = error instanceof CameraError ? error.kind : 'failed';
     const reason = error instanceof Error ? error.message : String(error);
-    return translator.text(`camera.${trouble}`, { reason });
+    return translator.text(`camera.${errorKind}`, { reason });
   }
 
   private async toggleTorch(): Promise<void> {
@@ -159,7 +159,7 @@ export class Stage {
   }
 }
 
-function label(element: HTMLElement, text: string): void {
+function setLabel(element: HTMLElement, text: string): void {
   element.setAttribute('aria-label', text);
   element.title = text;
 }

@@ -1,38 +1,38 @@
 import type { Direction } from '../shared/database';
 import { isIncomplete, lastFullSync, type KnownCounters } from '../shared/tally';
 import { byId, create, setText } from '../ui/dom';
-import { signal } from './feedback';
+import { playFeedback } from './feedback';
 import { notices, translator } from './messages';
-import type { Session, Snapshot } from './session';
+import type { Session, SessionSnapshot } from './session';
 
 const directions: readonly Direction[] = ['entry', 'exit'];
-const staleSeconds = 300;
+const syncStaleAfterSeconds = 300;
 
 /** Shows the reader's name, connectivity, unsent scans, last sync time and direction. */
 export class StatusBar {
   private readonly root = document.querySelector<HTMLElement>('.status')!;
 
   constructor(private readonly session: Session) {
-    byId('sync').addEventListener('click', () => session.loop.request());
+    byId('sync').addEventListener('click', () => session.syncLoop.request());
     for (const direction of directions) {
-      byId(`direction-${direction}`).addEventListener('click', () => this.choose(direction));
+      byId(`direction-${direction}`).addEventListener('click', () => this.selectDirection(direction));
     }
     byId('direction').addEventListener('keydown', ({ key }) => {
       if (key !== 'ArrowLeft' && key !== 'ArrowRight') return;
       const other = session.direction === 'entry' ? 'exit' : 'entry';
-      this.choose(other);
+      this.selectDirection(other);
       byId(`direction-${other}`).focus();
     });
   }
 
-  render(snapshot: Snapshot | null): void {
-    const { reader, link, loop } = this.session;
+  render(snapshot: SessionSnapshot | null): void {
+    const { reader, connectivity, syncLoop } = this.session;
     const name = reader.name || reader.uuid.slice(0, 8);
     setText(byId('reader-name'), name);
     byId('reader-name').title = document.title = name;
     setText(byId('campaign-name'), reader.campaign.name || reader.campaign.slug);
-    byId('link').dataset.link = link.link;
-    setText(byId('link'), translator.text(`state.${link.link}`));
+    byId('link').dataset.link = connectivity.status;
+    setText(byId('link'), translator.text(`state.${connectivity.status}`));
     const lacksData = snapshot !== null && isIncomplete(reader, snapshot.cursor);
     this.root.hidden = !reader.tally && !lacksData;
     const pending = snapshot?.pending ?? 0;
@@ -41,19 +41,19 @@ export class StatusBar {
       byId('pending'),
       pending > 0 ? translator.plural('pending', pending) : translator.text('pending.none'),
     );
-    this.renderSync(snapshot && lastFullSync(reader, snapshot.cursor), loop.isRunning);
+    this.renderSync(snapshot && lastFullSync(reader, snapshot.cursor), syncLoop.isRunning);
     this.renderDirection();
   }
 
   /** Shows the time since the last sync. `lastSync` is null until all scans and revocations are downloaded. */
   private renderSync(lastSync: number | null, isSyncing: boolean): void {
     const age = lastSync === null ? null : Math.max(0, this.session.now - lastSync);
-    const isStale = age === null || (age > staleSeconds && !this.session.doors?.areAllReachable);
+    const isStale = age === null || (age > syncStaleAfterSeconds && !this.session.doors?.areAllReachable);
     this.root.dataset.stale = String(age === null || (isStale && !isSyncing));
     byId('sync').setAttribute('aria-busy', String(isSyncing));
     byId('sync').title = translator.text('sync.now');
     const incomplete = translator.text(isSyncing ? 'sync.downloading' : 'sync.incomplete');
-    const values = { ago: translator.ago(age ?? 0) };
+    const values = { ago: translator.formatAgo(age ?? 0) };
     setText(
       byId('last-sync'),
       age === null ? incomplete : translator.text(isStale ? 'sync.stale' : 'sync.last', values),
@@ -74,16 +74,16 @@ export class StatusBar {
     }
   }
 
-  private choose(direction: Direction): void {
-    this.session.chosen = direction;
+  private selectDirection(direction: Direction): void {
+    this.session.selectedDirection = direction;
     this.renderDirection();
   }
 }
 
 /** Occupancy counters older than this are shown as estimates. */
-const freshSeconds = 60;
+const estimateAfterSeconds = 60;
 /** A door that has not been in contact for longer than this is flagged as possibly disconnected. */
-const silentSeconds = 300;
+const disconnectedAfterSeconds = 300;
 
 /** Shows the occupancy, with a dialog for the totals per gate. */
 export class CounterView {
@@ -96,7 +96,7 @@ export class CounterView {
   constructor(private readonly session: Session) {
     this.button.addEventListener('click', () => {
       this.renderDialog();
-      void this.openReaders();
+      void this.refreshReaders();
       this.dialog.showModal();
     });
     byId('counter-close').addEventListener('click', () => this.dialog.close());
@@ -112,14 +112,14 @@ export class CounterView {
       counters === null || (counters.limit === null && counters.entries + counters.inside === 0);
     if (!counters) return;
     const age = Math.max(0, this.session.now - counters.heardAt);
-    this.isEstimate = this.session.link.link !== 'online' || age > freshSeconds;
+    this.isEstimate = this.session.connectivity.status !== 'online' || age > estimateAfterSeconds;
     this.button.dataset.estimate = String(this.isEstimate);
     const doorsAge = Math.min(age, Math.max(0, this.session.now - (doorsKnownAt ?? 0)));
-    setText(byId('counter-text'), insideText(counters, this.isEstimate ? doorsAge : null));
+    setText(byId('counter-text'), formatOccupancy(counters, this.isEstimate ? doorsAge : null));
     const isFull = counters.limit !== null && counters.inside >= counters.limit;
     this.button.dataset.full = String(isFull);
     if (isFull && !this.isFull) {
-      signal('refused');
+      playFeedback('refused');
       notices.show('full', { values: this.values() });
     }
     if (!isFull && this.isFull) notices.hide('full');
@@ -128,7 +128,7 @@ export class CounterView {
   }
 
   /** Returns the capacity warning for an accepted entry, or an empty string. */
-  warning(): string {
+  getCapacityWarning(): string {
     return this.isFull ? translator.text('answer.full', this.values()) : '';
   }
 
@@ -137,20 +137,22 @@ export class CounterView {
   }
 
   /** Renders the cached readers immediately, then refreshes them from the API. */
-  private async openReaders(): Promise<void> {
+  private async refreshReaders(): Promise<void> {
     await this.renderReaders();
-    if (await this.session.refreshContacts()) await this.renderReaders();
+    if (await this.session.refreshReadersLastSeen()) await this.renderReaders();
   }
 
   private async renderReaders(): Promise<void> {
-    const readers = await this.session.otherReaders();
+    const readers = await this.session.listOtherReaders();
     const getAge = (time: number) => Math.max(0, this.session.now - time);
     const rows = readers.flatMap(({ name, at, scan }) => {
-      const contact = translator.text('counter.reader-contact', { ago: translator.ago(getAge(at)) });
+      const contact = translator.text('counter.reader-contact', { ago: translator.formatAgo(getAge(at)) });
       const last =
-        scan === null ? '' : translator.text('counter.reader-scan', { ago: translator.ago(getAge(scan)) });
+        scan === null
+          ? ''
+          : translator.text('counter.reader-scan', { ago: translator.formatAgo(getAge(scan)) });
       const when = create('dd', '', last ? `${contact} · ${last}` : contact);
-      when.dataset.silent = String(getAge(at) > silentSeconds);
+      when.dataset.silent = String(getAge(at) > disconnectedAfterSeconds);
       return [create('dt', '', name), when];
     });
     byId('counter-readers').replaceChildren(
@@ -164,20 +166,20 @@ export class CounterView {
     const { counters } = this;
     if (!counters) return;
     const number = new Intl.NumberFormat(translator.language);
-    const totals = (of: { readonly entries: number; readonly exits: number }) =>
+    const formatTotals = (of: { readonly entries: number; readonly exits: number }) =>
       translator.text('counter.totals', {
         entries: number.format(of.entries),
         exits: number.format(of.exits),
       });
-    const ago = translator.ago(Math.max(0, this.session.now - counters.heardAt));
+    const ago = translator.formatAgo(Math.max(0, this.session.now - counters.heardAt));
     const gates = counters.gates.flatMap((gate) => [
       create('dt', '', gate.gate),
-      create('dd', '', totals(gate)),
+      create('dd', '', formatTotals(gate)),
     ]);
     byId('counter-body').replaceChildren(
-      create('p', 'counter-inside', insideText(counters, null)),
+      create('p', 'counter-inside', formatOccupancy(counters, null)),
       ...(this.isEstimate ? [create('p', '', translator.text('counter.estimate'))] : []),
-      create('p', '', totals(counters)),
+      create('p', '', formatTotals(counters)),
       create('p', 'counter-age', translator.text('counter.heard', { ago })),
       gates.length > 0
         ? create('dl', 'counter-gates', ...gates)
@@ -190,12 +192,12 @@ export class CounterView {
  * Formats the number of attendees inside.
  * @param age The age of an estimated count in seconds, or null if the count is current.
  */
-export function insideText(counters: KnownCounters, age: number | null, words = translator): string {
-  const number = words.number(counters.inside);
+export function formatOccupancy(counters: KnownCounters, age: number | null, words = translator): string {
+  const number = words.formatNumber(counters.inside);
   const inside = age === null ? number : words.text('counter.about', { number });
   const text =
     counters.limit === null
       ? words.text('counter.inside', { inside })
-      : words.text('counter.of', { inside, limit: words.number(counters.limit) });
-  return age === null ? text : words.text('counter.age', { text, ago: words.ago(age) });
+      : words.text('counter.of', { inside, limit: words.formatNumber(counters.limit) });
+  return age === null ? text : words.text('counter.age', { text, ago: words.formatAgo(age) });
 }

@@ -13,7 +13,7 @@ interface Character {
 }
 
 /** A code typed by a barcode scanner that acts as a keyboard. */
-export interface WedgeScan {
+export interface KeyboardScan {
   readonly text: string;
   /** The value of the focused field before the scanner typed into it. */
   readonly fieldBefore: string;
@@ -23,8 +23,8 @@ export interface WedgeScan {
  * The longest pause allowed between two characters of one code. Wireless scanners and busy phones can stall.
  */
 const maxPauseMs = 5_000;
-const maxBurstGapMs = 50;
-const minBurstLength = 6;
+const maxFastTypingGapMs = 50;
+const minFastTypedLength = 6;
 const minCertificateLength = 20;
 const maxLength = 8_192;
 const carriageReturn = 13;
@@ -33,15 +33,15 @@ const carriageReturn = 13;
  * Detects input from a barcode scanner that acts as a keyboard. Certificates are recognised by their `AC1:`
  * prefix, and other codes by the typing speed.
  */
-export class WedgeDetector {
+export class KeyboardScanDetector {
   private characters: Character[] = [];
   private altCode = 0;
 
   /** Processes a keystroke. Returns the scan when Enter or Tab completes one, otherwise null. */
-  press({ key, code, shiftKey, altKey, timeStamp: time }: Keystroke, fieldBefore = ''): WedgeScan | null {
+  press({ key, code, shiftKey, altKey, timeStamp: time }: Keystroke, fieldBefore = ''): KeyboardScan | null {
     const pauseMs = time - (this.characters.at(-1)?.time ?? time);
     if (pauseMs > maxPauseMs || this.characters.length >= maxLength) this.characters = [];
-    let asUs = usCharacter(code, shiftKey);
+    let asUs = getUsLayoutCharacter(code, shiftKey);
     if (altKey && /^Numpad\d$/.test(code)) {
       // Some scanners type a character as Alt plus its decimal code, such as Alt+6, Alt+5 for "A". The
       // smallest code in use is 13 (Enter), so a smaller value needs another digit.
@@ -60,13 +60,15 @@ export class WedgeDetector {
 
   /** Whether the characters typed so far include a certificate's `AC1:` prefix. */
   get isScanning(): boolean {
-    return this.candidates().length > 0;
+    return this.findCertificateCandidates().length > 0;
   }
 
-  private finish(time: number): WedgeScan | null {
-    const candidates = this.candidates().filter(({ text }) => text.length >= minCertificateLength);
-    const whole = candidates.find(({ text }) => parseCertificateText(text));
-    const scan = whole ?? candidates[0] ?? this.burst(time);
+  private finish(time: number): KeyboardScan | null {
+    const candidates = this.findCertificateCandidates().filter(
+      ({ text }) => text.length >= minCertificateLength,
+    );
+    const parsed = candidates.find(({ text }) => parseCertificateText(text));
+    const scan = parsed ?? candidates[0] ?? this.findFastTypedText(time);
     this.characters = [];
     return scan;
   }
@@ -75,9 +77,9 @@ export class WedgeDetector {
    * Returns the possible certificates in the typed characters: the text from each `AC1:` to the end, in both
    * keyboard layouts. Earlier characters, such as the remains of an interrupted scan, are dropped.
    */
-  private candidates(): WedgeScan[] {
-    return (['typed', 'asUs'] as const).flatMap((reading) => {
-      const all = this.characters.map((character) => character[reading]).join('');
+  private findCertificateCandidates(): KeyboardScan[] {
+    return (['typed', 'asUs'] as const).flatMap((layout) => {
+      const all = this.characters.map((character) => character[layout]).join('');
       return this.characters
         .map(({ fieldBefore }, start) => ({ text: all.slice(start), fieldBefore }))
         .filter(({ text }) => looksLikeCertificate(text));
@@ -85,11 +87,11 @@ export class WedgeDetector {
   }
 
   /** Returns the trailing characters that arrived faster than a person can type. */
-  private burst(end: number): WedgeScan | null {
+  private findFastTypedText(end: number): KeyboardScan | null {
     const all = this.characters;
-    const pause = all.findLastIndex(({ time }, i) => (all[i + 1]?.time ?? end) - time > maxBurstGapMs);
+    const pause = all.findLastIndex(({ time }, i) => (all[i + 1]?.time ?? end) - time > maxFastTypingGapMs);
     const burst = all.slice(pause + 1);
-    if (burst.length < minBurstLength) return null;
+    if (burst.length < minFastTypedLength) return null;
     return { text: burst.map(({ typed }) => typed).join(''), fieldBefore: burst[0]!.fieldBefore };
   }
 }
@@ -98,8 +100,8 @@ export class WedgeDetector {
  * Listens for a barcode scanner that acts as a keyboard. Removes what the scanner typed from the focused
  * field.
  */
-export function listenToWedge(onScan: (text: string) => void): void {
-  const detector = new WedgeDetector();
+export function listenToKeyboardScanner(onScan: (text: string) => void): void {
+  const detector = new KeyboardScanDetector();
   document.addEventListener(
     'keydown',
     (event) => {
@@ -110,8 +112,8 @@ export function listenToWedge(onScan: (text: string) => void): void {
       if (!scan) {
         // While a scanner is typing, block the keys that trigger browser actions. Space presses the focused
         // button, and a slash or apostrophe opens Firefox's quick find.
-        const acts = event.code === 'Space' || [' ', '/', "'"].includes(event.key);
-        if (acts && !field && detector.isScanning) event.preventDefault();
+        const triggersBrowserAction = event.code === 'Space' || [' ', '/', "'"].includes(event.key);
+        if (triggersBrowserAction && !field && detector.isScanning) event.preventDefault();
         return;
       }
       event.preventDefault();
@@ -141,7 +143,7 @@ const otherKeys: Readonly<Record<string, readonly [string, string]>> = {
 };
 
 /** Returns the US-layout character of a physical key, or null for keys that certificates do not use. */
-function usCharacter(code: string, shift: boolean): string | null {
+function getUsLayoutCharacter(code: string, shift: boolean): string | null {
   const letter = /^Key([A-Z])$/.exec(code)?.[1];
   if (letter) return letter;
   const digit = /^(?:Digit|Numpad)([0-9])$/.exec(code)?.[1];

@@ -11,9 +11,9 @@ function openChannel(): BroadcastChannel | null {
 }
 
 /** The message with which a page tells a waiting service worker to activate. */
-export const skipWaiting = 'skip-waiting';
+export const skipWaitingMessage = 'skip-waiting';
 /** The Background Sync tag for sending unsent scans. */
-export const outboxTag = 'tally-outbox';
+export const scanSyncTag = 'tally-outbox';
 
 /** Notifies other tabs and the service worker that the database has changed. */
 export const announceChange = (): void => channel?.postMessage('events');

@@ -32,71 +32,71 @@ export function decodeCbor(bytes: Uint8Array): CborValue | null {
 }
 
 class Reader {
-  private at = 0;
-  private items = 0;
+  private position = 0;
+  private itemCount = 0;
 
   constructor(private readonly bytes: Uint8Array) {}
 
   get atEnd(): boolean {
-    return this.at === this.bytes.length;
+    return this.position === this.bytes.length;
   }
 
   read(depth: number): CborValue {
-    if (depth > maxDepth || ++this.items > maxItems) throw new MalformedCbor();
-    const initial = this.byte();
+    if (depth > maxDepth || ++this.itemCount > maxItems) throw new MalformedCbor();
+    const initial = this.readByte();
     const info = initial & 0x1f;
     switch (initial >> 5) {
       case 0:
-        return this.argument(info);
+        return this.readArgument(info);
       case 1:
-        return -1 - this.argument(info);
+        return -1 - this.readArgument(info);
       case 2:
-        return this.slice(this.argument(info));
+        return this.slice(this.readArgument(info));
       case 3:
-        return decodeText(this.slice(this.argument(info)));
+        return decodeText(this.slice(this.readArgument(info)));
       case 4:
-        return this.array(this.argument(info), depth);
+        return this.readArray(this.readArgument(info), depth);
       case 5:
-        return this.map(this.argument(info), depth);
+        return this.readMap(this.readArgument(info), depth);
       case 6:
-        return new CborTag(this.argument(info), this.read(depth + 1));
+        return new CborTag(this.readArgument(info), this.read(depth + 1));
       default:
         if (info === 20 || info === 21) return info === 21;
         throw new MalformedCbor();
     }
   }
 
-  private byte(): number {
-    const value = this.bytes[this.at++];
+  private readByte(): number {
+    const value = this.bytes[this.position++];
     if (value === undefined) throw new MalformedCbor();
     return value;
   }
 
-  private argument(info: number): number {
+  private readArgument(info: number): number {
     if (info < 24) return info;
     if (info > 27) throw new MalformedCbor();
     const length = 1 << (info - 24);
     let value = 0;
-    for (let i = 0; i < length; i++) value = value * 256 + this.byte();
+    for (let i = 0; i < length; i++) value = value * 256 + this.readByte();
     const shortest = info === 24 ? value >= 24 : value >= 2 ** (length * 4);
     if (!shortest || value > Number.MAX_SAFE_INTEGER) throw new MalformedCbor();
     return value;
   }
 
   private slice(length: number): Uint8Array<ArrayBuffer> {
-    if (length > this.bytes.length - this.at) throw new MalformedCbor();
-    const slice = this.bytes.slice(this.at, this.at + length);
-    this.at += length;
+    if (length > this.bytes.length - this.position) throw new MalformedCbor();
+    const slice = this.bytes.slice(this.position, this.position + length);
+    this.position += length;
     return slice;
   }
 
-  private array(length: number, depth: number): CborValue[] {
+  private readArray(length: number, depth: number): CborValue[] {
     const values: CborValue[] = [];
     for (let i = 0; i < length; i++) values.push(this.read(depth + 1));
     return values;
   }
 
-  private map(length: number, depth: number): CborMap {
+  private readMap(length: number, depth: number): CborMap {
     const map: CborMap = new Map();
     for (let i = 0; i < length; i++) {
       const key = this.read(depth + 1);

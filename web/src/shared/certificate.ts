@@ -14,17 +14,17 @@ export interface Claims {
 }
 
 /** The result of verifying a QR code. `forged` has a bad signature, and `foreign` is signed with an unknown key. */
-export type Reading =
+export type VerificationResult =
   | { readonly kind: 'signed'; readonly claims: Claims }
   | { readonly kind: 'malformed' | 'too-large' | 'forged' | 'foreign' };
 
 const prefix = 'AC1:';
 const maxLength = 4096 * 1.5 + prefix.length;
 const cose = { sign1Tag: 18, algorithm: 1, keyId: 4, es256: -7 } as const;
-const claim = { expires: 4, notBefore: 5, issuedAt: 6, id: 7, data: -65537 } as const;
-const knownClaims: readonly unknown[] = Object.values(claim);
-const maxEntries = 64;
-const maxSeconds = 253402300799;
+const claimKeys = { expires: 4, notBefore: 5, issuedAt: 6, id: 7, data: -65537 } as const;
+const knownClaims: readonly unknown[] = Object.values(claimKeys);
+const maxDataEntries = 64;
+const maxUnixSeconds = 253402300799;
 
 export const looksLikeCertificate = (text: string): boolean => text.startsWith(prefix);
 
@@ -42,14 +42,14 @@ export class CertificateVerifier {
     this.keys = importKeys(jwks);
   }
 
-  async read(text: string): Promise<Reading> {
+  async read(text: string): Promise<VerificationResult> {
     if (text.length > maxLength) return { kind: 'too-large' };
     const message = parseCertificateText(text);
     if (!message) return { kind: 'malformed' };
     // Key IDs are short and may collide, so try every key with this ID.
-    const kid = base64Url(message.keyId);
+    const kid = encodeBase64Url(message.keyId);
     const candidates = (await this.keys).filter((entry) => entry.kid === kid);
-    const signed = signedBytes(message.protectedHeader, message.payload);
+    const signed = buildSignatureInput(message.protectedHeader, message.payload);
     for (const { key } of candidates) {
       const algorithm = { name: 'ECDSA', hash: 'SHA-256' };
       if (!(await crypto.subtle.verify(algorithm, key, message.signature, signed))) continue;
@@ -61,7 +61,7 @@ export class CertificateVerifier {
 }
 
 /** Returns the validity of a certificate or reader at the given time. The end time is exclusive. */
-export function validityAt(
+export function getValidityAt(
   {
     validityStart,
     validityEnd,
@@ -87,20 +87,20 @@ async function importKeys(jwks: readonly SigningKey[]): Promise<{ kid: string; k
   return (await Promise.all(imported)).filter((entry) => entry !== null);
 }
 
-const base64Url = (bytes: Uint8Array): string =>
+const encodeBase64Url = (bytes: Uint8Array): string =>
   btoa(String.fromCharCode(...bytes))
     .replace(/\+/g, '-')
     .replace(/\//g, '_')
     .replace(/=+$/, '');
 
-const alphabet = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:';
+const base45Alphabet = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:';
 
 /** Decodes base45 (RFC 9285). Returns null if the text is invalid. */
 export function decodeBase45(text: string): Uint8Array<ArrayBuffer> | null {
   if (text.length % 3 === 1) return null;
   const bytes: number[] = [];
   for (let i = 0; i < text.length; i += 3) {
-    const digits = [...text.slice(i, i + 3)].map((character) => alphabet.indexOf(character));
+    const digits = [...text.slice(i, i + 3)].map((character) => base45Alphabet.indexOf(character));
     const value = digits.reduceRight((sum, digit) => sum * 45 + digit, 0);
     if (digits.includes(-1) || value > (digits.length === 3 ? 0xffff : 0xff)) return null;
     if (digits.length === 3) bytes.push(value >> 8);
@@ -137,27 +137,30 @@ export function parseCoseSign1(bytes: Uint8Array) {
 }
 
 /** Builds the bytes over which the signature is computed: the `Sig_structure` of RFC 9052 §4.4. */
-export function signedBytes(protectedHeader: Uint8Array, payload: Uint8Array): Uint8Array<ArrayBuffer> {
+export function buildSignatureInput(
+  protectedHeader: Uint8Array,
+  payload: Uint8Array,
+): Uint8Array<ArrayBuffer> {
   const context = new TextEncoder().encode('Signature1');
-  const [header, body] = [byteString(protectedHeader), byteString(payload)];
-  return Uint8Array.of(0x84, 0x60 | context.length, ...context, ...header, ...byteString([]), ...body);
+  const [header, body] = [encodeByteString(protectedHeader), encodeByteString(payload)];
+  return Uint8Array.of(0x84, 0x60 | context.length, ...context, ...header, ...encodeByteString([]), ...body);
 }
 
 /** Encodes a CBOR byte string of less than 64 KiB. */
-function byteString(bytes: ArrayLike<number>): number[] {
+function encodeByteString(bytes: ArrayLike<number>): number[] {
   const { length } = bytes;
-  const long = length < 256 ? [0x58, length] : [0x59, length >> 8, length & 0xff];
-  return [...(length < 24 ? [0x40 | length] : long), ...Array.from(bytes)];
+  const longHeader = length < 256 ? [0x58, length] : [0x59, length >> 8, length & 0xff];
+  return [...(length < 24 ? [0x40 | length] : longHeader), ...Array.from(bytes)];
 }
 
 export function decodeClaims(payload: Uint8Array): Claims | null {
   const map = decodeCbor(payload);
   if (!(map instanceof Map) || [...map.keys()].some((key) => !knownClaims.includes(key))) return null;
-  const id = map.get(claim.id);
-  const issuedAt = parseTime(map.get(claim.issuedAt));
-  const notBefore = parseTime(map.get(claim.notBefore));
-  const expires = parseTime(map.get(claim.expires));
-  const data = parseData(map.get(claim.data));
+  const id = map.get(claimKeys.id);
+  const issuedAt = parseTime(map.get(claimKeys.issuedAt));
+  const notBefore = parseTime(map.get(claimKeys.notBefore));
+  const expires = parseTime(map.get(claimKeys.expires));
+  const data = parseData(map.get(claimKeys.data));
   if (!(id instanceof Uint8Array) || id.length !== 16) return null;
   if (typeof issuedAt !== 'number' || notBefore === false || expires === false || !data) return null;
   const hex = Array.from(id, (byte) => byte.toString(16).padStart(2, '0')).join('');
@@ -168,11 +171,11 @@ export function decodeClaims(payload: Uint8Array): Claims | null {
 /** Returns a time claim, null if it is absent, or false if it is invalid. */
 function parseTime(value: CborValue | undefined): number | null | false {
   if (value === undefined) return null;
-  return typeof value === 'number' && value >= 0 && value <= maxSeconds ? value : false;
+  return typeof value === 'number' && value >= 0 && value <= maxUnixSeconds ? value : false;
 }
 
 function parseData(value: CborValue | undefined): Record<string, string> | null {
-  if (!(value instanceof Map) || value.size > maxEntries) return null;
+  if (!(value instanceof Map) || value.size > maxDataEntries) return null;
   const isText = [...value].every(([key, text]) => typeof key === 'string' && typeof text === 'string');
   return isText ? (Object.fromEntries(value) as Record<string, string>) : null;
 }

@@ -37,7 +37,7 @@ export class ReconnectingHub {
   ) {}
 
   /** The connection, or null while disconnected. */
-  get open(): HubConnection | null {
+  get activeConnection(): HubConnection | null {
     // Compare with the string value, because importing the enum would load the library eagerly.
     return this.connection?.state === ('Connected' as HubConnection['state']) ? this.connection : null;
   }
@@ -53,7 +53,7 @@ export class ReconnectingHub {
 
   /** Connects. Call it again when the network may have returned, to skip the retry delay. */
   async start(): Promise<void> {
-    if (this.isStarting || this.open) return;
+    if (this.isStarting || this.activeConnection) return;
     self.clearTimeout(this.timer);
     this.isStarting = true;
     try {

@@ -10,7 +10,7 @@ const scanProblems = [
 ] as const;
 
 /** The final outcomes that the API can give a scan. */
-export const decisions = [
+export const finalOutcomes = [
   ...scanProblems,
   'first',
   'duplicate',
@@ -23,7 +23,7 @@ export const decisions = [
 
 /** Why an entry or exit is rejected. */
 export type ScanProblem = (typeof scanProblems)[number];
-export type Outcome = (typeof decisions)[number] | 'unconfirmed';
+export type Outcome = (typeof finalOutcomes)[number] | 'unconfirmed';
 
 export const isScanProblem = (outcome: unknown): outcome is ScanProblem =>
   scanProblems.includes(outcome as ScanProblem);

@@ -12,44 +12,44 @@ export interface OwnDevice {
 }
 
 /** A POST request waiting in the outbox. */
-interface Report {
+interface OutboxRequest {
   readonly path: string;
   readonly body: string | null;
 }
 
 interface PushSchema extends DBSchema {
   device: { key: 'own'; value: OwnDevice };
-  outbox: { key: number; value: Report };
+  outbox: { key: number; value: OutboxRequest };
 }
 
 /** The Background Sync tag for sending the push outbox when the network returns. */
 export const pushSyncTag = 'actors-push';
 
-const maxReports = 500;
+const maxOutboxSize = 500;
 const timeoutMs = 10_000;
-let opened: Promise<IDBPDatabase<PushSchema>> | null = null;
+let databasePromise: Promise<IDBPDatabase<PushSchema>> | null = null;
 
 /** Opens the push database, which this origin's pages and service worker share. */
 export async function openPushDatabase(): Promise<IDBPDatabase<PushSchema>> {
-  opened ??= openDB<PushSchema>('actors-push', 1, {
+  databasePromise ??= openDB<PushSchema>('actors-push', 1, {
     upgrade(database) {
       database.createObjectStore('device');
       database.createObjectStore('outbox', { autoIncrement: true });
     },
     terminated() {
-      opened = null;
+      databasePromise = null;
     },
   }).catch((error: unknown) => {
-    opened = null;
+    databasePromise = null;
     throw error;
   });
-  return opened;
+  return databasePromise;
 }
 
 /** Returns false if the browser blocks site data. */
 export const hasStorage = (): Promise<boolean> => openPushDatabase().then(Boolean, () => false);
 
-export const ownDevice = async (): Promise<OwnDevice | undefined> =>
+export const loadOwnDevice = async (): Promise<OwnDevice | undefined> =>
   (await hasStorage()) ? (await openPushDatabase()).get('device', 'own') : undefined;
 
 export async function saveDevice(device: OwnDevice): Promise<void> {
@@ -58,11 +58,11 @@ export async function saveDevice(device: OwnDevice): Promise<void> {
 
 /** Deletes the device registration and clears the outbox. */
 export async function forgetDevice(): Promise<void> {
-  const change = (await openPushDatabase()).transaction(['device', 'outbox'], 'readwrite');
+  const transaction = (await openPushDatabase()).transaction(['device', 'outbox'], 'readwrite');
   await Promise.all([
-    change.objectStore('device').clear(),
-    change.objectStore('outbox').clear(),
-    change.done,
+    transaction.objectStore('device').clear(),
+    transaction.objectStore('outbox').clear(),
+    transaction.done,
   ]);
 }
 
@@ -71,33 +71,33 @@ export async function forgetDevice(): Promise<void> {
  * outbox. Returns false if a retry is needed.
  */
 export const reportNotification = (id: string, verb: 'shown' | 'ack' | 'forget'): Promise<boolean> =>
-  report({ path: `/push/notifications/${encodeURIComponent(id)}/${verb}`, body: null });
+  enqueueAndFlush({ path: `/push/notifications/${encodeURIComponent(id)}/${verb}`, body: null });
 
 /** Sends this device's new push subscription to the API. Returns false if a retry is needed. */
 export const reportSubscription = (subscription: PushSubscriptionJSON): Promise<boolean> =>
-  report({ path: '/push/subscriptions', body: JSON.stringify(subscription) });
+  enqueueAndFlush({ path: '/push/subscriptions', body: JSON.stringify(subscription) });
 
-async function report(next: Report): Promise<boolean> {
+async function enqueueAndFlush(next: OutboxRequest): Promise<boolean> {
   await enqueueReport(next);
-  return flush();
+  return flushOutbox();
 }
 
 /** Adds a request to the outbox. If the outbox is full, drops its oldest requests. */
-export async function enqueueReport(next: Report): Promise<void> {
-  const change = (await openPushDatabase()).transaction('outbox', 'readwrite');
-  await change.store.add(next);
-  const keys = await change.store.getAllKeys();
-  await Promise.all(keys.slice(0, -maxReports).map((key) => change.store.delete(key)));
-  await change.done;
+export async function enqueueReport(next: OutboxRequest): Promise<void> {
+  const transaction = (await openPushDatabase()).transaction('outbox', 'readwrite');
+  await transaction.store.add(next);
+  const keys = await transaction.store.getAllKeys();
+  await Promise.all(keys.slice(0, -maxOutboxSize).map((key) => transaction.store.delete(key)));
+  await transaction.done;
 }
 
 /**
  * Sends the requests in the outbox, oldest first. Returns false if a retry is needed. A Web Lock prevents pages and
  * the service worker from sending concurrently.
  */
-export async function flush(): Promise<boolean> {
+export async function flushOutbox(): Promise<boolean> {
   return navigator.locks.request('actors-push-outbox', async () => {
-    const device = await ownDevice();
+    const device = await loadOwnDevice();
     const database = await openPushDatabase();
     for (const key of await database.getAllKeys('outbox')) {
       const next = await database.get('outbox', key);
@@ -115,7 +115,7 @@ export async function flush(): Promise<boolean> {
   });
 }
 
-async function send({ base, token }: OwnDevice, { path, body }: Report): Promise<number> {
+async function send({ base, token }: OwnDevice, { path, body }: OutboxRequest): Promise<number> {
   const headers = {
     Authorization: `Bearer ${token}`,
     ...(body === null ? {} : { 'Content-Type': 'application/json' }),
@@ -130,9 +130,9 @@ async function send({ base, token }: OwnDevice, { path, body }: Report): Promise
 
 /** Closes the notification with this ID, or all pushed notifications if there is no ID. */
 export async function closeNotifications(worker: ServiceWorkerRegistration, id?: string): Promise<void> {
-  for (const shown of await worker.getNotifications()) {
-    const data: unknown = shown.data;
-    if (isObject(data) && data.id && (id === undefined || data.id === id)) shown.close();
+  for (const notification of await worker.getNotifications()) {
+    const data: unknown = notification.data;
+    if (isObject(data) && data.id && (id === undefined || data.id === id)) notification.close();
   }
 }
 
@@ -141,8 +141,8 @@ export const decodeBase64Url = (text: string): Uint8Array<ArrayBuffer> =>
 
 /** Returns whether a subscription was created with this VAPID public key. */
 export function usesKey(subscription: PushSubscription, key: string): boolean {
-  const made = subscription.options.applicationServerKey;
-  return made !== null && new Uint8Array(made).join() === decodeBase64Url(key).join();
+  const subscriptionKey = subscription.options.applicationServerKey;
+  return subscriptionKey !== null && new Uint8Array(subscriptionKey).join() === decodeBase64Url(key).join();
 }
 
 /** The payload of a push message. If `remove` is true, the message closes a notification instead of showing one. */

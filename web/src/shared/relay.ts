@@ -1,4 +1,4 @@
-import { serverNow } from './clock';
+import { estimateApiTime } from './clock';
 import type { ActorsDb, PeerScan, StoredReader } from './database';
 import { postRelay } from './server';
 
@@ -8,16 +8,16 @@ const maxBatches = 400;
  * Maps each retryable outcome to the delay before the scan is relayed again. `reader_ended` (the reader is no
  * longer valid) is retryable because staff may make the reader valid again.
  */
-const retrySeconds = { reader_ended: 600, unconfirmed: 20 } as Readonly<Record<string, number>>;
+const retrySecondsByOutcome = { reader_ended: 600, unconfirmed: 20 } as Readonly<Record<string, number>>;
 
 const getDueRange = (reader: StoredReader) =>
-  IDBKeyRange.bound([reader.campaign.slug, 0], [reader.campaign.slug, serverNow(reader)]);
+  IDBKeyRange.bound([reader.campaign.slug, 0], [reader.campaign.slug, estimateApiTime(reader)]);
 
 /**
  * Returns the database keys of the scans that are due to be relayed. `own` lists only those made on this
  * phone.
  */
-async function listDue(db: ActorsDb, reader: StoredReader) {
+async function listScansDueForRelay(db: ActorsDb, reader: StoredReader) {
   const own = (await db.get('meta', `identity-${reader.uuid}`)) as { phone?: string } | undefined;
   const due = await db.getAllKeysFromIndex('peerScans', 'due', getDueRange(reader));
   return { all: due, own: due.filter(([phone]) => phone === own?.phone) };
@@ -25,21 +25,21 @@ async function listDue(db: ActorsDb, reader: StoredReader) {
 
 /** Returns whether this phone holds scans from other phones that the API may lack. */
 export async function hasScansToRelay(db: ActorsDb, reader: StoredReader): Promise<boolean> {
-  const { all, own } = await listDue(db, reader);
+  const { all, own } = await listScansDueForRelay(db, reader);
   return all.length > own.length;
 }
 
 /** Removes this phone's own scans from the relay queue if a normal sync has already sent them to the API. */
-export async function settleOwnScans(db: ActorsDb, reader: StoredReader): Promise<void> {
-  const { own } = await listDue(db, reader);
+export async function dequeueDeliveredScans(db: ActorsDb, reader: StoredReader): Promise<void> {
+  const { own } = await listScansDueForRelay(db, reader);
   if (own.length === 0) return;
   const tx = db.transaction(['peerScans', 'pointage'], 'readwrite');
-  const settle = async (key: [string, number]) => {
+  const dequeueIfDelivered = async (key: [string, number]) => {
     const row = await tx.objectStore('peerScans').get(key);
     if (row && (await tx.objectStore('pointage').get(row.event))?.sent !== 0)
       await tx.objectStore('peerScans').put({ ...row, due: undefined });
   };
-  await Promise.all([...own.map(settle), tx.done]);
+  await Promise.all([...own.map(dequeueIfDelivered), tx.done]);
 }
 
 /**
@@ -55,17 +55,17 @@ export async function relayScans(db: ActorsDb, reader: StoredReader): Promise<bo
     if (rows.length === 0) break;
     const tally = db.transaction('pointage').store;
     const records = await Promise.all(rows.map(({ event }) => tally.get(event)));
-    const lacking = rows.filter(
+    const missingFromApi = rows.filter(
       (_, index) => records[index]?.outcome === undefined || records[index].sent === 0,
     );
-    const outcomes = await send(db, reader, lacking);
+    const outcomes = await send(db, reader, missingFromApi);
     if (!outcomes) break;
-    hasSent ||= lacking.length > 0;
+    hasSent ||= missingFromApi.length > 0;
     const tx = db.transaction(['peerScans', 'pointage'], 'readwrite');
     const writes = rows.map(async (row) => {
       const outcome = outcomes[row.event] ?? '';
-      const wait = retrySeconds[outcome];
-      const due = wait === undefined ? undefined : serverNow(reader) + wait;
+      const retryDelaySeconds = retrySecondsByOutcome[outcome];
+      const due = retryDelaySeconds === undefined ? undefined : estimateApiTime(reader) + retryDelaySeconds;
       await tx.objectStore('peerScans').put({ ...row, due });
       // If the API did not record the scan, remove it from the local occupancy count, and let later scans of
       // the same certificate stop waiting for it. A recorded scan gets the same update from the next sync.

@@ -1,6 +1,6 @@
 import type { TallyRecord } from './database';
 import { isScanProblem } from './outcomes';
-import type { ReaderContact } from './server';
+import type { ReaderLastSeen } from './server';
 import { currentVisit } from './tally';
 
 /**
@@ -61,7 +61,7 @@ export interface OtherReader {
 /** The other readers that this device knows of; the longest silent first. */
 export function otherReaders(
   records: readonly TallyRecord[],
-  contacts: readonly ReaderContact[],
+  contacts: readonly ReaderLastSeen[],
   isOwn: (reader: string) => boolean,
 ): OtherReader[] {
   const readers = new Map<string, OtherReader>();

@@ -1,10 +1,10 @@
-import { origin } from './clock';
+import { getClockOrigin } from './clock';
 import type { SigningKey } from './certificate';
 import type { Signed, StoredCertificate, StoredReader, TallyRecord } from './database';
-import { decisions, type FirstScan, type Outcome } from './outcomes';
+import { finalOutcomes, type FirstScan, type Outcome } from './outcomes';
 
 /** The result of an API request. Error responses and network failures are returned as values, not thrown. */
-export type Reply<T> = { readonly kind: 'ok'; readonly value: T } | Failure;
+export type ApiReply<T> = { readonly kind: 'ok'; readonly value: T } | Failure;
 export type Failure =
   | { readonly kind: 'refused'; readonly status: number; readonly code: string; readonly description: string }
   /** The request failed with a network error. */
@@ -45,7 +45,7 @@ export interface Counters {
 }
 
 /** When a reader was last online. `contact` is in Unix seconds (API clock). */
-export interface ReaderContact {
+export interface ReaderLastSeen {
   readonly reader: string;
   readonly name: string;
   readonly contact: number;
@@ -72,7 +72,7 @@ export interface SyncOptions {
 }
 
 /** A connection offer or answer that the API forwards from one phone to another. */
-export interface PeerCall {
+export interface PeerSignal {
   /** The ID of the other phone: the recipient in a request, or the sender in a response. */
   readonly phone: string;
   /** The sender's WebRTC connection details, as a formatted `LinkCode`. */
@@ -92,40 +92,43 @@ export interface PeersResponse {
   readonly revocations: Signed;
   /** The IDs of the phones that this phone may connect to, best candidates first. */
   readonly phones: readonly string[];
-  readonly calls: readonly PeerCall[];
+  readonly calls: readonly PeerSignal[];
 }
 
 const defaultTimeoutMs = 15_000;
 /** The timeout for requests that an operator is waiting for. */
 const interactiveTimeoutMs = 5_000;
 
-export async function fetchConfiguration(reader: string): Promise<Reply<StoredReader>> {
+export async function fetchConfiguration(reader: string): Promise<ApiReply<StoredReader>> {
   const sentAt = Date.now() / 1000;
   return request(`/pointage/configuration?uuid=${reader}`, (body) =>
     parseConfiguration(body, (sentAt + Date.now() / 1000) / 2),
   );
 }
 
-export const fetchContacts = (reader: string): Promise<Reply<ReaderContact[]>> =>
-  request(`/pointage/readers?uuid=${reader}`, parseContacts);
+export const fetchReadersLastSeen = (reader: string): Promise<ApiReply<ReaderLastSeen[]>> =>
+  request(`/pointage/readers?uuid=${reader}`, parseReadersLastSeen);
 
-export const fetchCertificates = (reader: string, cursor: string | null): Promise<Reply<CertificatePage>> =>
+export const fetchCertificates = (
+  reader: string,
+  cursor: string | null,
+): Promise<ApiReply<CertificatePage>> =>
   request(
     `/pointage/certificates?${new URLSearchParams({ uuid: reader, ...(cursor === null ? {} : { cursor }) })}`,
     parseCertificatePage,
   );
 
-export const fetchByCode = (reader: string, code: string): Promise<Reply<CertificateStatus>> =>
+export const fetchByShortCode = (reader: string, code: string): Promise<ApiReply<CertificateStatus>> =>
   request(`/pointage/code/${code}?uuid=${reader}`, parseCertificate, interactiveTimeoutMs);
 
 export const fetchMetadata = (
   campaign: string,
   reader: string,
   certificate: string,
-): Promise<Reply<Record<string, string>>> =>
+): Promise<ApiReply<Record<string, string>>> =>
   request(
     `/qrcode/${encodeURIComponent(campaign)}/read-metadata/${reader}?certificate=${certificate}`,
-    textMap,
+    parseStringMap,
     interactiveTimeoutMs,
   );
 
@@ -135,7 +138,7 @@ export async function postSync(
   records: readonly TallyRecord[],
   since: string | null,
   { limit, more, unsent, timeoutMs }: SyncOptions,
-): Promise<Reply<SyncResponse>> {
+): Promise<ApiReply<SyncResponse>> {
   const events = records.map(
     ({ certificate_uuid, event_uuid, timestamp, type, related, reason, answer }) => ({
       // A forged code has no certificate ID.
@@ -159,7 +162,7 @@ export async function postSync(
     unsent,
   };
   const keepalive = events.length > 0 && events.length <= 50;
-  return request(`/pointage/?uuid=${reader}`, parseSyncResponse, timeoutMs, { ...post(body), keepalive });
+  return request(`/pointage/?uuid=${reader}`, parseSyncResponse, timeoutMs, { ...jsonPost(body), keepalive });
 }
 
 /**
@@ -169,13 +172,13 @@ export async function postSync(
 export const postPeers = (
   reader: string,
   key: string,
-  calls: readonly PeerCall[],
-): Promise<Reply<PeersResponse>> =>
+  calls: readonly PeerSignal[],
+): Promise<ApiReply<PeersResponse>> =>
   request(
     `/pointage/peers?uuid=${reader}`,
-    (data) => (isJson(data) && isJson(data.pass) ? (data as Json & PeersResponse) : null),
+    (data) => (isJsonObject(data) && isJsonObject(data.pass) ? (data as JsonObject & PeersResponse) : null),
     defaultTimeoutMs,
-    post({ key, calls }),
+    jsonPost({ key, calls }),
   );
 
 /** Uploads scans shared between phones. Returns the outcome of each validly signed scan, by event ID. */
@@ -183,15 +186,15 @@ export const postRelay = (
   reader: string,
   passes: readonly Signed[],
   scans: readonly Signed[],
-): Promise<Reply<Record<string, string>>> =>
+): Promise<ApiReply<Record<string, string>>> =>
   request(
     `/pointage/relay?uuid=${reader}`,
-    (data) => (isJson(data) ? textMap(data.outcomes) : null),
+    (data) => (isJsonObject(data) ? parseStringMap(data.outcomes) : null),
     defaultTimeoutMs,
-    post({ passes, scans }),
+    jsonPost({ passes, scans }),
   );
 
-const post = (body: object): RequestInit => ({
+const jsonPost = (body: object): RequestInit => ({
   method: 'POST',
   headers: { 'content-type': 'application/json' },
   body: JSON.stringify(body),
@@ -202,7 +205,7 @@ async function request<T>(
   parse: (data: unknown) => T | null,
   timeoutMs = defaultTimeoutMs,
   init: RequestInit = {},
-): Promise<Reply<T>> {
+): Promise<ApiReply<T>> {
   let response: Response;
   let body: unknown;
   try {
@@ -218,61 +221,64 @@ async function request<T>(
   }
   const { ok, status, headers } = response;
   if (ok) {
-    const value = parse(isJson(body) && 'err' in body ? body.data : body);
+    const value = parse(isJsonObject(body) && 'err' in body ? body.data : body);
     return value === null ? { kind: 'unknown', retryAfterSeconds: null } : { kind: 'ok', value };
   }
-  if (status >= 400 && status < 500 && ![408, 425, 429].includes(status) && isJson(body)) {
-    const code = text(body.err_class) || text(body.code) || String(status);
-    const description = text(body.err_desc) || text(body.detail) || text(body.title);
+  if (status >= 400 && status < 500 && ![408, 425, 429].includes(status) && isJsonObject(body)) {
+    const code = asString(body.err_class) || asString(body.code) || String(status);
+    const description = asString(body.err_desc) || asString(body.detail) || asString(body.title);
     return { kind: 'refused', status, code, description };
   }
   const retryAfter = Number(headers.get('retry-after') ?? Number.NaN);
   return { kind: 'unknown', retryAfterSeconds: Number.isFinite(retryAfter) ? retryAfter : null };
 }
 
-export type Json = Readonly<Record<string, unknown>>;
+export type JsonObject = Readonly<Record<string, unknown>>;
 
-export const isJson = (value: unknown): value is Json =>
+export const isJsonObject = (value: unknown): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-const text = (value: unknown): string => (typeof value === 'string' ? value : '');
+const asString = (value: unknown): string => (typeof value === 'string' ? value : '');
 
-const list = (value: unknown): readonly Json[] => (Array.isArray(value) ? value.filter(isJson) : []);
+const asObjectList = (value: unknown): readonly JsonObject[] =>
+  Array.isArray(value) ? value.filter(isJsonObject) : [];
 
 /** Parses a number or an ISO date as Unix seconds. */
-function seconds(value: unknown): number | null {
+function parseUnixSeconds(value: unknown): number | null {
   const time = typeof value === 'string' ? Date.parse(value) / 1000 : value;
   return typeof time === 'number' && Number.isFinite(time) ? time : null;
 }
 
 /** Parses an object as a string map, converting numbers and booleans to strings. */
-function textMap(value: unknown): Record<string, string> | null {
-  if (!isJson(value)) return null;
+function parseStringMap(value: unknown): Record<string, string> | null {
+  if (!isJsonObject(value)) return null;
   const pairs = Object.entries(value).filter(([, entry]) => entry !== null && typeof entry !== 'object');
   return Object.fromEntries(pairs.map(([key, entry]) => [key, String(entry)]));
 }
 
 /** Returns a cursor as an opaque string, or null if it is missing. */
 const parseCursor = (value: unknown): string | null =>
-  typeof value === 'number' ? String(value) : text(value) || null;
+  typeof value === 'number' ? String(value) : asString(value) || null;
 
 function parseConfiguration(body: unknown, deviceNow: number): StoredReader | null {
-  if (!isJson(body) || !isJson(body.reader) || !isJson(body.campaign)) return null;
+  if (!isJsonObject(body) || !isJsonObject(body.reader) || !isJsonObject(body.campaign)) return null;
   const { reader, campaign } = { reader: body.reader, campaign: body.campaign };
   const { direction, readableMetadata } = reader;
   return {
-    uuid: text(reader.uuid),
-    id: text(reader.id),
-    name: text(reader.name),
+    uuid: asString(reader.uuid),
+    id: asString(reader.id),
+    name: asString(reader.name),
     tally: reader.tally === true,
     direction: direction === 'exit' || direction === 'both' ? direction : 'entry',
-    readableMetadata: Array.isArray(readableMetadata) ? readableMetadata.map(text) : [],
-    validityStart: seconds(reader.validityStart),
-    validityEnd: seconds(reader.validityEnd),
-    campaign: { slug: text(campaign.slug), name: text(campaign.name) },
-    keys: list(body.keys).filter((key): key is Json & SigningKey => typeof key.kid === 'string'),
-    clockOffset: (seconds(body.now) ?? deviceNow) - deviceNow,
-    clockOrigin: origin(),
+    readableMetadata: Array.isArray(readableMetadata) ? readableMetadata.map(asString) : [],
+    validityStart: parseUnixSeconds(reader.validityStart),
+    validityEnd: parseUnixSeconds(reader.validityEnd),
+    campaign: { slug: asString(campaign.slug), name: asString(campaign.name) },
+    keys: asObjectList(body.keys).filter(
+      (key): key is JsonObject & SigningKey => typeof key.kid === 'string',
+    ),
+    clockOffset: (parseUnixSeconds(body.now) ?? deviceNow) - deviceNow,
+    clockOrigin: getClockOrigin(),
     openedAt: deviceNow,
   };
 }
@@ -281,55 +287,58 @@ function parseConfiguration(body: unknown, deviceNow: number): StoredReader | nu
  * Returns the outcome of a scan from the API's JSON. For compatibility with older pages, the API sends the
  * outcome `direction` as `{ outcome: 'absent', reason: 'direction' }`.
  */
-const getRawOutcome = ({ outcome, reason }: Json): unknown => (reason === 'direction' ? reason : outcome);
+const getRawOutcome = ({ outcome, reason }: JsonObject): unknown =>
+  reason === 'direction' ? reason : outcome;
 
 export function parseOutcome(value: unknown): EventOutcome | null {
-  if (!isJson(value)) return null;
-  const outcome = [...decisions, 'unconfirmed' as const].find((known) => known === getRawOutcome(value));
-  return outcome ? { outcome, first: parseFirst(value.first), returning: value.returning === true } : null;
+  if (!isJsonObject(value)) return null;
+  const outcome = [...finalOutcomes, 'unconfirmed' as const].find((known) => known === getRawOutcome(value));
+  return outcome
+    ? { outcome, first: parseFirstScan(value.first), returning: value.returning === true }
+    : null;
 }
 
 /** Parses the earlier entry of a duplicate scan. The hub and the HTTP API use different property names. */
-function parseFirst(value: unknown): FirstScan | null {
-  if (!isJson(value)) return null;
-  const time = seconds(value.timestamp ?? value.time);
-  const readerName = text(value.reader_name ?? value.readerName);
+function parseFirstScan(value: unknown): FirstScan | null {
+  if (!isJsonObject(value)) return null;
+  const time = parseUnixSeconds(value.timestamp ?? value.time);
+  const readerName = asString(value.reader_name ?? value.readerName);
   return time === null
     ? null
-    : { event: text(value.event) || null, reader: text(value.reader), readerName, time };
+    : { event: asString(value.event) || null, reader: asString(value.reader), readerName, time };
 }
 
-export const parseEvents = (value: unknown): LoggedEvent[] => list(value).flatMap(parseEvent);
+export const parseEvents = (value: unknown): LoggedEvent[] => asObjectList(value).flatMap(parseEvent);
 
-function parseEvent(value: Json): LoggedEvent[] {
+function parseEvent(value: JsonObject): LoggedEvent[] {
   const { certificate, event } = value;
-  const time = seconds(value.timestamp);
-  if (!text(certificate) || !text(event) || time === null) return [];
+  const time = parseUnixSeconds(value.timestamp);
+  if (!asString(certificate) || !asString(event) || time === null) return [];
   return [
     {
-      event_uuid: text(event),
-      certificate_uuid: text(certificate),
+      event_uuid: asString(event),
+      certificate_uuid: asString(certificate),
       sent: 1,
       timestamp: time,
       time,
-      received: seconds(value.received) ?? undefined,
+      received: parseUnixSeconds(value.received) ?? undefined,
       offline: value.offline === true,
-      reader: text(value.reader),
-      reader_name: text(value.reader_name),
-      type: text(value.type) || 'seen',
+      reader: asString(value.reader),
+      reader_name: asString(value.reader_name),
+      type: asString(value.type) || 'seen',
       own: false,
-      outcome: decisions.find((known) => known === getRawOutcome(value)),
-      related: text(value.related) || undefined,
+      outcome: finalOutcomes.find((known) => known === getRawOutcome(value)),
+      related: asString(value.related) || undefined,
     },
   ];
 }
 
 function parseSyncResponse(value: unknown): SyncResponse | null {
-  if (!isJson(value)) return null;
+  if (!isJsonObject(value)) return null;
   const cursor = parseCursor(value.timestamp);
   if (cursor === null) return null;
   const outcomes = new Map<string, EventOutcome>();
-  for (const [event, entry] of Object.entries(isJson(value.outcomes) ? value.outcomes : {})) {
+  for (const [event, entry] of Object.entries(isJsonObject(value.outcomes) ? value.outcomes : {})) {
     const outcome = parseOutcome(entry);
     if (outcome) outcomes.set(event, outcome);
   }
@@ -344,51 +353,51 @@ function parseSyncResponse(value: unknown): SyncResponse | null {
   };
 }
 
-const count = (value: unknown): number => (typeof value === 'number' ? value : 0);
+const asNumber = (value: unknown): number => (typeof value === 'number' ? value : 0);
 
 export function parseCounters(value: unknown): Counters | null {
-  if (!isJson(value) || typeof value.inside !== 'number') return null;
+  if (!isJsonObject(value) || typeof value.inside !== 'number') return null;
   return {
     inside: value.inside,
-    entries: count(value.entries),
-    exits: count(value.exits),
+    entries: asNumber(value.entries),
+    exits: asNumber(value.exits),
     limit: typeof value.limit === 'number' ? value.limit : null,
-    gates: list(value.gates).map(({ gate, entries, exits }) => ({
-      gate: text(gate),
-      entries: count(entries),
-      exits: count(exits),
+    gates: asObjectList(value.gates).map(({ gate, entries, exits }) => ({
+      gate: asString(gate),
+      entries: asNumber(entries),
+      exits: asNumber(exits),
     })),
   };
 }
 
-const parseContacts = (value: unknown): ReaderContact[] | null =>
-  isJson(value) && Array.isArray(value.readers)
-    ? list(value.readers).map((row) => ({
-        reader: text(row.reader),
-        name: text(row.reader_name),
-        contact: seconds(row.contact) ?? 0,
+const parseReadersLastSeen = (value: unknown): ReaderLastSeen[] | null =>
+  isJsonObject(value) && Array.isArray(value.readers)
+    ? asObjectList(value.readers).map((row) => ({
+        reader: asString(row.reader),
+        name: asString(row.reader_name),
+        contact: parseUnixSeconds(row.contact) ?? 0,
       }))
     : null;
 
 function parseCertificate(value: unknown): CertificateStatus | null {
-  if (!isJson(value) || !text(value.certificate)) return null;
-  const version = seconds(value.version) ?? 0;
-  const data = textMap(value.data);
+  if (!isJsonObject(value) || !asString(value.certificate)) return null;
+  const version = parseUnixSeconds(value.version) ?? 0;
+  const data = parseStringMap(value.data);
   return {
-    certificate: text(value.certificate),
+    certificate: asString(value.certificate),
     revoked: value.revoked === true,
     version,
-    validityStart: seconds(value.validityStart),
-    validityEnd: seconds(value.validityEnd),
+    validityStart: parseUnixSeconds(value.validityStart),
+    validityEnd: parseUnixSeconds(value.validityEnd),
     data,
     dataVersion: data ? version : 0,
   };
 }
 
 function parseCertificatePage(value: unknown): CertificatePage | null {
-  if (!isJson(value)) return null;
+  if (!isJsonObject(value)) return null;
   const cursor = parseCursor(value.cursor);
-  const certificates = list(value.certificates)
+  const certificates = asObjectList(value.certificates)
     .map(parseCertificate)
     .filter((certificate) => certificate !== null);
   return cursor === null ? null : { cursor, more: value.more === true, certificates };

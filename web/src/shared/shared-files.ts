@@ -21,10 +21,10 @@ export async function takeSharedFiles(): Promise<readonly File[]> {
   const cache = await caches.open(cacheName);
   const files: File[] = [];
   for (const key of await cache.keys()) {
-    const kept = await cache.match(key);
-    if (!kept) continue;
-    const name = decodeURIComponent(kept.headers.get(nameHeader) ?? 'file.pdf');
-    files.push(new File([await kept.blob()], name, { type: kept.headers.get('content-type') ?? '' }));
+    const response = await cache.match(key);
+    if (!response) continue;
+    const name = decodeURIComponent(response.headers.get(nameHeader) ?? 'file.pdf');
+    files.push(new File([await response.blob()], name, { type: response.headers.get('content-type') ?? '' }));
   }
   await caches.delete(cacheName);
   return files;

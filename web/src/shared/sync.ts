@@ -1,12 +1,12 @@
 import { isCurrentOrigin } from './clock';
 import type { ActorsDb, StoredReader, TallyRecord } from './database';
-import { hasScansToRelay, relayScans, settleOwnScans } from './relay';
+import { hasScansToRelay, relayScans, dequeueDeliveredScans } from './relay';
 import {
   fetchCertificates,
   fetchConfiguration,
   postSync,
   type Failure,
-  type Reply,
+  type ApiReply,
   type SyncResponse,
   type SyncOptions,
 } from './server';
@@ -32,7 +32,7 @@ const maxRounds = 400;
 /**
  * A scan's timestamp is corrected only if it is off by more than this. A smaller error may be network delay.
  */
-const offsetErrorSeconds = 15;
+const timestampToleranceSeconds = 15;
 const baseDelayMs = 2_000;
 const maxDelayMs = 120_000;
 
@@ -40,7 +40,7 @@ const maxDelayMs = 120_000;
  * Returns an exponential backoff with jitter, so that phones that lost the same network do not retry
  * together.
  */
-export function backoffMs(failures: number, random: () => number = Math.random): number {
+export function getBackoffMs(failures: number, random: () => number = Math.random): number {
   const ceiling = Math.min(maxDelayMs, baseDelayMs * 2 ** Math.max(0, failures - 1));
   return Math.round(ceiling * (0.5 + random() / 2));
 }
@@ -48,17 +48,17 @@ export function backoffMs(failures: number, random: () => number = Math.random):
 /** Sends the reader's unsent scans and fetches other readers' scan events, until none of either remain. */
 export async function syncReader(db: ActorsDb, reader: StoredReader): Promise<SyncResult> {
   return navigator.locks.request(`actors-sync-${reader.uuid}`, { ifAvailable: true }, (lock) =>
-    lock ? exchangeAll(db, reader) : { kind: 'busy' as const },
+    lock ? syncWithoutLock(db, reader) : { kind: 'busy' as const },
   );
 }
 
 /**
  * Syncs like `syncReader`, but without taking the Web Lock. Use it only if no other tab shares the database.
  */
-export async function exchangeAll(db: ActorsDb, reader: StoredReader): Promise<SyncResult> {
-  const retimed = await correctTimestamps(db, reader.uuid);
-  if (retimed.kind === 'offline' || retimed.kind === 'unknown') return retimed;
-  const relayed = await relay(db, reader);
+export async function syncWithoutLock(db: ActorsDb, reader: StoredReader): Promise<SyncResult> {
+  const correctionResult = await correctTimestamps(db, reader.uuid);
+  if (correctionResult.kind === 'offline' || correctionResult.kind === 'unknown') return correctionResult;
+  const relayed = await relayPeerScans(db, reader);
   if (relayed.kind === 'offline' || relayed.kind === 'unknown') return relayed;
   const tried = new Set<string>();
   let size = batchSize;
@@ -67,14 +67,14 @@ export async function exchangeAll(db: ActorsDb, reader: StoredReader): Promise<S
     const pending = await pendingOf(db, reader.uuid, tried.size + size + 1);
     const untried = pending.filter(({ event_uuid }) => !tried.has(event_uuid));
     const next = untried.slice(0, size);
-    const isHeld = await Promise.all(next.map((record) => awaitsRelay(db, record)));
-    for (const { event_uuid } of next.filter((_, index) => isHeld[index])) tried.add(event_uuid);
-    const batch = await withTargets(
+    const isWaitingForRelay = await Promise.all(next.map((record) => awaitsRelay(db, record)));
+    for (const { event_uuid } of next.filter((_, index) => isWaitingForRelay[index])) tried.add(event_uuid);
+    const batch = await dropEventsWithUnsentTarget(
       db,
-      next.filter((_, index) => !isHeld[index]),
+      next.filter((_, index) => !isWaitingForRelay[index]),
     );
     const more = untried.length > size;
-    const reply = await exchange(db, reader, batch, { limit: batchSize, more });
+    const reply = await sendSyncRequest(db, reader, batch, { limit: batchSize, more });
     if (reply.kind === 'refused' && [400, 413, 422].includes(reply.status)) {
       // One invalid scan must not block the outbox. Retry with smaller batches until that scan is found.
       if (batch.length > 1) {
@@ -93,34 +93,34 @@ export async function exchangeAll(db: ActorsDb, reader: StoredReader): Promise<S
     unconfirmed += outcomes.filter(({ outcome }) => outcome === 'unconfirmed').length;
     if (!reply.value.more && !more) break;
   }
-  await settleOwnScans(db, reader);
+  await dequeueDeliveredScans(db, reader);
   return { kind: 'synced', unconfirmed };
 }
 
 /** Uploads other phones' scans. Reads the API's log first, to skip scans that another phone has uploaded. */
-async function relay(db: ActorsDb, reader: StoredReader): Promise<Reply<unknown>> {
+async function relayPeerScans(db: ActorsDb, reader: StoredReader): Promise<ApiReply<unknown>> {
   if (!(await hasScansToRelay(db, reader))) return { kind: 'ok', value: null };
   const read = await readLog(db, reader);
   return read.kind === 'ok' && (await relayScans(db, reader)) ? readLog(db, reader) : read;
 }
 
-async function readLog(db: ActorsDb, reader: StoredReader): Promise<Reply<unknown>> {
+async function readLog(db: ActorsDb, reader: StoredReader): Promise<ApiReply<unknown>> {
   for (let round = 1; ; round++) {
-    const reply = await exchange(db, reader, [], { limit: batchSize, more: true });
+    const reply = await sendSyncRequest(db, reader, [], { limit: batchSize, more: true });
     if (reply.kind !== 'ok' || !reply.value.more || round === maxRounds) return reply;
   }
 }
 
 /** Corrects the timestamps of unsent scans if the device clock changed while no page was open. */
-async function correctTimestamps(db: ActorsDb, reader: string): Promise<Reply<unknown>> {
+async function correctTimestamps(db: ActorsDb, reader: string): Promise<ApiReply<unknown>> {
   const pending = await pendingOf(db, reader);
-  const earlier = pending.filter(({ clockOrigin }) => clockOrigin && !isCurrentOrigin(clockOrigin));
-  if (earlier.length === 0) return { kind: 'ok', value: null };
+  const suspectRecords = pending.filter(({ clockOrigin }) => clockOrigin && !isCurrentOrigin(clockOrigin));
+  if (suspectRecords.length === 0) return { kind: 'ok', value: null };
   const reply = await fetchConfiguration(reader);
   if (reply.kind !== 'ok') return reply;
-  for (const record of earlier) {
+  for (const record of suspectRecords) {
     const timestamp = record.time - reply.value.clockOffset;
-    if (Math.abs(timestamp - record.timestamp) > offsetErrorSeconds)
+    if (Math.abs(timestamp - record.timestamp) > timestampToleranceSeconds)
       await updateRecord(db, record.event_uuid, { timestamp });
   }
   return reply;
@@ -130,13 +130,16 @@ async function correctTimestamps(db: ActorsDb, reader: string): Promise<Reply<un
  * Filters a batch of events. An undo or resolve event is dropped if the scan that it refers to is neither
  * sent nor in this batch.
  */
-async function withTargets(db: ActorsDb, batch: readonly TallyRecord[]): Promise<TallyRecord[]> {
+async function dropEventsWithUnsentTarget(
+  db: ActorsDb,
+  batch: readonly TallyRecord[],
+): Promise<TallyRecord[]> {
   const sent = new Set(batch.map(({ event_uuid }) => event_uuid));
   const kept: TallyRecord[] = [];
   for (const record of batch) {
     const target = record.related;
-    const waits = target && !sent.has(target) && (await db.get('pointage', target))?.sent === 0;
-    if (!waits) kept.push(record);
+    const hasUnsentTarget = target && !sent.has(target) && (await db.get('pointage', target))?.sent === 0;
+    if (!hasUnsentTarget) kept.push(record);
   }
   return kept;
 }
@@ -150,12 +153,12 @@ async function withTargets(db: ActorsDb, batch: readonly TallyRecord[]): Promise
 async function diagnoseRejection(
   db: ActorsDb,
   reader: StoredReader,
-  suspect: TallyRecord | undefined,
+  rejectedScan: TallyRecord | undefined,
   refusal: string,
 ): Promise<boolean> {
-  const probe = suspect && (await exchange(db, reader, [], { limit: 1, more: true }));
-  if (suspect && probe?.kind === 'ok') {
-    await updateRecord(db, suspect.event_uuid, { sent: 1, refusal });
+  const probe = rejectedScan && (await sendSyncRequest(db, reader, [], { limit: 1, more: true }));
+  if (rejectedScan && probe?.kind === 'ok') {
+    await updateRecord(db, rejectedScan.event_uuid, { sent: 1, refusal });
     return true;
   }
   const { events } = await loadCursor(db, reader.uuid);
@@ -167,23 +170,23 @@ async function diagnoseRejection(
 /**
  * Sends one scan immediately, before any older unsent scans, because the operator is waiting for the result.
  */
-export async function syncOne(
+export async function syncSingleScan(
   db: ActorsDb,
   reader: StoredReader,
   record: TallyRecord,
   timeoutMs: number,
-): Promise<Reply<SyncResponse>> {
+): Promise<ApiReply<SyncResponse>> {
   const more = (await countPending(db, reader.uuid)) > 1;
-  return exchange(db, reader, [record], { limit: 50, more, timeoutMs });
+  return sendSyncRequest(db, reader, [record], { limit: 50, more, timeoutMs });
 }
 
 /** Sends one sync request and stores the response. */
-async function exchange(
+async function sendSyncRequest(
   db: ActorsDb,
   reader: StoredReader,
   records: readonly TallyRecord[],
   options: SyncOptions,
-): Promise<Reply<SyncResponse>> {
+): Promise<ApiReply<SyncResponse>> {
   const [{ events: since }, pending] = await Promise.all([
     loadCursor(db, reader.uuid),
     countPending(db, reader.uuid),
@@ -195,7 +198,7 @@ async function exchange(
 }
 
 /** Downloads certificate updates and revocations, page by page. */
-export async function syncCertificates(db: ActorsDb, reader: StoredReader): Promise<Reply<null>> {
+export async function syncCertificates(db: ActorsDb, reader: StoredReader): Promise<ApiReply<null>> {
   for (let round = 0; round < maxRounds; round++) {
     const since = (await loadCursor(db, reader.uuid)).certificates;
     const reply = await fetchCertificates(reader.uuid, since);

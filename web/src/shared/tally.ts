@@ -1,4 +1,4 @@
-import { isCurrentOrigin, serverNow } from './clock';
+import { isCurrentOrigin, estimateApiTime } from './clock';
 import {
   isOwn,
   type ActorsDb,
@@ -10,7 +10,7 @@ import {
 } from './database';
 import { isScanProblem } from './outcomes';
 import {
-  isJson,
+  isJsonObject,
   parseEvents,
   type CertificatePage,
   type Counters,
@@ -270,7 +270,7 @@ export async function applySync(
   const cursors = tx.objectStore('cursors');
   const cursor = (await cursors.get(reader.uuid)) ?? emptyCursor(reader.uuid);
   const hasAllEvents = !answer.more && !answer.gap;
-  const lastSync = hasAllEvents ? serverNow(reader) : cursor.lastSync;
+  const lastSync = hasAllEvents ? estimateApiTime(reader) : cursor.lastSync;
   const moved = cursor.events === since ? { events: answer.cursor, hasAllEvents, lastSync } : {};
   await cursors.put({ ...cursor, ...moved, refusal: null });
   await tx.done;
@@ -281,7 +281,7 @@ export async function applySync(
  * overtake each other and get lost: only a synchronisation moves the cursor.
  */
 export async function applyPush(db: ActorsDb, reader: StoredReader, message: unknown): Promise<boolean> {
-  if (!isJson(message)) return false;
+  if (!isJsonObject(message)) return false;
   const tx = db.transaction('pointage', 'readwrite');
   await learn(tx.store, reader, parseEvents(message.events));
   await tx.done;
@@ -384,7 +384,7 @@ export async function saveCounters(
   counters: Counters | null,
 ): Promise<void> {
   if (!counters) return;
-  await db.put('meta', { ...counters, heardAt: serverNow(reader) }, `counters-${reader.campaign.slug}`);
+  await db.put('meta', { ...counters, heardAt: estimateApiTime(reader) }, `counters-${reader.campaign.slug}`);
 }
 
 export const loadCounters = async (db: ActorsDb, campaign: string): Promise<KnownCounters | null> =>
@@ -408,7 +408,7 @@ export async function applyCertificates(
   const moved = {
     certificates: page.cursor,
     hasAllCertificates: !page.more,
-    certificatesAt: serverNow(reader),
+    certificatesAt: estimateApiTime(reader),
   };
   if (cursor.certificates === since) await cursors.put({ ...cursor, ...moved });
   await tx.done;

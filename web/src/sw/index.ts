@@ -1,4 +1,4 @@
-import { announceChange, outboxTag, parseReaderPath, skipWaiting } from '../shared/bridge';
+import { announceChange, scanSyncTag, parseReaderPath, skipWaitingMessage } from '../shared/bridge';
 import { listReaders, openDatabase } from '../shared/database';
 import { hasScansToRelay } from '../shared/relay';
 import { syncReader } from '../shared/sync';
@@ -25,7 +25,7 @@ self.addEventListener('activate', (event) =>
 );
 
 self.addEventListener('message', (event) => {
-  if (event.data === skipWaiting) event.waitUntil(self.skipWaiting());
+  if (event.data === skipWaitingMessage) event.waitUntil(self.skipWaiting());
 });
 
 self.addEventListener('fetch', (event) => {
@@ -45,7 +45,7 @@ self.addEventListener('fetch', (event) => {
 });
 
 self.addEventListener('sync', ((event: SyncEvent) => {
-  if (event.tag === outboxTag) event.waitUntil(sendPending({ failIfPending: true }));
+  if (event.tag === scanSyncTag) event.waitUntil(sendPending({ failIfPending: true }));
 }) as EventListener);
 
 listenToPushes();
@@ -65,17 +65,17 @@ async function dropOldCaches(): Promise<void> {
   await Promise.all(old.map((name) => caches.delete(name)));
 }
 
-const cached = async (path: string): Promise<Response | undefined> =>
+const getCached = async (path: string): Promise<Response | undefined> =>
   (await caches.open(cacheName)).match(path);
 
 const cacheFirst = async (path: string, request: Request): Promise<Response> =>
-  (await cached(path)) ?? fetch(request);
+  (await getCached(path)) ?? fetch(request);
 
 async function networkFirst(path: string, request: Request): Promise<Response> {
   try {
     return await fetch(request);
   } catch (error) {
-    const response = await cached(path);
+    const response = await getCached(path);
     if (response) return response;
     throw error;
   }
@@ -87,14 +87,14 @@ async function networkFirst(path: string, request: Request): Promise<Response> {
  */
 async function sendPending({ failIfPending = false } = {}): Promise<void> {
   const db = await openDatabase();
-  let left = 0;
+  let unsentCount = 0;
   for (const reader of await listReaders()) {
     if (!reader.tally) continue;
     if ((await countPending(db, reader.uuid)) === 0 && !(await hasScansToRelay(db, reader))) continue;
     const result = await syncReader(db, reader);
     if (result.kind === 'synced') announceChange();
     // Retrying does not help if the API rejects the reader.
-    if (result.kind !== 'refused') left += await countPending(db, reader.uuid);
+    if (result.kind !== 'refused') unsentCount += await countPending(db, reader.uuid);
   }
-  if (failIfPending && left > 0) throw new Error(`${left} scans are still unsent.`);
+  if (failIfPending && unsentCount > 0) throw new Error(`${unsentCount} scans are still unsent.`);
 }

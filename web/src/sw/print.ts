@@ -13,10 +13,10 @@ self.addEventListener('install', (event) => {
 self.addEventListener('fetch', (event) => {
   const { request } = event;
   if (request.method === 'POST' && new URL(request.url).pathname === sharePath)
-    event.respondWith(take(request));
+    event.respondWith(handleShare(request));
 });
 
-async function take(request: Request): Promise<Response> {
+async function handleShare(request: Request): Promise<Response> {
   const form = await request.formData();
   await saveSharedFiles(form.getAll('file').filter((part) => part instanceof File));
   return Response.redirect('/print', 303);

@@ -1,9 +1,9 @@
 import {
   decodeBase64Url,
   closeNotifications,
-  flush,
+  flushOutbox,
   toHttpUrl,
-  ownDevice,
+  loadOwnDevice,
   pushSyncTag,
   readPayload,
   reportNotification,
@@ -23,7 +23,7 @@ export interface SyncEvent extends ExtendableEvent {
   readonly tag: string;
 }
 
-interface Syncing {
+interface BackgroundSyncSupport {
   readonly sync?: { register(tag: string): Promise<void> };
 }
 
@@ -45,7 +45,7 @@ export function listenToPushes(): void {
 
 async function onPush(text: string): Promise<void> {
   const payload = readPayload(text);
-  if (payload?.remove) return remove(payload.id);
+  if (payload?.remove) return handleRemovePush(payload.id);
   await show(payload);
   if (payload) await retryIfUnsent(reportNotification(payload.id, 'shown'));
 }
@@ -55,7 +55,7 @@ async function onPush(text: string): Promise<void> {
  * push to display something, so they show "Notification read". This is rare, because the API sends `remove`
  * only to browsers that it takes for Chromium.
  */
-async function remove(id: string): Promise<void> {
+async function handleRemovePush(id: string): Promise<void> {
   await closeNotifications(self.registration, id);
   if (navigator.userAgent.includes('Chrome/')) return;
   const title = navigator.language.startsWith('fr') ? 'Notification lue' : 'Notification read';
@@ -67,12 +67,12 @@ async function remove(id: string): Promise<void> {
  * nothing.
  */
 async function show(payload: PushPayload | null): Promise<void> {
-  const base = (await ownDevice())?.base ?? '';
+  const base = (await loadOwnDevice())?.base ?? '';
   const options = {
     body: payload?.body ?? '',
     tag: payload?.tag ?? 'actors',
-    icon: absolute(payload?.icon ?? null) ?? `${base}/icons/icon-192.png`,
-    image: absolute(payload?.image ?? null) ?? undefined,
+    icon: toAbsoluteUrl(payload?.icon ?? null) ?? `${base}/icons/icon-192.png`,
+    image: toAbsoluteUrl(payload?.image ?? null) ?? undefined,
     lang: payload?.locale ?? '',
     data: payload satisfies NotificationData | null,
     actions: payload?.actions.map(({ action, title }) => ({ action, title })) ?? [],
@@ -83,14 +83,17 @@ async function show(payload: PushPayload | null): Promise<void> {
 async function onClick(action: string, shown: NotificationData | null): Promise<void> {
   if (!shown) return;
   if (action === 'ack' || action === 'forget') return retryIfUnsent(reportNotification(shown.id, action));
-  const own = shown.actions.find((item) => item.action === action)?.url ?? null;
-  const url = absolute(own ?? shown.url);
+  const actionUrl = shown.actions.find((item) => item.action === action)?.url ?? null;
+  const url = toAbsoluteUrl(actionUrl ?? shown.url);
   // Opening a notification marks it as read.
-  await Promise.all([url ? open(url) : undefined, retryIfUnsent(reportNotification(shown.id, 'ack'))]);
+  await Promise.all([
+    url ? focusOrOpenWindow(url) : undefined,
+    retryIfUnsent(reportNotification(shown.id, 'ack')),
+  ]);
 }
 
 /** Focuses a window that already shows the URL, or opens a new one. */
-async function open(url: string): Promise<void> {
+async function focusOrOpenWindow(url: string): Promise<void> {
   const pages = await self.clients.matchAll({ type: 'window', includeUncontrolled: true });
   const page = pages.find((candidate) => candidate.url === url);
   if (page) await page.focus();
@@ -99,7 +102,7 @@ async function open(url: string): Promise<void> {
 
 /** Sends the device's new push subscription to the API. If the browser did not create one, subscribes again first. */
 async function onSubscriptionChange(event: PushSubscriptionChangeEvent): Promise<void> {
-  const device = await ownDevice();
+  const device = await loadOwnDevice();
   if (!device) return;
   const subscription =
     event.newSubscription ??
@@ -117,14 +120,16 @@ async function onSubscriptionChange(event: PushSubscriptionChangeEvent): Promise
 async function retryIfUnsent(report: Promise<boolean>): Promise<void> {
   if (await report) return;
   try {
-    await (self.registration as ServiceWorkerRegistration & Syncing).sync?.register(pushSyncTag);
+    await (self.registration as ServiceWorkerRegistration & BackgroundSyncSupport).sync?.register(
+      pushSyncTag,
+    );
   } catch {
     // Background Sync is disabled in the browser's settings.
   }
 }
 
 async function flushOrFail(): Promise<void> {
-  if (!(await flush())) throw new Error('The outbox could not be sent.');
+  if (!(await flushOutbox())) throw new Error('The outbox could not be sent.');
 }
 
-const absolute = (url: string | null): string | null => toHttpUrl(url, self.location.origin);
+const toAbsoluteUrl = (url: string | null): string | null => toHttpUrl(url, self.location.origin);

@@ -21,7 +21,7 @@ export interface KioskCommand {
   readonly command: 'update' | 'reboot';
 }
 
-export interface Report {
+export interface ProgressReport {
   readonly id: string;
   readonly state: 'printing' | 'stopped' | 'done' | 'failed';
   readonly sheet: number;
@@ -36,7 +36,7 @@ export interface QrToken {
 }
 
 /** The state of the hub connection. `elsewhere` means that another page is connected with the same token. */
-export type Connection = 'connecting' | 'connected' | 'lost' | 'elsewhere';
+export type ConnectionState = 'connecting' | 'connected' | 'lost' | 'elsewhere';
 
 /** Returns the error code of a hub exception, or 'offline' if it has none. */
 export function getErrorCode(error: unknown): string {
@@ -46,17 +46,17 @@ export function getErrorCode(error: unknown): string {
 /** The terminal's SignalR connection to the API. */
 export class TerminalHub {
   private readonly hub: ReconnectingHub;
-  private readonly unsent = new Map<string, Report>();
+  private readonly unsentReports = new Map<string, ProgressReport>();
   private timer = 0;
 
   /** Connects to the hub. `onRefused` is called when the API no longer accepts the terminal's token. */
   constructor(
     token: string,
     methods: HubMethods,
-    onConnection: (connection: Connection) => void,
+    onConnection: (connection: ConnectionState) => void,
     onRefused: () => void,
   ) {
-    const changed = async (isConnected: boolean, error?: Error) => {
+    const handleConnectionChange = async (isConnected: boolean, error?: Error) => {
       if (isConnected) {
         onConnection('connected');
         return this.send();
@@ -66,9 +66,14 @@ export class TerminalHub {
       // Only 401 and 403 mean that the token is invalid. Other failures may be transient.
       if (me.kind === 'refused' && [401, 403].includes(me.status)) onRefused();
     };
-    this.hub = new ReconnectingHub('/hubs/terminals', methods, (...change) => void changed(...change), {
-      token,
-    });
+    this.hub = new ReconnectingHub(
+      '/hubs/terminals',
+      methods,
+      (...change) => void handleConnectionChange(...change),
+      {
+        token,
+      },
+    );
     void this.hub.start();
   }
 
@@ -81,14 +86,14 @@ export class TerminalHub {
   }
 
   /** Queues a job's latest progress report. It is retried until delivered, across reconnections. */
-  report(report: Report): void {
-    this.unsent.set(report.id, report);
+  report(report: ProgressReport): void {
+    this.unsentReports.set(report.id, report);
     void this.send();
   }
 
   /** Resolves when all reports have been delivered. */
-  async whenReported(): Promise<void> {
-    while (this.unsent.size > 0) await pause(200);
+  async waitUntilReportsSent(): Promise<void> {
+    while (this.unsentReports.size > 0) await pause(200);
   }
 
   private sendLater(): void {
@@ -97,7 +102,7 @@ export class TerminalHub {
   }
 
   private async send(): Promise<void> {
-    for (const [id, report] of [...this.unsent]) {
+    for (const [id, report] of [...this.unsentReports]) {
       try {
         await this.hub.invoke('Progress', report);
       } catch (error) {
@@ -106,7 +111,7 @@ export class TerminalHub {
         if (getErrorCode(error) === 'offline') return;
         if (getErrorCode(error) === 'unavailable') return this.sendLater();
       }
-      if (this.unsent.get(id) === report) this.unsent.delete(id);
+      if (this.unsentReports.get(id) === report) this.unsentReports.delete(id);
     }
   }
 }

@@ -6,7 +6,7 @@ const pollMs = 2_000;
 const retryMs = 10_000;
 
 /** The terminal's credentials and printer settings. */
-export interface Identity {
+export interface TerminalIdentity {
   readonly token: string;
   readonly name: string;
   /** Whether sheets are displayed on the screen instead of printed. */
@@ -19,7 +19,7 @@ export interface Identity {
  * Saves the identity in local storage. If that is blocked, uses `history.state`, which survives a reload but not a
  * browser restart.
  */
-export function saveIdentity(identity: Identity): void {
+export function saveIdentity(identity: TerminalIdentity): void {
   if (!localData.setItem(storageKey, JSON.stringify(identity))) history.replaceState(identity, '');
 }
 
@@ -28,9 +28,9 @@ export function forgetIdentity(): void {
   history.replaceState(null, '');
 }
 
-function storedIdentity(): Identity | null {
+function loadIdentity(): TerminalIdentity | null {
   try {
-    const stored = JSON.parse(localData.getItem(storageKey) ?? 'null') as Identity | null;
+    const stored = JSON.parse(localData.getItem(storageKey) ?? 'null') as TerminalIdentity | null;
     return typeof stored?.token === 'string' ? stored : null;
   } catch {
     return null;
@@ -41,24 +41,24 @@ function storedIdentity(): Identity | null {
  * Reads the terminal's token and settings from a URL fragment: `#token=…&name=…&simulate&duplex`. A setting
  * that is omitted keeps its previous value. To turn a flag off, use `=no`, as in `&duplex=no`.
  */
-export function parseIdentity(hash: string, before: Identity | null): Identity | null {
+export function parseIdentity(hash: string, previous: TerminalIdentity | null): TerminalIdentity | null {
   const parameters = new URLSearchParams(hash.replace(/^#/, ''));
-  const token = parameters.get('token') ?? before?.token;
+  const token = parameters.get('token') ?? previous?.token;
   if (!token) return null;
-  const known = token === before?.token ? before : null;
-  const flag = (name: 'simulate' | 'duplex') =>
+  const known = token === previous?.token ? previous : null;
+  const readFlag = (name: 'simulate' | 'duplex') =>
     parameters.has(name) ? parameters.get(name) !== 'no' : known?.[name] === true;
   return {
     token,
     name: parameters.get('name') ?? known?.name ?? '',
-    simulate: flag('simulate'),
-    duplex: flag('duplex'),
+    simulate: readFlag('simulate'),
+    duplex: readFlag('duplex'),
   };
 }
 
 /** Loads the identity and removes it from the URL, so that the token is not visible on the screen. */
-export function takeIdentity(): Identity | null {
-  const identity = parseIdentity(location.hash, (history.state as Identity | null) ?? storedIdentity());
+export function takeIdentity(): TerminalIdentity | null {
+  const identity = parseIdentity(location.hash, (history.state as TerminalIdentity | null) ?? loadIdentity());
   if (location.hash !== '') history.replaceState(null, '', location.pathname);
   if (identity) saveIdentity(identity);
   return identity;
@@ -71,21 +71,21 @@ export function takeIdentity(): Identity | null {
 export async function pair(
   show: (code: string | null) => void,
   wait = pause,
-): Promise<Pick<Identity, 'token' | 'name'>> {
+): Promise<Pick<TerminalIdentity, 'token' | 'name'>> {
   for (;;) {
-    const opened = await request<{ id: string; code: string }>('/api/print/pairings', { method: 'POST' });
-    show(opened.kind === 'ok' ? opened.value.code : null);
-    if (opened.kind !== 'ok') {
+    const pairing = await request<{ id: string; code: string }>('/api/print/pairings', { method: 'POST' });
+    show(pairing.kind === 'ok' ? pairing.value.code : null);
+    if (pairing.kind !== 'ok') {
       await wait(retryMs);
       continue;
     }
-    let claimed: ApiResult<{ token: string | null; name: string | null }>;
+    let pollResult: ApiResult<{ token: string | null; name: string | null }>;
     do {
       await wait(pollMs);
-      claimed = await request(`/api/print/pairings/${encodeURIComponent(opened.value.id)}`);
-      if (claimed.kind === 'ok' && claimed.value.token)
-        return { token: claimed.value.token, name: claimed.value.name ?? '' };
+      pollResult = await request(`/api/print/pairings/${encodeURIComponent(pairing.value.id)}`);
+      if (pollResult.kind === 'ok' && pollResult.value.token)
+        return { token: pollResult.value.token, name: pollResult.value.name ?? '' };
       // Keep polling after transient failures. Only 404 means that the code has expired.
-    } while (claimed.kind !== 'refused' || claimed.status !== 404);
+    } while (pollResult.kind !== 'refused' || pollResult.status !== 404);
   }
 }

@@ -1,4 +1,4 @@
-import { preferredPrintLanguage, printLanguages, type PrintLanguage } from '../i18n/preference';
+import { getPreferredPrintLanguage, printLanguages, type PrintLanguage } from '../i18n/preference';
 import type { PrintConfiguration } from '../printing/jobs';
 import { request, retryUntilOk, pause } from '../ui/ask';
 import { button, byId, create, setText } from '../ui/dom';
@@ -6,31 +6,38 @@ import { translatePage } from '../ui/page-texts';
 import {
   getErrorCode,
   TerminalHub,
-  type Connection,
+  type ConnectionState,
   type JobFile,
   type KioskCommand,
   type KioskJob,
   type QrToken,
 } from './hub';
-import { forgetIdentity, parseIdentity, pair, saveIdentity, takeIdentity, type Identity } from './identity';
+import {
+  forgetIdentity,
+  parseIdentity,
+  pair,
+  saveIdentity,
+  takeIdentity,
+  type TerminalIdentity,
+} from './identity';
 import { IdleTimer, PinView } from './pin';
 import { BrowserPrinter, PrintFailure, printJob, SimulatedPrinter, type PrintTarget } from './printer';
-import { PrinterWatch } from './printer-watch';
+import { PrinterMonitor } from './printer-watch';
 import { JobQueue, PrintedJobs } from './queue';
 import { QrView, StatusView } from './screen';
 import { TerminalTexts } from './texts';
 
-const languageMs = 60_000;
+const languageResetMs = 60_000;
 const retryMs = 5_000;
 const maxDownloadAttempts = 5;
 const downloadTimeoutMs = 300_000;
 const rebootTimeoutMs = 60_000;
 
-const ownLanguage = preferredPrintLanguage();
-const texts = new TerminalTexts(ownLanguage);
+const defaultLanguage = getPreferredPrintLanguage();
+const texts = new TerminalTexts(defaultLanguage);
 const status = new StatusView(texts);
-const language = new IdleTimer(languageMs, () => setLanguage(ownLanguage));
-let connection: Connection = 'connecting';
+const languageResetTimer = new IdleTimer(languageResetMs, () => setLanguage(defaultLanguage));
+let connection: ConnectionState = 'connecting';
 /** Why the printer has stopped, or null if no fault is reported. */
 let printerFault: string | null = null;
 let name = '';
@@ -52,21 +59,24 @@ function render(): void {
   const words =
     stopReason === null
       ? texts.text(connection)
-      : texts.text('now.stopped', { reason: texts.reason(stopReason) });
+      : texts.text('now.stopped', { reason: texts.describeFault(stopReason) });
   setText(byId('connection'), words);
   byId('connection').dataset['state'] = stopReason === null ? connection : 'stands';
   pin?.render();
   status.render();
 }
 
-function serve({ token, simulate, duplex }: Identity, configuration: PrintConfiguration): void {
+function startTerminal(
+  { token, simulate, duplex }: TerminalIdentity,
+  configuration: PrintConfiguration,
+): void {
   byId('service').hidden = false;
   byId('tray').hidden = !simulate;
   const qr = new QrView(configuration.qrTokenLength);
-  const outlet: PrintTarget = simulate
+  const printTarget: PrintTarget = simulate
     ? new SimulatedPrinter(byId('tray-sheets'))
     : new BrowserPrinter(byId('paper'), duplex);
-  const printer = new PrinterWatch((reason) => {
+  const printer = new PrinterMonitor((reason) => {
     printerFault = reason;
     queue.setPrinterFault(reason);
     render();
@@ -88,9 +98,9 @@ function serve({ token, simulate, duplex }: Identity, configuration: PrintConfig
         window.setTimeout(() => location.reload(), rebootTimeoutMs);
       },
       print: async (job, onSheet) => {
-        const before = printer.newest;
-        await printJob(job, (file) => fetchFile(configuration.prefix, token, file), outlet, onSheet);
-        if (!simulate) await printer.finished(before);
+        const before = printer.newestJobNumber;
+        await printJob(job, (file) => fetchFile(configuration.prefix, token, file), printTarget, onSheet);
+        if (!simulate) await printer.waitUntilPrinted(before);
       },
       report: (report, job, waiting) => {
         hub.report(report);
@@ -98,7 +108,7 @@ function serve({ token, simulate, duplex }: Identity, configuration: PrintConfig
         status.show(report, job, waiting);
       },
       restart: async () => {
-        await hub.whenReported();
+        await hub.waitUntilReportsSent();
         location.reload();
         // Never resolve, so that no other job starts before the page reloads. The API sends the waiting jobs
         // again.
@@ -156,7 +166,7 @@ async function fetchFile(prefix: string, token: string, { filename }: JobFile): 
 }
 
 /** Pairs this terminal. The printer settings come from the URL fragment. */
-async function pairTerminal(hash: string): Promise<Identity> {
+async function pairTerminal(hash: string): Promise<TerminalIdentity> {
   byId('pairing').hidden = false;
   const confirmed = await pair((code) => {
     setText(byId('pairing-code'), code ?? '· · ·');
@@ -183,7 +193,7 @@ async function run(): Promise<void> {
   const identity = takeIdentity() ?? (await pairTerminal(hash));
   name = identity.name;
   render();
-  serve(identity, await retryUntilOk<PrintConfiguration>('/api/print/configuration', retryMs));
+  startTerminal(identity, await retryUntilOk<PrintConfiguration>('/api/print/configuration', retryMs));
   // Staff may have renamed the terminal.
   const me = await request<{ name?: string }>('/auth/me', { token: identity.token });
   name = (me.kind === 'ok' && me.value.name) || name;
@@ -197,5 +207,6 @@ for (const lang of printLanguages) {
   choice.title = new Intl.DisplayNames(lang, { type: 'language' }).of(lang)!;
   byId('languages').append(choice);
 }
-for (const touch of ['pointerdown', 'keydown']) document.addEventListener(touch, () => language.touched());
+for (const touch of ['pointerdown', 'keydown'])
+  document.addEventListener(touch, () => languageResetTimer.restart());
 void run();

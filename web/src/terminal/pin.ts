@@ -7,7 +7,7 @@ const idleResetMs = 30_000;
  * Matches any letter or digit. It is not limited to the PIN_SYMBOLS setting, because a PIN may have been
  * issued before that setting was changed.
  */
-const symbol = /^[a-z0-9]$/i;
+const pinSymbolPattern = /^[a-z0-9]$/i;
 const allSymbols = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ';
 
 /** Runs a callback after a period without user input. */
@@ -19,7 +19,7 @@ export class IdleTimer {
     private readonly run: () => void,
   ) {}
 
-  touched(): void {
+  restart(): void {
     window.clearTimeout(this.timer);
     this.timer = window.setTimeout(this.run, this.afterMs);
   }
@@ -40,7 +40,7 @@ export class PinEntry {
     if (key === 'Enter') this.submit();
     else if (key === 'Backspace') this.setPin(this.pin.slice(0, -1));
     else if (key === 'Escape') this.setPin('');
-    else if (!symbol.test(key)) return false;
+    else if (!pinSymbolPattern.test(key)) return false;
     else if (this.pin.length < this.length) this.setPin(this.pin + key.toUpperCase());
     return true;
   }
@@ -60,7 +60,7 @@ export class PinEntry {
  * and AZERTY's top row do, uses the physical key instead.
  */
 const getKey = ({ key, code }: KeyboardEvent): string =>
-  symbol.test(key) ? key : (/^(?:Key|Digit|Numpad)(.)$/.exec(code)?.[1] ?? key);
+  pinSymbolPattern.test(key) ? key : (/^(?:Key|Digit|Numpad)(.)$/.exec(code)?.[1] ?? key);
 
 /** Handles the on-screen keypad, keyboard input and the PIN status message. Resets after inactivity. */
 export class PinView {
@@ -79,13 +79,13 @@ export class PinView {
     };
     this.entry = new PinEntry(pinLength, () => this.showPin(), submitOnce);
     this.showKeys(pinSymbols);
-    const others = [...allSymbols].filter((key) => !pinSymbols.includes(key));
+    const extraSymbols = [...allSymbols].filter((key) => !pinSymbols.includes(key));
     const more = byId('more-keys');
-    more.hidden = others.length === 0;
-    setText(more, others.slice(0, 4).join(' '));
+    more.hidden = extraSymbols.length === 0;
+    setText(more, extraSymbols.slice(0, 4).join(' '));
     more.addEventListener('click', () => {
       this.showKeys(allSymbols);
-      this.idle.touched();
+      this.idle.restart();
     });
     byId('erase').addEventListener('click', () => this.press('Backspace'));
     byId('clear').addEventListener('click', () => this.press('Escape'));
@@ -105,7 +105,7 @@ export class PinView {
   showMessage(message: TextKey | null): void {
     this.message = message;
     this.render();
-    this.idle.touched();
+    this.idle.restart();
   }
 
   /** Clears the PIN and shows that it was accepted. */
@@ -122,9 +122,9 @@ export class PinView {
   }
 
   render(): void {
-    const words = byId('pin-answer');
-    words.dataset['bad'] = String(!['asking', 'accepted', null].includes(this.message));
-    setText(words, this.message ? this.texts.text(this.message) : '');
+    const messageElement = byId('pin-answer');
+    messageElement.dataset['bad'] = String(!['asking', 'accepted', null].includes(this.message));
+    setText(messageElement, this.message ? this.texts.text(this.message) : '');
   }
 
   private reset(): void {
@@ -135,9 +135,9 @@ export class PinView {
   }
 
   private press(key: string): boolean {
-    const known = this.entry.press(key);
-    if (known && key !== 'Enter') this.showMessage(null);
-    return known;
+    const isHandled = this.entry.press(key);
+    if (isHandled && key !== 'Enter') this.showMessage(null);
+    return isHandled;
   }
 
   private showKeys(symbols: string): void {

@@ -15,7 +15,7 @@ declare global {
  * some printers send even a fatal alert as a mere `-report`. The exception is `media-empty-report`, which can
  * mean that only one of several trays is empty.
  */
-const reasons: readonly (readonly [RegExp, string])[] = [
+const stopReasons: readonly (readonly [RegExp, string])[] = [
   [/^(offline|paused|shutdown|timed-out)/, 'offline'],
   [/^media-jam/, 'paper-jam'],
   [/^(media-needed|media-empty(-error)?$)/, 'paper-out'],
@@ -25,8 +25,8 @@ const reasons: readonly (readonly [RegExp, string])[] = [
 
 /** Returns why a printer has stopped, given the alerts from `lpstat -l -p`, or null if it has not. */
 export function parseStopReason(alerts: string): string | null {
-  const serious = alerts.split(/[\s,]+/).filter((alert) => !alert.endsWith('-warning'));
-  return reasons.find(([pattern]) => serious.some((alert) => pattern.test(alert)))?.[1] ?? null;
+  const blockingAlerts = alerts.split(/[\s,]+/).filter((alert) => !alert.endsWith('-warning'));
+  return stopReasons.find(([pattern]) => blockingAlerts.some((alert) => pattern.test(alert)))?.[1] ?? null;
 }
 
 /**
@@ -42,10 +42,10 @@ const launcherStartMs = 10_000;
  * Tracks the printer's status as reported by the launcher script in deploy/kiosk, which runs the browser. Without
  * that script, a job counts as printed once the browser has spooled it.
  */
-export class PrinterWatch {
+export class PrinterMonitor {
   reason: string | null = null;
   /** The number of the newest CUPS job, or null before the first update. */
-  newest: number | null = null;
+  newestJobNumber: number | null = null;
   private onUpdate: ((waiting: number) => void) | null = null;
   private updateDeadline = performance.now() + launcherStartMs;
 
@@ -58,7 +58,7 @@ export class PrinterWatch {
    * @param newest The number of the newest job.
    */
   update(alerts: string, waiting: number, newest: number): void {
-    this.newest = newest;
+    this.newestJobNumber = newest;
     this.updateDeadline = performance.now() + launcherTimeoutMs;
     // Ignore the alerts of an idle printer. They may be out of date, because CUPS refreshes them only while
     // printing.
@@ -72,13 +72,16 @@ export class PrinterWatch {
 
   /**
    * Resolves when the printer's queue is empty. Rejects if the printer never accepted the job.
-   * @param before The newest job number before printing, or null if it was unknown.
+   * @param previousJobNumber The newest job number before printing, or null if it was unknown.
    */
-  async finished(before: number | null): Promise<void> {
+  async waitUntilPrinted(previousJobNumber: number | null): Promise<void> {
     // Wait for two status updates with an empty queue, because the first may be from before the job was
     // submitted. Also wait until CUPS reports a new job number.
-    for (let idleUpdates = 0; idleUpdates < 2 || (before !== null && this.newest === before);) {
-      const waiting = await this.nextUpdate();
+    for (
+      let idleUpdates = 0;
+      idleUpdates < 2 || (previousJobNumber !== null && this.newestJobNumber === previousJobNumber);
+    ) {
+      const waiting = await this.waitForUpdate();
       if (waiting === null) return;
       idleUpdates = waiting === 0 ? idleUpdates + 1 : 0;
       if (idleUpdates === idleUpdatesUntilRejected) throw new PrintFailure('not-taken');
@@ -86,11 +89,11 @@ export class PrinterWatch {
   }
 
   /** Waits for the next update and returns the number of unfinished jobs, or null on timeout. */
-  private nextUpdate(): Promise<number | null> {
-    const left = this.updateDeadline - performance.now();
-    if (left <= 0) return Promise.resolve(null);
+  private waitForUpdate(): Promise<number | null> {
+    const remainingMs = this.updateDeadline - performance.now();
+    if (remainingMs <= 0) return Promise.resolve(null);
     return new Promise((resolve) => {
-      const timer = setTimeout(() => resolve(null), left);
+      const timer = setTimeout(() => resolve(null), remainingMs);
       this.onUpdate = (waiting) => {
         clearTimeout(timer);
         this.onUpdate = null;

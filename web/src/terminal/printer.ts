@@ -1,4 +1,4 @@
-import { pageNumbers, type PrintOptions } from '../printing/pages';
+import { expandPageRange, type PrintOptions } from '../printing/pages';
 import { openPdf, renderPage } from '../printing/pdf';
 import { pause } from '../ui/ask';
 import { create } from '../ui/dom';
@@ -29,7 +29,7 @@ export interface Sheet {
  * is invalid.
  */
 export function layOutSheets(options: PrintOptions, pageCount: number): readonly Sheet[] | null {
-  const pages = pageNumbers(options.pages, pageCount);
+  const pages = expandPageRange(options.pages, pageCount);
   if (typeof pages === 'string') return null;
   const copy: Sheet[] = [];
   const step = options.twoSided ? 2 : 1;
@@ -47,13 +47,13 @@ export function toBatches<T>(all: readonly T[], size: number): readonly (readonl
  * Lists the page to print on each side of the sheets, with null for a blank side. On a printer that always
  * prints both sides, a one-sided sheet gets a blank back, so that the next page starts on a new sheet.
  */
-export function toSides(sheets: readonly Sheet[], isDuplex: boolean): readonly (number | null)[] {
+export function listPagesBySide(sheets: readonly Sheet[], isDuplex: boolean): readonly (number | null)[] {
   const sides = sheets.flatMap(({ front, back }) => (isDuplex || back !== null ? [front, back] : [front]));
   return sides.at(-1) === null ? sides.slice(0, -1) : sides;
 }
 
 /** A rendered side of a sheet. `picture` is null for a blank side. */
-export interface Side {
+export interface SheetSide {
   readonly picture: Blob | null;
   /** The paper size, in points (1/72 inch). */
   readonly width: number;
@@ -66,7 +66,7 @@ export interface PrintTarget {
   readonly dotsPerInch: number;
   /** Whether the printer always prints on both sides. */
   readonly isDuplex: boolean;
-  print(sides: readonly Side[]): Promise<void>;
+  print(sides: readonly SheetSide[]): Promise<void>;
 }
 
 /** Prints a job's files in order, in batches of sheets to bound memory use. */
@@ -86,9 +86,13 @@ export async function printJob(
       const sheets = layOutSheets(file.options, pdf.numPages);
       if (!sheets) throw new PrintFailure('pages-missing');
       for (const batch of toBatches(sheets, target.batchSize)) {
-        const sides: Side[] = [];
-        for (const number of toSides(batch, target.isDuplex)) {
-          sides.push(number === null ? emptyLike(sides.at(-1)) : await draw(pdf, number, target.dotsPerInch));
+        const sides: SheetSide[] = [];
+        for (const number of listPagesBySide(batch, target.isDuplex)) {
+          sides.push(
+            number === null
+              ? createBlankSide(sides.at(-1))
+              : await renderSide(pdf, number, target.dotsPerInch),
+          );
         }
         await target.print(sides);
         sheet += batch.length;
@@ -100,17 +104,17 @@ export async function printJob(
   }
 }
 
-const emptyLike = (side: Side | undefined): Side => ({
+const createBlankSide = (side: SheetSide | undefined): SheetSide => ({
   picture: null,
   width: side?.width ?? a4Points.width,
   height: side?.height ?? a4Points.height,
 });
 
-async function draw(
+async function renderSide(
   pdf: Awaited<ReturnType<typeof openPdf>>,
   number: number,
   dotsPerInch: number,
-): Promise<Side> {
+): Promise<SheetSide> {
   const { canvas, width, height } = await renderPage(pdf, number, dotsPerInch, 'print').catch(() => {
     throw new PrintFailure('file-unreadable');
   });
@@ -132,19 +136,19 @@ export class BrowserPrinter implements PrintTarget {
     readonly isDuplex: boolean,
   ) {}
 
-  async print(sides: readonly Side[]): Promise<void> {
-    const rules = pageRules(sides);
-    const addresses: string[] = [];
+  async print(sides: readonly SheetSide[]): Promise<void> {
+    const rules = createPageRules(sides);
+    const objectUrls: string[] = [];
     try {
       const papers = sides.map((side) => {
         const paper = create('div', 'paper');
-        paper.style.setProperty('page', pageName(side));
+        paper.style.setProperty('page', getCssPageName(side));
         paper.style.width = `${side.width}pt`;
         paper.style.height = `${side.height}pt`;
         if (side.picture) {
           const image = create('img', '');
           image.src = URL.createObjectURL(side.picture);
-          addresses.push(image.src);
+          objectUrls.push(image.src);
           paper.append(image);
         }
         return paper;
@@ -152,19 +156,19 @@ export class BrowserPrinter implements PrintTarget {
       this.container.replaceChildren(...papers);
       await Promise.all([...this.container.querySelectorAll('img')].map((image) => image.decode()));
       document.adoptedStyleSheets = [...document.adoptedStyleSheets, rules];
-      await printed();
+      await printAndWait();
     } finally {
       document.adoptedStyleSheets = document.adoptedStyleSheets.filter((sheet) => sheet !== rules);
       this.container.replaceChildren();
-      for (const address of addresses) URL.revokeObjectURL(address);
+      for (const address of objectUrls) URL.revokeObjectURL(address);
     }
   }
 }
 
 /** Creates `@page` rules that match the paper to each page's size, without margins. */
-function pageRules(sides: readonly Side[]): CSSStyleSheet {
+function createPageRules(sides: readonly SheetSide[]): CSSStyleSheet {
   const rules = new CSSStyleSheet();
-  const sizes = new Map(sides.map((side) => [pageName(side), `${side.width}pt ${side.height}pt`]));
+  const sizes = new Map(sides.map((side) => [getCssPageName(side), `${side.width}pt ${side.height}pt`]));
   rules.replaceSync(
     [...sizes].map(([name, size]) => `@page ${name} { size: ${size}; margin: 0 }`).join('\n') +
       `\n@page { size: ${[...sizes.values()][0]}; margin: 0 }`,
@@ -172,9 +176,10 @@ function pageRules(sides: readonly Side[]): CSSStyleSheet {
   return rules;
 }
 
-const pageName = ({ width, height }: Side): string => `p${Math.round(width * 10)}x${Math.round(height * 10)}`;
+const getCssPageName = ({ width, height }: SheetSide): string =>
+  `p${Math.round(width * 10)}x${Math.round(height * 10)}`;
 
-const printed = (): Promise<void> =>
+const printAndWait = (): Promise<void> =>
   new Promise((resolve, reject) => {
     const timer = window.setTimeout(() => reject(new PrintFailure('no-answer')), printTimeoutMs);
     window.onafterprint = () => {
@@ -192,7 +197,7 @@ export class SimulatedPrinter implements PrintTarget {
 
   constructor(private readonly list: HTMLElement) {}
 
-  async print(sides: readonly Side[]): Promise<void> {
+  async print(sides: readonly SheetSide[]): Promise<void> {
     await pause(simulatedSheetMs);
     const sheet = create('li', 'tray-sheet');
     for (const side of sides) {

@@ -1,4 +1,4 @@
-import type { KioskCommand, KioskJob, Report } from './hub';
+import type { KioskCommand, KioskJob, ProgressReport } from './hub';
 import { PrintFailure } from './printer';
 import { localData } from '../ui/site-data';
 
@@ -40,7 +40,7 @@ export interface QueueHandlers {
   /** Prints a job, calling `onSheet` with the number of sheets printed so far. */
   readonly print: (job: KioskJob, onSheet: (sheet: number) => void) => Promise<void>;
   /** Reports progress to the API and on the screen. */
-  readonly report: (report: Report, job: KioskJob, waiting: number) => void;
+  readonly report: (report: ProgressReport, job: KioskJob, waiting: number) => void;
   /**
    * Recovers after a print timeout, when the printer's state is unknown. Resolves when the next job may
    * start.
@@ -48,13 +48,13 @@ export interface QueueHandlers {
   readonly restart: () => Promise<void>;
 }
 
-type Item = KioskJob | KioskCommand;
+type JobOrCommand = KioskJob | KioskCommand;
 
 /** Runs print jobs and commands one at a time. Each runs at most once, even if the API sends it again. */
 export class JobQueue {
-  private waiting: readonly Item[] = [];
+  private waiting: readonly JobOrCommand[] = [];
   private current: string | null = null;
-  private notify: ((state: Report['state'], reason?: string) => void) | null = null;
+  private notify: ((state: ProgressReport['state'], reason?: string) => void) | null = null;
   private printerFault: string | null = null;
 
   constructor(
@@ -67,7 +67,7 @@ export class JobQueue {
     this.waiting = [];
   }
 
-  add(item: Item): void {
+  add(item: JobOrCommand): void {
     if (this.current === item.id || this.waiting.some(({ id }) => id === item.id)) return;
     this.waiting = [...this.waiting, item];
     if (this.current === null) void this.run();
@@ -88,7 +88,8 @@ export class JobQueue {
       this.waiting = this.waiting.slice(1);
       this.current = item.id;
       try {
-        if ((await this.handlers.acknowledge(item.id)) && !this.printed.has(item.id)) await this.take(item);
+        if ((await this.handlers.acknowledge(item.id)) && !this.printed.has(item.id))
+          await this.runItem(item);
       } catch (error) {
         // The connection was lost. After reconnecting, the API resends every job or command that was not
         // acknowledged.
@@ -98,7 +99,7 @@ export class JobQueue {
     this.current = null;
   }
 
-  private async take(item: Item): Promise<void> {
+  private async runItem(item: JobOrCommand): Promise<void> {
     if (!('command' in item)) return this.print(item);
     this.printed.remember(item.id);
     this.handlers.execute(item);
@@ -107,10 +108,10 @@ export class JobQueue {
   private async print(job: KioskJob): Promise<void> {
     const of = job.files.reduce((sum, file) => sum + file.sheets, 0);
     let sheet = 0;
-    const notify = (reportedState: Report['state'], why?: string) => {
+    const notify = (reportedState: ProgressReport['state'], failureReason?: string) => {
       const isStopped = reportedState === 'printing' && this.printerFault !== null;
       const state = isStopped ? 'stopped' : reportedState;
-      const reason = isStopped ? this.printerFault : why;
+      const reason = isStopped ? this.printerFault : failureReason;
       const report = { id: job.id, state, sheet, of, ...(reason ? { reason } : {}) };
       this.handlers.report(report, job, this.waiting.length);
     };

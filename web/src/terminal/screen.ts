@@ -1,18 +1,18 @@
 import { byId, setText } from '../ui/dom';
-import { qrPicture } from '../ui/qr-picture';
-import type { KioskJob, QrToken, Report } from './hub';
+import { createQrSvg } from '../ui/qr-picture';
+import type { KioskJob, QrToken, ProgressReport } from './hub';
 import type { TerminalTexts } from './texts';
 
 /**
  * How long a QR token stays on the screen past its expiry time. The API still accepts it during this period.
  */
-const graceMs = 3_000;
+const expiryGraceMs = 3_000;
 const maxLifetimeMs = 600_000;
 const resultDisplayMs = 15_000;
 
 /** Shows the QR code with a ring that counts down to its expiry. */
 export class QrView {
-  private readonly place = byId('qr');
+  private readonly container = byId('qr');
   private readonly ring = document.querySelector<SVGElement>('#ring')!;
   private timer = 0;
   private animation: Animation | null = null;
@@ -22,24 +22,24 @@ export class QrView {
 
   show({ qrToken, expires }: QrToken): void {
     this.hide();
-    this.place.replaceChildren(qrPicture(qrToken));
-    this.place.dataset['token'] = qrToken;
+    this.container.replaceChildren(createQrSvg(qrToken));
+    this.container.dataset['token'] = qrToken;
     setText(byId('code'), groupInThrees(qrToken.slice(-this.length)));
     // Use a default lifetime if the remaining time is implausible, because the device clock may be wrong.
-    const left = Date.parse(expires) - Date.now();
-    const lifetimeMs = left > 1_000 && left < maxLifetimeMs ? left : 30_000;
+    const remainingMs = Date.parse(expires) - Date.now();
+    const lifetimeMs = remainingMs > 1_000 && remainingMs < maxLifetimeMs ? remainingMs : 30_000;
     this.animation = this.ring.animate([{ strokeDashoffset: 0 }, { strokeDashoffset: 1 }], {
       duration: lifetimeMs,
       fill: 'forwards',
     });
-    this.timer = window.setTimeout(() => this.hide(), lifetimeMs + graceMs);
+    this.timer = window.setTimeout(() => this.hide(), lifetimeMs + expiryGraceMs);
   }
 
   hide(): void {
     window.clearTimeout(this.timer);
     this.animation?.cancel();
-    this.place.replaceChildren();
-    delete this.place.dataset['token'];
+    this.container.replaceChildren();
+    delete this.container.dataset['token'];
     setText(byId('code'), '');
   }
 }
@@ -49,17 +49,21 @@ export const groupInThrees = (text: string): string => text.match(/.{1,3}/g)?.jo
 
 /** Shows the current job's progress, and its result for a short time afterwards. */
 export class StatusView {
-  private shown: { readonly report: Report; readonly job: KioskJob; readonly waiting: number } | null = null;
+  private current: {
+    readonly report: ProgressReport;
+    readonly job: KioskJob;
+    readonly waiting: number;
+  } | null = null;
   private timer = 0;
 
   constructor(private readonly texts: TerminalTexts) {}
 
-  show(report: Report, job: KioskJob, waiting: number): void {
+  show(report: ProgressReport, job: KioskJob, waiting: number): void {
     window.clearTimeout(this.timer);
-    this.shown = { report, job, waiting };
+    this.current = { report, job, waiting };
     if (report.state === 'done' || report.state === 'failed') {
       this.timer = window.setTimeout(() => {
-        this.shown = null;
+        this.current = null;
         this.render();
       }, resultDisplayMs);
     }
@@ -68,11 +72,11 @@ export class StatusView {
 
   render(): void {
     const now = byId('now');
-    now.hidden = this.shown === null;
-    if (!this.shown) return;
-    const { report, job, waiting } = this.shown;
+    now.hidden = this.current === null;
+    if (!this.current) return;
+    const { report, job, waiting } = this.current;
     now.dataset['state'] = report.state;
-    setText(byId('now-words'), this.words(report));
+    setText(byId('now-words'), this.describeReport(report));
     const progress = byId<HTMLProgressElement>('now-progress');
     progress.max = Math.max(1, report.of);
     progress.value = report.sheet;
@@ -81,9 +85,9 @@ export class StatusView {
     setText(byId('now-files'), files.join(' · '));
   }
 
-  private words({ state, sheet, of, reason = '' }: Report): string {
+  private describeReport({ state, sheet, of, reason = '' }: ProgressReport): string {
     if (state === 'done') return this.texts.plural('now.done', of);
     if (state === 'printing' && sheet === 0) return this.texts.text('now.preparing');
-    return this.texts.text(`now.${state}`, { sheet, of, reason: this.texts.reason(reason) });
+    return this.texts.text(`now.${state}`, { sheet, of, reason: this.texts.describeFault(reason) });
   }
 }

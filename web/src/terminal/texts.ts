@@ -1,8 +1,8 @@
 import type { PrintLanguage } from '../i18n/preference';
 import { describeReason } from '../printing/reasons';
-import { dictionaries, PageTexts } from '../ui/page-texts';
+import { createDictionaries, PageTexts } from '../ui/page-texts';
 
-export const words = dictionaries(['ru', 'fr', 'en'], {
+export const words = createDictionaries(['ru', 'fr', 'en'], {
   title: ['Терминал печати', 'Borne d’impression', 'Print terminal'],
   scan: ['Отсканируйте, чтобы напечатать здесь', 'Scannez pour imprimer ici', 'Scan to print here'],
   'scan-help': [
@@ -126,7 +126,7 @@ export class TerminalTexts extends PageTexts<TextKey, PrintLanguage> {
   }
 
   /** Returns the text that explains why printing failed or stopped, and what to do. */
-  reason(code: string): string {
+  describeFault(code: string): string {
     const words = `${describeReason(code, this.language)}.`;
     return transientReasons.includes(code) ? words : `${words} ${this.text('tell-staff')}`;
   }

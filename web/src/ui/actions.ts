@@ -4,7 +4,7 @@ import { create } from './dom';
  * Creates a button for a list item.
  * @param ariaLabel The accessible label, which names both the action and the item.
  */
-export function actionButton(text: string, ariaLabel: string, onClick: () => void): HTMLButtonElement {
+export function createActionButton(text: string, ariaLabel: string, onClick: () => void): HTMLButtonElement {
   const button = create('button', 'button button-quiet', text);
   button.type = 'button';
   button.setAttribute('aria-label', ariaLabel);

@@ -21,7 +21,7 @@ export function setText(element: HTMLElement, text: string): void {
   if (element.textContent !== text) element.textContent = text;
 }
 
-export function useIcon(element: Element, icon: string): void {
+export function setIcon(element: Element, icon: string): void {
   element.setAttribute('href', `#i-${icon}`);
 }
 

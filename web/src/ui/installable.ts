@@ -10,13 +10,13 @@ export interface InstallOffer {
   hide(): void;
 }
 
-const laterMs = 7 * 86_400_000;
+const snoozeMs = 7 * 86_400_000;
 
 /** Offers to install the page as an app if the browser supports it. Choosing "later" hides the offer for a week. */
-export function whenInstallable(storageKey: string, offer: InstallOffer): void {
+export function offerInstallWhenAvailable(storageKey: string, offer: InstallOffer): void {
   self.addEventListener('beforeinstallprompt', (event) => {
     event.preventDefault();
-    if (Date.now() - Number(localData.getItem(storageKey) ?? 0) < laterMs) return;
+    if (Date.now() - Number(localData.getItem(storageKey) ?? 0) < snoozeMs) return;
     const later = () => {
       offer.hide();
       localData.setItem(storageKey, String(Date.now()));

@@ -11,7 +11,7 @@ type Dictionaries<Lang extends string, Key extends string> = Readonly<
 >;
 
 /** Builds one dictionary per language. Each entry of `texts` lists its translations in the order of `languages`. */
-export function dictionaries<const Lang extends readonly string[], Key extends string>(
+export function createDictionaries<const Lang extends readonly string[], Key extends string>(
   languages: Lang,
   texts: Readonly<Record<Key, { readonly [Index in keyof Lang]: string }>>,
 ): Dictionaries<Lang[number], Key> {
@@ -61,10 +61,10 @@ export class Texts<Key extends string, Lang extends string = Language> {
   /** Returns the singular or plural text that fits `count`, with `count` in place of `{count}`. */
   plural(key: PluralKey<Key>, count: number): string {
     const form = `${key}.${new Intl.PluralRules(this.language).select(count)}`;
-    return this.text(this.has(form) ? form : (`${key}.other` as Key), { count: this.number(count) });
+    return this.text(this.has(form) ? form : (`${key}.other` as Key), { count: this.formatNumber(count) });
   }
 
-  number(value: number, digits = 0): string {
+  formatNumber(value: number, digits = 0): string {
     return new Intl.NumberFormat(this.language, {
       minimumFractionDigits: digits,
       maximumFractionDigits: digits,
@@ -75,20 +75,20 @@ export class Texts<Key extends string, Lang extends string = Language> {
 /** Extends `Texts` with date and time formatting. The reader page has its own formatting in `Translator`. */
 export class PageTexts<Key extends string, Lang extends string = Language> extends Texts<Key, Lang> {
   /** Formats a date without a time. */
-  date(iso: string): string {
+  formatDate(iso: string): string {
     return withNonBreakingSpaces(
       new Intl.DateTimeFormat(this.locale, { dateStyle: 'medium' }).format(new Date(iso)),
     );
   }
 
-  moment(time: string | Date): string {
+  formatDateTime(time: string | Date): string {
     return new Intl.DateTimeFormat(this.locale, { dateStyle: 'medium', timeStyle: 'short' }).format(
       new Date(time),
     );
   }
 
   /** Formats a calendar date given as `yyyy-mm-dd`. */
-  day(iso: string): string {
+  formatCalendarDate(iso: string): string {
     const format = new Intl.DateTimeFormat(this.locale, { dateStyle: 'long', timeZone: 'UTC' });
     return withNonBreakingSpaces(format.format(new Date(iso)));
   }
@@ -124,7 +124,7 @@ export function translatePage(texts: TextSource): void {
 const languageNames: Readonly<Record<string, string>> = { fr: 'Français', en: 'English', ru: 'Русский' };
 
 /** Translates the page and adds a button for each other language. */
-export function showPage<Key extends string, Lang extends string>(
+export function setUpLocalisedPage<Key extends string, Lang extends string>(
   texts: Texts<Key, Lang>,
   choose: (language: Lang) => void,
   show: () => void,

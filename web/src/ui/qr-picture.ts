@@ -4,7 +4,7 @@ const namespace = 'http://www.w3.org/2000/svg';
 /** The width of the blank margin around a QR code, in modules (the code's small squares). */
 const quietZone = 4;
 
-export function qrPicture(text: string): SVGElement {
+export function createQrSvg(text: string): SVGElement {
   const { modules } = encode(text, { errorCorrectionLevel: 'M' });
   const side = modules.size + 2 * quietZone;
   const svg = document.createElementNS(namespace, 'svg');
@@ -12,14 +12,14 @@ export function qrPicture(text: string): SVGElement {
   svg.setAttribute('class', 'qr-picture');
   svg.setAttribute('shape-rendering', 'crispEdges');
   const path = document.createElementNS(namespace, 'path');
-  const dark = modulePath(modules.size, (row, column) => modules.get(row, column) === 1);
+  const dark = buildQrPath(modules.size, (row, column) => modules.get(row, column) === 1);
   path.setAttribute('d', dark);
   svg.append(path);
   return svg;
 }
 
 /** Builds the SVG path of a QR code. Adjacent dark squares in a row are drawn as one rectangle. */
-export function modulePath(size: number, isDark: (row: number, column: number) => boolean): string {
+export function buildQrPath(size: number, isDark: (row: number, column: number) => boolean): string {
   let path = '';
   for (let row = 0; row < size; row++) {
     for (let column = 0; column < size; column++) {

@@ -2,7 +2,7 @@
  * Web storage that never throws. If a browser blocks site data, even reading `localStorage` throws a
  * SecurityError. Values that cannot be stored are kept in memory.
  */
-class SiteData {
+class SafeStorage {
   private readonly unsaved = new Map<string, string>();
 
   constructor(private readonly name: 'localStorage' | 'sessionStorage') {}
@@ -37,5 +37,5 @@ class SiteData {
   }
 }
 
-export const localData = new SiteData('localStorage');
-export const sessionData = new SiteData('sessionStorage');
+export const localData = new SafeStorage('localStorage');
+export const sessionData = new SafeStorage('sessionStorage');

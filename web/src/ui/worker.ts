@@ -1,4 +1,4 @@
-import { outboxTag, skipWaiting } from '../shared/bridge';
+import { scanSyncTag, skipWaitingMessage } from '../shared/bridge';
 
 export interface WorkerHandlers {
   readonly onOfflineReady: () => void;
@@ -7,7 +7,7 @@ export interface WorkerHandlers {
 }
 
 const updateCheckMs = 3_600_000;
-const reinstallMs = 10_000;
+const reinstallDelayMs = 10_000;
 
 export async function registerWorker(
   handlers: WorkerHandlers,
@@ -16,23 +16,23 @@ export async function registerWorker(
   if (!('serviceWorker' in navigator)) return;
   const container = navigator.serviceWorker;
   let isControlled = container.controller !== null;
-  let isAgreed = false;
+  let isUpdateAccepted = false;
   let current: ServiceWorkerRegistration;
   let timer = 0;
-  const offer = (worker: ServiceWorker) =>
+  const offerUpdate = (worker: ServiceWorker) =>
     handlers.onUpdate(() => {
-      isAgreed = true;
-      worker.postMessage(skipWaiting);
+      isUpdateAccepted = true;
+      worker.postMessage(skipWaitingMessage);
     });
   const watch = (worker: ServiceWorker | null): void =>
     worker?.addEventListener('statechange', () => {
-      if (worker.state === 'installed' && isControlled) offer(worker);
+      if (worker.state === 'installed' && isControlled) offerUpdate(worker);
       // The first installation failed, perhaps because of one failed download. Retry it, because the browser
       // would not do so until the next visit.
       if (worker.state === 'redundant' && !isControlled) reinstall();
     });
   const register = () => container.register('/sw.js', { scope: '/', updateViaCache: 'none' });
-  const follow = (registration: ServiceWorkerRegistration) => {
+  const watchRegistration = (registration: ServiceWorkerRegistration) => {
     current = registration;
     registration.addEventListener('updatefound', onUpdateFound);
     onUpdateFound();
@@ -40,10 +40,10 @@ export async function registerWorker(
   const onUpdateFound = () => watch(current.installing);
   const reinstall = () => {
     self.clearTimeout(timer);
-    timer = self.setTimeout(() => void register().then(follow, reinstall), reinstallMs);
+    timer = self.setTimeout(() => void register().then(watchRegistration, reinstall), reinstallDelayMs);
   };
   container.addEventListener('controllerchange', () => {
-    if (isAgreed) reload();
+    if (isUpdateAccepted) reload();
     // Another tab applied the update. Offer a reload instead of forcing one, because this tab may be
     // scanning.
     else if (isControlled) handlers.onUpdate(reload);
@@ -51,8 +51,8 @@ export async function registerWorker(
     isControlled = true;
   });
   const registration = await register();
-  if (registration.waiting && isControlled) offer(registration.waiting);
-  follow(registration);
+  if (registration.waiting && isControlled) offerUpdate(registration.waiting);
+  watchRegistration(registration);
   // Check for an update every hour. Ignore failures, which are normal while offline.
   self.setInterval(() => void current.update().catch(() => {}), updateCheckMs);
 }
@@ -65,7 +65,7 @@ export async function requestBackgroundSync(): Promise<void> {
     const registration = (await navigator.serviceWorker.ready) as ServiceWorkerRegistration & {
       readonly sync?: { register(tag: string): Promise<void> };
     };
-    await registration.sync?.register(outboxTag);
+    await registration.sync?.register(scanSyncTag);
   } catch {
     // Background Sync is unsupported or disabled. The page's own sync loop still runs.
   }

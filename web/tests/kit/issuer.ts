@@ -1,5 +1,5 @@
 import { encode as encodeBase45 } from 'base45';
-import { signedBytes, type SigningKey } from '../../src/shared/certificate';
+import { buildSignatureInput, type SigningKey } from '../../src/shared/certificate';
 import { cborBytes, cborInt, cborMap, cborText, concat } from './cbor-writer';
 
 export interface ClaimsInput {
@@ -39,7 +39,7 @@ export class Issuer {
     const signature = await crypto.subtle.sign(
       { name: 'ECDSA', hash: 'SHA-256' },
       this.key,
-      signedBytes(header, payload),
+      buildSignatureInput(header, payload),
     );
     const parts = [cborBytes(header), cborMap(), cborBytes(payload), cborBytes(new Uint8Array(signature))];
     return concat(Uint8Array.of(0xd2, 0x84), ...parts);

@@ -1,6 +1,6 @@
 import { IDBFactory } from 'fake-indexeddb';
 import { vi } from 'vitest';
-import { Gossip, type Refusal } from '../../src/peers/gossip';
+import { Gossip, type LinkRejection } from '../../src/peers/gossip';
 import { Ledger } from '../../src/peers/ledger';
 import { createKey, sign } from '../../src/peers/signed';
 import type { ActorsDb, Direction, StoredReader, TallyRecord } from '../../src/shared/database';
@@ -45,7 +45,7 @@ export class TestPhone {
   readonly gossips: Gossip[] = [];
   /** Every message that this phone has sent. */
   readonly sentMessages: string[] = [];
-  readonly ended: (Refusal | null)[] = [];
+  readonly ended: (LinkRejection | null)[] = [];
   ledger!: Ledger;
 
   private constructor(
@@ -84,7 +84,7 @@ export class TestPhone {
   }
 
   async share(): Promise<void> {
-    await this.ledger.seal();
+    await this.ledger.signNewScans();
     for (const gossip of this.gossips) gossip.shareScans();
   }
 
@@ -120,7 +120,9 @@ export class TestPhone {
     const here: Gossip = this.attach(one, two, (text) => there.receive(text));
     const there = other.attach(two, one, (text) => here.receive(text));
     await until(
-      () => (here.isJoined && there.isJoined) || this.ended.length + other.ended.length === ended + 2,
+      () =>
+        (here.isHandshakeComplete && there.isHandshakeComplete) ||
+        this.ended.length + other.ended.length === ended + 2,
     );
   }
 }

@@ -93,11 +93,11 @@ describe('switching cameras', () => {
   it('cycles through the cameras, releasing the previous one and its torch', async () => {
     devices.push({ deviceId: 'front' });
     await camera.start();
-    await camera.next();
+    await camera.switchToNext();
     expect(current().device.deviceId).toBe('front');
     expect(tracks[0]?.stopped).toBe(true);
     expect(camera.hasTorch).toBe(false);
-    await camera.next();
+    await camera.switchToNext();
     expect(current().device.deviceId).toBe('back');
     expect(camera.hasTorch).toBe(true);
   });
@@ -105,7 +105,7 @@ describe('switching cameras', () => {
   it('keeps the selected camera across restarts until it is unplugged', async () => {
     devices.push({ deviceId: 'front' });
     await camera.start();
-    await camera.next();
+    await camera.switchToNext();
     camera.stop();
     await camera.start();
     expect(current().device.deviceId).toBe('front');

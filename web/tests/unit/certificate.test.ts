@@ -1,6 +1,11 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { encode as encodeBase45 } from 'base45';
-import { CertificateVerifier, decodeClaims, parseShortCode, validityAt } from '../../src/shared/certificate';
+import {
+  CertificateVerifier,
+  decodeClaims,
+  parseShortCode,
+  getValidityAt,
+} from '../../src/shared/certificate';
 import { cborInt, cborMap, cborText } from '../kit/cbor-writer';
 import { encodeClaims, Issuer } from '../kit/issuer';
 
@@ -80,13 +85,13 @@ describe('claims', () => {
 
   it('are valid from nbf until exp', () => {
     const times = { validityStart: 10, validityEnd: 20 };
-    expect([9.9, 10, 19.9, 20].map((now) => validityAt(times, now))).toEqual([
+    expect([9.9, 10, 19.9, 20].map((now) => getValidityAt(times, now))).toEqual([
       'early',
       'valid',
       'valid',
       'expired',
     ]);
-    expect(validityAt({ validityStart: null, validityEnd: null }, 0)).toBe('valid');
+    expect(getValidityAt({ validityStart: null, validityEnd: null }, 0)).toBe('valid');
   });
 });
 

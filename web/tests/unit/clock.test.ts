@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { offsetAfterJump } from '../../src/shared/clock';
+import { estimateOffsetAfterJump } from '../../src/shared/clock';
 
 it.each([
   ['a fast clock that is corrected', -7200, -7200, 0],
@@ -8,9 +8,9 @@ it.each([
   ['a short sleep', 0, 60, 0],
   ['a sleep with a slow clock', 7200, 600, 7200],
 ])('the offset after %s', (_, offset, jump, expected) => {
-  expect(offsetAfterJump(offset, jump)).toBe(expected);
+  expect(estimateOffsetAfterJump(offset, jump)).toBe(expected);
 });
 
 it('keeps the offset when the clock is set forward and back again', () => {
-  expect(offsetAfterJump(0, -86_390, [60, 86_400])).toBe(0);
+  expect(estimateOffsetAfterJump(0, -86_390, [60, 86_400])).toBe(0);
 });

@@ -1,8 +1,8 @@
 import { beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Translator } from '../../src/i18n';
-import { Judge, type Submission } from '../../src/reader/judge';
-import { KioskLock } from '../../src/reader/kiosk';
-import { insideText } from '../../src/reader/status';
+import { ScanEvaluator, type SubmitResult } from '../../src/reader/judge';
+import { KioskModeLock } from '../../src/reader/kiosk';
+import { formatOccupancy } from '../../src/reader/status';
 import {
   openDatabase,
   type ActorsDb,
@@ -62,8 +62,8 @@ describe('a reader at an exit', () => {
   let db: ActorsDb;
   let reader: StoredReader;
   let direction: Direction;
-  let server: (scan: TallyRecord) => Submission;
-  let judge: Judge;
+  let server: (scan: TallyRecord) => SubmitResult;
+  let judge: ScanEvaluator;
 
   beforeAll(async () => {
     issuer = await Issuer.create();
@@ -76,7 +76,7 @@ describe('a reader at an exit', () => {
     reader = storedReader(north, 'Nord', [issuer.jwk]);
     direction = 'exit';
     server = () => ({ kind: 'decided', outcome: { outcome: 'left', first: null } });
-    judge = new Judge({
+    judge = new ScanEvaluator({
       get reader() {
         return reader;
       },
@@ -93,22 +93,22 @@ describe('a reader at an exit', () => {
   });
 
   it('allows an exit with an expired certificate', async () => {
-    expect(await judge.judgeText(code)).toMatchObject({ tone: 'left', local: false });
+    expect(await judge.evaluateText(code)).toMatchObject({ tone: 'left', local: false });
     direction = 'entry';
-    expect(await judge.judgeText(code)).toMatchObject({ tone: 'refused', reason: 'expired' });
+    expect(await judge.evaluateText(code)).toMatchObject({ tone: 'refused', reason: 'expired' });
   });
 
   it('reports an exit without an entry', async () => {
     server = () => ({ kind: 'decided', outcome: { outcome: 'absent', first: null } });
-    expect(await judge.judgeText(code)).toMatchObject({ tone: 'refused', reason: 'absent' });
+    expect(await judge.evaluateText(code)).toMatchObject({ tone: 'refused', reason: 'absent' });
   });
 
   it('records exits offline and retries an unconfirmed one', async () => {
     server = () => ({ kind: 'offline' });
-    expect(await judge.judgeText(code)).toMatchObject({ tone: 'left', local: true });
+    expect(await judge.evaluateText(code)).toMatchObject({ tone: 'left', local: true });
     server = () => ({ kind: 'unknown' });
-    expect(await judge.judgeText(code)).toMatchObject({ tone: 'unconfirmed' });
-    expect(await judge.judgeText(code)).toMatchObject({ tone: 'unconfirmed' });
+    expect(await judge.evaluateText(code)).toMatchObject({ tone: 'unconfirmed' });
+    expect(await judge.evaluateText(code)).toMatchObject({ tone: 'unconfirmed' });
     expect(await pendingOf(db, north)).toHaveLength(2);
   });
 });
@@ -162,11 +162,11 @@ describe('the counter', () => {
   it('shows the age of its counts', () => {
     const counters = { inside: 812, entries: 900, exits: 88, limit: 1000, gates: [], heardAt: 100 };
     const translator = new Translator('en');
-    expect(insideText(counters, null, translator)).toBe('Inside: 812 of 1,000');
-    expect(insideText(counters, 300, translator)).toBe(
+    expect(formatOccupancy(counters, null, translator)).toBe('Inside: 812 of 1,000');
+    expect(formatOccupancy(counters, 300, translator)).toBe(
       'Inside: about 812 of 1,000 (other doors: 5 minutes ago)',
     );
-    expect(insideText({ ...counters, limit: null }, null, translator)).toBe('Inside: 812');
+    expect(formatOccupancy({ ...counters, limit: null }, null, translator)).toBe('Inside: 812');
   });
 
   it('ignores malformed counters', () => {
@@ -209,7 +209,7 @@ describe('the kiosk', () => {
       removeItem: (key: string) => void stored.delete(key),
     });
     vi.useFakeTimers({ now: 0, toFake: ['Date'] });
-    const lock = () => new KioskLock();
+    const lock = () => new KioskModeLock();
     expect(await lock().lock('123')).toBe(false);
     expect(lock().isLocked).toBe(false);
     expect(await lock().lock('4711')).toBe(true);

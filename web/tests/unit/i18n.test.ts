@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { preferredLanguage, Translator } from '../../src/i18n';
+import { getPreferredLanguage, Translator } from '../../src/i18n';
 import { words as reader } from '../../src/i18n/texts';
 import { words as home } from '../../src/home/texts';
 import { words as meeting } from '../../src/meeting/texts';
@@ -60,7 +60,7 @@ describe('preferredLanguage', () => {
   ])('of a browser in %j that chose %s is %s', (languages, chosen, expected) => {
     vi.stubGlobal('navigator', { languages });
     vi.stubGlobal('localStorage', { getItem: () => chosen });
-    expect(preferredLanguage()).toBe(expected);
+    expect(getPreferredLanguage()).toBe(expected);
   });
 });
 
@@ -76,12 +76,12 @@ describe('Translator', () => {
     ['en', 60, '1 minute ago'],
     ['en', 3600, '1 hour ago'],
   ] as const)('says in %s how long %d seconds are', (language, seconds, expected) => {
-    expect(new Translator(language).ago(seconds)).toBe(expected);
+    expect(new Translator(language).formatAgo(seconds)).toBe(expected);
   });
 
   it('formats the time since the last sync', () => {
     const translator = new Translator('fr');
-    expect(translator.text('sync.last', { ago: translator.ago(60) })).toBe(
+    expect(translator.text('sync.last', { ago: translator.formatAgo(60) })).toBe(
       'Dernière synchronisation il y a 1 minute',
     );
   });

@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { LinkState, SyncLoop, type Link } from '../../src/reader/live';
-import { backoffMs, type SyncResult } from '../../src/shared/sync';
+import { ConnectivityTracker, SyncLoop, type Connectivity } from '../../src/reader/live';
+import { getBackoffMs, type SyncResult } from '../../src/shared/sync';
 
 describe('backoffMs', () => {
   it('grows, is capped, and differs between phones', () => {
-    const highest = [1, 2, 3, 10, 1000].map((failures) => backoffMs(failures, () => 1));
+    const highest = [1, 2, 3, 10, 1000].map((failures) => getBackoffMs(failures, () => 1));
     expect(highest).toEqual([2_000, 4_000, 8_000, 120_000, 120_000]);
-    expect(backoffMs(3, () => 0)).toBe(4_000);
+    expect(getBackoffMs(3, () => 0)).toBe(4_000);
   });
 });
 
@@ -22,13 +22,13 @@ afterEach(() => {
 
 describe('LinkState', () => {
   const network = (onLine: boolean) => vi.stubGlobal('navigator', { onLine });
-  let seen: Link[];
-  let link: LinkState;
+  let seen: Connectivity[];
+  let link: ConnectivityTracker;
 
   beforeEach(() => {
     network(true);
     seen = [];
-    link = new LinkState((state) => seen.push(state));
+    link = new ConnectivityTracker((state) => seen.push(state));
   });
 
   it('skips the API after two timeouts', () => {
@@ -46,20 +46,20 @@ describe('LinkState', () => {
 
   it('skips the API after a network error until a request succeeds', () => {
     link.record('offline');
-    expect([link.link, link.isKnownToBeDown]).toEqual(['offline', true]);
+    expect([link.status, link.isKnownToBeDown]).toEqual(['offline', true]);
     vi.advanceTimersByTime(11_000);
     expect(link.isKnownToBeDown).toBe(false);
     link.record('offline');
     link.record('ok');
-    expect([link.link, link.isKnownToBeDown]).toEqual(['online', false]);
+    expect([link.status, link.isKnownToBeDown]).toEqual(['online', false]);
   });
 
   it('is offline without a network and retries when it returns', () => {
     network(false);
-    link.networkChanged();
-    expect([link.link, link.isKnownToBeDown]).toEqual(['offline', true]);
+    link.handleNetworkChange();
+    expect([link.status, link.isKnownToBeDown]).toEqual(['offline', true]);
     network(true);
-    link.networkChanged();
+    link.handleNetworkChange();
     expect(link.isKnownToBeDown).toBe(false);
   });
 });

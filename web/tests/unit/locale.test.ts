@@ -10,7 +10,7 @@ test.each([
   [['en-US'], /^July 1, 2027.* 03:00\sPM$/],
 ])('an English page writes a time for %j as %s', (languages, written) => {
   vi.stubGlobal('navigator', { languages });
-  expect(new Translator('en').moment(new Date(2027, 6, 1, 15).getTime() / 1000, new Date(0))).toMatch(
+  expect(new Translator('en').formatTime(new Date(2027, 6, 1, 15).getTime() / 1000, new Date(0))).toMatch(
     written,
   );
 });

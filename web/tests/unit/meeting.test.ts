@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import {
   applyChange,
-  countdown,
+  formatCountdown,
   isOpen,
   parseLinkKey,
   buildJoinUrl,
@@ -80,7 +80,7 @@ describe('the countdown', () => {
     [8_001, '0:09'],
     [-1, '0:00'],
   ])('of %i ms is %s', (ms, text) => {
-    expect(countdown(ms)).toBe(text);
+    expect(formatCountdown(ms)).toBe(text);
   });
 });
 

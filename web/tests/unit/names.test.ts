@@ -1,12 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { matchesName, nameWords } from '../../src/shared/names';
+import { matchesName, splitNameIntoWords } from '../../src/shared/names';
 
 const namesFile = new URL('../../../tests/names.json', import.meta.url);
 const names = JSON.parse(readFileSync(namesFile, 'utf8')) as string[][];
 
 test('treats spelling variants of a name as equal, and other names as different', () => {
-  const keys = names.map((spellings) => [...new Set(spellings.map((name) => nameWords(name).join('')))]);
+  const keys = names.map((spellings) => [
+    ...new Set(spellings.map((name) => splitNameIntoWords(name).join(''))),
+  ]);
   expect(keys.filter((key) => key.length > 1)).toEqual([]);
   expect(new Set(keys.flat()).size).toBe(names.length);
 });
@@ -20,5 +22,5 @@ test.each([
   ['Anna Smith', 'Smith, Bob', false],
   ['Anna Smith', ' - ', false],
 ])('%s is found by "%s": %s', (name, typed, isFound) => {
-  expect(matchesName(name, nameWords(typed))).toBe(isFound);
+  expect(matchesName(name, splitNameIntoWords(typed))).toBe(isFound);
 });

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { closeDatabase, openDatabase, type ActorsDb } from '../../src/shared/database';
-import { syncOne, syncReader } from '../../src/shared/sync';
+import { syncSingleScan, syncReader } from '../../src/shared/sync';
 import { countPending, pendingOf, recordScan, updateCursor } from '../../src/shared/tally';
 import { Door } from '../kit/door';
 import { fakeNetwork, type FakeNetwork } from '../kit/fake-fetch';
@@ -155,7 +155,7 @@ describe('the outbox', () => {
 
   it('submits a single scan and stores its outcome', async () => {
     await scan('b');
-    const reply = await syncOne(db, reader, await scan('a'), 2000);
+    const reply = await syncSingleScan(db, reader, await scan('a'), 2000);
     expect(reply).toMatchObject({ kind: 'ok' });
     expect(network.posts[0]).toMatchObject({ events: [{}], more: true, unsent: 1 });
     expect(await countPending(db, north)).toBe(1);

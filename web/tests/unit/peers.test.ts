@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import {
   buildSdpAnswer,
-  parseDescription,
+  extractLinkCode,
   formatCode,
   formatDisplayCode,
   mayShareNetwork,
-  pairingStep,
+  decidePairingAction,
   parseCode,
   type LinkCode,
 } from '../../src/peers/code';
@@ -435,7 +435,7 @@ describe('link codes', () => {
     `a=candidate:1 1 ${transport} 1 ${host} 5000 typ host`;
   const fingerprint = `a=fingerprint:sha-256 ${Array<string>(32).fill('A7').join(':')}`;
   const codeAt = (...hosts: string[]) =>
-    parseDescription(
+    extractLinkCode(
       [
         fingerprint,
         'a=ice-ufrag:abcd',
@@ -470,7 +470,7 @@ describe('link codes', () => {
       const phones = [fresh(), fresh()];
       const scan = (who: number) => {
         const shown = phones[1 - who]!;
-        const step = pairingStep(formatDisplayCode(shown.code, shown.other), phones[who]!);
+        const step = decidePairingAction(formatDisplayCode(shown.code, shown.other), phones[who]!);
         if (step?.renew) phones[who] = fresh();
         if (step?.connect) phones[who]!.other = step.code;
       };

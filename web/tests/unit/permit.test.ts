@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { describeOutcome, check, formatSiret, type Permit } from '../../src/permit/answer';
+import { describeOutcome, checkPermit, formatSiret, type Permit } from '../../src/permit/answer';
 import {
   parseBirthDate,
   buildSharedLink,
@@ -87,7 +87,7 @@ describe('a check', () => {
 
   it('recognises a valid permit', async () => {
     answer(200, JSON.stringify({ status: 'valid', data: [permit] }));
-    expect(await check(question)).toEqual({ kind: 'valid', permit });
+    expect(await checkPermit(question)).toEqual({ kind: 'valid', permit });
   });
 
   it.each([
@@ -103,12 +103,12 @@ describe('a check', () => {
     [503, '{"status":"invalid","data":[]}', {}, { kind: 'busy' }],
   ] as const)('answered with %i %s %j takes no failure for a no', async (status, body, headers, outcome) => {
     answer(status, body, headers);
-    expect(await check(question)).toEqual(outcome);
+    expect(await checkPermit(question)).toEqual(outcome);
   });
 
   it('reports offline instead of a verdict without a network', async () => {
     vi.stubGlobal('fetch', () => Promise.reject(new TypeError('Failed to fetch')));
-    expect(await check(question)).toEqual({ kind: 'offline' });
+    expect(await checkPermit(question)).toEqual({ kind: 'offline' });
   });
 });
 

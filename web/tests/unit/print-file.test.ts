@@ -4,10 +4,10 @@ import type { Owner, PrintApi, PrintFile } from '../../src/print/api';
 import {
   forgetAll,
   forgetFile,
-  myFiles,
+  loadMyFiles,
   rememberFile,
   rememberOwner,
-  rememberedOwner,
+  loadOwner,
 } from '../../src/print/my-files';
 import { SentFile, type PrintService } from '../../src/print/sent-file';
 import type { ApiResult } from '../../src/ui/ask';
@@ -117,8 +117,8 @@ describe('uploading a file', () => {
     expect(file.pin).toBe('AB12CD');
     expect(file.isSelected).toBe(true);
     expect(file.sheets).toBe(12);
-    expect(myFiles(now).map(({ pin }) => pin)).toEqual(['AB12CD']);
-    expect(rememberedOwner()).toEqual(owner);
+    expect(loadMyFiles(now).map(({ pin }) => pin)).toEqual(['AB12CD']);
+    expect(loadOwner()).toEqual(owner);
   });
 
   it('is skipped if the file cannot be printed', async () => {
@@ -141,7 +141,7 @@ describe('uploading a file', () => {
     await file.send();
     expect(file.problem?.key).toBe('not-a-member');
     expect(file.canRetry).toBe(true);
-    expect(rememberedOwner()).toBeNull();
+    expect(loadOwner()).toBeNull();
     owner = { surname: 'Ivanov', number: '1' };
     await file.send();
     expect(file.phase).toBe('ready');
@@ -162,7 +162,7 @@ describe('uploading a file', () => {
     const file = chosen();
     await file.send();
     expect(file.problem?.key).toBe('too-many-sheets');
-    file.choose({ ...file.options, pages: '1-3' });
+    file.setOptions({ ...file.options, pages: '1-3' });
     expect(file.canRetry).toBe(true);
     await file.send();
     expect(server.asked).toEqual(['register a.pdf', 'upload AB12CD', 'change AB12CD 1-3', 'upload AB12CD']);
@@ -190,7 +190,7 @@ describe('print options', () => {
   ])('%j are not sent: %s', async (wish, key) => {
     const file = chosen();
     await file.send();
-    file.choose({ ...file.options, ...wish });
+    file.setOptions({ ...file.options, ...wish });
     expect(await file.save()).toBe(false);
     expect(file.problem?.key).toBe(key);
     expect(server.asked.filter((asked) => asked.startsWith('change'))).toEqual([]);
@@ -199,7 +199,7 @@ describe('print options', () => {
   it('are not overwritten by a poll before they are saved', async () => {
     const file = chosen();
     await file.send();
-    file.choose({ pages: '2', copies: 1, twoSided: true });
+    file.setOptions({ pages: '2', copies: 1, twoSided: true });
     await file.refresh();
     expect(file.options.pages).toBe('2');
     expect(await file.save()).toBe(true);
@@ -210,19 +210,19 @@ describe('print options', () => {
 describe('my files', () => {
   it('are limited to fifty unexpired files, newest first', () => {
     for (let i = 0; i < 60; i++) rememberFile({ pin: `P${i}`, name: 'a', expiresAt: now + i }, now - 1);
-    expect(myFiles(now - 1)).toHaveLength(50);
-    expect(myFiles(now - 1)[0]?.pin).toBe('P59');
-    expect(myFiles(now + 58).map(({ pin }) => pin)).toEqual(['P59']);
+    expect(loadMyFiles(now - 1)).toHaveLength(50);
+    expect(loadMyFiles(now - 1)[0]?.pin).toBe('P59');
+    expect(loadMyFiles(now + 58).map(({ pin }) => pin)).toEqual(['P59']);
     forgetFile('P59', now + 58);
-    expect(myFiles(now + 58)).toEqual([]);
+    expect(loadMyFiles(now + 58)).toEqual([]);
   });
 
   it('tolerate corrupt storage', () => {
     for (const text of ['{', '{}', '[null,{"pin":1}]', '"x"']) {
       localStorage.setItem('actors.print.files', text);
       localStorage.setItem('actors.print.owner', text);
-      expect(myFiles(now)).toEqual([]);
-      expect(rememberedOwner()).toBeNull();
+      expect(loadMyFiles(now)).toEqual([]);
+      expect(loadOwner()).toBeNull();
     }
     forgetAll();
     expect(localStorage.getItem('actors.print.files')).toBeNull();
@@ -230,28 +230,28 @@ describe('my files', () => {
 
   it('are neither restored nor reordered by later responses', async () => {
     for (const pin of ['OLD', 'NEW']) rememberFile({ pin, name: 'a', expiresAt: now + 1e9 }, now);
-    const files = myFiles(now).map((file) => SentFile.remembered(service, file));
+    const files = loadMyFiles(now).map((file) => SentFile.fromExistingPin(service, file));
     for (const file of files) await file.refresh();
-    expect(myFiles(now).map(({ pin }) => pin)).toEqual(['NEW', 'OLD']);
+    expect(loadMyFiles(now).map(({ pin }) => pin)).toEqual(['NEW', 'OLD']);
     const sent = chosen();
     await sent.send();
     forgetAll();
     for (const file of [...files, sent]) await file.refresh();
-    expect(myFiles(now)).toEqual([]);
+    expect(loadMyFiles(now)).toEqual([]);
   });
 
   it('drop files that the API has deleted', async () => {
     rememberFile({ pin: 'AB12CD', name: 'a', expiresAt: now + 1 }, now);
-    const file = SentFile.remembered(service, myFiles(now)[0]!);
+    const file = SentFile.fromExistingPin(service, loadMyFiles(now)[0]!);
     server.found = refused(404);
     await file.refresh();
     expect(file.phase).toBe('removed');
-    expect(myFiles(now)).toEqual([]);
+    expect(loadMyFiles(now)).toEqual([]);
   });
 
   it('are polled every second while printing', async () => {
     rememberFile({ pin: 'AB12CD', name: 'a', expiresAt: now + 1e9 }, now);
-    const file = SentFile.remembered(service, myFiles(now)[0]!);
+    const file = SentFile.fromExistingPin(service, loadMyFiles(now)[0]!);
     const find = vi.spyOn(server, 'find');
     const answer = await server.find('AB12CD');
     const job = {

@@ -3,7 +3,7 @@ import type { Job } from '../../src/printing/jobs';
 import { isUploadedAlready, toProblem, type Operation } from '../../src/print/api';
 import { describeJob, formatTimeUntil } from '../../src/print/file-card';
 import { formatPageRanges, togglePage } from '../../src/print/preview';
-import { parseLinkCode, normaliseCode } from '../../src/print/print-dialog';
+import { parseQrTokenFromHash, normaliseCode } from '../../src/print/print-dialog';
 import { getPollIntervalMs } from '../../src/print/sent-file';
 import { words, type PrintTexts } from '../../src/print/texts';
 import { PageTexts } from '../../src/ui/page-texts';
@@ -54,9 +54,9 @@ describe('the code of a terminal', () => {
   });
 
   it('is read from a link', () => {
-    expect(parseLinkCode('#qr=AB12CD')).toBe('AB12CD');
-    expect(parseLinkCode('#qr=')).toBe('');
-    expect(parseLinkCode('')).toBe('');
+    expect(parseQrTokenFromHash('#qr=AB12CD')).toBe('AB12CD');
+    expect(parseQrTokenFromHash('#qr=')).toBe('');
+    expect(parseQrTokenFromHash('')).toBe('');
   });
 });
 

@@ -1,11 +1,11 @@
 import {
   decodeBase64Url,
-  flush,
+  flushOutbox,
   forgetDevice,
   saveDevice,
   openPushDatabase,
   toHttpUrl,
-  ownDevice,
+  loadOwnDevice,
   readPayload,
   enqueueReport,
   reportNotification,
@@ -14,7 +14,7 @@ import 'fake-indexeddb/auto';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { getOutcomeKey } from '../../src/notifications/devices-view';
 import { words } from '../../src/notifications/texts';
-import { listServices } from '../../src/notifications/wishes-view';
+import { listSenders } from '../../src/notifications/wishes-view';
 import { Texts } from '../../src/ui/page-texts';
 
 describe('a push payload', () => {
@@ -97,7 +97,7 @@ describe('a status report', () => {
     expect(await reportNotification('n1', 'shown')).toBe(false);
     expect(await reportNotification('n1', 'ack')).toBe(false);
     expect(asked).toHaveLength(2);
-    expect(await flush()).toBe(true);
+    expect(await flushOutbox()).toBe(true);
     expect(asked.slice(2).map(({ url }) => url.split('/').pop())).toEqual(['shown', 'ack']);
   });
 
@@ -110,8 +110,8 @@ describe('a status report', () => {
   it('is dropped when the device is no longer registered', async () => {
     answers.push('none', 401);
     await reportNotification('n1', 'ack');
-    expect(await flush()).toBe(true);
-    expect(await ownDevice()).toBeUndefined();
+    expect(await flushOutbox()).toBe(true);
+    expect(await loadOwnDevice()).toBeUndefined();
     expect(await (await openPushDatabase()).count('outbox')).toBe(0);
   });
 
@@ -143,7 +143,7 @@ describe('the page', () => {
       acked: false,
     };
     const notices = ['permits', 'test', 'permits', 'élus'].map((origin) => ({ ...notice, origin }));
-    expect(listServices(notices, ['library', 'permits'])).toEqual(['élus', 'library', 'permits']);
+    expect(listSenders(notices, ['library', 'permits'])).toEqual(['élus', 'library', 'permits']);
   });
 
   it('pluralises in both languages', () => {

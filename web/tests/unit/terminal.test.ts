@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { KioskJob, Report } from '../../src/terminal/hub';
+import type { KioskJob, ProgressReport } from '../../src/terminal/hub';
 import { parseIdentity, pair } from '../../src/terminal/identity';
 import { PinEntry } from '../../src/terminal/pin';
-import { toBatches, PrintFailure, layOutSheets, toSides } from '../../src/terminal/printer';
-import { PrinterWatch, parseStopReason } from '../../src/terminal/printer-watch';
+import { toBatches, PrintFailure, layOutSheets, listPagesBySide } from '../../src/terminal/printer';
+import { PrinterMonitor, parseStopReason } from '../../src/terminal/printer-watch';
 import { JobQueue, PrintedJobs, type QueueHandlers } from '../../src/terminal/queue';
 import { groupInThrees } from '../../src/terminal/screen';
-import { modulePath } from '../../src/ui/qr-picture';
+import { buildQrPath } from '../../src/ui/qr-picture';
 import { TerminalTexts } from '../../src/terminal/texts';
 
 const job = (id: string): KioskJob => ({
@@ -27,13 +27,13 @@ function memoryStorage(): Pick<Storage, 'getItem' | 'setItem'> {
 interface Kiosk {
   readonly queue: JobQueue;
   readonly printed: string[];
-  readonly reports: Report[];
+  readonly reports: ProgressReport[];
   readonly commands: string[];
 }
 
 function kiosk(storage = memoryStorage(), door: Partial<QueueHandlers> = {}): Kiosk {
   const printed: string[] = [];
-  const reports: Report[] = [];
+  const reports: ProgressReport[] = [];
   const commands: string[] = [];
   const queue = new JobQueue(
     {
@@ -86,8 +86,8 @@ describe('sheets', () => {
 
   it('get blank backs on a duplex printer', () => {
     const sheets = layOutSheets({ pages: '1-2', copies: 1, twoSided: false }, 9)!;
-    expect(toSides(sheets, true)).toEqual([1, null, 2]);
-    expect(toSides(sheets, false)).toEqual([1, 2]);
+    expect(listPagesBySide(sheets, true)).toEqual([1, null, 2]);
+    expect(listPagesBySide(sheets, false)).toEqual([1, 2]);
   });
 });
 
@@ -219,16 +219,16 @@ describe('PrinterWatch', () => {
     beforeEach(() => vi.useFakeTimers());
     afterEach(() => vi.useRealTimers());
 
-    const news = async (printer: PrinterWatch, ...told: readonly [string, number, number][]) => {
+    const news = async (printer: PrinterMonitor, ...told: readonly [string, number, number][]) => {
       for (const [alerts, waiting, newest] of told) {
         printer.update(alerts, waiting, newest);
         await vi.advanceTimersByTimeAsync(2_000);
       }
     };
 
-    const ending = (printer: PrinterWatch, before: number | null) => {
+    const ending = (printer: PrinterMonitor, before: number | null) => {
       const end = { state: 'waits' };
-      printer.finished(before).then(
+      printer.waitUntilPrinted(before).then(
         () => (end.state = 'finished'),
         (error: PrintFailure) => (end.state = error.reason),
       );
@@ -237,9 +237,9 @@ describe('PrinterWatch', () => {
 
     it('finishes when the new job leaves the queue, and reports why the printer stopped', async () => {
       const reasons: (string | null)[] = [];
-      const printer = new PrinterWatch((reason) => reasons.push(reason));
+      const printer = new PrinterMonitor((reason) => reasons.push(reason));
       await news(printer, ['media-needed-report', 0, 7]);
-      const end = ending(printer, printer.newest);
+      const end = ending(printer, printer.newestJobNumber);
       await news(printer, ['none', 0, 7], ['media-needed-report', 1, 8], ['none', 1, 8], ['none', 0, 8]);
       expect([end.state, reasons]).toEqual(['waits', ['paper-out', null]]);
       await news(printer, ['none', 0, 8]);
@@ -247,20 +247,20 @@ describe('PrinterWatch', () => {
     });
 
     it('fails if the printer received no new job', async () => {
-      const printer = new PrinterWatch(() => {});
+      const printer = new PrinterMonitor(() => {});
       await news(printer, ['none', 0, 7]);
-      const end = ending(printer, printer.newest);
+      const end = ending(printer, printer.newestJobNumber);
       await news(printer, ...Array.from({ length: 8 }, () => ['none', 0, 7] as [string, number, number]));
       expect(end.state).toBe('not-taken');
     });
 
     it('stops waiting when the launcher stops reporting', async () => {
-      const printer = new PrinterWatch(() => {});
-      const never = ending(printer, printer.newest);
+      const printer = new PrinterMonitor(() => {});
+      const never = ending(printer, printer.newestJobNumber);
       await vi.advanceTimersByTimeAsync(10_000);
       expect(never.state).toBe('finished');
       await news(printer, ['none', 0, 7]);
-      const end = ending(printer, printer.newest);
+      const end = ending(printer, printer.newestJobNumber);
       await vi.advanceTimersByTimeAsync(30_000);
       expect(end.state).toBe('finished');
     });
@@ -322,7 +322,7 @@ describe('the terminal identity', () => {
 });
 
 it('merges runs of dark modules into one rectangle', () => {
-  expect(modulePath(2, (row) => row === 0)).toBe('M4 4h2v1h-2z');
+  expect(buildQrPath(2, (row) => row === 0)).toBe('M4 4h2v1h-2z');
 });
 
 it('groups a code in threes', () => {

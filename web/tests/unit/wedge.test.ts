@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { Presence } from '../../src/camera/scan-loop';
-import { WedgeDetector } from '../../src/reader/wedge';
+import { CodeDeduplicator } from '../../src/camera/scan-loop';
+import { KeyboardScanDetector } from '../../src/reader/wedge';
 import { Issuer } from '../kit/issuer';
 
 const symbols = ' $%*+-./:';
@@ -19,7 +19,7 @@ const keysOf = (text: string, layout: Record<string, string> = {}) =>
   });
 
 function scan(keys: ReturnType<typeof keysOf>, gapMs: (place: number) => number = () => 8) {
-  const detector = new WedgeDetector();
+  const detector = new KeyboardScanDetector();
   let timeStamp = 0;
   return [...keys, key('Enter')].flatMap(
     (stroke, place) => detector.press({ ...stroke, timeStamp: (timeStamp += gapMs(place)) })?.text ?? [],
@@ -74,22 +74,22 @@ describe('WedgeDetector', () => {
 });
 
 describe('Presence', () => {
-  const frames = (presence: Presence, texts: readonly string[], from: number, count: number) =>
+  const frames = (presence: CodeDeduplicator, texts: readonly string[], from: number, count: number) =>
     Array.from({ length: count }, (_, index) => presence.observe(texts, from + index * 100)).flat();
 
   it('reports a code once while it stays in view', () => {
-    expect(frames(new Presence(), ['A'], 0, 50)).toEqual(['A']);
+    expect(frames(new CodeDeduplicator(), ['A'], 0, 50)).toEqual(['A']);
   });
 
   it('reports it again when it comes back after having left', () => {
-    const presence = new Presence();
+    const presence = new CodeDeduplicator();
     frames(presence, ['A'], 0, 5);
     frames(presence, [], 500, 15);
     expect(frames(presence, ['A'], 2000, 5)).toEqual(['A']);
   });
 
   it('does not treat a blurred frame or a slow decoder as an absence', () => {
-    const presence = new Presence();
+    const presence = new CodeDeduplicator();
     frames(presence, ['A'], 0, 5);
     frames(presence, [], 500, 2);
     expect(frames(presence, ['A'], 700, 3)).toEqual([]);
@@ -98,7 +98,7 @@ describe('Presence', () => {
   });
 
   it('reports a second code immediately', () => {
-    const presence = new Presence();
+    const presence = new CodeDeduplicator();
     frames(presence, ['A'], 0, 3);
     expect(presence.observe(['A', 'B'], 300)).toEqual(['B']);
   });

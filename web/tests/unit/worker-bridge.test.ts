@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { registerWorker } from '../../src/ui/worker';
-import { skipWaiting } from '../../src/shared/bridge';
+import { skipWaitingMessage } from '../../src/shared/bridge';
 
 class FakeWorker extends EventTarget {
   readonly told: unknown[] = [];
@@ -65,7 +65,7 @@ describe('a new version', () => {
     worker.become('installed');
     expect([updates.length, reloads, worker.told]).toEqual([1, 0, []]);
     updates[0]!();
-    expect([reloads, worker.told]).toEqual([0, [skipWaiting]]);
+    expect([reloads, worker.told]).toEqual([0, [skipWaitingMessage]]);
     takeOver();
     expect(reloads).toBe(1);
   });

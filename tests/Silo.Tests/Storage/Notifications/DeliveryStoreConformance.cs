@@ -5,7 +5,7 @@ namespace Actors.Silo.Tests.Storage.Notifications;
 public abstract class DeliveryStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
-    private static readonly PushQueueKey s_other = new("https://other.example.org", 0);
+    private static readonly PushQueueKey s_otherQueue = new("https://other.example.org", 0);
 
     private DeliveryStore Deliveries => Storage.Service<DeliveryStore>();
 
@@ -13,21 +13,21 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
     public async Task ReadDue_OrdersByPriorityThenTime_AndIncludesTheContent()
     {
         await AddAsync(
-            Sample.Delivery("n1", "bulk", priority: DeliveryPriority.Bulk, minutes: -9),
-            Sample.Delivery("n1", "late", minutes: 5),
-            Sample.Delivery("n1", "early", minutes: -1),
-            Sample.Delivery("n1", "now"),
-            Sample.Delivery("n1", "elsewhere", queue: s_other),
-            Sample.Delivery("n1", "part", queue: Sample.Queue with { Part = 4 })
+            Sample.CreateDelivery("n1", "bulk", priority: DeliveryPriority.Bulk, minutes: -9),
+            Sample.CreateDelivery("n1", "late", minutes: 5),
+            Sample.CreateDelivery("n1", "early", minutes: -1),
+            Sample.CreateDelivery("n1", "now"),
+            Sample.CreateDelivery("n1", "elsewhere", queue: s_otherQueue),
+            Sample.CreateDelivery("n1", "part", queue: Sample.Queue with { Part = 4 })
         );
         Storage.Restart();
 
-        Assert.Equal(["early", "now", "bulk"], await DueAsync(DeliveryPriority.Bulk, 0, 10));
-        Assert.Equal(["early", "now"], await DueAsync(DeliveryPriority.Direct, 0, 10));
-        Assert.Equal(["early"], await DueAsync(DeliveryPriority.Bulk, 0, 1));
-        Assert.Equal(["early", "now", "late", "bulk"], await DueAsync(DeliveryPriority.Bulk, 5, 10));
+        Assert.Equal(["early", "now", "bulk"], await ListDueAsync(DeliveryPriority.Bulk, 0, 10));
+        Assert.Equal(["early", "now"], await ListDueAsync(DeliveryPriority.Direct, 0, 10));
+        Assert.Equal(["early"], await ListDueAsync(DeliveryPriority.Bulk, 0, 1));
+        Assert.Equal(["early", "now", "late", "bulk"], await ListDueAsync(DeliveryPriority.Bulk, 5, 10));
         var due = (await Deliveries.ReadDueAsync(Sample.Queue, DeliveryPriority.Bulk, Sample.Noon, 1, Cancel))[0];
-        var expected = Sample.Delivery("n1", "early", minutes: -1);
+        var expected = Sample.CreateDelivery("n1", "early", minutes: -1);
         Assert.Equal(expected with { Target = due.Delivery.Target }, due.Delivery);
         Assert.Equal(
             (expected.Target.Queue, expected.Target.Endpoint),
@@ -39,18 +39,18 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
     }
 
     [Fact]
-    public async Task Queues_ReturnsThoseWithDueDeliveries()
+    public async Task ListQueues_ReturnsOnlyQueuesWithDueDeliveries()
     {
         var third = new PushQueueKey("https://third.example.org", 7);
         await AddAsync(
-            Sample.Delivery("n1", "a"),
-            Sample.Delivery("n1", "b", priority: DeliveryPriority.Bulk, minutes: -1),
-            Sample.Delivery("n1", "c", priority: DeliveryPriority.Bulk, queue: s_other),
-            Sample.Delivery("n1", "d", minutes: 3, queue: third)
+            Sample.CreateDelivery("n1", "a"),
+            Sample.CreateDelivery("n1", "b", priority: DeliveryPriority.Bulk, minutes: -1),
+            Sample.CreateDelivery("n1", "c", priority: DeliveryPriority.Bulk, queue: s_otherQueue),
+            Sample.CreateDelivery("n1", "d", minutes: 3, queue: third)
         );
 
         Assert.Equal(
-            [s_other, Sample.Queue],
+            [s_otherQueue, Sample.Queue],
             (await Deliveries.ListDueQueuesAsync(Sample.Noon, 10, Cancel)).OrderBy(
                 queue => queue.Origin,
                 StringComparer.Ordinal
@@ -61,7 +61,10 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
         Assert.Equal(Sample.Noon.AddMinutes(3), await Deliveries.GetNextDueAsync(third, Cancel));
         Assert.Null(await Deliveries.GetNextDueAsync(Sample.Queue with { Part = 5 }, Cancel));
         Assert.Equal(
-            [new QueueLength(s_other.Origin, 1, Sample.Noon), new QueueLength(Sample.Queue.Origin, 2, Sample.Noon)],
+            [
+                new QueueLength(s_otherQueue.Origin, 1, Sample.Noon),
+                new QueueLength(Sample.Queue.Origin, 2, Sample.Noon),
+            ],
             await Deliveries.ListQueueLengthsAsync(Sample.Noon, 10, Cancel)
         );
         Assert.Contains(
@@ -73,13 +76,13 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
     [Fact]
     public async Task Record_CountsAttempts_AndKeepsTheFirstFinalState()
     {
-        var (again, never) = (Sample.Delivery("n1", "again"), Sample.Delivery("n1", "never"));
+        var (again, never) = (Sample.CreateDelivery("n1", "again"), Sample.CreateDelivery("n1", "never"));
         await AddAsync(again, never);
 
-        await Deliveries.RecordAsync(
+        await Deliveries.StoreResultsAsync(
             [
-                Sample.Result(again, DeliveryState.Retrying, 503, 0),
-                Sample.Result(never, DeliveryState.Expired, 0, 0, isAttempt: false),
+                Sample.CreateResult(again, DeliveryState.Retrying, 503, 0),
+                Sample.CreateResult(never, DeliveryState.Expired, 0, 0, isAttempt: false),
             ],
             Cancel
         );
@@ -98,10 +101,13 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
                 )
                 .Attempts
         );
-        await Deliveries.RecordAsync([Sample.Result(again, DeliveryState.Sent, 201, 10)], Cancel);
+        await Deliveries.StoreResultsAsync([Sample.CreateResult(again, DeliveryState.Sent, 201, 10)], Cancel);
         Storage.Restart();
-        await Deliveries.RecordAsync(
-            [Sample.Result(again, DeliveryState.Failed, 400, 20), Sample.Result(never, DeliveryState.Sent, 201, 20)],
+        await Deliveries.StoreResultsAsync(
+            [
+                Sample.CreateResult(again, DeliveryState.Failed, 400, 20),
+                Sample.CreateResult(never, DeliveryState.Sent, 201, 20),
+            ],
             Cancel
         );
 
@@ -137,28 +143,28 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
     [Fact]
     public async Task Redirect_MovesOnlyPendingDeliveries()
     {
-        var (pending, sent) = (Sample.Delivery("n1", "d1"), Sample.Delivery("n2", "d1"));
-        await AddAsync(pending, Sample.Delivery("n1", "d2"));
+        var (pending, sent) = (Sample.CreateDelivery("n1", "d1"), Sample.CreateDelivery("n2", "d1"));
+        await AddAsync(pending, Sample.CreateDelivery("n1", "d2"));
         await AddAsync(sent);
-        await Deliveries.RecordAsync([Sample.Result(sent, DeliveryState.Sent, 201, 0)], Cancel);
+        await Deliveries.StoreResultsAsync([Sample.CreateResult(sent, DeliveryState.Sent, 201, 0)], Cancel);
 
-        await Deliveries.RedirectAsync("ada", "d1", Sample.Target("new", s_other), Cancel);
-        await Deliveries.RedirectAsync("grace", "d2", Sample.Target("new", s_other), Cancel);
+        await Deliveries.UpdatePendingTargetAsync("ada", "d1", Sample.CreateTarget("new", s_otherQueue), Cancel);
+        await Deliveries.UpdatePendingTargetAsync("grace", "d2", Sample.CreateTarget("new", s_otherQueue), Cancel);
 
         var moved = Assert.Single(
-            await Deliveries.ReadDueAsync(s_other, DeliveryPriority.Bulk, Sample.Noon, 10, Cancel)
+            await Deliveries.ReadDueAsync(s_otherQueue, DeliveryPriority.Bulk, Sample.Noon, 10, Cancel)
         );
         Assert.Equal(
-            ("n1", "d1", s_other.Origin + "/new"),
+            ("n1", "d1", s_otherQueue.Origin + "/new"),
             (moved.Delivery.Notification, moved.Delivery.Device, moved.Delivery.Target.Endpoint)
         );
-        Assert.Equal(["d2"], await DueAsync(DeliveryPriority.Bulk, 0, 10));
+        Assert.Equal(["d2"], await ListDueAsync(DeliveryPriority.Bulk, 0, 10));
     }
 
     [Fact]
     public async Task Cancel_EndsPendingDeliveries()
     {
-        await AddAsync(Sample.Delivery("n1", "d1"), Sample.Delivery("n1", "d2"));
+        await AddAsync(Sample.CreateDelivery("n1", "d1"), Sample.CreateDelivery("n1", "d2"));
         await Storage
             .Service<WebhookStore>()
             .AddAsync(new("crm", "CRM", "", WebhookEventTypes.MessageFailed, "", "", ""), Cancel);
@@ -176,9 +182,9 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
     }
 
     [Fact]
-    public async Task Shown_KeepsTheFirstTime()
+    public async Task MarkShown_Repeated_KeepsTheFirstTimestamp()
     {
-        await AddAsync(Sample.Delivery("n1", "d1"));
+        await AddAsync(Sample.CreateDelivery("n1", "d1"));
 
         Assert.True(await Deliveries.MarkShownAsync("n1", "d1", Sample.Noon, Cancel));
         Assert.True(await Deliveries.MarkShownAsync("n1", "d1", Sample.Noon.AddMinutes(1), Cancel));
@@ -193,7 +199,7 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
         await AddAsync([
             .. Enumerable
                 .Range(0, 5)
-                .Select(i => Sample.Delivery("n1", $"d{i}") with { Queued = Sample.Noon.AddMinutes(i) }),
+                .Select(i => Sample.CreateDelivery("n1", $"d{i}") with { Queued = Sample.Noon.AddMinutes(i) }),
         ]);
 
         Assert.Equal(2, await Deliveries.DeleteAsync(Sample.Noon.AddMinutes(3), 2, Cancel));
@@ -204,9 +210,9 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
     [Fact]
     public async Task FormerOwners_ExcludeTheCurrentOwner_AndIncludeMigratedRows()
     {
-        var endpoint = Sample.Target("phone", Sample.Queue).Endpoint;
-        await AddAsync(Sample.Delivery("n1", "phone"), Sample.Delivery("n1", "desk"));
-        await AddAsync(Sample.Delivery("n2", "phone"));
+        var endpoint = Sample.CreateTarget("phone", Sample.Queue).Endpoint;
+        await AddAsync(Sample.CreateDelivery("n1", "phone"), Sample.CreateDelivery("n1", "desk"));
+        await AddAsync(Sample.CreateDelivery("n2", "phone"));
         await Storage
             .Service<Tables>()
             .WriteAsync(
@@ -233,13 +239,15 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
     private async Task AddAsync(params NewDelivery[] deliveries)
     {
         var id = deliveries[0].Notification;
-        await Storage.Service<MessageStore>().AddAsync(Sample.Message(id), [], Cancel);
+        await Storage.Service<MessageStore>().AddAsync(Sample.CreateMessage(id), [], Cancel);
         Assert.True(
-            await Storage.Service<NotificationStore>().AddAsync(Sample.Notification("ada", id), [.. deliveries], Cancel)
+            await Storage
+                .Service<NotificationStore>()
+                .AddAsync(Sample.CreateNotification("ada", id), [.. deliveries], Cancel)
         );
     }
 
-    private async Task<IEnumerable<string>> DueAsync(DeliveryPriority maxPriority, int minutes, int limit) =>
+    private async Task<IEnumerable<string>> ListDueAsync(DeliveryPriority maxPriority, int minutes, int limit) =>
         (
             await Deliveries.ReadDueAsync(Sample.Queue, maxPriority, Sample.Noon.AddMinutes(minutes), limit, Cancel)
         ).Select(due => due.Delivery.Device);

@@ -49,8 +49,8 @@ public abstract class GroupStoreConformance<THarness> : StorageConformance<THarn
     [Fact]
     public async Task Replace_ManyMembers_ReplacesAll()
     {
-        await Groups.ReplaceAsync("g", Sample.Users(20_000), Sample.Noon, Cancel);
-        await Groups.ReplaceAsync("g", [.. Sample.Users(30_000).Skip(10_000)], Sample.Noon, Cancel);
+        await Groups.ReplaceAsync("g", Sample.CreateUserIds(20_000), Sample.Noon, Cancel);
+        await Groups.ReplaceAsync("g", [.. Sample.CreateUserIds(30_000).Skip(10_000)], Sample.Noon, Cancel);
 
         Assert.Equal(20_000, await Groups.CountAsync("g", Cancel));
     }

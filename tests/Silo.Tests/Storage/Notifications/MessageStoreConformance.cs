@@ -8,7 +8,7 @@ public abstract class MessageStoreConformance<THarness> : StorageConformance<THa
     [Fact]
     public async Task Add_TheSameId_KeepsTheFirst()
     {
-        var message = Sample.Message("m1", total: 2);
+        var message = Sample.CreateMessage("m1", total: 2);
         await Messages.AddAsync(message, ["ada", "Žofie 漢字"], Cancel);
         Storage.Restart();
 
@@ -33,7 +33,7 @@ public abstract class MessageStoreConformance<THarness> : StorageConformance<THa
                 .Range(0, 20)
                 .Select(i =>
                     Messages
-                        .AddAsync(Sample.Message("m1") with { Fingerprint = [(byte)i] }, [$"user-{i}"], Cancel)
+                        .AddAsync(Sample.CreateMessage("m1") with { Fingerprint = [(byte)i] }, [$"user-{i}"], Cancel)
                         .AsTask()
                 )
         );
@@ -43,10 +43,10 @@ public abstract class MessageStoreConformance<THarness> : StorageConformance<THa
     }
 
     [Fact]
-    public async Task Users_LongList_IsReadInPages()
+    public async Task Recipients_OfALargeMessage_AreReadInPages()
     {
-        var users = Sample.Users(100_000);
-        await Messages.AddAsync(Sample.Message("m1", total: users.Length), users, Cancel);
+        var users = Sample.CreateUserIds(100_000);
+        await Messages.AddAsync(Sample.CreateMessage("m1", total: users.Length), users, Cancel);
 
         var read = new List<string>();
         while (await Messages.ListRecipientsAsync("m1", read.Count, 700, Cancel) is { IsEmpty: false } page)
@@ -59,20 +59,20 @@ public abstract class MessageStoreConformance<THarness> : StorageConformance<THa
     }
 
     [Fact]
-    public async Task Unfinished_ReturnsDueMessagesEarliestFirst()
+    public async Task ListUnfinished_ReturnsDueMessagesEarliestFirst()
     {
         foreach (
             var (id, minutes, done) in ((string, int, bool)[])
                 [("late", 5, false), ("early", -5, false), ("now", 0, false), ("done", -9, true), ("future", 6, false)]
         )
         {
-            await Messages.AddAsync(Sample.Message(id, minutes, user: "ada", done: done), [], Cancel);
+            await Messages.AddAsync(Sample.CreateMessage(id, minutes, user: "ada", done: done), [], Cancel);
         }
 
         Assert.Equal(["early", "now"], await Messages.ListUnfinishedAsync(Sample.Noon.AddMinutes(5), 2, Cancel));
-        await Messages.AdvanceAsync("early", new MessageProgress(1, "ada", IsDone: true), Cancel);
+        await Messages.SaveProgressAsync("early", new MessageProgress(1, "ada", IsDone: true), Cancel);
         Storage.Restart();
-        await Messages.AdvanceAsync("early", new MessageProgress(0, null, IsDone: false), Cancel);
+        await Messages.SaveProgressAsync("early", new MessageProgress(0, null, IsDone: false), Cancel);
 
         Assert.Equal(["now", "late"], await Messages.ListUnfinishedAsync(Sample.Noon.AddMinutes(5), 9, Cancel));
         Assert.Equal(
@@ -86,7 +86,7 @@ public abstract class MessageStoreConformance<THarness> : StorageConformance<THa
     {
         for (var i = 0; i < 5; i++)
         {
-            await Messages.AddAsync(Sample.Message($"m{i}", i, done: i != 1), ["ada"], Cancel);
+            await Messages.AddAsync(Sample.CreateMessage($"m{i}", i, done: i != 1), ["ada"], Cancel);
         }
 
         Assert.Equal(2, await Messages.DeleteAsync(Sample.Noon.AddMinutes(4), 2, Cancel));

@@ -13,20 +13,24 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
         await AddMessagesAsync("n1");
 
         Assert.True(
-            await Notifications.AddAsync(Sample.Notification("ada", "n1"), [Sample.Delivery("n1", "d1")], Cancel)
+            await Notifications.AddAsync(
+                Sample.CreateNotification("ada", "n1"),
+                [Sample.CreateDelivery("n1", "d1")],
+                Cancel
+            )
         );
         Storage.Restart();
         Assert.False(
             await Notifications.AddAsync(
-                Sample.Notification("ada", "n1", minutes: 9),
-                [Sample.Delivery("n1", "d2")],
+                Sample.CreateNotification("ada", "n1", minutes: 9),
+                [Sample.CreateDelivery("n1", "d2")],
                 Cancel
             )
         );
 
         var read = (await Notifications.ReadAsync("ada", "n1", Cancel))!;
         Assert.Equal(
-            (Sample.Notification("ada", "n1"), NotificationMark.None, null),
+            (Sample.CreateNotification("ada", "n1"), NotificationMark.None, null),
             (read.Notification, read.Mark, read.MarkedAt)
         );
         Assert.Equal("content of n1"u8.ToArray(), read.Content.ToArray());
@@ -44,7 +48,7 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
                 .Range(0, 20)
                 .Select(_ =>
                     Notifications
-                        .AddAsync(Sample.Notification("ada", "n1"), [Sample.Delivery("n1", "d1")], Cancel)
+                        .AddAsync(Sample.CreateNotification("ada", "n1"), [Sample.CreateDelivery("n1", "d1")], Cancel)
                         .AsTask()
                 )
         );
@@ -61,13 +65,13 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
         {
             // Notifications "b" and "c" have the same timestamp.
             await Notifications.AddAsync(
-                Sample.Notification("ada", id, minutes: id is "b" ? 2 : id[0] - 'a'),
+                Sample.CreateNotification("ada", id, minutes: id is "b" ? 2 : id[0] - 'a'),
                 [],
                 Cancel
             );
         }
 
-        await Notifications.AddAsync(Sample.Notification("grace", "a"), [], Cancel);
+        await Notifications.AddAsync(Sample.CreateNotification("grace", "a"), [], Cancel);
         var listed = new List<string>();
         NotificationCursor? before = null;
         while (
@@ -88,16 +92,16 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
         await AddMessagesAsync("new", "acked", "forgotten", "over");
         foreach (var id in (string[])["new", "acked", "forgotten"])
         {
-            await Notifications.AddAsync(Sample.Notification("ada", id), [], Cancel);
+            await Notifications.AddAsync(Sample.CreateNotification("ada", id), [], Cancel);
         }
 
-        await Notifications.AddAsync(Sample.Notification("ada", "over", until: 5), [], Cancel);
+        await Notifications.AddAsync(Sample.CreateNotification("ada", "over", until: 5), [], Cancel);
         await MarkAsync("acked", NotificationMark.Acknowledged, 1);
         await MarkAsync("forgotten", NotificationMark.Forgotten, 1);
 
-        Assert.Equal(["over", "new", "acked"], await IdsAsync(isNew: false, 4));
-        Assert.Equal(["over", "new"], await IdsAsync(isNew: true, 4));
-        Assert.Equal(["new"], await IdsAsync(isNew: true, 5));
+        Assert.Equal(["over", "new", "acked"], await ListIdsAsync(isNew: false, 4));
+        Assert.Equal(["over", "new"], await ListIdsAsync(isNew: true, 4));
+        Assert.Equal(["new"], await ListIdsAsync(isNew: true, 5));
         Assert.Equal(1, await Notifications.CountUnreadAsync("ada", Sample.Noon.AddMinutes(5), 10, Cancel));
         Assert.Equal(1, await Notifications.CountUnreadAsync("ada", Sample.Noon, 1, Cancel));
         Assert.NotNull(await Notifications.ReadAsync("ada", "forgotten", Cancel));
@@ -107,7 +111,7 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
     public async Task Mark_NeverMovesBackward_AndKeepsTheFirstTimestamp()
     {
         await AddMessagesAsync("n1");
-        await Notifications.AddAsync(Sample.Notification("ada", "n1"), [], Cancel);
+        await Notifications.AddAsync(Sample.CreateNotification("ada", "n1"), [], Cancel);
 
         Assert.Null(await MarkAsync("nothing", NotificationMark.Acknowledged, 1));
         Assert.Equal(NotificationMark.None, await MarkAsync("n1", NotificationMark.Acknowledged, 1));
@@ -120,13 +124,13 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
     }
 
     [Fact]
-    public async Task Mark_ExpiresUnsentDeliveries_AndQueuesRemovalsOnce()
+    public async Task Acknowledge_ExpiresUnsentDeliveries_AndQueuesRemovalPushesOnlyOnce()
     {
         await AddMessagesAsync("n1");
-        var (waiting, sent) = (Sample.Delivery("n1", "d1"), Sample.Delivery("n1", "d2"));
-        await Notifications.AddAsync(Sample.Notification("ada", "n1"), [waiting, sent], Cancel);
-        await Deliveries.RecordAsync([Sample.Result(sent, DeliveryState.Sent, 201, 0)], Cancel);
-        var removal = Sample.Delivery("n1", "d2", kind: DeliveryKind.Remove);
+        var (waiting, sent) = (Sample.CreateDelivery("n1", "d1"), Sample.CreateDelivery("n1", "d2"));
+        await Notifications.AddAsync(Sample.CreateNotification("ada", "n1"), [waiting, sent], Cancel);
+        await Deliveries.StoreResultsAsync([Sample.CreateResult(sent, DeliveryState.Sent, 201, 0)], Cancel);
+        var removal = Sample.CreateDelivery("n1", "d2", kind: DeliveryKind.Remove);
 
         await Notifications.MarkAsync("ada", "n1", NotificationMark.Acknowledged, Sample.Noon, [removal], Cancel);
         await Notifications.MarkAsync(
@@ -155,27 +159,27 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
         await AddMessagesAsync(ids);
         foreach (var (id, i) in ids.Select((id, i) => (id, i)))
         {
-            await Notifications.AddAsync(Sample.Notification("ada", id, i), [], Cancel);
+            await Notifications.AddAsync(Sample.CreateNotification("ada", id, i), [], Cancel);
         }
 
         Assert.Equal(2, await Notifications.DeleteAsync(Sample.Noon.AddMinutes(3), 2, Cancel));
         Assert.Equal(1, await Notifications.DeleteAsync(Sample.Noon.AddMinutes(3), 2, Cancel));
         Assert.Equal(0, await Notifications.DeleteAsync(Sample.Noon.AddMinutes(3), 2, Cancel));
-        Assert.Equal(["d"], await IdsAsync(isNew: false, 0));
+        Assert.Equal(["d"], await ListIdsAsync(isNew: false, 0));
     }
 
     private async Task AddMessagesAsync(params string[] ids)
     {
         foreach (var id in ids)
         {
-            await Storage.Service<MessageStore>().AddAsync(Sample.Message(id), [], Cancel);
+            await Storage.Service<MessageStore>().AddAsync(Sample.CreateMessage(id), [], Cancel);
         }
     }
 
     private ValueTask<NotificationMark?> MarkAsync(string id, NotificationMark mark, int minutes) =>
         Notifications.MarkAsync("ada", id, mark, Sample.Noon.AddMinutes(minutes), [], Cancel);
 
-    private async Task<IEnumerable<string>> IdsAsync(bool isNew, int minutes) =>
+    private async Task<IEnumerable<string>> ListIdsAsync(bool isNew, int minutes) =>
         (await Notifications.ListAsync("ada", isNew, before: null, Sample.Noon.AddMinutes(minutes), 10, Cancel)).Select(
             item => item.Notification.Id
         );

@@ -15,7 +15,7 @@ public abstract class PushHistoryConformance<THarness> : StorageConformance<THar
         await Storage.Service<GroupStore>().AddAsync("parents", ["ada", "lin"], Sample.Noon, Cancel);
         await Storage
             .Service<MessageStore>()
-            .AddAsync(Sample.Message("m", group: "parents") with { Content = content }, [], Cancel);
+            .AddAsync(Sample.CreateMessage("m", group: "parents") with { Content = content }, [], Cancel);
         await Storage
             .Service<Tables>()
             .WriteAsync("UPDATE push_message SET reference = NULL, search_key = NULL", parameters: null, Cancel);
@@ -28,15 +28,19 @@ public abstract class PushHistoryConformance<THarness> : StorageConformance<THar
             (DeliveryState.Retrying, 403, PushFate.KeysRefused),
             (DeliveryState.Expired, 0, PushFate.Expired),
         ];
-        var sent = cases.Select(testCase => Sample.Delivery("m", $"{testCase.Fate}")).ToImmutableArray();
-        await notifications.AddAsync(Sample.Notification("ada", "m"), sent, Cancel);
+        var sent = cases.Select(testCase => Sample.CreateDelivery("m", $"{testCase.Fate}")).ToImmutableArray();
+        await notifications.AddAsync(Sample.CreateNotification("ada", "m"), sent, Cancel);
         await notifications.AddAsync(
             new("lin", "m.lin", "m", Sample.Noon, ValidTo: null, [new("d", "Phone", PushFate.DeviceOff)]),
             [],
             Cancel
         );
-        await deliveries.RecordAsync(
-            [.. sent.Zip(cases, (delivery, testCase) => Sample.Result(delivery, testCase.State, testCase.Status, 1))],
+        await deliveries.StoreResultsAsync(
+            [
+                .. sent.Zip(cases, (delivery, testCase) =>
+                    Sample.CreateResult(delivery, testCase.State, testCase.Status, 1)
+                ),
+            ],
             Cancel
         );
         await deliveries.MarkShownAsync("m", "Shown", Sample.Noon, Cancel);
@@ -45,7 +49,7 @@ public abstract class PushHistoryConformance<THarness> : StorageConformance<THar
         var message = Assert.Single((await history.ListMessagesAsync(new("ecole PARENTS", "summary"), Cancel)).Items);
 
         Assert.Equal(new MessageReport(message, 2, 2, 2), await history.FindAsync(message.Reference, Cancel));
-        var received = Assert.Single((await history.ListReceivedAsync("ada", new("fermee"), Cancel)).Items);
+        var received = Assert.Single((await history.ListUserMessagesAsync("ada", new("fermee"), Cancel)).Items);
         Assert.Equal(
             cases.Select(testCase => testCase.Fate).Order(),
             received.Devices.Select(device => device.Fate).Order()
@@ -53,7 +57,7 @@ public abstract class PushHistoryConformance<THarness> : StorageConformance<THar
         var missed = Assert.Single(
             (await history.ListRecipientsAsync(message.Reference, undelivered: true, new(), Cancel)).Items
         );
-        Assert.Equal([new DeviceFate("Phone", PushFate.DeviceOff)], missed.Devices);
+        Assert.Equal([new DevicePushOutcome("Phone", PushFate.DeviceOff)], missed.Devices);
         await Storage.Service<Tables>().WriteAsync("UPDATE notification SET mark = 1", parameters: null, Cancel);
         Assert.Empty((await history.ListRecipientsAsync(message.Reference, undelivered: true, new(), Cancel)).Items);
         Assert.Equal(message, Assert.Single(await history.ListScheduledAsync("lin", Sample.Noon.AddHours(-1), Cancel)));

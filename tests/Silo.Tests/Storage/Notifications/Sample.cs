@@ -6,7 +6,7 @@ internal static class Sample
     public static readonly DateTimeOffset Noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
     public static readonly PushQueueKey Queue = new("https://push.example.org", 3);
 
-    public static StoredMessage Message(
+    public static StoredMessage CreateMessage(
         string id,
         int minutes = 0,
         string? user = null,
@@ -26,10 +26,10 @@ internal static class Sample
             new MessageProgress(0, null, done)
         );
 
-    public static StoredNotification Notification(string user, string id, int minutes = 0, int? until = null) =>
+    public static StoredNotification CreateNotification(string user, string id, int minutes = 0, int? until = null) =>
         new(user, id, id, Noon.AddMinutes(minutes), until is { } end ? Noon.AddMinutes(end) : null);
 
-    public static NewDelivery Delivery(
+    public static NewDelivery CreateDelivery(
         string notification,
         string device,
         string user = "ada",
@@ -45,13 +45,13 @@ internal static class Sample
             kind,
             notification,
             priority,
-            Target(device, queue ?? Queue),
+            CreateTarget(device, queue ?? Queue),
             Noon,
             Noon.AddMinutes(minutes),
             Noon.AddDays(1)
         );
 
-    public static PushTarget Target(string device, PushQueueKey queue) =>
+    public static PushTarget CreateTarget(string device, PushQueueKey queue) =>
         new(
             queue,
             $"{queue.Origin}/{device}",
@@ -59,7 +59,7 @@ internal static class Sample
             Enumerable.Range(0, 16).Select(i => (byte)i).ToArray()
         );
 
-    public static DeliveryResult Result(
+    public static DeliveryResult CreateResult(
         NewDelivery delivery,
         DeliveryState state,
         int status,
@@ -77,5 +77,6 @@ internal static class Sample
             Noon.AddMinutes(minutes + 10)
         );
 
-    public static ImmutableArray<string> Users(int count) => [.. Enumerable.Range(0, count).Select(i => $"user-{i}")];
+    public static ImmutableArray<string> CreateUserIds(int count) =>
+        [.. Enumerable.Range(0, count).Select(i => $"user-{i}")];
 }

@@ -10,14 +10,14 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
     {
         await AddAsync(
             "b",
-            Sample.Alert("b", AlertCode.StartMissing, opened: 1),
-            Sample.Alert("b", AlertCode.EndMissing, closed: 9),
-            Sample.Alert("b", AlertCode.TooLong, opened: 1)
+            Sample.CreateAlert("b", AlertCode.StartMissing, opened: 1),
+            Sample.CreateAlert("b", AlertCode.EndMissing, closed: 9),
+            Sample.CreateAlert("b", AlertCode.TooLong, opened: 1)
         );
         await AddAsync(
             "a",
-            Sample.Alert("a", AlertCode.StartMissing, opened: 2),
-            Sample.Alert("a", AlertCode.InitiatedTooLong, opened: 1, closed: 3)
+            Sample.CreateAlert("a", AlertCode.StartMissing, opened: 2),
+            Sample.CreateAlert("a", AlertCode.InitiatedTooLong, opened: 1, closed: 3)
         );
         Storage.Restart();
 
@@ -27,8 +27,8 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
             listed.AddRange(page);
         }
 
-        Assert.Equal(["b 101", "a 500", "b 100", "b 103", "a 100"], listed.Select(Name));
-        Assert.Equal(Sample.Alert("b", AlertCode.EndMissing, closed: 9), listed[0]);
+        Assert.Equal(["b 101", "a 500", "b 100", "b 103", "a 100"], listed.Select(FormatKey));
+        Assert.Equal(Sample.CreateAlert("b", AlertCode.EndMissing, closed: 9), listed[0]);
     }
 
     [Fact]
@@ -36,28 +36,31 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
     {
         await AddAsync(
             "a",
-            Sample.Alert("a", AlertCode.StartMissing, opened: 3, mail: AlertMail.Sent),
-            Sample.Alert("a", AlertCode.EndMissing, opened: 2, closed: 4),
-            Sample.Alert("a", AlertCode.TooLong, opened: 1)
+            Sample.CreateAlert("a", AlertCode.StartMissing, opened: 3, mail: AlertMail.Sent),
+            Sample.CreateAlert("a", AlertCode.EndMissing, opened: 2, closed: 4),
+            Sample.CreateAlert("a", AlertCode.TooLong, opened: 1)
         );
         await AddAsync(
             "b",
-            Sample.Alert("b", AlertCode.StartMissing, group: Sample.Ain),
-            Sample.Alert("b", AlertCode.TooLong, group: Sample.Ain, closed: 1, mail: AlertMail.None)
+            Sample.CreateAlert("b", AlertCode.StartMissing, group: Sample.Ain),
+            Sample.CreateAlert("b", AlertCode.TooLong, group: Sample.Ain, closed: 1, mail: AlertMail.None)
         );
 
-        Assert.Equal(["b 100", "b 103"], await NamesAsync(new AlertFilter(Group: "01")));
-        Assert.Equal(["b 100", "a 100"], await NamesAsync(new AlertFilter(Code: AlertCode.StartMissing)));
-        Assert.Equal(["b 100", "a 103", "a 100"], await NamesAsync(new AlertFilter(IsOpen: true)));
-        Assert.Equal(["b 103", "a 101"], await NamesAsync(new AlertFilter(IsOpen: false)));
-        Assert.Equal(["b 100", "a 103", "a 101"], await NamesAsync(new AlertFilter(Mail: AlertMail.ToSend)));
+        Assert.Equal(["b 100", "b 103"], await ListKeysAsync(new AlertFilter(Group: "01")));
+        Assert.Equal(["b 100", "a 100"], await ListKeysAsync(new AlertFilter(Code: AlertCode.StartMissing)));
+        Assert.Equal(["b 100", "a 103", "a 100"], await ListKeysAsync(new AlertFilter(IsOpen: true)));
+        Assert.Equal(["b 103", "a 101"], await ListKeysAsync(new AlertFilter(IsOpen: false)));
+        Assert.Equal(["b 100", "a 103", "a 101"], await ListKeysAsync(new AlertFilter(Mail: AlertMail.ToSend)));
         Assert.Equal(
             ["a 103"],
-            await NamesAsync(new AlertFilter("75", AlertCode.TooLong, IsOpen: true, AlertMail.ToSend))
+            await ListKeysAsync(new AlertFilter("75", AlertCode.TooLong, IsOpen: true, AlertMail.ToSend))
         );
-        Assert.Empty(await NamesAsync(new AlertFilter("75", AlertCode.TooLong, IsOpen: false, AlertMail.ToSend)));
-        var last = Sample.Alert("a", AlertCode.TooLong, opened: 1);
-        Assert.Equal(["a 100"], (await Alerts.ListAsync(new AlertFilter(IsOpen: true), last, 10, Cancel)).Select(Name));
+        Assert.Empty(await ListKeysAsync(new AlertFilter("75", AlertCode.TooLong, IsOpen: false, AlertMail.ToSend)));
+        var last = Sample.CreateAlert("a", AlertCode.TooLong, opened: 1);
+        Assert.Equal(
+            ["a 100"],
+            (await Alerts.ListAsync(new AlertFilter(IsOpen: true), last, 10, Cancel)).Select(FormatKey)
+        );
     }
 
     [Fact]
@@ -65,12 +68,12 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
     {
         await AddAsync(
             "a",
-            Sample.Alert("a", AlertCode.StartMissing, opened: 3),
-            Sample.Alert("a", AlertCode.EndMissing, closed: 4),
-            Sample.Alert("a", AlertCode.TooLong)
+            Sample.CreateAlert("a", AlertCode.StartMissing, opened: 3),
+            Sample.CreateAlert("a", AlertCode.EndMissing, closed: 4),
+            Sample.CreateAlert("a", AlertCode.TooLong)
         );
-        await AddAsync("b", Sample.Alert("b", AlertCode.StartMissing, opened: 2));
-        await AddAsync("c", Sample.Alert("c", AlertCode.TooLong, group: Sample.Ain));
+        await AddAsync("b", Sample.CreateAlert("b", AlertCode.StartMissing, opened: 2));
+        await AddAsync("c", Sample.CreateAlert("c", AlertCode.TooLong, group: Sample.Ain));
 
         Assert.Equal(
             [("01", 1L), ("75", 3L)],
@@ -85,10 +88,10 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
     {
         await AddAsync(
             "a",
-            Sample.Alert("a", AlertCode.StartMissing),
-            Sample.Alert("a", AlertCode.EndMissing, closed: 4)
+            Sample.CreateAlert("a", AlertCode.StartMissing),
+            Sample.CreateAlert("a", AlertCode.EndMissing, closed: 4)
         );
-        await AddAsync("b", Sample.Alert("b", group: Sample.Ain) with { HandledAt = null, SnoozedUntil = null });
+        await AddAsync("b", Sample.CreateAlert("b", group: Sample.Ain) with { HandledAt = null, SnoozedUntil = null });
         if (isOfEarlierVersion)
         {
             await Storage
@@ -106,18 +109,20 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
         Assert.Empty(await SearchAsync(new("\0")));
 
         async Task<IEnumerable<string>> SearchAsync(AlertSearch search, ListQuery? query = null, int days = 0) =>
-            (await Alerts.SearchAsync(search, query ?? new(), Sample.Noon.AddDays(days), Cancel)).Items.Select(Name);
+            (await Alerts.SearchAsync(search, query ?? new(), Sample.Noon.AddDays(days), Cancel)).Items.Select(
+                FormatKey
+            );
     }
 
-    private static string Name(PermitAlert alert) => $"{alert.Key} {(int)alert.Code}";
+    private static string FormatKey(PermitAlert alert) => $"{alert.Key} {(int)alert.Code}";
 
-    private async Task<IEnumerable<string>> NamesAsync(AlertFilter filter) =>
-        (await Alerts.ListAsync(filter, after: null, 10, Cancel)).Select(Name);
+    private async Task<IEnumerable<string>> ListKeysAsync(AlertFilter filter) =>
+        (await Alerts.ListAsync(filter, after: null, 10, Cancel)).Select(FormatKey);
 
     private async Task AddAsync(string key, params PermitAlert[] alerts) =>
         Assert.True(
             await Storage
                 .Service<DossierStore>()
-                .WriteAsync(Sample.Minimal(key, group: alerts[0].Group, alerts: [.. alerts]), Cancel)
+                .WriteAsync(Sample.CreateMinimalDossier(key, group: alerts[0].Group, alerts: [.. alerts]), Cancel)
         );
 }

@@ -12,10 +12,10 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
         foreach (
             var dossier in new[]
             {
-                Sample.Full("a"),
-                Sample.Full("b"),
-                Sample.Minimal("c"),
-                Sample.Minimal("d", group: Sample.Ain, faults: ["?"]),
+                Sample.CreateFullDossier("a"),
+                Sample.CreateFullDossier("b"),
+                Sample.CreateMinimalDossier("c"),
+                Sample.CreateMinimalDossier("d", group: Sample.Ain, faults: ["?"]),
             }
         )
         {
@@ -30,7 +30,7 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
     [Fact]
     public async Task Write_ThenRead_RoundTrips()
     {
-        var (full, bare) = (Sample.Full("44107-1"), Sample.Minimal("44107-2"));
+        var (full, bare) = (Sample.CreateFullDossier("44107-1"), Sample.CreateMinimalDossier("44107-2"));
         Assert.True(await Dossiers.WriteAsync(full, Cancel));
         Assert.True(await Dossiers.WriteAsync(bare, Cancel));
         Storage.Restart();
@@ -43,7 +43,7 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
     [Fact]
     public async Task Write_TheNextVersion_ReplacesAlertsAndPermit()
     {
-        var first = Sample.Full("1-1");
+        var first = Sample.CreateFullDossier("1-1");
         await Dossiers.WriteAsync(first, Cancel);
         var second = first with
         {
@@ -53,10 +53,10 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
             NextLook = null,
             Alerts =
             [
-                Sample.Alert("1-1", AlertCode.MessageAfterAcceptance),
-                Sample.Alert("1-1", AlertCode.MessageAfterRefusal, opened: 7),
+                Sample.CreateAlert("1-1", AlertCode.MessageAfterAcceptance),
+                Sample.CreateAlert("1-1", AlertCode.MessageAfterRefusal, opened: 7),
             ],
-            Permit = Sample.Permit("1-1", 8, new DateOnly(2027, 1, 1)),
+            Permit = Sample.CreatePermit("1-1", 8, new DateOnly(2027, 1, 1)),
         };
         var third = second with { Version = 3, Alerts = [], Permit = null };
 
@@ -77,17 +77,17 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
     [InlineData(4)]
     public async Task Write_UnexpectedVersion_ChangesNothing(long version)
     {
-        var second = Sample.Full("1-1") with { Version = 2 };
+        var second = Sample.CreateFullDossier("1-1") with { Version = 2 };
         await Dossiers.WriteAsync(second with { Version = 1 }, Cancel);
         await Dossiers.WriteAsync(second, Cancel);
 
         Assert.False(
             await Dossiers.WriteAsync(
-                Sample.Minimal(
+                Sample.CreateMinimalDossier(
                     "1-1",
                     version,
-                    alerts: [Sample.Alert("1-1", AlertCode.EndMissing)],
-                    permit: Sample.Permit("1-1", 9)
+                    alerts: [Sample.CreateAlert("1-1", AlertCode.EndMissing)],
+                    permit: Sample.CreatePermit("1-1", 9)
                 ),
                 Cancel
             )
@@ -99,11 +99,13 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
     [Fact]
     public async Task Write_UpdateOfAMissingDossier_WritesNothing()
     {
-        Assert.False(await Dossiers.WriteAsync(Sample.Full("1-1") with { Version = 2 }, Cancel));
+        Assert.False(await Dossiers.WriteAsync(Sample.CreateFullDossier("1-1") with { Version = 2 }, Cancel));
 
         Assert.Null(await Dossiers.ReadAsync("1-1", Cancel));
         Assert.Empty(await Storage.Service<AlertStore>().ListAsync(new AlertFilter(), after: null, 10, Cancel));
-        Assert.Null(await Storage.Service<PermitStore>().FindAsync(Sample.Full("1-1").Permit!.Number, Cancel));
+        Assert.Null(
+            await Storage.Service<PermitStore>().FindAsync(Sample.CreateFullDossier("1-1").Permit!.Number, Cancel)
+        );
     }
 
     [Fact]
@@ -117,12 +119,12 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
                     .Select(i =>
                         Dossiers
                             .WriteAsync(
-                                Sample.Minimal(
+                                Sample.CreateMinimalDossier(
                                     "1-1",
                                     version,
                                     source: $"{i}",
-                                    alerts: [Sample.Alert("1-1", opened: i)],
-                                    permit: Sample.Permit("1-1", i)
+                                    alerts: [Sample.CreateAlert("1-1", opened: i)],
+                                    permit: Sample.CreatePermit("1-1", i)
                                 ),
                                 Cancel
                             )
@@ -149,13 +151,17 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
                     .Select(i =>
                         Dossiers
                             .WriteAsync(
-                                Sample.Minimal(
+                                Sample.CreateMinimalDossier(
                                     $"{i}",
                                     version,
                                     alerts: i % 3 == 0
-                                        ? [Sample.Alert($"{i}"), Sample.Alert($"{i}", AlertCode.ReceivedTooLong)]
+                                        ?
+                                        [
+                                            Sample.CreateAlert($"{i}"),
+                                            Sample.CreateAlert($"{i}", AlertCode.ReceivedTooLong),
+                                        ]
                                         : [],
-                                    permit: i % 2 == 0 ? Sample.Permit($"{i}", i * version) : null
+                                    permit: i % 2 == 0 ? Sample.CreatePermit($"{i}", i * version) : null
                                 ),
                                 Cancel
                             )
@@ -179,8 +185,8 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
     [Fact]
     public async Task Delete_MatchingVersion_AlsoRemovesAlertsAndPermit()
     {
-        await Dossiers.WriteAsync(Sample.Full("1-1"), Cancel);
-        await Dossiers.WriteAsync(Sample.Full("1-2"), Cancel);
+        await Dossiers.WriteAsync(Sample.CreateFullDossier("1-1"), Cancel);
+        await Dossiers.WriteAsync(Sample.CreateFullDossier("1-2"), Cancel);
 
         Assert.False(await Dossiers.DeleteAsync("1-1", 2, Cancel));
         Assert.NotNull((await Dossiers.ReadAsync("1-1", Cancel))!.Permit);
@@ -192,37 +198,42 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
         Assert.Equal(["1-2", "1-2"], alerts.Select(alert => alert.Key));
         Assert.Equal(
             "1-2",
-            (await Storage.Service<PermitStore>().FindAsync(Sample.Full("1-1").Permit!.Number, Cancel))?.Key
+            (
+                await Storage.Service<PermitStore>().FindAsync(Sample.CreateFullDossier("1-1").Permit!.Number, Cancel)
+            )?.Key
         );
-        Assert.True(await Dossiers.WriteAsync(Sample.Minimal("1-1"), Cancel));
-        Assert.Equal(Sample.ToJson(Sample.Minimal("1-1")), Sample.ToJson(await Dossiers.ReadAsync("1-1", Cancel)));
+        Assert.True(await Dossiers.WriteAsync(Sample.CreateMinimalDossier("1-1"), Cancel));
+        Assert.Equal(
+            Sample.ToJson(Sample.CreateMinimalDossier("1-1")),
+            Sample.ToJson(await Dossiers.ReadAsync("1-1", Cancel))
+        );
     }
 
     [Fact]
-    public async Task Due_ReturnsEarliestFirst()
+    public async Task ListDue_ReturnsEarliestFirst()
     {
         await AddAsync(
-            Sample.Minimal("late", nextCheck: 2),
-            Sample.Minimal("early", nextCheck: -5),
-            Sample.Minimal("never"),
-            Sample.Minimal("now", nextCheck: 0),
-            Sample.Minimal("future", nextCheck: 3)
+            Sample.CreateMinimalDossier("late", nextCheck: 2),
+            Sample.CreateMinimalDossier("early", nextCheck: -5),
+            Sample.CreateMinimalDossier("never"),
+            Sample.CreateMinimalDossier("now", nextCheck: 0),
+            Sample.CreateMinimalDossier("future", nextCheck: 3)
         );
 
         Assert.Equal(["early", "now", "late"], await Dossiers.ListDueKeysAsync(Sample.Noon.AddMinutes(2), 10, Cancel));
         Assert.Equal(["early", "now"], await Dossiers.ListDueKeysAsync(Sample.Noon.AddMinutes(2), 2, Cancel));
-        await Dossiers.WriteAsync(Sample.Minimal("early", version: 2), Cancel);
+        await Dossiers.WriteAsync(Sample.CreateMinimalDossier("early", version: 2), Cancel);
         Assert.Equal(["now"], await Dossiers.ListDueKeysAsync(Sample.Noon, 10, Cancel));
     }
 
     [Fact]
-    public async Task Find_SeveralDossiersWithOneSourceId_ReturnsTheFirst()
+    public async Task Find_SeveralDossiersWithOneSourceId_ReturnsTheLowestKey()
     {
         await AddAsync(
-            Sample.Minimal("2", source: "s1"),
-            Sample.Minimal("1", source: "s1"),
-            Sample.Minimal("0"),
-            Sample.Minimal("3", source: "s2")
+            Sample.CreateMinimalDossier("2", source: "s1"),
+            Sample.CreateMinimalDossier("1", source: "s1"),
+            Sample.CreateMinimalDossier("0"),
+            Sample.CreateMinimalDossier("3", source: "s2")
         );
 
         Assert.Equal("1", await Dossiers.FindKeyBySourceIdAsync("s1", Cancel));
@@ -234,7 +245,7 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
     {
         // Characters outside the BMP sort last in UTF-8 byte order, but not in UTF-16.
         string[] keys = ["1-10", "1-2", "A", "a", "é", "\uFF21", "😀"];
-        await AddAsync([.. keys.Reverse().Select(key => Sample.Minimal(key))]);
+        await AddAsync([.. keys.Reverse().Select(key => Sample.CreateMinimalDossier(key))]);
 
         var listed = new List<string>();
         while (await Dossiers.ListKeysAsync(listed.LastOrDefault(), 2, Cancel) is { IsEmpty: false } page)
@@ -246,17 +257,17 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
     }
 
     [Fact]
-    public async Task Processed_OrdersByTimeThenKey()
+    public async Task ListProcessed_OrdersByTimeThenKey()
     {
         await AddAsync(
-            Sample.Minimal("d", processed: 3),
-            Sample.Minimal("b", processed: 1),
-            Sample.Minimal("a", processed: 1, group: Sample.Ain),
-            Sample.Minimal("c", processed: 1),
-            Sample.Minimal("open"),
-            Sample.Minimal("before", processed: -1),
-            Sample.Minimal("until", processed: 4),
-            Sample.Full("full")
+            Sample.CreateMinimalDossier("d", processed: 3),
+            Sample.CreateMinimalDossier("b", processed: 1),
+            Sample.CreateMinimalDossier("a", processed: 1, group: Sample.Ain),
+            Sample.CreateMinimalDossier("c", processed: 1),
+            Sample.CreateMinimalDossier("open"),
+            Sample.CreateMinimalDossier("before", processed: -1),
+            Sample.CreateMinimalDossier("until", processed: 4),
+            Sample.CreateFullDossier("full")
         );
         var (from, until) = (Sample.Noon, Sample.Noon.AddMinutes(4));
 
@@ -273,7 +284,7 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
             (await Dossiers.ListProcessedAsync(group: null, DateTimeOffset.UnixEpoch, until, Cancel))[0].ProcessedAt,
             await Dossiers.GetFirstProcessedAtAsync(Cancel)
         );
-        var record = Sample.Full("full").Record;
+        var record = Sample.CreateFullDossier("full").Record;
         Assert.Equal(
             new ProcessedDossier(
                 "full",
@@ -303,7 +314,7 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
         var random = new Random(1);
         var text = new string([.. Enumerable.Range(0, 9_000).Select(_ => (char)random.Next('\u4E00', '\u9FFF'))]);
         var (long1, long2) = ("0123\0" + text, $"{text[..199]}😀");
-        var written = Sample.Minimal(
+        var written = Sample.CreateMinimalDossier(
             "a",
             processed: 0,
             source: long1,
@@ -323,13 +334,13 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
     }
 
     [Fact]
-    public async Task Faulty_ReturnsDossiersWithFaults()
+    public async Task ListFaulty_ReturnsDossiersWithFaults()
     {
         await AddAsync(
-            Sample.Minimal("c", faults: ["Third."]),
-            Sample.Minimal("b"),
-            Sample.Minimal("a", faults: ["First.", "Second, “with” marks."]),
-            Sample.Minimal("d", faults: ["Fourth."])
+            Sample.CreateMinimalDossier("c", faults: ["Third."]),
+            Sample.CreateMinimalDossier("b"),
+            Sample.CreateMinimalDossier("a", faults: ["First.", "Second, “with” marks."]),
+            Sample.CreateMinimalDossier("d", faults: ["Fourth."])
         );
 
         var listed = await Dossiers.ListFaultyAsync(after: null, 2, Cancel);
@@ -338,7 +349,7 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
         Assert.Equal((Sample.Paris, Sample.Noon), (listed[0].Group, listed[0].SavedAt));
         Assert.Equal(["First.", "Second, “with” marks."], listed[0].Faults);
         Assert.Equal(["d"], (await Dossiers.ListFaultyAsync("c", 10, Cancel)).Select(faulty => faulty.Key));
-        await Dossiers.WriteAsync(Sample.Minimal("a", version: 2), Cancel);
+        await Dossiers.WriteAsync(Sample.CreateMinimalDossier("a", version: 2), Cancel);
         Assert.Equal(
             ["c", "d"],
             (await Dossiers.ListFaultyAsync(after: null, 10, Cancel)).Select(faulty => faulty.Key)
@@ -349,11 +360,11 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
     public async Task Count_GroupsByDepartmentAndState()
     {
         await AddAsync(
-            Sample.Minimal("a", state: DossierState.Closed),
-            Sample.Minimal("b", state: DossierState.Received),
-            Sample.Minimal("c", state: DossierState.Closed),
-            Sample.Minimal("d", group: Sample.Ain, state: DossierState.Refused),
-            Sample.Minimal("e", group: new DossierGroup("", ""))
+            Sample.CreateMinimalDossier("a", state: DossierState.Closed),
+            Sample.CreateMinimalDossier("b", state: DossierState.Received),
+            Sample.CreateMinimalDossier("c", state: DossierState.Closed),
+            Sample.CreateMinimalDossier("d", group: Sample.Ain, state: DossierState.Refused),
+            Sample.CreateMinimalDossier("e", group: new DossierGroup("", ""))
         );
 
         Assert.Equal(
@@ -366,10 +377,10 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
             await Dossiers.CountAsync(Cancel)
         );
         await Dossiers.WriteAsync(
-            Sample.Minimal("a", version: 2, group: Sample.Ain, state: DossierState.Closed),
+            Sample.CreateMinimalDossier("a", version: 2, group: Sample.Ain, state: DossierState.Closed),
             Cancel
         );
-        await Dossiers.WriteAsync(Sample.Minimal("c", version: 2, state: DossierState.Closed), Cancel);
+        await Dossiers.WriteAsync(Sample.CreateMinimalDossier("c", version: 2, state: DossierState.Closed), Cancel);
         await Dossiers.DeleteAsync("e", 1, Cancel);
         await Dossiers.DeleteAsync("b", 1, Cancel);
         Assert.Equal(

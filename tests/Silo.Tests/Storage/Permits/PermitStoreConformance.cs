@@ -8,8 +8,8 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
     [Fact]
     public async Task Find_SeveralPermitsWithOneNumber_ReturnsTheLast()
     {
-        var permit = Sample.Permit("b", 7, new DateOnly(2026, 12, 31));
-        await AddAsync(permit, Sample.Permit("a", 7), Sample.Permit("c", 8));
+        var permit = Sample.CreatePermit("b", 7, new DateOnly(2026, 12, 31));
+        await AddAsync(permit, Sample.CreatePermit("a", 7), Sample.CreatePermit("c", 8));
         Storage.Restart();
 
         Assert.Equal(Sample.ToJson(permit), Sample.ToJson(await Permits.FindAsync(7, Cancel)));
@@ -22,8 +22,8 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
     {
         var last = new DateOnly(2026, 3, 1);
         await AddAsync([
-            .. Enumerable.Range(0, 5).Select(i => Sample.Permit($"{i}", i, last.AddDays(i))),
-            Sample.Permit("introduction", 9),
+            .. Enumerable.Range(0, 5).Select(i => Sample.CreatePermit($"{i}", i, last.AddDays(i))),
+            Sample.CreatePermit("introduction", 9),
         ]);
 
         Assert.Equal(2, await Permits.DeleteExpiredAsync(last.AddDays(3), 2, Cancel));
@@ -41,7 +41,7 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
     {
         for (var i = 0; i < 5; i++)
         {
-            await Permits.AddLookupAsync(Lookup(i), Cancel);
+            await Permits.AddLookupAsync(CreateLookup(i), Cancel);
         }
 
         Storage.Restart();
@@ -49,15 +49,15 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
         var second = await Permits.ListLookupsAsync(number: null, first[^1].Position, 3, Cancel);
 
         Assert.Equal(
-            [Lookup(4), Lookup(3), Lookup(2), Lookup(1), Lookup(0)],
+            [CreateLookup(4), CreateLookup(3), CreateLookup(2), CreateLookup(1), CreateLookup(0)],
             first.Concat(second).Select(row => row.Lookup)
         );
         Assert.Equal(
-            [Lookup(4), Lookup(2), Lookup(0)],
+            [CreateLookup(4), CreateLookup(2), CreateLookup(0)],
             (await Permits.ListLookupsAsync(0, before: null, 10, Cancel)).Select(row => row.Lookup)
         );
         Assert.Equal(
-            [Lookup(0)],
+            [CreateLookup(0)],
             (await Permits.ListLookupsAsync(0, first[^1].Position, 10, Cancel)).Select(row => row.Lookup)
         );
     }
@@ -65,12 +65,14 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
     [Fact]
     public async Task AddLookup_Concurrently_StoresAll()
     {
-        await Task.WhenAll(Enumerable.Range(0, 500).Select(i => Permits.AddLookupAsync(Lookup(i), Cancel).AsTask()));
+        await Task.WhenAll(
+            Enumerable.Range(0, 500).Select(i => Permits.AddLookupAsync(CreateLookup(i), Cancel).AsTask())
+        );
 
         var listed = await Permits.ListLookupsAsync(number: null, before: null, 1_000, Cancel);
 
         Assert.Equal(
-            Enumerable.Range(0, 500).Select(Lookup),
+            Enumerable.Range(0, 500).Select(CreateLookup),
             listed.Select(row => row.Lookup).OrderBy(lookup => lookup.At)
         );
         Assert.Equal(500, listed.Select(row => row.Position).Distinct().Count());
@@ -81,25 +83,27 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
     {
         for (var i = 0; i < 5; i++)
         {
-            await Permits.AddLookupAsync(Lookup(i), Cancel);
+            await Permits.AddLookupAsync(CreateLookup(i), Cancel);
         }
 
         Assert.Equal(2, await Permits.DeleteLookupsAsync(Sample.Noon.AddMinutes(3), 2, Cancel));
         Assert.Equal(1, await Permits.DeleteLookupsAsync(Sample.Noon.AddMinutes(3), 2, Cancel));
         Assert.Equal(
-            [Lookup(4), Lookup(3)],
+            [CreateLookup(4), CreateLookup(3)],
             (await Permits.ListLookupsAsync(number: null, before: null, 10, Cancel)).Select(row => row.Lookup)
         );
     }
 
-    private static PermitLookup Lookup(int i) => new(Sample.Noon.AddMinutes(i), i % 2, i % 3 == 0, $"client {i}");
+    private static PermitLookup CreateLookup(int i) => new(Sample.Noon.AddMinutes(i), i % 2, i % 3 == 0, $"client {i}");
 
     private async Task AddAsync(params Permit[] permits)
     {
         foreach (var permit in permits)
         {
             Assert.True(
-                await Storage.Service<DossierStore>().WriteAsync(Sample.Minimal(permit.Key, permit: permit), Cancel)
+                await Storage
+                    .Service<DossierStore>()
+                    .WriteAsync(Sample.CreateMinimalDossier(permit.Key, permit: permit), Cancel)
             );
         }
     }

@@ -10,8 +10,8 @@ public abstract class ReportStoreConformance<THarness> : StorageConformance<THar
     [Fact]
     public async Task Write_NextRevision_ReplacesThePreviousOne()
     {
-        var first = Report(s_march, Sample.Paris, revision: 1, "a");
-        var second = Report(s_march, Sample.Paris, revision: 2, "b");
+        var first = CreateReport(s_march, Sample.Paris, revision: 1, "a");
+        var second = CreateReport(s_march, Sample.Paris, revision: 2, "b");
         Assert.True(await Reports.WriteAsync(first, Cancel));
         Storage.Restart();
         Assert.Equal(Sample.ToJson(first), Sample.ToJson(await Reports.ReadAsync("75", s_march, Cancel)));
@@ -19,7 +19,7 @@ public abstract class ReportStoreConformance<THarness> : StorageConformance<THar
         Assert.False(await Reports.WriteAsync(first, Cancel));
         Assert.False(await Reports.WriteAsync(second with { Revision = 3 }, Cancel));
         Assert.True(await Reports.WriteAsync(second, Cancel));
-        Assert.False(await Reports.WriteAsync(Report(s_march, Sample.Ain, revision: 2), Cancel));
+        Assert.False(await Reports.WriteAsync(CreateReport(s_march, Sample.Ain, revision: 2), Cancel));
 
         Assert.Equal(Sample.ToJson(second), Sample.ToJson(await Reports.ReadAsync("75", s_march, Cancel)));
         Assert.Null(await Reports.ReadAsync("01", s_march, Cancel));
@@ -34,7 +34,9 @@ public abstract class ReportStoreConformance<THarness> : StorageConformance<THar
             var written = await Task.WhenAll(
                 Enumerable
                     .Range(0, 20)
-                    .Select(i => Reports.WriteAsync(Report(s_march, Sample.Paris, revision, $"{i}"), Cancel).AsTask())
+                    .Select(i =>
+                        Reports.WriteAsync(CreateReport(s_march, Sample.Paris, revision, $"{i}"), Cancel).AsTask()
+                    )
             );
 
             Assert.Single(written, isWritten => isWritten);
@@ -48,13 +50,13 @@ public abstract class ReportStoreConformance<THarness> : StorageConformance<THar
     [Fact]
     public async Task MarkMailed_AppliesToOneRevision_AndKeepsTheFirstTimestamp()
     {
-        await Reports.WriteAsync(Report(s_march, Sample.Paris, revision: 1), Cancel);
+        await Reports.WriteAsync(CreateReport(s_march, Sample.Paris, revision: 1), Cancel);
 
         await Reports.MarkMailedAsync("75", s_march, 1, Sample.Noon.AddHours(1), Cancel);
         await Reports.MarkMailedAsync("75", s_march, 1, Sample.Noon.AddHours(2), Cancel);
         Assert.Equal(Sample.Noon.AddHours(1), (await Reports.ReadAsync("75", s_march, Cancel))!.MailedAt);
 
-        await Reports.WriteAsync(Report(s_march, Sample.Paris, revision: 2), Cancel);
+        await Reports.WriteAsync(CreateReport(s_march, Sample.Paris, revision: 2), Cancel);
         await Reports.MarkMailedAsync("75", s_march, 1, Sample.Noon.AddHours(3), Cancel);
         Assert.Null((await Reports.ReadAsync("75", s_march, Cancel))!.MailedAt);
     }
@@ -67,7 +69,7 @@ public abstract class ReportStoreConformance<THarness> : StorageConformance<THar
                 [(1, Sample.Paris), (0, Sample.Paris), (0, Sample.Ain), (-1, Sample.Ain), (2, Sample.Ain)]
         )
         {
-            await Reports.WriteAsync(Report(s_march.AddMonths(months), group, revision: 1), Cancel);
+            await Reports.WriteAsync(CreateReport(s_march.AddMonths(months), group, revision: 1), Cancel);
         }
 
         var listed = await Reports.ListAsync(s_march, s_march.AddMonths(1), Cancel);
@@ -78,7 +80,7 @@ public abstract class ReportStoreConformance<THarness> : StorageConformance<THar
         );
     }
 
-    private static StoredReport Report(DateOnly month, DossierGroup group, int revision, params string[] keys)
+    private static StoredReport CreateReport(DateOnly month, DossierGroup group, int revision, params string[] keys)
     {
         var none = new ReportCount([], []);
         var some = new ReportCount([.. keys], [new NationalityCount("Côte d’Ivoire", 2), new NationalityCount("", 1)]);

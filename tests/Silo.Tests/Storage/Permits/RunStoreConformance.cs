@@ -8,7 +8,7 @@ public abstract class RunStoreConformance<THarness> : StorageConformance<THarnes
     [Fact]
     public async Task Write_ExistingRun_ReplacesIt()
     {
-        var run = Run("alerts", 0);
+        var run = CreateRun("alerts", 0);
         await Runs.WriteAsync(run, Cancel);
         Storage.Restart();
         Assert.Equal([run], await Runs.ListAsync("alerts", 10, Cancel));
@@ -25,9 +25,15 @@ public abstract class RunStoreConformance<THarness> : StorageConformance<THarnes
     }
 
     [Fact]
-    public async Task List_ReturnsOneSchedulesRunsNewestFirst()
+    public async Task List_ReturnsTheRunsOfOneScheduleNewestFirst()
     {
-        ScheduleRun[] runs = [Run("alerts", 1), Run("alerts", 3), Run("reports", 4), Run("alerts", 2)];
+        ScheduleRun[] runs =
+        [
+            CreateRun("alerts", 1),
+            CreateRun("alerts", 3),
+            CreateRun("reports", 4),
+            CreateRun("alerts", 2),
+        ];
         foreach (var run in runs)
         {
             await Runs.WriteAsync(run, Cancel);
@@ -42,7 +48,7 @@ public abstract class RunStoreConformance<THarness> : StorageConformance<THarnes
     {
         for (var i = 0; i < 5; i++)
         {
-            await Runs.WriteAsync(Run("alerts", i), Cancel);
+            await Runs.WriteAsync(CreateRun("alerts", i), Cancel);
         }
 
         Assert.Equal(2, await Runs.DeleteAsync(Sample.Noon.AddMinutes(3), 2, Cancel));
@@ -50,6 +56,6 @@ public abstract class RunStoreConformance<THarness> : StorageConformance<THarnes
         Assert.Equal(2, (await Runs.ListAsync("alerts", 10, Cancel)).Length);
     }
 
-    private static ScheduleRun Run(string schedule, int minutes) =>
+    private static ScheduleRun CreateRun(string schedule, int minutes) =>
         new(Guid.NewGuid(), schedule, Sample.Noon.AddMinutes(minutes), Ended: null, Done: 0, Error: null);
 }

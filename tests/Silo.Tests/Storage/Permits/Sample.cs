@@ -8,7 +8,7 @@ internal static class Sample
     public static readonly DossierGroup Ain = new("01", "Ain (01)");
 
     /// <summary>Creates a minimal dossier with only the given values.</summary>
-    public static StoredDossier Minimal(
+    public static StoredDossier CreateMinimalDossier(
         string key,
         long version = 1,
         DossierState state = DossierState.Initiated,
@@ -39,7 +39,7 @@ internal static class Sample
         );
 
     /// <summary>Creates a dossier with every field set.</summary>
-    public static StoredDossier Full(string key) =>
+    public static StoredDossier CreateFullDossier(string key) =>
         new(
             new Dossier
             {
@@ -72,11 +72,11 @@ internal static class Sample
             Noon.AddTicks(3),
             Noon.AddHours(4),
             new DossierCertificate(Guid.Parse("0198a1de-52a0-7d6c-b0f6-1f7d3c9a4e55"), "permits-2026", IsStale: true),
-            [Alert(key, AlertCode.TooLong, closed: 5), Alert(key, AlertCode.MessageAfterAcceptance)],
-            Permit(key, 4_001_234_567)
+            [CreateAlert(key, AlertCode.TooLong, closed: 5), CreateAlert(key, AlertCode.MessageAfterAcceptance)],
+            CreatePermit(key, 4_001_234_567)
         );
 
-    public static PermitAlert Alert(
+    public static PermitAlert CreateAlert(
         string key,
         AlertCode code = AlertCode.TooLong,
         int opened = 0,
@@ -103,7 +103,7 @@ internal static class Sample
             Instructors = "a@direccte.gouv.fr,b@direccte.gouv.fr",
         };
 
-    public static Permit Permit(string key, long number, DateOnly? ends = null) =>
+    public static Permit CreatePermit(string key, long number, DateOnly? ends = null) =>
         new(
             number,
             key,

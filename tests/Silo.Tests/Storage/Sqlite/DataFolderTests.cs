@@ -28,13 +28,13 @@ public sealed class DataFolderTests : IDisposable
     }
 
     [Fact]
-    public async Task Open_ByACommandBesideTheServer_SharesTheData()
+    public async Task Open_ByACliCommandWhileTheServerRuns_SharesTheData()
     {
         await using var server = Open(exclusive: true);
         var tokens = server.GetRequiredService<TokenStore>();
         await using var command = Open(exclusive: false);
 
-        Assert.True(await command.GetRequiredService<TokenStore>().InsertAsync(Token("a"), Cancel));
+        Assert.True(await command.GetRequiredService<TokenStore>().InsertAsync(CreateToken("a"), Cancel));
 
         Assert.Equal(1, await tokens.CountActiveAsync("admin", Cancel));
     }
@@ -52,7 +52,7 @@ public sealed class DataFolderTests : IDisposable
                             await using var command = Open(exclusive: false);
                             return await command
                                 .GetRequiredService<TokenStore>()
-                                .InsertFirstAsync(Token($"{i}"), "admin", Cancel);
+                                .InsertIfNoneHasScopeAsync(CreateToken($"{i}"), "admin", Cancel);
                         },
                         Cancel
                     )
@@ -68,7 +68,7 @@ public sealed class DataFolderTests : IDisposable
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "On Windows a folder inherits the permissions of its parent.");
         await using var server = Open(exclusive: true);
-        await server.GetRequiredService<TokenStore>().InsertAsync(Token("a"), Cancel);
+        await server.GetRequiredService<TokenStore>().InsertAsync(CreateToken("a"), Cancel);
 
         Assert.Equal(
             UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute,
@@ -117,7 +117,7 @@ public sealed class DataFolderTests : IDisposable
         Assert.Throws<IOException>(() => SqliteDatabase.Open(DataPath));
     }
 
-    private static ApiToken Token(string id) =>
+    private static ApiToken CreateToken(string id) =>
         new(id, "from the command line", ["admin"], [(byte)id[0]], DateTimeOffset.UnixEpoch, RevokedAt: null);
 
     private ServiceProvider Open(bool exclusive) =>

@@ -7,7 +7,7 @@ namespace Actors.Silo.Tests.Storage.Sqlite;
 /// </summary>
 public sealed class SqliteDiskFullTests : IDisposable
 {
-    private const int MaxPages = 120;
+    private const int MaxDatabasePages = 120;
 
     private readonly TemporaryFolder _folder = new();
     private readonly SqliteDatabase _database;
@@ -26,10 +26,10 @@ public sealed class SqliteDiskFullTests : IDisposable
     public async Task Append_WhenFull_FailsClearlyAndIsUnhealthyUntilThereIsRoom()
     {
         var written = new List<Guid>();
-        using (var tables = new SqliteTables(_database.TablesConnectionString, new StorageHealth(), MaxPages))
+        using (var tables = new SqliteTables(_database.TablesConnectionString, new StorageHealth(), MaxDatabasePages))
         {
             using var log = new TallyLog(tables, TimeProvider.System);
-            while (tables.Problem is null)
+            while (tables.WriteProblem is null)
             {
                 var row = Rows.Create();
                 try
@@ -43,7 +43,7 @@ public sealed class SqliteDiskFullTests : IDisposable
                 }
             }
 
-            Assert.Contains("full", tables.Problem, StringComparison.Ordinal);
+            Assert.Contains("full", tables.WriteProblem, StringComparison.Ordinal);
             Assert.False(await tables.ProbeAsync(Cancel));
             Assert.NotNull(await log.FindAsync(written[0]));
         }

@@ -4,10 +4,10 @@ public sealed class MailTemplatesTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("actors-templates-").FullName;
 
-    public static TheoryData<string> Names => [.. MailTemplates.Kinds.Select(kind => kind.Name)];
+    public static TheoryData<string> TemplateNames => [.. MailTemplates.Kinds.Select(kind => kind.Name)];
 
     [Theory]
-    [MemberData(nameof(Names))]
+    [MemberData(nameof(TemplateNames))]
     public void Render_BuiltInTemplate_ProducesTextAndHtml(string name)
     {
         var mail = Render(name);
@@ -19,7 +19,7 @@ public sealed class MailTemplatesTests : IDisposable
     }
 
     [Fact]
-    public void Kinds_All_AreThoseOfTheContract() =>
+    public void TemplateKinds_MatchTheSpecifiedList() =>
         Assert.Equal(
             ["alert-100", "alert-101", "alert-102", "alert-103", "monthly-report", "dashboard"],
             MailTemplates.Kinds.Select(kind => kind.Name)
@@ -30,7 +30,7 @@ public sealed class MailTemplatesTests : IDisposable
     {
         Write("alert-100.txt", "Subject: Dossier {{ dossier }}\n\nUn mot.\n");
 
-        Assert.Empty(Problems());
+        Assert.Empty(GetValidationErrors());
         Assert.Equal("Dossier 567890", Render("alert-100").Subject);
         Assert.Contains("Un mot.", Render("alert-100").Text, StringComparison.Ordinal);
         Assert.NotEqual("Dossier 567890", Render("alert-101").Subject);
@@ -50,7 +50,7 @@ public sealed class MailTemplatesTests : IDisposable
 
         Assert.StartsWith(
             $"{Path.Combine(_folder, file)}, line {line}: ",
-            Assert.Single(Problems()),
+            Assert.Single(GetValidationErrors()),
             StringComparison.Ordinal
         );
     }
@@ -60,7 +60,7 @@ public sealed class MailTemplatesTests : IDisposable
     {
         Write("alert-100.html", "{% for i in (1..100000) %}{% for j in (1..100000) %}{{ i }}{% endfor %}{% endfor %}");
 
-        Assert.Contains("alert-100.html", Assert.Single(Problems()), StringComparison.Ordinal);
+        Assert.Contains("alert-100.html", Assert.Single(GetValidationErrors()), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -69,7 +69,7 @@ public sealed class MailTemplatesTests : IDisposable
         Write("alert-104.txt", "Subject: x\n\nx");
         Write("README.md", "Ours.");
 
-        Assert.Contains("alert-103.txt", Assert.Single(Problems()), StringComparison.Ordinal);
+        Assert.Contains("alert-103.txt", Assert.Single(GetValidationErrors()), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -83,9 +83,13 @@ public sealed class MailTemplatesTests : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     private RenderedMail Render(string name) =>
-        new MailTemplates(new MailOptions { Templates = _folder }).Render(name, MailTemplates.Find(name)!.Example());
+        new MailTemplates(new MailOptions { Templates = _folder }).Render(
+            name,
+            MailTemplates.Find(name)!.CreateExampleValues()
+        );
 
-    private IEnumerable<string> Problems() => MailTemplates.Validate(new MailOptions { Templates = _folder });
+    private IEnumerable<string> GetValidationErrors() =>
+        MailTemplates.Validate(new MailOptions { Templates = _folder });
 
     private void Write(string file, string text) => File.WriteAllText(Path.Combine(_folder, file), text);
 }

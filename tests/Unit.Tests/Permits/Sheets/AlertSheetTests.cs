@@ -7,7 +7,7 @@ namespace Actors.Unit.Tests.Permits.Sheets;
 public sealed class AlertSheetTests
 {
     private const string Name = "Dossiers en souffrance";
-    private static readonly PermitAlert s_alert = PermitExamples.Alert();
+    private static readonly PermitAlert s_alert = PermitExamples.CreateAlert();
     private static readonly string[] s_header =
     [
         "A1=Identifiant",
@@ -23,8 +23,8 @@ public sealed class AlertSheetTests
     public async Task Write_Alerts_WritesOneRowEach()
     {
         using var book = await WriteAsync(
-            PermitExamples.Alert(),
-            PermitExamples.Alert("1234-99", AlertCode.InitiatedTooLong) with
+            PermitExamples.CreateAlert(),
+            PermitExamples.CreateAlert("1234-99", AlertCode.InitiatedTooLong) with
             {
                 Instructors = "",
             }
@@ -44,11 +44,11 @@ public sealed class AlertSheetTests
                 "C3=durée de construction de dossier dépassée",
                 "E3=https://www.demarches-simplifiees.fr/procedures/1234/dossiers/99",
             ],
-            book.Cells(Name)
+            book.DescribeCells(Name)
         );
         Assert.Equal(
             "HYPERLINK(\"https://www.demarches-simplifiees.fr/procedures/1234/dossiers/567890\")",
-            book.Sheet(Name).Cell("E2").FormulaA1
+            book.GetSheet(Name).Cell("E2").FormulaA1
         );
     }
 
@@ -57,7 +57,7 @@ public sealed class AlertSheetTests
     {
         using var book = await WriteAsync();
 
-        Assert.Equal(s_header, book.Cells(Name));
+        Assert.Equal(s_header, book.DescribeCells(Name));
     }
 
     [Fact]
@@ -92,11 +92,11 @@ public sealed class AlertSheetTests
     [InlineData("@SUM(A1)")]
     [InlineData(" <b>&amp;\"é\" 🎉 ")]
     [InlineData("two\nlines")]
-    public async Task Write_TextOfUsers_StaysText(string label)
+    public async Task Write_UserInput_IsStoredAsText(string label)
     {
-        using var book = await WriteAsync(PermitExamples.Alert() with { Group = new DossierGroup("75", label) });
+        using var book = await WriteAsync(PermitExamples.CreateAlert() with { Group = new DossierGroup("75", label) });
 
-        var cell = book.Sheet(Name).Cell("B2");
+        var cell = book.GetSheet(Name).Cell("B2");
         Assert.Equal((XLDataType.Text, false, label), (cell.DataType, cell.HasFormula, cell.GetText()));
         // Number format 49 is "Text", so the value stays text when a user edits the cell.
         Assert.Equal(49, cell.Style.NumberFormat.NumberFormatId);
@@ -106,13 +106,13 @@ public sealed class AlertSheetTests
     public async Task Write_InvalidXmlCharacters_AreRemoved()
     {
         using var book = await WriteAsync(
-            PermitExamples.Alert() with
+            PermitExamples.CreateAlert() with
             {
                 Group = new DossierGroup("75", "a\0\u0001b\uFFFEc"),
             }
         );
 
-        Assert.Equal("abc", book.Sheet(Name).Cell("B2").GetText());
+        Assert.Equal("abc", book.GetSheet(Name).Cell("B2").GetText());
     }
 
     [Theory]
@@ -122,9 +122,9 @@ public sealed class AlertSheetTests
         Assert.Equal(expected, DossierLinks.GetUrl(key));
 
     [Fact]
-    public void Texts_EveryCode_HasOne() =>
-        Assert.All(Enum.GetValues<AlertCode>(), code => Assert.NotEmpty(AlertTexts.French(code)));
+    public void EveryAlertCode_HasADescription() =>
+        Assert.All(Enum.GetValues<AlertCode>(), code => Assert.NotEmpty(AlertTexts.GetFrenchDescription(code)));
 
-    private static Task<WrittenBook> WriteAsync(params PermitAlert[] alerts) =>
-        WrittenBook.CreateAsync(output => AlertSheet.WriteAsync(alerts.ToAsyncEnumerable(), output, Cancel));
+    private static Task<WorkbookReader> WriteAsync(params PermitAlert[] alerts) =>
+        WorkbookReader.CreateAsync(output => AlertSheet.WriteAsync(alerts.ToAsyncEnumerable(), output, Cancel));
 }

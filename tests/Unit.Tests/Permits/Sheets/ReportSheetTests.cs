@@ -4,18 +4,18 @@ namespace Actors.Unit.Tests.Permits.Sheets;
 
 public sealed class ReportSheetTests
 {
-    private const string Summary = "2026-02 - Synthèse";
-    private const string Links = "2026-02 - dossier refusés";
+    private const string SummarySheetName = "2026-02 - Synthèse";
+    private const string LinksSheetName = "2026-02 - dossier refusés";
 
     [Fact]
     public async Task Write_Report_HasEachCellInItsPlace()
     {
         var nationalities = Enumerable.Range(1, 12).Select(place => ($"Pays {place:00}", 20 - place));
         using var book = await WriteAsync(
-            Report(Count(174, nationalities), Count(5, ("Tunisienne", 3), ("", 2)), Count(2))
+            CreateReport(CreateCount(174, nationalities), CreateCount(5, ("Tunisienne", 3), ("", 2)), CreateCount(2))
         );
 
-        Assert.Equal([Summary, Links], book.SheetNames);
+        Assert.Equal([SummarySheetName, LinksSheetName], book.SheetNames);
         Assert.Equal(
             [
                 "B2=Rapport Mensuel - synthèse",
@@ -68,11 +68,11 @@ public sealed class ReportSheetTests
                 "B26=Pays 10",
                 "C26=#10",
             ],
-            book.Cells(Summary)
+            book.DescribeCells(SummarySheetName)
         );
         Assert.Equal(
             ["B2:J2", "B10:E10", "G10:J10", "B14:E14", "G14:J14"],
-            book.Sheet(Summary).MergedRanges.Select(range => range.RangeAddress.ToString())
+            book.GetSheet(SummarySheetName).MergedRanges.Select(range => range.RangeAddress.ToString())
         );
         Assert.Equal(
             [
@@ -80,40 +80,42 @@ public sealed class ReportSheetTests
                 "B4=https://www.demarches-simplifiees.fr/procedures/1234/dossiers/1",
                 "B5=https://www.demarches-simplifiees.fr/procedures/1234/dossiers/2",
             ],
-            book.Cells(Links)
+            book.DescribeCells(LinksSheetName)
         );
     }
 
     [Fact]
-    public async Task Write_Report_HasChartsThatFollowTheCells()
+    public async Task Write_Report_HasChartsLinkedToTheCells()
     {
-        using var book = await WriteAsync(Report(Count(7, ("Malienne\u0002", 4), ("Indienne", 3)), refused: Count(2)));
+        using var book = await WriteAsync(
+            CreateReport(CreateCount(7, ("Malienne\u0002", 4), ("Indienne", 3)), refused: CreateCount(2))
+        );
 
         Assert.Equal(
             [
-                $"Décisions du mois | '{Summary}'!$G$4:$G$6 | '{Summary}'!$H$4:$H$6 | "
+                $"Décisions du mois | '{SummarySheetName}'!$G$4:$G$6 | '{SummarySheetName}'!$H$4:$H$6 | "
                     + "APT acceptées, APT refusées, APT sans suite, 7, 2, 3",
-                $"APT + 3mois : nationalités | '{Summary}'!$B$17:$B$18 | '{Summary}'!$C$17:$C$18 | "
+                $"APT + 3mois : nationalités | '{SummarySheetName}'!$B$17:$B$18 | '{SummarySheetName}'!$C$17:$C$18 | "
                     + "Malienne, Indienne, 4, 3",
             ],
-            book.ChartTexts()
+            book.DescribeCharts()
         );
     }
 
     [Fact]
-    public async Task Write_NothingRefused_HasNoSheetOfLinks()
+    public async Task Write_WithoutRefusedDossiers_OmitsTheLinksSheet()
     {
-        using var book = await WriteAsync(Report());
+        using var book = await WriteAsync(CreateReport());
 
-        Assert.Equal([Summary], book.SheetNames);
+        Assert.Equal([SummarySheetName], book.SheetNames);
     }
 
     [Fact]
     public void FileName_Report_NamesMonthAndDepartment() =>
-        Assert.Equal("WIF_2026-02_ud75.xlsx", ReportSheet.GetFileName(Report().Report));
+        Assert.Equal("WIF_2026-02_ud75.xlsx", ReportSheet.GetFileName(CreateReport().Report));
 
-    private static Task<WrittenBook> WriteAsync(StoredReport report) =>
-        WrittenBook.CreateAsync(output =>
+    private static Task<WorkbookReader> WriteAsync(StoredReport report) =>
+        WorkbookReader.CreateAsync(output =>
             ReportSheet.WriteAsync(report, output, TestContext.Current.CancellationToken)
         );
 }

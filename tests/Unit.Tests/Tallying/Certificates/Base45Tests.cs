@@ -9,6 +9,6 @@ public sealed class Base45Tests
     [InlineData("base-45", "UJCLQE7W581")]
     [InlineData("ietf!", "QED8WEX0")]
     [InlineData("", "")]
-    public void Encode_PublishedVectors_Agrees(string plain, string encoded) =>
+    public void Encode_Rfc9285Examples_ReturnsTheExpectedText(string plain, string encoded) =>
         Assert.Equal(encoded, Base45.Encode(Encoding.ASCII.GetBytes(plain)));
 }

@@ -24,15 +24,23 @@ public sealed class CertificateTextTests : IDisposable
     public void Sign_Claims_VerifyOnlyWithTheMatchingKey()
     {
         var text = CertificateText.Sign(ClaimsCodec.Encode(s_claims), _key);
-        var read = QrText.Read(text, [SigningKeys.Describe(_other, s_now), SigningKeys.Describe(_key, s_now)])!;
+        var read = QrText.Read(
+            text,
+            [SigningKeys.GetPublicKeyInfo(_other, s_now), SigningKeys.GetPublicKeyInfo(_key, s_now)]
+        )!;
 
         Assert.Equal(s_claims.Data, read.Data);
         Assert.Equal(s_claims with { Data = [] }, read with { Data = [] });
-        Assert.Null(QrText.Read(text, [SigningKeys.Describe(_other, s_now)]));
+        Assert.Null(QrText.Read(text, [SigningKeys.GetPublicKeyInfo(_other, s_now)]));
         Assert.Null(
             QrText.Read(
                 text,
-                [SigningKeys.Describe(_other, s_now) with { KeyId = SigningKeys.Describe(_key, s_now).KeyId }]
+                [
+                    SigningKeys.GetPublicKeyInfo(_other, s_now) with
+                    {
+                        KeyId = SigningKeys.GetPublicKeyInfo(_key, s_now).KeyId,
+                    },
+                ]
             )
         );
     }

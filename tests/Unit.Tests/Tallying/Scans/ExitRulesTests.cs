@@ -17,18 +17,18 @@ public sealed class ExitRulesTests
         ""
     );
 
-    private VisitState _stay = new();
+    private VisitState _visit = new();
 
     [Fact]
-    public void Exit_WhileInside_EndsTheStayAndAllowsReentry()
+    public void Exit_WhileInside_EndsTheVisitAndAllowsReentry()
     {
-        var entry = Event(0);
+        var entry = CreateEvent(0);
         Assert.Equal(ScanOutcome.First, Decide(entry));
-        var exit = Event(10, TallyEventType.Exit);
+        var exit = CreateEvent(10, TallyEventType.Exit);
         Assert.Equal(ScanOutcome.Left, Decide(exit));
-        Assert.Equal(ScanOutcome.Absent, Decide(Event(11, TallyEventType.Exit)));
-        Assert.Equal(ScanOutcome.First, Decide(Event(20)));
-        Assert.Equal(ScanOutcome.Duplicate, Decide(Event(21)));
+        Assert.Equal(ScanOutcome.Absent, Decide(CreateEvent(11, TallyEventType.Exit)));
+        Assert.Equal(ScanOutcome.First, Decide(CreateEvent(20)));
+        Assert.Equal(ScanOutcome.Duplicate, Decide(CreateEvent(21)));
 
         // Resent events keep their original outcomes, even though the attendee has entered again since.
         Assert.Equal(ScanOutcome.First, Decide(entry));
@@ -38,95 +38,95 @@ public sealed class ExitRulesTests
     [Fact]
     public void Exit_BeforeTheEntry_ReturnsAbsent()
     {
-        Decide(Event(10));
-        Assert.Equal(ScanOutcome.Absent, Decide(Event(9, TallyEventType.Exit)));
-        Assert.NotNull(_stay.First);
+        Decide(CreateEvent(10));
+        Assert.Equal(ScanOutcome.Absent, Decide(CreateEvent(9, TallyEventType.Exit)));
+        Assert.NotNull(_visit.First);
     }
 
     [Theory]
     [InlineData(-5)]
     [InlineData(5)]
     [InlineData(10)]
-    public void Scan_ArrivesLateForAClosedStay_OpensNoNewStay(int seconds)
+    public void Scan_UploadedLateForAFinishedVisit_StartsNoNewVisit(int seconds)
     {
-        var entry = Event(0);
+        var entry = CreateEvent(0);
         Decide(entry);
-        Decide(Event(10, TallyEventType.Exit));
-        var late = VisitRules.Decide(s_validCertificate, _stay, Event(seconds));
-        Assert.Equal((ScanOutcome.Duplicate, entry.EventId), (late.Answer.Outcome, late.Answer.First!.EventId));
+        Decide(CreateEvent(10, TallyEventType.Exit));
+        var late = VisitRules.Decide(s_validCertificate, _visit, CreateEvent(seconds));
+        Assert.Equal((ScanOutcome.Duplicate, entry.EventId), (late.Result.Outcome, late.Result.First!.EventId));
         Assert.Null(late.Next);
     }
 
     [Fact]
     public void Exit_WithAnExpiredCertificate_IsAllowed()
     {
-        Decide(Event(0));
+        Decide(CreateEvent(0));
         var expired = s_validCertificate with { ValidityEnd = s_noon.AddSeconds(5) };
         Assert.Equal(
             ScanOutcome.Left,
-            VisitRules.Decide(expired, _stay, Event(10, TallyEventType.Exit)).Answer.Outcome
+            VisitRules.Decide(expired, _visit, CreateEvent(10, TallyEventType.Exit)).Result.Outcome
         );
         Assert.Equal(
             ScanOutcome.Foreign,
             VisitRules
-                .Decide(s_validCertificate with { Campaign = "other" }, _stay, Event(10, TallyEventType.Exit))
-                .Answer.Outcome
+                .Decide(s_validCertificate with { Campaign = "other" }, _visit, CreateEvent(10, TallyEventType.Exit))
+                .Result.Outcome
         );
     }
 
     [Fact]
-    public void Undo_OfTheEntry_MakesTheNextScanAFirst()
+    public void Undo_OfTheEntry_LetsTheNextScanCountAsTheFirst()
     {
-        var entry = Event(0);
+        var entry = CreateEvent(0);
         Decide(entry);
-        var undo = Event(1, TallyEventType.Undo, entry.EventId);
+        var undo = CreateEvent(1, TallyEventType.Undo, entry.EventId);
         Assert.Equal(ScanOutcome.Undone, Decide(undo));
         Assert.Equal(ScanOutcome.Undone, Decide(undo));
-        Assert.Equal(ScanOutcome.First, Decide(Event(2)));
+        Assert.Equal(ScanOutcome.First, Decide(CreateEvent(2)));
         Assert.Equal(ScanOutcome.Undone, Decide(undo));
     }
 
     [Fact]
-    public void Undo_OfTheExit_BringsTheStayBack()
+    public void Undo_OfTheExit_ReopensTheStay()
     {
-        var (entry, exit) = (Event(0), Event(5, TallyEventType.Exit));
+        var (entry, exit) = (CreateEvent(0), CreateEvent(5, TallyEventType.Exit));
         Decide(entry);
         Decide(exit);
-        Assert.Equal(ScanOutcome.Reinstated, Decide(Event(6, TallyEventType.Undo, exit.EventId)));
-        Assert.Equal(entry.EventId, _stay.First!.EventId);
-        Assert.Equal(ScanOutcome.Duplicate, Decide(Event(7)));
+        Assert.Equal(ScanOutcome.Reinstated, Decide(CreateEvent(6, TallyEventType.Undo, exit.EventId)));
+        Assert.Equal(entry.EventId, _visit.First!.EventId);
+        Assert.Equal(ScanOutcome.Duplicate, Decide(CreateEvent(7)));
     }
 
     [Fact]
     public void Undo_OfADuplicate_ReturnsUnchanged()
     {
-        Decide(Event(0));
-        var seen = Event(1);
+        Decide(CreateEvent(0));
+        var seen = CreateEvent(1);
         Decide(seen);
-        Assert.Equal(ScanOutcome.Unchanged, Decide(Event(2, TallyEventType.Undo, seen.EventId)));
-        Assert.Equal(ScanOutcome.Unknown, Decide(Event(2, TallyEventType.Undo)));
+        Assert.Equal(ScanOutcome.Unchanged, Decide(CreateEvent(2, TallyEventType.Undo, seen.EventId)));
+        Assert.Equal(ScanOutcome.Unknown, Decide(CreateEvent(2, TallyEventType.Undo)));
     }
 
     [Fact]
     public void Undo_OfAnEarlierOfflineScan_RestoresThePreviousFirstScan()
     {
-        var (online, offline) = (Event(10), Event(5));
+        var (online, offline) = (CreateEvent(10), CreateEvent(5));
         Decide(online);
         Decide(offline);
-        Assert.Equal(offline.EventId, _stay.First!.EventId);
-        Assert.Equal(ScanOutcome.Unchanged, Decide(Event(11, TallyEventType.Undo, offline.EventId)));
-        Assert.Equal(online.EventId, _stay.First!.EventId);
+        Assert.Equal(offline.EventId, _visit.First!.EventId);
+        Assert.Equal(ScanOutcome.Unchanged, Decide(CreateEvent(11, TallyEventType.Undo, offline.EventId)));
+        Assert.Equal(online.EventId, _visit.First!.EventId);
     }
 
     [Fact]
-    public void Undo_OfBothScansOfAStay_RemovesTheStay()
+    public void Undo_OfBothScansOfAVisit_RemovesTheVisit()
     {
-        var (online, offline) = (Event(10), Event(5));
+        var (online, offline) = (CreateEvent(10), CreateEvent(5));
         Decide(online);
         Decide(offline);
-        Assert.Equal(ScanOutcome.Unchanged, Decide(Event(11, TallyEventType.Undo, online.EventId)));
-        Assert.Equal(ScanOutcome.Undone, Decide(Event(12, TallyEventType.Undo, offline.EventId)));
-        Assert.Null(_stay.First);
+        Assert.Equal(ScanOutcome.Unchanged, Decide(CreateEvent(11, TallyEventType.Undo, online.EventId)));
+        Assert.Equal(ScanOutcome.Undone, Decide(CreateEvent(12, TallyEventType.Undo, offline.EventId)));
+        Assert.Null(_visit.First);
     }
 
     [Fact]
@@ -136,19 +136,19 @@ public sealed class ExitRulesTests
         var random = new Random(41);
         for (var round = 0; round < 2_000; round++)
         {
-            _stay = new VisitState();
+            _visit = new VisitState();
             var (inside, past) = (0, new List<Scan>());
             for (var i = random.Next(1, 40); i > 0; i--)
             {
                 var next = random.Next(4) switch
                 {
-                    0 => Event(random.Next(20), TallyEventType.Exit),
-                    1 when past.Count > 0 => Event(
+                    0 => CreateEvent(random.Next(20), TallyEventType.Exit),
+                    1 when past.Count > 0 => CreateEvent(
                         random.Next(20),
                         TallyEventType.Undo,
                         past[random.Next(past.Count)].EventId
                     ),
-                    _ => Event(random.Next(20)),
+                    _ => CreateEvent(random.Next(20)),
                 };
                 inside += Decide(next) switch
                 {
@@ -157,19 +157,22 @@ public sealed class ExitRulesTests
                     _ => 0,
                 };
                 past.Add(next);
-                Assert.Equal(_stay.First is null ? 0 : 1, inside);
-                Assert.True(_stay.Closed.Count <= VisitState.MaxPast && _stay.Undone.Count <= VisitState.MaxPast);
+                Assert.Equal(_visit.First is null ? 0 : 1, inside);
+                Assert.True(
+                    _visit.Closed.Count <= VisitState.MaxHistoryEntries
+                        && _visit.Undone.Count <= VisitState.MaxHistoryEntries
+                );
             }
         }
     }
 
     private ScanOutcome Decide(Scan scan)
     {
-        var decision = VisitRules.Decide(s_validCertificate, _stay, scan);
-        _stay = decision.Next ?? _stay;
-        return decision.Answer.Outcome;
+        var decision = VisitRules.Decide(s_validCertificate, _visit, scan);
+        _visit = decision.Next ?? _visit;
+        return decision.Result.Outcome;
     }
 
-    private static Scan Event(int seconds, TallyEventType type = TallyEventType.Seen, Guid? related = null) =>
+    private static Scan CreateEvent(int seconds, TallyEventType type = TallyEventType.Seen, Guid? related = null) =>
         new(Guid.NewGuid(), Guid.NewGuid(), "Gate", "fair", s_noon.AddSeconds(seconds), type, related);
 }

@@ -27,7 +27,7 @@ public sealed class StayRulesTests
         var definition = s_validCertificate with { ValidityStart = s_noon, ValidityEnd = s_noon.AddHours(1) };
         Assert.Equal(
             expected,
-            VisitRules.Decide(definition, new VisitState(), Scan(s_noon.AddMinutes(minutes))).Answer.Outcome
+            VisitRules.Decide(definition, new VisitState(), CreateScan(s_noon.AddMinutes(minutes))).Result.Outcome
         );
     }
 
@@ -43,23 +43,23 @@ public sealed class StayRulesTests
         };
         Assert.All(cases, c =>
         {
-            var decision = VisitRules.Decide(c.Definition, c.Visit, Scan(s_noon));
-            Assert.Equal(c.Outcome, decision.Answer.Outcome);
+            var decision = VisitRules.Decide(c.Definition, c.Visit, CreateScan(s_noon));
+            Assert.Equal(c.Outcome, decision.Result.Outcome);
             Assert.Null(decision.Next);
-            Assert.Null(decision.Answer.First);
+            Assert.Null(decision.Result.First);
         });
     }
 
     [Fact]
     [SuppressMessage("Security", "CA5394", Justification = "Seeded, so that a failure can be repeated.")]
-    public void Decide_AnyOrderOfArrival_EndsWithTheEarliestAndOneFirst()
+    public void Decide_ScansInAnyOrder_KeepsOnlyTheEarliestAsFirst()
     {
         var random = new Random(6);
         for (var round = 0; round < 2_000; round++)
         {
             var scans = Enumerable
                 .Range(0, random.Next(1, 20))
-                .Select(_ => Scan(s_noon.AddSeconds(random.Next(5)), CreateRandomUuid(random)))
+                .Select(_ => CreateScan(s_noon.AddSeconds(random.Next(5)), CreateRandomUuid(random)))
                 .DistinctBy(scan => scan.EventId)
                 .ToArray();
             var visit = new VisitState();
@@ -67,7 +67,7 @@ public sealed class StayRulesTests
             foreach (var scan in scans)
             {
                 var decision = VisitRules.Decide(s_validCertificate, visit, scan);
-                decisions.Add(scan.EventId, decision.Answer);
+                decisions.Add(scan.EventId, decision.Result);
                 visit = decision.Next ?? visit;
             }
 
@@ -88,19 +88,19 @@ public sealed class StayRulesTests
                 Assert.Null(again.Next);
                 Assert.Equal(
                     (decisions[scan.EventId].Outcome, decisions[scan.EventId].Displaced),
-                    (again.Answer.Outcome, again.Answer.Displaced)
+                    (again.Result.Outcome, again.Result.Displaced)
                 );
             });
         }
     }
 
     [Fact]
-    public void Decide_ManyReorders_KeepTheStateBounded()
+    public void Decide_ManyScansInReverseOrder_KeepsTheStateBounded()
     {
         var visit = new VisitState();
         for (var i = 0; i < 1_000; i++)
         {
-            visit = VisitRules.Decide(s_validCertificate, visit, Scan(s_noon.AddSeconds(-i))).Next!;
+            visit = VisitRules.Decide(s_validCertificate, visit, CreateScan(s_noon.AddSeconds(-i))).Next!;
         }
 
         Assert.Equal(VisitState.MaxDisplacements, visit.Displacements.Count);
@@ -113,6 +113,6 @@ public sealed class StayRulesTests
         return new Guid(bytes);
     }
 
-    private static Scan Scan(DateTimeOffset time, Guid? id = null) =>
+    private static Scan CreateScan(DateTimeOffset time, Guid? id = null) =>
         new(id ?? Guid.NewGuid(), Guid.NewGuid(), "Gate", "fair", time);
 }

@@ -37,7 +37,7 @@ public sealed class TimeCorrectionTests
     }
 
     [Fact]
-    public void SyncFloor_BatchesOfOneSync_ShareThePreviousFloor()
+    public void LastSyncTime_AdvancesOnlyAfterTheFinalBatchOfASync()
     {
         var floor = new LastSyncTracker(TimeSpan.FromMinutes(10));
         Assert.Null(floor.BeginBatch(s_noon));
@@ -48,7 +48,7 @@ public sealed class TimeCorrectionTests
     }
 
     [Fact]
-    public void SyncFloor_EndlessBatches_AdvancesAfterTheMaximumSpan()
+    public void LastSyncTime_WhenBatchesNeverEnd_AdvancesAfterATimeLimit()
     {
         var floor = new LastSyncTracker(TimeSpan.FromMinutes(10));
         floor.BeginBatch(s_noon);
@@ -57,10 +57,10 @@ public sealed class TimeCorrectionTests
     }
 
     [Fact]
-    public void SyncFloor_PartlyStoredBatch_DoesNotAdvance()
+    public void LastSyncTime_AfterAPartlyStoredBatch_DoesNotAdvance()
     {
         var floor = new LastSyncTracker(TimeSpan.FromMinutes(10));
-        floor.SetLast(s_noon);
+        floor.SetLastSync(s_noon);
         floor.BeginBatch(s_noon.AddMinutes(1));
         floor.EndBatch(s_noon.AddMinutes(1), more: true, isComplete: false);
         floor.BeginBatch(s_noon.AddMinutes(2));

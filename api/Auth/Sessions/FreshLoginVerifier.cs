@@ -1,0 +1,73 @@
+using Microsoft.AspNetCore.Authentication;
+using Microsoft.IdentityModel.JsonWebTokens;
+
+namespace Actors.Api.Auth;
+
+/// <summary>
+/// Verifies that a user who signs in to the console has just authenticated at the identity provider. This stops the
+/// next person at a shared computer from reusing the previous user's session at the provider.
+/// </summary>
+/// <remarks>
+/// Sending <c>prompt=login</c> to the provider is not enough, because a user can remove it from the URL.
+/// </remarks>
+internal sealed class FreshLoginVerifier(SessionStore store, TimeProvider time)
+{
+    private const string ChallengedAtKey = "challenged-at";
+
+    /// <summary>The allowance for rounding, because <c>iat</c> and <c>auth_time</c> are whole seconds.</summary>
+    private const int ToleranceSeconds = 2;
+
+    private const int MaxDurationSeconds = 15 * 60;
+
+    /// <summary>
+    /// Records when the user is redirected to the provider. The time is kept in the OpenID Connect <c>state</c>
+    /// parameter, which the user cannot read or change.
+    /// </summary>
+    public void RecordRedirectTime(AuthenticationProperties properties) =>
+        properties.Items[ChallengedAtKey] = $"{time.GetUtcNow().ToUnixTimeSeconds()}";
+
+    /// <summary>
+    /// Checks that the user authenticated at the provider just now, and records that authentication so that it cannot
+    /// be reused. The OpenID Connect handler must already have validated the ID token.
+    /// </summary>
+    /// <exception cref="AuthenticationFailureException">The authentication may be old, or was already used.</exception>
+    public async Task<ProviderLogin> VerifyAsync(
+        string subject,
+        AuthenticationProperties properties,
+        CancellationToken cancellationToken
+    )
+    {
+        var idToken = new JsonWebToken(properties.GetTokenValue("id_token"));
+        if (!idToken.TryGetPayloadValue("auth_time", out long authTime))
+        {
+            throw new AuthenticationFailureException(
+                "The ID token has no auth_time. Either the URL was edited, or the provider must be set up to send it."
+            );
+        }
+
+        var challengedAt = long.Parse(properties.GetString(ChallengedAtKey) ?? "0", CultureInfo.InvariantCulture);
+        var duration = time.GetUtcNow().ToUnixTimeSeconds() - challengedAt;
+        if (duration > MaxDurationSeconds)
+        {
+            throw new AuthenticationFailureException("The sign-in was started too long ago.");
+        }
+
+        // The user must have authenticated at the provider after being redirected there. Compare two durations, each
+        // measured on a single clock, so that clock skew does not matter.
+        var loginAge = idToken.GetPayloadValue<long>("iat") - authTime;
+        if (loginAge > duration + ToleranceSeconds)
+        {
+            throw new AuthenticationFailureException("The provider reused an earlier login (auth_time is too old).");
+        }
+
+        // Accept each authentication only once. Otherwise an attacker could open the provider's page in one tab, wait
+        // until a user has authenticated in another, and then continue in the first tab as that user.
+        if (!await store.TryUseLoginAsync(subject, authTime, cancellationToken))
+        {
+            throw new AuthenticationFailureException("The provider reused a login that was already used here.");
+        }
+
+        var sid = OpenIdConnect.GetSid(idToken);
+        return new ProviderLogin(idToken.EncodedToken, sid, authTime);
+    }
+}

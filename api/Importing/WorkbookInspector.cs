@@ -1,0 +1,222 @@
+using System.IO.Compression;
+using System.Xml;
+
+namespace Actors.Api.Importing;
+
+/// <summary>
+/// Checks an XLSX file before the ExcelDataReader library opens it, and rejects files that would take too much time or
+/// memory. It also finds the last row and column with a value in each sheet, so that the import can skip empty,
+/// formatted cells beyond them.
+/// </summary>
+internal sealed class WorkbookInspector
+{
+    private const string RelationshipsNamespace = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
+    private const int MaxUnpackedBytes = 128 << 20;
+    private const int MaxSheets = 30;
+
+    /// <summary>The highest column number in an XLSX worksheet. Excel calls this column XFD (ECMA-376).</summary>
+    private const int MaxColumn = 16_384;
+
+    /// <summary>
+    /// The compression ratio above which a file counts as a zip bomb. Apache POI uses the same value. Real workbooks
+    /// stay below 30.
+    /// </summary>
+    private const int MaxCompressionRatio = 100;
+    private const int AlwaysAllowedUnpackedBytes = 4 << 20;
+    private const int MaxNodeBytes = 1 << 20;
+    private const int MaxDepth = 64;
+
+    /// <summary>
+    /// Limits the time that ExcelDataReader spends on rich text, measured in characters copied. At each change of
+    /// formatting within a cell, the library copies all of the cell's preceding text, so the cost is quadratic.
+    /// </summary>
+    private const long MaxCopiedCharacters = 2L * MaxUnpackedBytes;
+
+    /// <summary>
+    /// The maximum total number of styles, column widths and merged ranges. ExcelDataReader keeps them all in memory.
+    /// </summary>
+    private const int MaxFormats = 500_000;
+
+    private readonly List<string> _sheetIds = [];
+    private readonly Dictionary<string, string> _zipEntriesById = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, SheetExtent> _extentsByZipEntry = new(StringComparer.OrdinalIgnoreCase);
+    private string _currentZipEntry = "";
+    private SheetExtent _extent;
+    private int _formats;
+    private bool _isInTextElement;
+    private long _textLength;
+    private long _copiedCharacters;
+    private long _row;
+    private int _column;
+    private int _cellsInRow;
+
+    private WorkbookInspector() { }
+
+    /// <summary>Scans a workbook and enforces the limits.</summary>
+    /// <exception cref="ProblemException">The workbook exceeds a limit.</exception>
+    /// <exception cref="RecordTooLongException">A single XML node exceeds its limit.</exception>
+    /// <exception cref="InvalidDataException">The file is not a zip archive.</exception>
+    public static WorkbookInspector Inspect(Stream file)
+    {
+        using var zip = new ZipArchive(file, ZipArchiveMode.Read, leaveOpen: true);
+        var allowedBytes = Math.Clamp(file.Length * MaxCompressionRatio, AlwaysAllowedUnpackedBytes, MaxUnpackedBytes);
+
+        // The declared lengths can be trusted, because ZipArchive never unpacks more than an entry declares.
+        ImportFile.CheckSize(zip.Entries.All(entry => entry.Length is >= 0 and <= MaxUnpackedBytes));
+        ImportFile.CheckSize(zip.Entries.Sum(entry => entry.Length) <= allowedBytes);
+
+        // Scan every zip entry, because a worksheet can be stored under any name.
+        var scan = new WorkbookInspector();
+        foreach (var entry in zip.Entries)
+        {
+            scan.InspectZipEntry(entry);
+        }
+
+        // Reject sheets that share a zip entry. ExcelDataReader would parse that entry once per sheet, but the size
+        // checks above count it only once.
+        var parts = scan._sheetIds.Select(scan._zipEntriesById.GetValueOrDefault).OfType<string>().ToList();
+        ImportFile.CheckSize(parts.Distinct(StringComparer.OrdinalIgnoreCase).Count() == parts.Count);
+        return scan;
+    }
+
+    /// <summary>
+    /// Returns the last row and column of a sheet that have a value, or null if the sheet's zip entry was not found.
+    /// </summary>
+    /// <param name="index">The sheet's position in the workbook, from 0.</param>
+    public SheetExtent? FindExtent(int index) =>
+        index < _sheetIds.Count
+        && _zipEntriesById.TryGetValue(_sheetIds[index], out var part)
+        && _extentsByZipEntry.TryGetValue(part, out var extent)
+            ? extent
+            : null;
+
+    private void InspectZipEntry(ZipArchiveEntry entry)
+    {
+        _currentZipEntry = entry.FullName.Replace('\\', '/');
+        _extent = default;
+        _row = 0;
+        try
+        {
+            using var content = entry.Open();
+            using var limited = new RecordLimitStream(content, MaxNodeBytes);
+            using var xml = XmlReader.Create(limited);
+            xml.MoveToContent();
+            if (xml.LocalName is not ("workbook" or "worksheet" or "sst" or "styleSheet" or "Relationships"))
+            {
+                // Skip comments, charts, pivot caches and the like, which ExcelDataReader does not read.
+                return;
+            }
+
+            while (xml.Read())
+            {
+                limited.EndRecord();
+                if (xml.NodeType == XmlNodeType.Element)
+                {
+                    InspectElement(xml);
+                }
+                else if (xml.NodeType == XmlNodeType.EndElement)
+                {
+                    _isInTextElement = false;
+                }
+                else if (_isInTextElement)
+                {
+                    _textLength += xml.Value.Length;
+                    _copiedCharacters += _textLength;
+                    ImportFile.CheckSize(_copiedCharacters <= MaxCopiedCharacters);
+                }
+            }
+
+            _extentsByZipEntry.TryAdd(_currentZipEntry, _extent);
+        }
+        catch (XmlException)
+        {
+            // Ignore an entry that is not valid XML, such as an image. This is safe because ExcelDataReader cannot read
+            // past the same error.
+        }
+    }
+
+    private void InspectElement(XmlReader xml)
+    {
+        ImportFile.CheckSize(xml.Depth <= MaxDepth);
+        switch (xml.LocalName)
+        {
+            case "sheet" when IsCurrentZipEntry("xl/workbook.xml"):
+                _sheetIds.Add(xml.GetAttribute("id", RelationshipsNamespace) ?? "");
+                ImportFile.CheckSize(_sheetIds.Count <= MaxSheets);
+                break;
+            case "Relationship" when IsCurrentZipEntry("xl/_rels/workbook.xml.rels"):
+                _zipEntriesById[xml.GetAttribute("Id") ?? ""] = ToZipEntryName(xml.GetAttribute("Target") ?? "");
+                break;
+            case "xf" or "numFmt" or "col" or "mergeCell":
+                _formats++;
+                ImportFile.CheckSize(_formats <= MaxFormats);
+                break;
+            case "si" when IsSpreadsheetElement(xml, depth: 1):
+                _textLength = 0;
+                break;
+            case "t":
+                _isInTextElement = !xml.IsEmptyElement;
+                break;
+            case "row" when IsSpreadsheetElement(xml, depth: 2):
+                StartRow(xml.GetAttribute("r"));
+                break;
+            case "c" when IsSpreadsheetElement(xml, depth: 3):
+                StartCell(xml.GetAttribute("r"));
+                break;
+            case "v" or "is" when IsSpreadsheetElement(xml, depth: 4):
+                _textLength = 0;
+                _extent = new SheetExtent(_row, Math.Max(_extent.LastColumn, _column));
+                break;
+        }
+    }
+
+    private static bool IsSpreadsheetElement(XmlReader xml, int depth) =>
+        xml.Depth == depth && xml.NamespaceURI == "http://schemas.openxmlformats.org/spreadsheetml/2006/main";
+
+    /// <summary>
+    /// Converts a path in the workbook's <c>.rels</c> file to a zip entry name, as ExcelDataReader does.
+    /// </summary>
+    private static string ToZipEntryName(string target) =>
+        target.StartsWith("/xl/", StringComparison.OrdinalIgnoreCase) ? target[1..] : $"xl/{target}";
+
+    private bool IsCurrentZipEntry(string name) => _currentZipEntry.Equals(name, StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>
+    /// Starts a row. If its number is missing or out of order, uses the previous row's number plus one, as
+    /// ExcelDataReader does.
+    /// </summary>
+    private void StartRow(string? reference)
+    {
+        var number = int.TryParse(reference, CultureInfo.InvariantCulture, out var parsed) ? parsed : 0;
+        _row = Math.Max(number, _row + 1);
+        _column = 0;
+        _cellsInRow = 0;
+    }
+
+    private void StartCell(string? reference)
+    {
+        _column = ParseColumn(reference) ?? _column + 1;
+        _cellsInRow++;
+        ImportFile.CheckSize(_column <= MaxColumn && _cellsInRow <= MaxColumn);
+    }
+
+    /// <summary>
+    /// Returns the column number of a cell reference, such as 28 for "AB7", or null if the reference is not valid.
+    /// </summary>
+    private static int? ParseColumn(ReadOnlySpan<char> reference)
+    {
+        var letters = reference.IndexOfAnyExceptInRange('A', 'Z');
+        if (letters <= 0 || !int.TryParse(reference[letters..], NumberStyles.None, CultureInfo.InvariantCulture, out _))
+        {
+            return null;
+        }
+
+        var column = 0;
+        foreach (var letter in reference[..letters])
+        {
+            column = Math.Min((column * 26) + (letter - 'A' + 1), MaxColumn + 1);
+        }
+
+        return column;
+    }
+}

@@ -1,0 +1,31 @@
+namespace Actors.Api.Meetings;
+
+/// <summary>
+/// Converts changes in a meeting's participant counts to SignalR messages for the lobby page. Each message carries the
+/// full state, so a missed message does no harm.
+/// </summary>
+internal sealed class LobbyPushWriter(IMeetingGrain meeting, TimeProvider time, TimeZoneInfo zone) : IPushWriter
+{
+    public SerializedHubMessage? ReloadMessage => null;
+
+    public async ValueTask<SerializedHubMessage?> WriteAsync(Push push)
+    {
+        if (push is not PresencePush { Presence: var presence } || await meeting.GetAsync() is not { } info)
+        {
+            return null;
+        }
+
+        var body = LobbyBody.Create(info, presence, address: "", time.GetUtcNow(), zone);
+        return HubMessages.CreateInvocation(
+            "State",
+            new
+            {
+                body.Running,
+                body.Participants,
+                body.Opens,
+                body.Closes,
+                body.Over,
+            }
+        );
+    }
+}

@@ -1,0 +1,37 @@
+namespace Actors.Api.Notifications;
+
+/// <summary>Operator endpoints for monitoring push services.</summary>
+internal static class PushServiceEndpoints
+{
+    private const int MaxHours = 24;
+
+    public static void MapPushServices(this IEndpointRouteBuilder app)
+    {
+        app.MapGet("/push-services", () => Results.Redirect("/console/notifications/services"))
+            .ExcludeFromDescription();
+        app.MapGet("/api/push/services", ListAsync)
+            .RequireScope(Scopes.ConsoleRead)
+            .WithName("listPushServices")
+            .WithSummary(
+                "Lists the browser push services with their backlog, response statuses and response times. Set "
+                    + "the `hours` query parameter (1 to 24) to choose how far back the statistics go."
+            )
+            .Produces<IReadOnlyList<ServiceBody>>();
+    }
+
+    private static async Task<IEnumerable<ServiceBody>> ListAsync(
+        Caller caller,
+        NotificationService notifications,
+        HttpContext http,
+        int hours = MaxHours
+    )
+    {
+        if (hours is < 1 or > MaxHours)
+        {
+            throw new ProblemException(Problem.Invalid, "hours must be 1 to 24.");
+        }
+
+        var (waiting, statistics) = await notifications.ReadServicesAsync(caller, hours, http.RequestAborted);
+        return ServiceBody.CreateList(waiting, statistics);
+    }
+}

@@ -1,4 +1,0 @@
-namespace Actors.Api.Printing;
-
-/// <summary>A job that was queued.</summary>
-public sealed record PrintedJob(Guid Id, int Files, int Sheets);

@@ -1,0 +1,85 @@
+namespace Actors.Api.Printing;
+
+/// <summary>Finds the terminal for a scanned QR token, and exchanges QR tokens for longer-lived claims.</summary>
+internal sealed class TerminalQrCodes(
+    IGrainFactory grains,
+    GuessLimiter limiter,
+    TerminalNames names,
+    PublicAddress address,
+    TimeProvider time,
+    IOptions<PrintingOptions> options
+)
+{
+    private const string PrintPagePathPrefix = "/print#qr=";
+    private const int ClaimLength = 32;
+    private const int ClaimLifetimeSeconds = 600;
+
+    public string GetPrefix(HttpRequest request) =>
+        options.Value.QrTokenPrefix ?? address.GetBaseUrl(request) + PrintPagePathPrefix;
+
+    /// <summary>
+    /// Finds the terminal for a QR token or claim, and calls <paramref name="respond"/>. An unknown QR token counts
+    /// towards the caller's rate limit.
+    /// </summary>
+    /// <param name="respond">
+    /// Creates the HTTP response. Its arguments are the terminal's ID and the QR token without its prefix.
+    /// </param>
+    public async Task<IResult> WithTerminalAsync(
+        HttpContext http,
+        string text,
+        Func<string, string, Task<IResult>> respond
+    )
+    {
+        var token = ParseToken(text);
+        // Users often scan an expired QR code, so wrong QR tokens have their own rate limit, separate from wrong PINs.
+        var requester = limiter.GetRequester(http, GuessKind.QrTokens);
+        // Check the rate limit and look up the terminal concurrently, to reduce the delay before printing.
+        var blocked = limiter.GetRetryAfterAsync(GuessKind.QrTokens, requester, http.RequestAborted).AsTask();
+        var found = token is null ? Task.FromResult<string?>(null) : grains.GetQrTokenGrain(token).FindAsync();
+        await Task.WhenAll(blocked, found);
+        if (await blocked is { } wait)
+        {
+            return http.TooManyAttempts(wait);
+        }
+
+        if (await found is not { } terminal)
+        {
+            await limiter.RecordFailureAsync(GuessKind.QrTokens, requester, http.RequestAborted);
+            return PrintProblems.UnknownQr.ToResult();
+        }
+
+        return await respond(terminal, token!);
+    }
+
+    public Task<IResult> ClaimAsync(HttpContext http, string text) =>
+        WithTerminalAsync(http, text, async (terminal, token) =>
+        {
+            var claim = RandomNumberGenerator.GetHexString(ClaimLength);
+            var isClaimed = await Retry.ExecuteAsync(
+                _ =>
+                    grains
+                        .GetTerminalGrain(terminal)
+                        .ClaimAsync(token, claim, TimeSpan.FromSeconds(ClaimLifetimeSeconds)),
+                PrintService.RetryTimeout,
+                time,
+                http.RequestAborted
+            );
+            return isClaimed
+                ? Results.Ok(
+                    new TerminalClaim(claim, await names.FindAsync(terminal, http.RequestAborted), ClaimLifetimeSeconds)
+                )
+                : PrintProblems.UnknownQr.ToResult();
+        });
+
+    /// <summary>Extracts the QR token from the scanned text. Returns null if it is not well formed.</summary>
+    private string? ParseToken(string text)
+    {
+        // Accept any host in the scanned URL, because the terminal and the user's phone may use different host names.
+        var token =
+            options.Value.QrTokenPrefix is { Length: > 0 } prefix && text.StartsWith(prefix, StringComparison.Ordinal)
+                ? text[prefix.Length..]
+                : text.Split(PrintPagePathPrefix, 2)[^1];
+        var hasValidLength = token.Length == options.Value.QrTokenLength || token.Length == ClaimLength;
+        return hasValidLength && token.All(char.IsAsciiLetterOrDigit) ? token : null;
+    }
+}

@@ -1,8 +1,0 @@
-namespace Actors.Api.Problems;
-
-/// <summary>
-/// Assigns a legacy error format to every URL under a path. Unlike endpoint metadata, this also covers requests that
-/// match no endpoint, such as those with the wrong HTTP method.
-/// </summary>
-/// <param name="Path">The path prefix, matched by whole segments.</param>
-internal sealed record ErrorShapePath(PathString Path, IErrorShape Shape);

@@ -1,0 +1,24 @@
+using Microsoft.AspNetCore.Diagnostics;
+
+namespace Actors.Api.Problems;
+
+/// <summary>Logs outages as warnings, because they are expected and result in a 503 response.</summary>
+internal sealed partial class OutageLoggingHandler(ILogger<OutageLoggingHandler> logger) : IExceptionHandler
+{
+    public ValueTask<bool> TryHandleAsync(
+        HttpContext httpContext,
+        Exception exception,
+        CancellationToken cancellationToken
+    )
+    {
+        if (Outages.IsOutage(exception))
+        {
+            LogOutage(exception, httpContext.GetEndpoint()?.DisplayName);
+        }
+
+        return ValueTask.FromResult(false);
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Endpoint} could not be served.")]
+    private partial void LogOutage(Exception exception, string? endpoint);
+}

@@ -1,0 +1,82 @@
+namespace Actors.Meetings;
+
+/// <summary>
+/// Builds the parameters of BigBlueButton's <c>create</c> and <c>join</c> calls. The parameters that Actors sets itself
+/// override those supplied by the API client.
+/// </summary>
+internal static class BbbParameterBuilder
+{
+    /// <summary>The longest name that BigBlueButton accepts.</summary>
+    private const int MaxNameLength = 64;
+
+    public static ImmutableArray<MeetingParameter> BuildCreateParameters(
+        Guid meeting,
+        MeetingContent content,
+        string attendeePassword,
+        string moderatorPassword,
+        string endedUrl
+    )
+    {
+        ImmutableArray<MeetingParameter> reserved =
+        [
+            new("name", TruncateName(content.Name)),
+            new("meetingID", meeting.ToString("D")),
+            // Use the same two passwords in every create call for this meeting. BigBlueButton rejects a repeated call
+            // whose passwords differ (protocols/facts.md, 1.3).
+            new("attendeePW", attendeePassword),
+            new("moderatorPW", moderatorPassword),
+            new("meetingEndedURL", endedUrl),
+        ];
+        return MergeParameters(reserved, content.CreateParameters);
+    }
+
+    public static ImmutableArray<MeetingParameter> BuildJoinParameters(
+        Guid meeting,
+        JoinMeeting join,
+        MeetingContent content,
+        string password,
+        string? createTime,
+        string? userId
+    )
+    {
+        var isAgent = join.Role is MeetingRole.Agent;
+        var presetName = isAgent ? content.AgentFullName : content.UserFullName;
+        var defaultName = isAgent ? "Agent" : "Usager";
+
+        // The name on a personal link overrides the meeting's preset name.
+        var name = userId is not null ? join.FullName! : presetName ?? join.FullName ?? defaultName;
+        ImmutableArray<MeetingParameter> reserved =
+        [
+            new("fullName", TruncateName(name)),
+            new("meetingID", meeting.ToString("D")),
+            new("role", isAgent ? "MODERATOR" : "VIEWER"),
+            // BigBlueButton before 2.4 ignores the role and derives it from the password.
+            new("password", password),
+            .. createTime is null ? [] : new MeetingParameter[] { new("createTime", createTime) },
+            .. userId is null ? [] : new MeetingParameter[] { new("userID", userId) },
+        ];
+        return MergeParameters(reserved, isAgent ? content.AgentParameters : content.UserParameters);
+    }
+
+    private static ImmutableArray<MeetingParameter> MergeParameters(
+        ImmutableArray<MeetingParameter> reserved,
+        ImmutableArray<MeetingParameter> supplied
+    ) =>
+        reserved.AddRange(
+            supplied.Where(parameter =>
+                !reserved.Any(other => string.Equals(other.Name, parameter.Name, StringComparison.OrdinalIgnoreCase))
+            )
+        );
+
+    /// <summary>Truncates a name without splitting a surrogate pair.</summary>
+    private static string TruncateName(string name)
+    {
+        if (name.Length <= MaxNameLength)
+        {
+            return name;
+        }
+
+        var length = char.IsHighSurrogate(name[MaxNameLength - 1]) ? MaxNameLength - 1 : MaxNameLength;
+        return name[..length];
+    }
+}

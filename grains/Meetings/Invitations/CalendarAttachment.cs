@@ -1,0 +1,95 @@
+using Ical.Net;
+using Ical.Net.CalendarComponents;
+using Ical.Net.DataTypes;
+using Ical.Net.Serialization;
+using Calendar = Ical.Net.Calendar;
+
+namespace Actors.Meetings;
+
+/// <summary>
+/// Builds the iCalendar attachment of an invitation. The attachment's METHOD is PUBLISH, not REQUEST. REQUEST would
+/// make calendar apps send replies to a mailbox that is never read (RFC 5546, sections 3.2.1 and 3.2.2).
+/// </summary>
+internal static class CalendarAttachment
+{
+    private const int DefaultDurationMinutes = 30;
+
+    private static readonly TimeSpan s_alarmLeadTime = TimeSpan.FromMinutes(15);
+
+    /// <summary>Creates the attachment, or returns null if the start time is unknown.</summary>
+    public static MailCalendar? Create(Invitation invitation, InvitationTexts texts, MailParty? organizer)
+    {
+        if (GetTimeRange(invitation, texts.Zone) is not { } time)
+        {
+            return null;
+        }
+
+        var appointment = new CalendarEvent
+        {
+            Uid =
+                $"{invitation.Meeting:N}-{invitation.LinkNumber}-{invitation.LinkCreatedAt.ToUnixTimeSeconds()}@actors",
+            Sequence = invitation.Sequence,
+            DtStamp = ToUtc(invitation.At),
+            Start = ToUtc(time.Start),
+            End = ToUtc(time.End),
+            Summary = invitation.Content.Name,
+            Location = MeetingPlan.Parse(invitation.Content.Metadata, texts.Zone).Place ?? texts.DefaultLocation,
+            Status = invitation.IsCancelled ? EventStatus.Cancelled : EventStatus.Confirmed,
+            Transparency = TransparencyType.Opaque,
+        };
+        if (organizer is not null)
+        {
+            appointment.Organizer = new Organizer("mailto:" + organizer.Address) { CommonName = organizer.Name };
+        }
+
+        if (!invitation.IsCancelled)
+        {
+            appointment.Url = new Uri(invitation.Url);
+            appointment.Description = texts.GetCalendarDescription(invitation);
+            appointment.Alarms.Add(
+                new Alarm
+                {
+                    Action = AlarmAction.Display,
+                    Description = invitation.Content.Name,
+                    Trigger = new Trigger(Duration.FromTimeSpanExact(-s_alarmLeadTime)),
+                }
+            );
+        }
+
+        var method = invitation.IsCancelled ? "CANCEL" : "PUBLISH";
+        var calendar = new Calendar
+        {
+            Method = method,
+            ProductId = "-//Actors//Meetings//EN",
+            Events = { appointment },
+        };
+        return new MailCalendar(method, new CalendarSerializer().SerializeToString(calendar)!);
+    }
+
+    /// <summary>
+    /// Returns the start and end of the calendar event, or null if the start is unknown. Uses the planned times from
+    /// the meeting's metadata, or else the period in which joining is allowed.
+    /// </summary>
+    public static (DateTimeOffset Start, DateTimeOffset End)? GetTimeRange(Invitation invitation, TimeZoneInfo zone)
+    {
+        var plan = MeetingPlan.Parse(invitation.Content.Metadata, zone);
+        if ((plan.Start ?? invitation.Person.NotBefore ?? invitation.Content.NotBefore) is not { } start)
+        {
+            return null;
+        }
+
+        DateTimeOffset? end = null;
+        if (plan.Minutes is { } minutes)
+        {
+            end = start.AddMinutes(minutes);
+        }
+        else if (plan.Start is null)
+        {
+            end = invitation.Person.NotAfter ?? invitation.Content.NotAfter;
+        }
+
+        return (start, end > start ? end.Value : start.AddMinutes(DefaultDurationMinutes));
+    }
+
+    private static CalDateTime ToUtc(DateTimeOffset time) => new(time.UtcDateTime, CalDateTime.UtcTzId);
+}

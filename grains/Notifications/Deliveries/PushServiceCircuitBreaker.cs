@@ -1,0 +1,61 @@
+namespace Actors.Notifications;
+
+/// <summary>
+/// A circuit breaker for one push service. While the service is down, the queue sends one delivery at a time, with
+/// exponential backoff. Otherwise every waiting delivery would accumulate failed attempts.
+/// </summary>
+internal sealed class PushServiceCircuitBreaker
+{
+    private const int FailureThreshold = 5;
+    private static readonly TimeSpan s_firstPause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_maxPause = TimeSpan.FromSeconds(15);
+
+    private int _failures;
+    private DateTimeOffset _throttledUntil;
+    private DateTimeOffset _downUntil;
+
+    public DateTimeOffset PausedUntil => _throttledUntil > _downUntil ? _throttledUntil : _downUntil;
+
+    public bool IsDown => _failures >= FailureThreshold;
+
+    /// <summary>Pauses sending as requested by the push service. Never shortens an existing pause.</summary>
+    public void Pause(DateTimeOffset until) => _throttledUntil = until > _throttledUntil ? until : _throttledUntil;
+
+    /// <summary>Marks the service as available. A pause requested with Retry-After remains in effect.</summary>
+    public void Recover()
+    {
+        _failures = 0;
+        _downUntil = default;
+    }
+
+    /// <summary>Records a response. Returns true if the push service has just been marked as down.</summary>
+    public bool RecordResponse(PushResponse response, DateTimeOffset now)
+    {
+        if (response.Kind is not PushAnswerKind.Retry)
+        {
+            Recover();
+            return false;
+        }
+
+        if (response.RetryAfter is not null || response.Status == 429)
+        {
+            Pause(now + (response.RetryAfter ?? s_firstPause));
+            return false;
+        }
+
+        if (now < PausedUntil)
+        {
+            // The request was already in flight when the pause began, so it does not count as another failure.
+            return false;
+        }
+
+        _failures++;
+        if (IsDown)
+        {
+            var pause = s_firstPause * Math.Pow(2, Math.Min(_failures - FailureThreshold, 10));
+            _downUntil = now + (pause < s_maxPause ? pause : s_maxPause);
+        }
+
+        return _failures == FailureThreshold;
+    }
+}

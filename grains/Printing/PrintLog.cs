@@ -1,0 +1,97 @@
+using Actors.Outbox;
+
+namespace Actors.Printing;
+
+/// <summary>
+/// The print log: an append-only table with one row each time a file is printed. Quotas and statistics use it.
+/// </summary>
+public sealed class PrintLog(Tables tables)
+{
+    private const string PeriodSql = "at >= @since AND at < @until";
+
+    /// <summary>
+    /// Appends a print to the log, and queues its webhook event in the same transaction. Idempotent by print ID.
+    /// </summary>
+    internal async ValueTask AddAsync(PrintLogEntry fact, CancellationToken cancellationToken)
+    {
+        WebhookEvent[] events = [PrintWebhookEvents.FromPrint(fact)];
+        await tables.WriteAsync(
+            $"""
+            {WebhookOutbox.BuildInsertSql(tables, events)}
+            INSERT INTO print_fact (id, file, member, terminal, at, sheets)
+            VALUES (@Id, @File, @Member, @Terminal, @At, @Sheets)
+            ON CONFLICT (id) DO NOTHING
+            """,
+            new
+            {
+                fact.Id,
+                fact.File,
+                fact.Member,
+                fact.Terminal,
+                fact.At,
+                fact.Sheets,
+                events = ColumnTypes.Json(events),
+            },
+            cancellationToken
+        );
+    }
+
+    /// <summary>
+    /// Returns the number of prints and sheets in a period, grouped by day, member or terminal. The groups are sorted
+    /// by date or ID. Files without an owner come first.
+    /// </summary>
+    /// <param name="until">The exclusive end of the period.</param>
+    /// <param name="limit">The maximum number of groups, 1 to 100,000.</param>
+    public async ValueTask<ImmutableArray<PrintSum>> SumAsync(
+        PrintSumBy by,
+        DateTimeOffset since,
+        DateTimeOffset until,
+        TimeZoneInfo zone,
+        int limit,
+        CancellationToken cancellationToken
+    )
+    {
+        // SQLite has no time zones, so the query groups by quarter hour, and the code below merges the groups into
+        // local days. This works because every UTC offset is a multiple of 15 minutes. The longest day, when daylight
+        // saving time ends, has 100 quarter hours.
+        const long quarter = 15 * TimeSpan.TicksPerMinute;
+        const int maxQuartersPerDay = 100;
+        var key = by switch
+        {
+            PrintSumBy.Day => $"at / {quarter}",
+            PrintSumBy.Member => "member",
+            _ => "terminal",
+        };
+        var sums = await tables.ListAsync(
+            $"""
+            SELECT CAST({key} AS text) AS name, count(*), CAST(sum(sheets) AS bigint) FROM print_fact
+            WHERE {PeriodSql} GROUP BY {key} ORDER BY {key} NULLS FIRST LIMIT @limit
+            """,
+            new
+            {
+                since,
+                until,
+                limit = by is PrintSumBy.Day ? limit * maxQuartersPerDay : limit,
+            },
+            row => new PrintSum(row.GetStringOrNull(0), row.GetInt64(1), row.GetInt64(2)),
+            cancellationToken
+        );
+        if (by is not PrintSumBy.Day)
+        {
+            return sums;
+        }
+
+        var days = sums.GroupBy(GetLocalDay)
+            .Select(day => new PrintSum(day.Key, day.Sum(sum => sum.Prints), day.Sum(sum => sum.Sheets)));
+        return [.. days.Take(limit)];
+
+        string GetLocalDay(PrintSum sum)
+        {
+            var start = DateTimeOffset.UnixEpoch.AddTicks(long.Parse(sum.Key!) * quarter);
+            return $"{zone.ToLocalTime(start):yyyy-MM-dd}";
+        }
+    }
+}
+
+/// <summary>The number of prints and sheets in one group of the statistics.</summary>
+public sealed record PrintSum(string? Key, long Prints, long Sheets);

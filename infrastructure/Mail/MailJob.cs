@@ -1,5 +1,0 @@
-namespace Actors.Mail;
-
-/// <summary>An email and one of its recipients, as stored in JSON in a row of the mail queue.</summary>
-/// <param name="QueuedAt">When the email was queued. Used for its Date header.</param>
-internal sealed record MailJob(OutgoingMail Mail, string Recipient, DateTimeOffset QueuedAt);

@@ -1,0 +1,245 @@
+using Microsoft.AspNetCore.Http;
+
+namespace Actors.Api.Tests.Hosting;
+
+public sealed class HttpPipelineTests(SharedApiFactory api)
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [InlineData("/healthz")]
+    [InlineData("/no/such/route")]
+    [InlineData("/docs/index.html")]
+    public async Task Get_Anything_CarriesTheSecurityHeaders(string path)
+    {
+        using var client = api.CreateClient();
+        using var response = await client.GetAsync(path.ToUri(), Cancel);
+
+        var policy = Assert.Single(response.Headers.GetValues("Content-Security-Policy"));
+        Assert.Contains("default-src 'self'", policy, StringComparison.Ordinal);
+        Assert.Contains("frame-ancestors 'none'", policy, StringComparison.Ordinal);
+        Assert.DoesNotContain("unsafe-inline", policy, StringComparison.Ordinal);
+        Assert.Equal("nosniff", Assert.Single(response.Headers.GetValues("X-Content-Type-Options")));
+        Assert.Equal("no-referrer", Assert.Single(response.Headers.GetValues("Referrer-Policy")));
+        Assert.Contains(
+            "camera=(self)",
+            Assert.Single(response.Headers.GetValues("Permissions-Policy")),
+            StringComparison.Ordinal
+        );
+        Assert.False(response.Headers.Contains("Server"));
+        Assert.False(response.Headers.Contains("Strict-Transport-Security"));
+    }
+
+    [Theory]
+    [InlineData("/")]
+    [InlineData("/healthz")]
+    [InlineData("/readyz")]
+    [InlineData("/openapi/v1.json")]
+    public async Task Head_OnAGetRoute_ReturnsOk(string path)
+    {
+        using var client = api.CreateClient();
+        using var response = await client.SendAsync(new HttpRequestMessage(HttpMethod.Head, path.ToUri()), Cancel);
+
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+    }
+
+    [Fact]
+    public async Task Get_OverHttps_SendsHsts()
+    {
+        using var client = api.CreateClient();
+        using var response = await client.GetAsync("https://counter.example.org/healthz".ToUri(), Cancel);
+
+        Assert.Contains(
+            "max-age=31536000",
+            Assert.Single(response.Headers.GetValues("Strict-Transport-Security")),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public async Task ReadinessCheck_OnARunningServer_ReportsReady()
+    {
+        using var client = api.CreateClient();
+        using var response = await client.GetAsync("/readyz".ToUri(), Cancel);
+
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        var body = await response.ReadJsonAsync();
+        Assert.Equal("ready", (string?)body["status"]);
+        Assert.Equal(["storage", "grains"], body["checks"]!.AsArray().Select(check => (string)check!["name"]!));
+    }
+
+    [Fact]
+    public async Task Get_OpenApi_DescribesTokensAndTheirScheme()
+    {
+        using var client = api.CreateClient();
+        using var response = await client.GetAsync("/openapi/v1.json".ToUri(), Cancel);
+
+        var document = await response.ReadJsonAsync();
+        Assert.Equal("bearer", (string?)document["components"]!["securitySchemes"]!["Bearer"]!["scheme"]);
+        var post = document["paths"]!["/api/tokens"]!["post"]!;
+        Assert.Equal("admin", (string?)post["security"]![0]!["Bearer"]![0]);
+        Assert.NotNull((string?)post["summary"]);
+        Assert.NotNull(post["responses"]!["403"]);
+    }
+
+    [Fact]
+    public async Task Get_OpenApi_DocumentsEachRoutesErrorsWithItsMediaType()
+    {
+        using var client = api.CreateClient();
+        using var response = await client.GetAsync("/openapi/v1.json".ToUri(), Cancel);
+
+        var paths = (await response.ReadJsonAsync())["paths"]!.AsObject();
+        foreach (var (path, operations) in paths.Where(path => path.Key is not ("/healthz" or "/readyz")))
+        {
+            var errorMediaType =
+                path.StartsWith("/api/", StringComparison.Ordinal)
+                || path.StartsWith("/push/", StringComparison.Ordinal)
+                    ? "application/problem+json"
+                    : "application/json";
+            foreach (var (method, operation) in operations!.AsObject())
+            {
+                var responses = operation!["responses"]!.AsObject();
+                Assert.True(
+                    responses.Any(entry => entry.Key[0] is '2' or '3'),
+                    $"{method} {path} has no success response"
+                );
+                Assert.NotNull(responses["503"]);
+                Assert.All(responses.Where(entry => entry.Key[0] is '4' or '5'), entry =>
+                    Assert.Equal([errorMediaType], entry.Value!["content"]!.AsObject().Select(content => content.Key))
+                );
+            }
+        }
+
+        var sync = paths["/pointage"]!["post"]!;
+        Assert.NotNull(sync["requestBody"]!["content"]!["application/json"]!["example"]!["events"]);
+        var link = paths["/bbb/{slug}/meeting/{guid}/links"]!["post"]!;
+        Assert.Equal("meetings.write", (string?)link["security"]![0]!["Bearer"]![0]);
+        Assert.NotNull(link["requestBody"]!["content"]!["application/json"]!["example"]!["invite"]);
+        var device = paths["/push/subscriptions/{id}"]!["patch"]!;
+        Assert.Equal(
+            ["200", "400", "401", "403", "404", "408", "413", "415", "429", "503"],
+            device["responses"]!.AsObject().Select(entry => entry.Key).Order(StringComparer.Ordinal)
+        );
+        Assert.Equal("UserToken", device["security"]![0]!.AsObject().Single().Key);
+        var use = paths["/bbb/{slug}/meeting/{guid}/join/link/{key}"]!["post"]!;
+        Assert.Equal(
+            ["200", "302", "403", "404", "410", "429", "503"],
+            use["responses"]!.AsObject().Select(entry => entry.Key).Order(StringComparer.Ordinal)
+        );
+        Assert.Equal(
+            ["200", "400", "403", "404", "408", "413", "415", "429", "503"],
+            sync["responses"]!.AsObject().Select(entry => entry.Key).Order(StringComparer.Ordinal)
+        );
+    }
+
+    [Theory]
+    [InlineData("https", "https://a.example:8443")]
+    [InlineData("javascript", "http://a.example:8443")]
+    public void PublicAddress_WithoutAConfiguredUrl_UsesHttpOrHttps(string scheme, string expected)
+    {
+        var request = new DefaultHttpContext
+        {
+            Request = { Scheme = scheme, Host = new HostString("a.example", 8443) },
+        }.Request;
+
+        Assert.Equal(expected, new Api.Hosting.PublicAddress(new PublicOptions()).GetBaseUrl(request));
+    }
+
+    [Fact]
+    public async Task Preflight_WithoutConfiguredOrigins_AllowsNoOrigin()
+    {
+        using var client = api.CreateClient();
+        using var request = new HttpRequestMessage(HttpMethod.Options, "/api/tokens".ToUri());
+        request.Headers.Add("Origin", "https://portal.example.org");
+        request.Headers.Add("Access-Control-Request-Method", "GET");
+        using var response = await client.SendAsync(request, Cancel);
+
+        Assert.False(response.Headers.Contains("Access-Control-Allow-Origin"));
+    }
+
+    [Fact]
+    public async Task Get_CrossOrigin_AllowsOnlyConfiguredOrigins()
+    {
+        await using var own = new ApiFactory { Settings = { ["Cors:Origins"] = "https://portal.example.org" } };
+        using var client = own.CreateClient();
+        Assert.Equal("https://portal.example.org", await GetAllowedOriginAsync(client, "https://portal.example.org"));
+        Assert.Null(await GetAllowedOriginAsync(client, "https://evil.example.org"));
+    }
+
+    [Theory]
+    [InlineData("/assets/index-BlRL2k3X.js", "public, max-age=31536000, immutable")]
+    [InlineData("/sw.js", "no-cache")]
+    [InlineData("/reader.html", "no-cache")]
+    [InlineData("/assets/plain.js", "no-cache")]
+    public void StaticFile_IsCachedAsImmutableOnlyIfItsNameHasAHash(string path, string expected) =>
+        Assert.Equal(expected, Api.Pages.StaticPages.GetCacheControl(path));
+
+    [Theory]
+    [InlineData(null, "fr")]
+    [InlineData("en-GB,en;q=0.9,fr;q=0.8", "en")]
+    [InlineData("de, en;q=0.5, fr;q=0.7", "fr")]
+    [InlineData("de", "fr")]
+    [InlineData("en;q=0, fr;q=0.1", "fr")]
+    [InlineData(";;;,,,", "fr")]
+    public void ChooseLanguage_ForAnyAcceptLanguageHeader_ReturnsASupportedLanguage(string? header, string expected) =>
+        Assert.Equal(expected, Api.Pages.Languages.Choose(header));
+
+    [Theory]
+    [InlineData("/qrcode/demo/open-reader/0f8fad5b-d9cb-469f-a165-70867728950e", "/qrcode/demo/open-reader/0f8fad5b…")]
+    [InlineData("/a/0F8FAD5BD9CB469FA16570867728950E/b", "/a/0F8FAD5B…/b")]
+    [InlineData("/print/file/4X6GLP", "/print/file/…")]
+    [InlineData("/PRINT/File/4X6GLP", "/PRINT/File/…")]
+    [InlineData("/api/print/files/4X6GLP/job", "/api/print/files/…/job")]
+    [InlineData("/print/static/2026-11-02-ZMNF5V.pdf", "/print/static/…")]
+    [InlineData("/pointage/code/ABCD-1234", "/pointage/code/…")]
+    [InlineData(
+        "POST /file/{pin} failed for printfile/print-file:4X6GLP.",
+        "POST /file/{pin} failed for printfile/print-file:…"
+    )]
+    [InlineData("/healthz", "/healthz")]
+    public void Path_ContainingASecret_IsMasked(string path, string expected) =>
+        Assert.Equal(expected, Silo.Telemetry.Masking.MaskSecrets(path));
+
+    [Fact]
+    public async Task DemoRoutes_WhenDemoIsDisabled_ReturnNotFound()
+    {
+        using var staff = api.CreateClientWithToken();
+        foreach (
+            var path in (string[])
+                ["/demo/device/x", "/demo/bbb/room/x", "/demo/bbb/api/join?meetingID=1&fullName=a&checksum=00"]
+        )
+        {
+            using var page = await staff.GetAsync(path.ToUri(), Cancel);
+            Assert.Equal(HttpStatusCode.NotFound, page.StatusCode);
+        }
+
+        using var meeting = await staff.PostAsync(
+            "/bbb/demo/meeting/".ToUri(),
+            new StringContent("""{"name":"a","idempotent_id":"1"}""", null, "application/json"),
+            Cancel
+        );
+        Assert.Equal(HttpStatusCode.NotFound, meeting.StatusCode);
+    }
+
+    [Fact]
+    public async Task Post_BodyThatIsTooLarge_IsRefusedBeforeItIsRead()
+    {
+        await using var running = await ApiServer.StartAsync("--Limits:BodyBytes", "2048");
+        using var client = running.CreateClient();
+        using var response = await client.PostAsync(
+            "/api/tokens".ToUri(),
+            new StringContent(new string(' ', 5000), null, "application/json"),
+            Cancel
+        );
+
+        await response.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "too_large");
+    }
+
+    private static async Task<string?> GetAllowedOriginAsync(HttpClient client, string origin)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Get, "/healthz".ToUri());
+        request.Headers.Add("Origin", origin);
+        using var response = await client.SendAsync(request, Cancel);
+        return response.Headers.TryGetValues("Access-Control-Allow-Origin", out var values) ? values.Single() : null;
+    }
+}

@@ -1,0 +1,41 @@
+namespace Actors.Browser.Tests.Printing;
+
+/// <summary>Common setup for the printing tests.</summary>
+internal static class PrintTestSetup
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public static Task<ApiServer> StartAsync(params string[] settings) => StartAsync(TimeProvider.System, settings);
+
+    /// <summary>Starts the API with a QR token lifetime that is long enough for slow tests.</summary>
+    public static Task<ApiServer> StartAsync(TimeProvider clock, params string[] settings) =>
+        TestApi.StartAsync(clock, ["--Print:QR_TOKEN_TTL", "300", .. settings]);
+
+    /// <summary>
+    /// Creates the member Ivanov (1015000) and a terminal named Hall, and returns the terminal's token.
+    /// </summary>
+    public static async Task<string> CreateMemberAndTerminalAsync(ApiServer api)
+    {
+        using var client = api.CreateClient();
+        using var members = await client.PostAsJsonAsync(
+            "/print/is_union_member",
+            new
+            {
+                users = new[]
+                {
+                    new
+                    {
+                        username = "Ivanov",
+                        union_number = "1015000",
+                        student_number = (string?)null,
+                    },
+                },
+            },
+            Cancel
+        );
+        members.EnsureSuccessStatusCode();
+        using var terminal = await client.PostAsJsonAsync("/api/print/terminals", new { name = "Hall" }, Cancel);
+        terminal.EnsureSuccessStatusCode();
+        return (await terminal.Content.ReadFromJsonAsync<JsonElement>(Cancel)).GetProperty("token").GetString()!;
+    }
+}

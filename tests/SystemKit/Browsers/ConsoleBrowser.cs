@@ -1,0 +1,121 @@
+using Microsoft.Playwright;
+using static Microsoft.Playwright.Assertions;
+
+namespace Actors.SystemKit;
+
+/// <summary>
+/// A staff member's browser session in the console. It locates elements by their visible text. All sessions share one
+/// Chromium and have separate cookies.
+/// </summary>
+public sealed class ConsoleBrowser : IAsyncDisposable
+{
+    private ConsoleBrowser(IPage page) => Page = page;
+
+    public IPage Page { get; }
+
+    public ILocator Main => Page.Locator("main");
+
+    public ILocator Dialog => Page.Locator("dialog[open]");
+
+    /// <summary>The status message about the last action.</summary>
+    public ILocator Notice => Page.Locator("#notice");
+
+    /// <summary>The open dialog or, if there is none, the page's main content.</summary>
+    private ILocator ActiveArea => Page.Locator("dialog[open], main:not(:has(dialog))");
+
+    /// <summary>Opens a page of the console.</summary>
+    /// <param name="token">The API key to sign in with, or null to stay signed out.</param>
+    public static async Task<ConsoleBrowser> OpenAsync(
+        Uri site,
+        string path = "/console",
+        string? token = ApiProcess.AdminToken,
+        string locale = "en-GB"
+    )
+    {
+        var context = await SharedBrowser.NewContextAsync(
+            new()
+            {
+                BaseURL = site.ToString(),
+                IgnoreHTTPSErrors = true,
+                Locale = locale,
+                ViewportSize = new() { Width = 1280, Height = 800 },
+            }
+        );
+        context.SetDefaultTimeout(Phone.TimeoutMs);
+        if (token is not null)
+        {
+            await context.APIRequest.PostAsync(
+                "/console/sign-in",
+                new() { Form = context.APIRequest.CreateFormData().Set("token", token), MaxRedirects = 0 }
+            );
+        }
+
+        var desk = new ConsoleBrowser(await context.NewPageAsync());
+        await desk.Page.GotoAsync(path);
+        await desk.Main.WaitForAsync();
+        return desk;
+    }
+
+    public ILocator Field(string label) =>
+        ActiveArea.GetByLabel(label, new() { Exact = true }).And(Page.Locator("input, select, textarea"));
+
+    /// <summary>Locates the table rows that contain a text.</summary>
+    public ILocator Row(string text = "") => Main.Locator("tbody tr").Filter(new() { HasText = text });
+
+    /// <summary>Locates the value of a term in a description list.</summary>
+    public ILocator Value(string name) => Main.Locator($"dt:text-is(\"{name}\") + dd");
+
+    /// <summary>Clicks the button or link with exactly this text.</summary>
+    public Task ClickAsync(string words, ILocator? within = null) =>
+        (within ?? ActiveArea)
+            .GetByRole(AriaRole.Button, new() { Name = words, Exact = true })
+            .Or((within ?? ActiveArea).GetByRole(AriaRole.Link, new() { Name = words, Exact = true }))
+            .ClickAsync();
+
+    /// <summary>Follows a link in the menu.</summary>
+    public Task ClickMenuAsync(string words) => ClickAsync(words, Page.Locator("#menu"));
+
+    /// <summary>Submits or confirms the open dialog and waits until it has closed.</summary>
+    public async Task SubmitAsync()
+    {
+        await Dialog.Locator("[type=submit]").ClickAsync();
+        await Expect(Dialog.Locator("form")).ToHaveTextAsync(Array.Empty<string>());
+    }
+
+    /// <summary>
+    /// Selects a file in the page's file input. First waits until Blazor has attached its event handler to the input.
+    /// </summary>
+    public async Task ChooseFileAsync(string name, byte[] content)
+    {
+        await Page.WaitForFunctionAsync("() => document.querySelector('[type=file]')?._blazorInputFileNextFileId >= 0");
+        await Main.Locator("[type=file]")
+            .SetInputFilesAsync(
+                new FilePayload
+                {
+                    Name = name,
+                    MimeType = "application/octet-stream",
+                    Buffer = content,
+                }
+            );
+    }
+
+    /// <summary>Clicks a button or link and returns the downloaded file.</summary>
+    public async Task<byte[]> DownloadAsync(string words, ILocator? within = null)
+    {
+        var download = await Page.RunAndWaitForDownloadAsync(() => ClickAsync(words, within));
+        return await File.ReadAllBytesAsync(await download.PathAsync());
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        if (Environment.GetEnvironmentVariable("ACTORS_PICTURES") is { } folder)
+        {
+            // Save the final state of the page, to help diagnose a failed test.
+            await Page.ScreenshotAsync(
+                new() { Path = Path.Combine(folder, $"last{new Uri(Page.Url).AbsolutePath.Replace('/', '-')}.png") }
+            );
+        }
+
+        await Page.Context.CloseAsync();
+    }
+}

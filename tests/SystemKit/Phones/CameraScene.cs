@@ -1,0 +1,8 @@
+namespace Actors.SystemKit;
+
+/// <summary>
+/// A segment of a fake camera's video: a QR code, or a blank background when <see cref="Text"/> is null.
+/// </summary>
+/// <param name="Text">The QR code's text.</param>
+/// <param name="Seconds">The segment's duration.</param>
+public sealed record CameraScene(string? Text, double Seconds);

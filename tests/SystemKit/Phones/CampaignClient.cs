@@ -1,0 +1,179 @@
+namespace Actors.SystemKit;
+
+/// <summary>Sets up and inspects a campaign on a running API process over HTTP, as its staff would.</summary>
+public sealed class CampaignClient(HttpClient admin, string campaign) : IDisposable
+{
+    private readonly HttpClient _client = admin;
+
+    /// <summary>Creates the campaign.</summary>
+    public static Task<CampaignClient> OpenAsync(
+        ApiProcess api,
+        string campaign,
+        CancellationToken cancellationToken
+    ) => OpenAsync(api.CreateClient(), campaign, cancellationToken);
+
+    /// <summary>Creates the campaign. Disposing the result also disposes <paramref name="admin"/>.</summary>
+    public static async Task<CampaignClient> OpenAsync(
+        HttpClient admin,
+        string campaign,
+        CancellationToken cancellationToken
+    )
+    {
+        var door = new CampaignClient(admin, campaign);
+        using var response = await door._client.PutAsJsonAsync(
+            $"/api/campaigns/{campaign}",
+            new { name = "Concert" },
+            cancellationToken
+        );
+        response.EnsureSuccessStatusCode();
+        return door;
+    }
+
+    /// <summary>Creates a reader that records scans, and returns the URL of its page.</summary>
+    public async Task<Uri> AddReaderAsync(
+        string name,
+        CancellationToken cancellationToken,
+        string readableMetadata = "",
+        string? gate = null,
+        string direction = "entry"
+    )
+    {
+        var reader = await PostAsync(
+            "save-reader/",
+            new
+            {
+                name,
+                readable_metadatas = readableMetadata,
+                enable_tallying = true,
+                gate,
+                direction,
+            },
+            cancellationToken
+        );
+        return new Uri(reader.GetProperty("url").GetString()!);
+    }
+
+    /// <summary>Revokes the reader with the given URL, as staff do for a lost phone.</summary>
+    public async Task RevokeReaderAsync(Uri reader, CancellationToken cancellationToken)
+    {
+        using var response = await _client.PostAsync(
+            new Uri($"/api/campaigns/{campaign}/readers/{reader.Segments[^1]}/end", UriKind.Relative),
+            null,
+            cancellationToken
+        );
+        response.EnsureSuccessStatusCode();
+    }
+
+    /// <summary>Creates a certificate and returns its UUID and the text of its QR code.</summary>
+    public async Task<(string Id, string QrText)> AddCertificateAsync(
+        string holder,
+        CancellationToken cancellationToken,
+        TimeSpan? validAround = null
+    )
+    {
+        var now = TimeProvider.System.GetUtcNow();
+        var saved = await PostAsync(
+            "save-certificate/",
+            new
+            {
+                data = new { name = holder },
+                metadata = new { seat = "A 12" },
+                validity_start = now - validAround,
+                validity_end = now + validAround,
+            },
+            cancellationToken
+        );
+        var id = saved.GetProperty("uuid").GetString()!;
+        var read = await _client.GetFromJsonAsync<JsonElement>(
+            $"/qrcode/{campaign}/get-certificate/{id}",
+            cancellationToken
+        );
+        return (id, read.GetProperty("data").GetProperty("qrcode_text").GetString()!);
+    }
+
+    /// <summary>Returns the code that is printed under a certificate's QR code for manual entry.</summary>
+    public async Task<string> ReadShortCodeAsync(string certificate, CancellationToken cancellationToken) =>
+        (
+            await _client.GetFromJsonAsync<JsonElement>(
+                $"/api/campaigns/{campaign}/certificates/{certificate}",
+                cancellationToken
+            )
+        )
+            .GetProperty("code")
+            .GetString()!;
+
+    /// <summary>Submits one scan as the reader's page would, and returns its outcome.</summary>
+    public async Task<string> ScanAsync(
+        Uri reader,
+        string certificate,
+        CancellationToken cancellationToken,
+        string type = "seen",
+        bool offline = false,
+        int unsent = 0
+    )
+    {
+        var id = Guid.NewGuid().ToString();
+        var timestamp = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000d;
+        var response = await PostAsync(
+            $"tally/{reader.Segments[^1]}",
+            new
+            {
+                events = new[]
+                {
+                    new
+                    {
+                        certificate,
+                        @event = id,
+                        timestamp,
+                        type,
+                        offline,
+                    },
+                },
+                unsent,
+            },
+            cancellationToken
+        );
+        return response.GetProperty("outcomes").GetProperty(id).GetProperty("outcome").GetString()!;
+    }
+
+    /// <summary>Returns the first 1,000 events of the campaign's log.</summary>
+    public async Task<IReadOnlyList<JsonElement>> ReadEventsAsync(CancellationToken cancellationToken)
+    {
+        var page = await _client.GetFromJsonAsync<JsonElement>(
+            $"/api/campaigns/{campaign}/events?limit=1000",
+            cancellationToken
+        );
+        return [.. page.GetProperty("events").EnumerateArray()];
+    }
+
+    /// <summary>Sets the campaign's capacity.</summary>
+    public async Task SetCapacityAsync(int capacity, CancellationToken cancellationToken)
+    {
+        using var response = await _client.PutAsJsonAsync(
+            $"/api/campaigns/{campaign}",
+            new { name = "Concert", capacity },
+            cancellationToken
+        );
+        response.EnsureSuccessStatusCode();
+    }
+
+    /// <summary>Revokes a certificate.</summary>
+    public async Task RevokeCertificateAsync(string certificate, CancellationToken cancellationToken)
+    {
+        using var response = await _client.PostAsync(
+            new Uri($"/api/campaigns/{campaign}/certificates/{certificate}/revoke", UriKind.Relative),
+            null,
+            cancellationToken
+        );
+        response.EnsureSuccessStatusCode();
+    }
+
+    public void Dispose() => _client.Dispose();
+
+    private async Task<JsonElement> PostAsync(string route, object body, CancellationToken cancellationToken)
+    {
+        using var response = await _client.PostAsJsonAsync($"/qrcode/{campaign}/{route}", body, cancellationToken);
+        response.EnsureSuccessStatusCode();
+        return (await response.Content.ReadFromJsonAsync<JsonElement>(cancellationToken)).GetProperty("data");
+    }
+}

@@ -1,8 +1,0 @@
-namespace Actors.SystemKit;
-
-/// <summary>
-/// A segment of a fake camera's video: a QR code, or a blank background when <see cref="Text"/> is null.
-/// </summary>
-/// <param name="Text">The QR code's text.</param>
-/// <param name="Seconds">The segment's duration.</param>
-public sealed record FilmedScene(string? Text, double Seconds);
