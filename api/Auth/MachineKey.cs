@@ -1,8 +1,9 @@
 namespace Actors.Api.Auth;
 
 /// <summary>
-/// An admin key that is valid until this process exits. It is written to the data folder, readable only by the owner,
-/// so that the <c>demo</c> command can call the running API process without a token.
+/// A local admin credential that is valid until this process exits. It is written to the data folder, readable only by
+/// the owner, so that the <c>demo</c> command can call the running API process without a stored token. It is unrelated
+/// to the ASP.NET <c>machineKey</c> encryption setting.
 /// </summary>
 internal sealed class MachineKey
 {

@@ -28,7 +28,10 @@ internal static class Cursors
     public static string FormatSeconds(long position) =>
         (position / MicrosecondsPerSecond).ToString("0.000000", CultureInfo.InvariantCulture);
 
-    /// <summary>Parses an opaque cursor or a number of seconds. Empty text is position 0.</summary>
+    /// <summary>
+    /// Parses a cursor, either opaque or in the legacy format (Unix seconds). Empty text means the start of the log.
+    /// </summary>
+    /// <param name="kind">The prefix letter of an opaque cursor, such as <c>a</c> for the audit log.</param>
     public static bool TryParse(ReadOnlySpan<char> text, out long position, char kind = 'p')
     {
         position = 0;

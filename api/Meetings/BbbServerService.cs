@@ -144,6 +144,10 @@ internal sealed class BbbServerService(
         + (body.Weight is null ? "" : $", weight {body.Weight}")
         + (body.Secret is null ? "" : ", secret set");
 
+    /// <summary>
+    /// Returns a BigBlueButton server that was added at run time. Throws if no server of that name was added, which
+    /// includes servers that are defined only in the settings.
+    /// </summary>
     private async Task<AddedBbbServer> FindAddedAsync(string name, CancellationToken cancellationToken) =>
         (await servers.ReadAsync(cancellationToken)).Added.GetValueOrDefault(name)
         ?? throw new ProblemException(settings.Servers.ContainsKey(name) ? s_definedInSettings : Problem.NotFound);

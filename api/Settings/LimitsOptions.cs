@@ -10,7 +10,8 @@ internal sealed class LimitsOptions : ISettings
     public int BodyBytes { get; set; } = 4 << 20;
 
     /// <summary>
-    /// The number of wrong guesses within ten minutes after which an IP address is rate limited. Default: 30.
+    /// How many invalid secrets of one kind (such as tokens or codes) an IP address, token or reader may send in ten
+    /// minutes. Further guesses of that kind are then temporarily rejected. Default: 30.
     /// </summary>
     [Range(1, 1_000_000, ErrorMessage = "{0} must be {1} to {2}")]
     public int Misses { get; set; } = 30;

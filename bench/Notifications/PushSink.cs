@@ -28,7 +28,9 @@ internal sealed class PushSink : IAsyncDisposable
     /// <summary>The number of duplicate deliveries.</summary>
     public int Duplicates => _deliveries.Sum(times => Math.Max(0, times - 1));
 
-    /// <summary>Returns the push URL of a numbered device. Its messages are included in <see cref="ReachedDeviceCount"/>.</summary>
+    /// <summary>
+    /// Returns the push URL of a numbered device. Its messages are included in <see cref="ReachedDeviceCount"/>.
+    /// </summary>
     public Uri GetEndpoint(int device) =>
         new(string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{_port}{Prefix}{device}"));
 

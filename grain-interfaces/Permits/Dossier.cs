@@ -31,8 +31,8 @@ public sealed record Dossier
     public required DossierGroup Group { get; init; }
 
     /// <summary>
-    /// Whether the permit's type (<c>metadata.group.type</c>) is <c>introduction</c>. Such a permit has no validity
-    /// dates.
+    /// Whether the permit is for a worker recruited outside France (<c>metadata.group.type</c> is <c>introduction</c>).
+    /// Such a permit has no validity dates.
     /// </summary>
     [Id(5)]
     public bool IsIntroduction { get; init; }

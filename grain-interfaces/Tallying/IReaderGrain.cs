@@ -44,8 +44,8 @@ public interface IReaderGrain : IWatchedGrain
     Task OnConfigurationChangedAsync();
 
     /// <summary>
-    /// Returns scan events from this silo's cache. Another silo calls this method when it cannot read the scan log from
-    /// the database.
+    /// Returns scan events from the cache of the silo that hosts this grain. It is a fallback for other silos that
+    /// cannot read the scan log from the database.
     /// </summary>
     /// <param name="after">The log position after which to start.</param>
     /// <param name="limit">The maximum number of events.</param>

@@ -51,8 +51,9 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
         );
 
     /// <summary>
-    /// Counts pending webhook deliveries, except for webhooks that staff disabled. A webhook retries one event at a
-    /// time, so <see cref="QueueInfo.Retrying"/> equals the number of failing webhooks.
+    /// Counts pending webhook deliveries, ignoring those of webhooks that staff disabled.
+    /// <see cref="QueueInfo.Retrying"/> is the number of failing webhooks, because each retries only one delivery at a
+    /// time.
     /// </summary>
     public Task<QueueInfo> ReadWebhooksAsync(CancellationToken cancellationToken) =>
         ReadQueueAsync(

@@ -27,7 +27,7 @@ public sealed class PrintingOptions : ISettings
     [Range(1, 100_000), ConfigurationKeyName("STORAGE_TIME")]
     public int StorageTime { get; set; } = 168;
 
-    /// <summary>Whether members without a union number may print. Default: no.</summary>
+    /// <summary>Whether members who have only a student number, and no union number, may print. Default: no.</summary>
     [ConfigurationKeyName("ALLOW_STUDENT_NUMBER")]
     public bool AllowStudentNumber { get; set; }
 

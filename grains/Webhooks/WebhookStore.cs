@@ -48,7 +48,8 @@ public sealed class WebhookStore(Tables tables)
         ) > 0;
 
     /// <summary>
-    /// Updates a webhook. If this is its first subscription to scan events, scans made before the update are not sent.
+    /// Updates a webhook. If the update adds <c>tally.*</c> events to a webhook that had none, the webhook receives
+    /// only scans logged after the update.
     /// </summary>
     public Task<bool> UpdateAsync(Webhook hook, CancellationToken cancellationToken) =>
         ChangeAsync(

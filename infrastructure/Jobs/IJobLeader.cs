@@ -4,7 +4,8 @@ namespace Actors.Jobs;
 public interface IJobLeader
 {
     /// <summary>
-    /// Returns whether this process is the job's leader. While the leader changes, two processes or none may get true.
+    /// Returns whether this process is the job's leader. During a change of leader, there may briefly be two leaders or
+    /// no leader.
     /// </summary>
     ValueTask<bool> IsLeaderAsync(string job, CancellationToken cancellationToken);
 }

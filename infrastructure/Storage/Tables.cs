@@ -123,7 +123,9 @@ public abstract class Tables(StorageHealth health)
     /// <summary>Appends a batch of rows in a single transaction and assigns each row a log position.</summary>
     public abstract ValueTask<AppendResult> InsertAsync(AppendBatch rows);
 
-    /// <summary>Performs a test write, updates <see cref="WriteProblem"/> and returns whether the write succeeded.</summary>
+    /// <summary>
+    /// Performs a test write, updates <see cref="WriteProblem"/> and returns whether the write succeeded.
+    /// </summary>
     public async ValueTask<bool> ProbeAsync(CancellationToken cancellationToken)
     {
         try

@@ -14,6 +14,8 @@ internal sealed class TokenUses(TokenStore store, TimeProvider time, ILogger<Tok
         StringComparer.Ordinal
     );
 
+    /// <summary>Records the request as the token's latest use, replacing any use that is not saved yet.</summary>
+    /// <param name="token">The token's ID, not its secret.</param>
     public void Add(string token, HttpRequest request) =>
         _unsaved[token] = (Time.GetUtcNow(), $"{request.Method} {request.Path.Value}");
 

@@ -1,5 +1,5 @@
 namespace Actors.Api.Notifications;
 
-/// <summary>A queued test notification.</summary>
+/// <summary>The response to a request for a test notification.</summary>
 /// <param name="Id">The notification id.</param>
 internal sealed record TestBody(string Id);

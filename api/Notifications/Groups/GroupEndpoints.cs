@@ -6,6 +6,8 @@ namespace Actors.Api.Notifications;
 internal static class GroupEndpoints
 {
     private const string Example = """{"users":["ada","grace"]}""";
+
+    /// <summary>The maximum and default page size (the <c>limit</c> parameter) when listing members.</summary>
     private const int MaxLimit = 1_000;
 
     public static void MapGroups(this IEndpointRouteBuilder app)

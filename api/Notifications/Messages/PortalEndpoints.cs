@@ -37,8 +37,8 @@ internal static class PortalEndpoints
             .WithExample(Example)
             .WithName("sendNotification")
             .WithSummary(
-                "Notifies a user, up to 100,000 users, or the members of a group. "
-                    + "Repeating a request with the same id or Idempotency-Key does not send it again."
+                "Sends a message to one user, a list of users (at most 100,000) or a group. "
+                    + "A retry with the same `id` or `Idempotency-Key` header does not send the message twice."
             )
             .Produces<SentBody>(StatusCodes.Status202Accepted)
             .ProducesProblem(StatusCodes.Status409Conflict);

@@ -45,7 +45,7 @@ internal static class FileEndpoints
             .WithExample(response: PrintExamples.GetFileResponse);
         pins.MapPatch("", ChangeAsync)
             .WithName("changeFile")
-            .WithSummary("Updates the file's print options. Can be called any number of times.")
+            .WithSummary("Updates the file's print options.")
             .ProducesProblem(StatusCodes.Status416RangeNotSatisfiable)
             .WithExample(PrintExamples.Options, PrintExamples.FileResponse);
         pins.MapDelete("", DeleteAsync)

@@ -84,9 +84,10 @@ internal static class StatisticsEndpoints
 
 /// <summary>The scan statistics of a campaign.</summary>
 /// <param name="Cursor">The scan log position of the last scan included in the counts.</param>
-/// <param name="Seen">The number of entry scans, whatever their outcome.</param>
+/// <param name="Seen">The number of all entry scans, including duplicates and rejected ones.</param>
 /// <param name="Certificates">
-/// The number of scans that checked an attendee in. A re-entry after a check-out counts again.
+/// Despite its name, the number of successful check-in scans, including those undone later. A re-entry after a
+/// check-out counts again.
 /// </param>
 /// <param name="Reordered">How many times a scan that was uploaded late displaced a visit's first scan.</param>
 /// <param name="Outcomes">The number of scans by outcome name.</param>
@@ -95,7 +96,10 @@ internal static class StatisticsEndpoints
 /// The scan counts per hour, by upload time. Hours without scans are omitted, and at most 168 hours are listed.
 /// </param>
 /// <param name="Inside">The number of certificates that are currently checked in.</param>
-/// <param name="Entries">The number of entries, excluding undone ones.</param>
+/// <param name="Entries">
+/// The number of successful check-ins, excluding undone ones. Unlike <c>Certificates</c>, it decreases when a check-in
+/// is undone. Entries minus exits is the number of attendees inside.
+/// </param>
 /// <param name="Exits">The number of exits, excluding undone ones.</param>
 /// <param name="Capacity">The maximum occupancy, or null if none is set.</param>
 /// <param name="Quarters">The counts in 15-minute intervals, by scan time. At most 672 intervals are included.</param>

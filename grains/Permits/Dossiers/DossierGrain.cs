@@ -224,8 +224,8 @@ internal sealed partial class DossierGrain(
     }
 
     /// <summary>
-    /// Updates the permit's certificate after the dossier has changed, or revokes it if the permit is no longer valid.
-    /// If this fails, a retry is scheduled.
+    /// Updates the signed QR code (a tallying certificate) that was issued for the permit, after the dossier has
+    /// changed. Revokes it if the permit is no longer valid. If the update or revocation fails, a retry is scheduled.
     /// </summary>
     private async Task SyncCertificateAsync()
     {

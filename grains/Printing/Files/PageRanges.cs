@@ -5,7 +5,9 @@ namespace Actors.Printing;
 /// </summary>
 /// <param name="Text">The selection without white space. Empty for all pages.</param>
 /// <param name="Count">The number of selected pages including repeats, or 0 for all pages.</param>
-/// <param name="HighestPage">The highest selected page, capped at <see cref="int.MaxValue"/>, or 0 for all pages.</param>
+/// <param name="HighestPage">
+/// The highest selected page, capped at <see cref="int.MaxValue"/>, or 0 for all pages.
+/// </param>
 public sealed record PageRanges(string Text, long Count, int HighestPage)
 {
     public const int MaxLength = 1_000;

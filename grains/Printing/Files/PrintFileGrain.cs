@@ -210,8 +210,11 @@ internal sealed class PrintFileGrain(
         return isExpired;
     }
 
-    /// <summary>Validates a change and persists it.</summary>
-    /// <param name="change">Returns the updated file, or null if the file already has different content.</param>
+    /// <summary>Applies a change to the file's record, validates the result and saves it.</summary>
+    /// <param name="change">
+    /// A function that returns the updated record, or null to reject an upload because other content was already
+    /// uploaded.
+    /// </param>
     private async Task<PrintFileOutcome> ChangeAsync(Func<StoredPrintFile, StoredPrintFile?> change)
     {
         if (UnexpiredFile is not { } file)

@@ -87,7 +87,8 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
         await tables.WriteAsync("DELETE FROM print_printer WHERE member = @member", new { member }, cancellationToken);
 
     /// <summary>
-    /// Adds a pending job. Idempotent by file ID. Only the printer's newest <see cref="MaxJobsPerPrinter"/> jobs are kept.
+    /// Adds a pending job. Idempotent by file ID. Only the printer's newest <see cref="MaxJobsPerPrinter"/> jobs are
+    /// kept.
     /// </summary>
     public async Task<PrinterJob> AddJobAsync(
         string printer,

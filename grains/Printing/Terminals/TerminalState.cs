@@ -38,6 +38,7 @@ internal sealed record TerminalState
     [Id(2)]
     public ImmutableArray<PrintJobInfo> Ended { get; init; }
 
+    /// <summary>When the terminal was last known to be online, or null if it has never connected.</summary>
     [Id(3)]
     public DateTimeOffset? SeenAt { get; init; }
 

@@ -48,8 +48,8 @@ internal static class Conflicts
         // Older clients do not flag offline scans, so a long upload delay also counts as offline.
         var wasOffline = scan.Offline || scan.ReceivedAt - scan.Time > lateAfter;
 
-        // Find the other scan of the conflict. It is the scan that this one displaced or, if this one was made offline,
-        // the visit's first scan.
+        // If this scan displaced another, it conflicts with that scan. Otherwise, if it was made offline, it conflicts
+        // with the visit's first scan.
         var other = row.Decision.Displaced ?? (wasOffline ? first : null);
         if (other is null || other.ReaderId == scan.ReaderId)
         {

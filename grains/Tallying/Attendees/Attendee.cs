@@ -130,7 +130,8 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
 
     /// <summary>Returns the attendee's unresolved conflicts.</summary>
     /// <param name="lateAfter">
-    /// A duplicate scan whose upload took longer than this is treated as an offline scan.
+    /// A duplicate scan that reached the API more than this long after it was made is assumed to have admitted the
+    /// attendee offline, so it counts as a conflict.
     /// </param>
     internal IEnumerable<ConflictInfo> GetOpenConflicts(TimeSpan lateAfter)
     {
@@ -170,6 +171,10 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
             )
             .FirstOrDefault(value => value is not null);
 
+    /// <summary>
+    /// Returns the IDs that events of the given type refer to. For example, for <c>Undo</c>, returns the IDs of the
+    /// scans that the undo events target.
+    /// </summary>
     private IEnumerable<Guid> GetRelatedEventIds(TallyEventType type) =>
         Rows.Where(row => row.Scan.Type == type).Select(row => row.Scan.RelatedEventId).OfType<Guid>();
 

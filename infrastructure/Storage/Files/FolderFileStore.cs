@@ -56,8 +56,8 @@ public sealed class FolderFileStore(string folder) : IFileStore
     public async ValueTask SaveAsync(string name, string path, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();
-        // Move the file first, then flush the file and its folder. In this order, one file system commit covers both
-        // flushes. After the move, ignore cancellation, or the caller would not know that the file was stored.
+        // Move before flushing, so that the file system writes its journal once instead of twice. Do not cancel after
+        // the move: the file is already stored, and the caller needs to know that.
         try
         {
             File.Move(path, GetPath(name), overwrite: false);

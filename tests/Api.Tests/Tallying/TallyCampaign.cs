@@ -45,8 +45,8 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
     }
 
     /// <summary>
-    /// Stores a reader without a creation time, as version 0.1.0 did. A scan is never dated before its reader was
-    /// created, so use this reader to backdate scans.
+    /// Stores a reader without a creation time, as version 0.1.0 did. Use it to backdate scans: a normal reader's scans
+    /// cannot be dated before its creation, but this reader has no such limit.
     /// </summary>
     public async Task<string> NewLegacyReaderAsync(string name = "Gate", ReaderDirection direction = default)
     {

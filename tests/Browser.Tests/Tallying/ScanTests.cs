@@ -2,6 +2,7 @@ namespace Actors.Browser.Tests.Tallying;
 
 public sealed class ScanTests
 {
+    /// <summary>The current test's cancellation token.</summary>
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]

@@ -58,7 +58,9 @@ public sealed class BrowserPushService : IAsyncDisposable
         return service;
     }
 
-    /// <summary>Drops the browser's connection and rejects new ones until <see cref="AllowConnections"/> is called.</summary>
+    /// <summary>
+    /// Drops the browser's connection and rejects new ones until <see cref="AllowConnections"/> is called.
+    /// </summary>
     public void BlockConnections()
     {
         AreConnectionsBlocked = true;

@@ -11,7 +11,8 @@ public static class CameraVideo
     private const int Height = 480;
     private const int FramesPerSecond = 10;
 
-    // The page decodes every frame, so a video without a code uses a low frame rate to save CPU time.
+    // The frame rate of a video that shows no QR code. It is low to save CPU time, because the reader page searches
+    // every frame for a QR code.
     private const int EmptyFramesPerSecond = 2;
     private const byte Background = 96;
     private const byte White = 235;

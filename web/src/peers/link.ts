@@ -68,7 +68,7 @@ export class Link {
     connection.channel.onmessage = ({ data }) => this.ensureGossip().receive(data);
   }
 
-  /** The local copy of the other phone's scans, or null until both phones have accepted each other. */
+  /** This phone's copy of the peer's scans, or null until the handshake is complete. */
   get peer(): PhoneLog | null {
     return this.gossip?.isHandshakeComplete ? this.gossip.peer : null;
   }

@@ -1,6 +1,6 @@
 /**
- * The file extensions of each format that has more than one. Other formats use their name as the extension.
- * Extensions serve only to reject unsupported files early, because the API checks the content.
+ * Formats with several file extensions. For any other format, the extension is its name. The page uses extensions only
+ * as a quick check before the upload; the API checks the content.
  */
 const extensions: Readonly<Record<string, readonly string[]>> = {
   jpeg: ['jpg', 'jpeg'],

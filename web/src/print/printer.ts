@@ -194,6 +194,7 @@ export class PrinterPanel {
     await this.refresh();
   }
 
+  /** Requests a token for this printer's push notifications and opens the notifications page with it. */
   private async notify(): Promise<void> {
     const result = await request<{ token: string }>(`${route}/${this.secret}/tokens`, { method: 'POST' });
     if (result.kind === 'ok') location.assign(`/notifications#token=${result.value.token}`);
@@ -201,6 +202,7 @@ export class PrinterPanel {
     this.show();
   }
 
+  /** Deletes the personal printer after the user confirms. */
   private async end(): Promise<void> {
     if (!window.confirm(this.texts.text('printer-end-sure'))) return;
     const result = await request(`${route}/${this.secret}`, { method: 'DELETE' });

@@ -25,7 +25,7 @@ export interface PushOptions {
 /** Whether this browser receives push notifications, or why it does not. */
 export type PushState = 'on' | 'off' | 'denied' | 'install' | 'unsupported';
 
-/** A subscribed device. */
+/** A browser that is registered for push notifications. `id` is its device ID in the API. */
 export interface Subscribed {
   readonly id: string;
 }

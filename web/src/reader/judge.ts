@@ -104,6 +104,7 @@ export class ScanEvaluator {
   private verifier: { keys: readonly SigningKey[]; verifier: CertificateVerifier } | null = null;
 
   constructor(
+    /** The reader's `Session`, narrowed to the members that this class uses. */
     private readonly session: ScanEvaluationContext,
     private readonly database: () => Promise<ActorsDb> = openDatabase,
   ) {}
@@ -170,6 +171,7 @@ export class ScanEvaluator {
     }
   }
 
+  /** Verifies the signature of a scanned QR code's text against the reader's signing keys. */
   private async verifyText(text: string): Promise<VerificationResult> {
     const { keys } = this.session.reader;
     if (this.verifier?.keys !== keys) this.verifier = { keys, verifier: new CertificateVerifier(keys) };

@@ -51,6 +51,7 @@ export interface ReaderLastSeen {
   readonly contact: number;
 }
 
+/** A certificate's record as the API returns it: its version, revocation flag, validity dates and data. */
 export type CertificateStatus = Omit<StoredCertificate, 'campaign'>;
 
 export interface CertificatePage {

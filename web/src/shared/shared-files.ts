@@ -14,7 +14,7 @@ export async function saveSharedFiles(files: readonly File[]): Promise<void> {
   }
 }
 
-/** Returns the shared files and removes them from the cache. */
+/** Returns the files that another app shared with the print page, and removes them from the cache. */
 export async function takeSharedFiles(): Promise<readonly File[]> {
   // Neither the Cache API nor share targets are available outside a secure context.
   if (!('caches' in globalThis) || !(await caches.has(cacheName))) return [];

@@ -81,7 +81,7 @@ public sealed class StayRulesTests
                 Assert.Single(decisions, answer => answer.Value.Outcome == ScanOutcome.First).Key
             );
 
-            // A repeated scan returns its original outcome and changes nothing.
+            // Resubmitting a scan (same event ID) returns its original outcome and changes nothing.
             Assert.All(scans, scan =>
             {
                 var again = VisitRules.Decide(s_validCertificate, visit, scan);
