@@ -6,6 +6,10 @@ namespace Actors.Api.Printing;
 /// The errors of the print service, in English and Russian. Errors from the legacy API keep their exact wording,
 /// including spelling mistakes.
 /// </summary>
+/// <remarks>
+/// Legacy routes return no error code, so the print page recognises some errors by a phrase of their English message,
+/// such as "too many files". Check web/src/print/api.ts before you reword one.
+/// </remarks>
 internal static class PrintProblems
 {
     /// <summary>The problem details key under which an error can carry its own Russian message.</summary>
@@ -182,7 +186,7 @@ internal static class PrintProblems
     public static readonly Problem StorageQuotaExceeded = Create(
         "files_too_many",
         413,
-        "You have too many stored files. Delete some, or wait until the oldest expire.",
+        "You have too many files stored here. Delete some, or wait until the oldest expire.",
         "У вас здесь уже слишком много файлов: удалите ненужные или подождите, пока старые будут удалены"
     );
     public static readonly Problem JobAlreadyReceived = Create(

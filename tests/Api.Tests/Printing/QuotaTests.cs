@@ -64,7 +64,7 @@ public sealed class QuotaTests(QuotaTests.QuotaApi api) : IClassFixture<QuotaTes
         using var refused = await api.AnonymousClient.PostAsJsonAsync("/print/file", file, Cancel);
         Assert.Equal(HttpStatusCode.RequestEntityTooLarge, refused.StatusCode);
         Assert.StartsWith(
-            "You have too many stored files",
+            "You have too many files",
             (string)(await refused.ReadJsonAsync())["message"]!,
             StringComparison.Ordinal
         );
