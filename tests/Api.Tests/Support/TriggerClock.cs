@@ -14,6 +14,9 @@ internal sealed class TriggerClock : TimeProvider
         return timer;
     }
 
+    /// <summary>Excludes the timers that exist now from being fired early, until they are set again.</summary>
+    public void IgnoreExistingTimers() => _dueTimes.Clear();
+
     /// <summary>
     /// Waits until a timer with exactly this delay exists, and then fires every timer with that delay once.
     /// </summary>

@@ -37,6 +37,9 @@ public sealed class SlowCertificateTests
         {
             await database.OpenAsync(Cancel);
             await using var writing = await database.BeginTransactionAsync(Cancel);
+
+            // An older timer in the range below would be fired instead of the scan's timer, which is not set yet.
+            clock.IgnoreExistingTimers();
             scanning = ScanAsync();
             // Fire the 44-second Tally:CallTimeout now. Its timer is set to the time that is left, which is slightly
             // less, so match a range.
