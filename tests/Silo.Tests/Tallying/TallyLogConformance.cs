@@ -227,12 +227,9 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
     public async Task Read_DuringConcurrentWrites_MissesNoRows()
     {
         var expected = new ConcurrentBag<Guid>();
+        var other = Storage.ServiceInAnotherProcess<ITallyLog>();
         var done = Task.WhenAll(
-            Enumerable
-                .Range(0, 6)
-                .Select(i =>
-                    Task.Run(() => WriteAsync(i % 2 == 0 ? Log : Storage.ServiceInAnotherProcess<ITallyLog>()), Cancel)
-                )
+            Enumerable.Range(0, 6).Select(i => Task.Run(() => WriteAsync(i % 2 == 0 ? Log : other), Cancel))
         );
         var seen = new List<TallyEvent>();
         for (var last = false; !last; )
@@ -247,13 +244,9 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
         }
 
         await done;
-        // Read the remaining rows through a new log instance. An existing instance may briefly miss rows that other
-        // instances appended after its own last write.
-        seen.AddRange(
-            (
-                await Storage.ServiceInAnotherProcess<ITallyLog>().ReadAsync("expo", seen[^1].Position, 1_000, Cancel)
-            ).Events
-        );
+        // An instance may briefly miss rows that were appended after its own last write, so read those through the
+        // instance that wrote them.
+        seen.AddRange((await other.ReadAsync("expo", seen[^1].Position, 1_000, Cancel)).Events);
         Assert.Equal(expected.Order(), seen.Select(e => e.EventId).Order());
         Assert.Equal(seen.Select(e => e.Position), seen.Select(e => e.Position).Distinct().Order());
 
