@@ -166,7 +166,9 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
     }
 
     private static string GetCellText(IExcelDataReader book, int column) =>
+#pragma warning disable RS0030 // This reader is a spreadsheet, whose columns have no names.
         book.GetValue(column) switch
+#pragma warning restore RS0030
         {
             null => "",
             DateTime time => time.ToString(time == time.Date ? "yyyy-MM-dd" : "yyyy-MM-dd HH:mm:ss"),

@@ -1,5 +1,3 @@
-using System.Data.Common;
-
 namespace Actors.Meetings;
 
 /// <summary>The searchable table of all meetings. Each meeting's grain keeps its own row up to date.</summary>
@@ -47,7 +45,7 @@ public sealed class MeetingList(Tables tables)
         tables.FindAsync(
             $"SELECT {Columns} FROM meeting WHERE number = @number",
             new { number },
-            Read,
+            (MeetingRow row) => row.ToMeeting(),
             cancellationToken
         );
 
@@ -78,7 +76,7 @@ public sealed class MeetingList(Tables tables)
             list,
             query,
             new { only = ColumnTypes.Json(only), from = from ?? default },
-            Read,
+            (MeetingRow row) => row.ToMeeting(),
             cancellationToken
         );
     }
@@ -97,25 +95,24 @@ public sealed class MeetingList(Tables tables)
             ORDER BY length(id) DESC, id DESC LIMIT 10000
             """,
             new { first = $"meeting-{meeting:N}-", last = $"meeting-{meeting:N}." },
-            row => new InvitationMail(
-                row.GetString(0).Split('-')[2],
-                row.GetString(0).Split('>')[1],
-                (MailState)row.GetInt32(1),
-                row.GetStringOrNull(2)
-            ),
+            (MailRow row) => new InvitationMail(row.Id.Split('-')[2], row.Id.Split('>')[1], row.State, row.LastError),
             cancellationToken
         );
         return [.. mails.DistinctBy(mail => mail.Link)];
     }
 
-    private static ListedMeeting Read(DbDataReader row) =>
-        new(
-            row.GetInt64(0),
-            Guid.Parse(row.GetString(1)),
-            row.GetString(2),
-            row.GetString(3),
-            row.GetTime(4),
-            row.GetTimeOrNull(5),
-            row.GetTimeOrNull(6)
-        );
+    private sealed record MeetingRow(
+        long Number,
+        string Id,
+        string Slug,
+        string Name,
+        DateTimeOffset Created,
+        DateTimeOffset? Starts,
+        DateTimeOffset? Closed
+    )
+    {
+        public ListedMeeting ToMeeting() => new(Number, Guid.Parse(Id), Slug, Name, Created, Starts, Closed);
+    }
+
+    private sealed record MailRow(string Id, MailState State, string? LastError);
 }

@@ -13,8 +13,9 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
     public Task<QueueInfo> ReadMailAsync(CancellationToken cancellationToken) =>
         ReadQueueAsync(
             """
-            SELECT count(*), count(last_error), count(*) FILTER (WHERE next_attempt_at < @overdue),
-              (SELECT count(*) FROM mail WHERE state <> 1 AND next_attempt_at > @yesterday AND state = 3)
+            SELECT count(*) AS waiting, count(last_error) AS retrying,
+              count(*) FILTER (WHERE next_attempt_at < @overdue) AS overdue,
+              (SELECT count(*) FROM mail WHERE state <> 1 AND next_attempt_at > @yesterday AND state = 3) AS failed
             FROM mail WHERE state = 1
             """,
             cancellationToken
@@ -27,8 +28,9 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
     public Task<QueueInfo> ReadTicketMailAsync(CancellationToken cancellationToken) =>
         ReadQueueAsync(
             $"""
-            SELECT count(*), CAST(0 AS bigint),
-              CASE WHEN (SELECT max(revised_at) FROM tally_letter) < @overdue THEN count(*) ELSE 0 END, NULL
+            SELECT count(*) AS waiting, 0 AS retrying,
+              CASE WHEN (SELECT max(revised_at) FROM tally_letter) < @overdue THEN count(*) ELSE 0 END AS overdue,
+              NULL AS failed
             FROM {CodeMailStore.MailWithCertificateSql} WHERE {CodeMailStore.RequestedCondition}
             """,
             cancellationToken
@@ -41,10 +43,10 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
     public Task<QueueInfo> ReadPushAsync(CancellationToken cancellationToken) =>
         ReadQueueAsync(
             """
-            SELECT count(*), count(*) FILTER (WHERE state = 1),
+            SELECT count(*) AS waiting, count(*) FILTER (WHERE state = 1) AS retrying,
               count(*) FILTER (WHERE due < @overdue)
-                + (SELECT count(*) FROM push_message WHERE NOT done AND due < @overdue),
-              NULL
+                + (SELECT count(*) FROM push_message WHERE NOT done AND due < @overdue) AS overdue,
+              NULL AS failed
             FROM push_delivery WHERE state < 2
             """,
             cancellationToken
@@ -58,8 +60,8 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
     public Task<QueueInfo> ReadWebhooksAsync(CancellationToken cancellationToken) =>
         ReadQueueAsync(
             """
-            SELECT count(*), (SELECT count(*) FROM webhook WHERE failures > 0),
-              count(*) FILTER (WHERE at < @overdue), NULL
+            SELECT count(*) AS waiting, (SELECT count(*) FROM webhook WHERE failures > 0) AS retrying,
+              count(*) FILTER (WHERE at < @overdue) AS overdue, NULL AS failed
             FROM webhook_delivery WHERE state = 0 AND hook IN (SELECT id FROM webhook WHERE enabled OR failures > 0)
             """,
             cancellationToken
@@ -70,10 +72,9 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
     /// </summary>
     public async Task<long> ReadSizeAsync(string dataPath, CancellationToken cancellationToken) =>
         tables.IsShared
-            ? await tables.FindAsync(
+            ? await tables.FindAsync<long>(
                 "SELECT pg_database_size(current_database())",
                 parameters: null,
-                row => row.GetInt64(0),
                 cancellationToken
             )
             : new DirectoryInfo(dataPath)
@@ -106,10 +107,9 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
 
     private async Task<QueueInfo> ReadQueueAsync(string sql, CancellationToken cancellationToken)
     {
-        var rows = await tables.ListAsync(
+        var rows = await tables.ListAsync<QueueInfo>(
             sql,
             new { overdue = time.GetUtcNow() - s_overdueAfter, yesterday = time.GetUtcNow().AddDays(-1) },
-            row => new QueueInfo(row.GetInt64(0), row.GetInt64(1), row.GetInt64(2), row.GetInt64OrNull(3)),
             cancellationToken
         );
         return rows[0];

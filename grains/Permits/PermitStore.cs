@@ -13,7 +13,7 @@ public sealed class PermitStore(Tables tables)
         tables.FindAsync(
             "SELECT record FROM permit WHERE number = @number ORDER BY key DESC LIMIT 1",
             new { number },
-            row => DossierCodec.Decode<Permit>(row.GetByteArray(0)),
+            (byte[] record) => DossierCodec.Decode<Permit>(record),
             cancellationToken
         );
 
@@ -56,10 +56,8 @@ public sealed class PermitStore(Tables tables)
                 before = before ?? long.MaxValue,
                 limit,
             },
-            row => new PermitLookupRow(
-                row.GetInt64(0),
-                new PermitLookup(row.GetTime(1), row.GetInt64(2), row.GetBoolean(3), row.GetString(4))
-            ),
+            (LookupRow row) =>
+                new PermitLookupRow(row.Place, new PermitLookup(row.At, row.Number, row.Valid, row.Client)),
             cancellationToken
         );
 
@@ -77,4 +75,6 @@ public sealed class PermitStore(Tables tables)
             new { before, limit },
             cancellationToken
         );
+
+    private sealed record LookupRow(long Place, DateTimeOffset At, long Number, bool Valid, string Client);
 }

@@ -62,10 +62,10 @@ public sealed class PrintLog(Tables tables)
             PrintSumBy.Member => "member",
             _ => "terminal",
         };
-        var sums = await tables.ListAsync(
+        var sums = await tables.ListAsync<PrintSum>(
             $"""
-            SELECT CAST({key} AS text) AS name, count(*), CAST(sum(sheets) AS bigint) FROM print_fact
-            WHERE {PeriodSql} GROUP BY {key} ORDER BY {key} NULLS FIRST LIMIT @limit
+            SELECT CAST({key} AS text) AS key, count(*) AS prints, CAST(sum(sheets) AS bigint) AS sheets
+            FROM print_fact WHERE {PeriodSql} GROUP BY {key} ORDER BY {key} NULLS FIRST LIMIT @limit
             """,
             new
             {
@@ -73,7 +73,6 @@ public sealed class PrintLog(Tables tables)
                 until,
                 limit = by is PrintSumBy.Day ? limit * maxQuartersPerDay : limit,
             },
-            row => new PrintSum(row.GetStringOrNull(0), row.GetInt64(1), row.GetInt64(2)),
             cancellationToken
         );
         if (by is not PrintSumBy.Day)

@@ -1,4 +1,3 @@
-using System.Data.Common;
 using Actors.Outbox;
 using Actors.Tallying;
 
@@ -44,7 +43,7 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
             var found = await tables.ListAsync(
                 $"""
                 SELECT id, event_id, campaign, certificate, reader_name, gate, time, outcome, first, displaced, visit,
-                  (SELECT data FROM tally_certificate c WHERE c.certificate = e.certificate)
+                  (SELECT data FROM tally_certificate c WHERE c.certificate = e.certificate) AS data
                 FROM tally_event e WHERE campaign = @campaign AND id > @after AND id <= @end
                   AND ((outcome = {FirstOutcome} AND NOT {s_hasEarlierVisitSql})
                     OR (outcome = {DuplicateOutcome}
@@ -59,7 +58,7 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
                     limit,
                     late = lateAfter.Ticks,
                 },
-                row => (Place: row.GetInt64(0), Event: ReadOrSkip(row)),
+                (ScanRow row) => (Place: row.Id, Event: CreateEventOrSkip(row)),
                 cancellationToken
             );
             rows = [.. rows.Concat(found).OrderBy(row => row.Place).Take(limit)];
@@ -69,12 +68,12 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
         return ([.. rows.Select(row => row.Event).OfType<WebhookEvent>()], end);
     }
 
-    private WebhookEvent? ReadOrSkip(DbDataReader row)
+    private WebhookEvent? CreateEventOrSkip(ScanRow row)
     {
-        var position = row.GetInt64(0);
+        var position = row.Id;
         try
         {
-            return Read(row);
+            return CreateEvent(row);
         }
         catch (Exception exception) when (Failures.IsBadItem(exception))
         {
@@ -84,18 +83,18 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
     }
 
     /// <summary>Creates the webhook event for a scan log row. Returns null for a re-entry after a check-out.</summary>
-    private static WebhookEvent? Read(DbDataReader row)
+    private static WebhookEvent? CreateEvent(ScanRow row)
     {
-        var recorded = DateTimeOffset.UnixEpoch.AddTicks(row.GetInt64(0) * TimeSpan.TicksPerMicrosecond);
-        var campaign = row.GetString(2);
-        var certificate = row.GetUuid(3);
-        var scan = new PublicScan(row.GetUuid(1), row.GetString(4), row.GetTime(6));
+        var recorded = DateTimeOffset.UnixEpoch.AddTicks(row.Id * TimeSpan.TicksPerMicrosecond);
+        var campaign = row.Campaign;
+        var certificate = row.Certificate;
+        var scan = new PublicScan(row.EventId, row.ReaderName, row.Time);
         var decision = new ScanDecision(
-            (ScanOutcome)row.GetInt32(7),
-            row.GetJsonOrNull<FirstScan>(8),
-            row.GetJsonOrNull<FirstScan>(9)
+            row.Outcome,
+            ColumnTypes.FromJsonOrNull<FirstScan>(row.First),
+            ColumnTypes.FromJsonOrNull<FirstScan>(row.Displaced)
         );
-        var holder = (row.GetJsonOrNull<TextPair[]>(11) ?? [])
+        var holder = (ColumnTypes.FromJsonOrNull<TextPair[]>(row.Data) ?? [])
             .DistinctBy(pair => pair.Key)
             .ToDictionary(pair => pair.Key, pair => pair.Value);
         if (decision.Outcome is ScanOutcome.Duplicate)
@@ -117,7 +116,7 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
             );
         }
 
-        return VisitRules.IsReturn(decision, row.GetJsonOrNull<VisitState>(10))
+        return VisitRules.IsReturn(decision, ColumnTypes.FromJsonOrNull<VisitState>(row.Visit))
             ? null
             : WebhookEvent.Create(
                 WebhookEventTypes.FirstEntry,
@@ -128,7 +127,7 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
                     campaign,
                     certificate,
                     holder,
-                    gate = row.GetStringOrNull(5),
+                    gate = row.Gate,
                     scan,
                 }
             );
@@ -139,7 +138,7 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
     /// because it has no index on the position alone.
     /// </summary>
     private ValueTask<ImmutableArray<string>> ListCampaignsAsync(long after, CancellationToken cancellationToken) =>
-        tables.ListAsync(
+        tables.ListAsync<string>(
             """
             WITH RECURSIVE found (campaign) AS (
               SELECT min(campaign) FROM tally_event
@@ -149,7 +148,6 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
             WHERE (SELECT max(id) FROM tally_event e WHERE e.campaign = found.campaign) > @after
             """,
             new { after },
-            row => row.GetString(0),
             cancellationToken
         );
 
@@ -161,4 +159,19 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
         public static PublicScan? From(FirstScan? scan) =>
             scan is null ? null : new(scan.EventId, scan.ReaderName, scan.Time);
     }
+
+    private sealed record ScanRow(
+        long Id,
+        Guid EventId,
+        string Campaign,
+        Guid Certificate,
+        string ReaderName,
+        string? Gate,
+        DateTimeOffset Time,
+        ScanOutcome Outcome,
+        string? First,
+        string? Displaced,
+        string? Visit,
+        string? Data
+    );
 }

@@ -1,4 +1,3 @@
-using System.Data.Common;
 using Actors.Outbox;
 
 namespace Actors.Webhooks;
@@ -6,7 +5,7 @@ namespace Actors.Webhooks;
 /// <summary>Reads the webhook outbox, and records the result of each delivery.</summary>
 public sealed class WebhookQueue(Tables tables)
 {
-    private const string Columns = "id, type, at, body, state, attempts, attempted_at, answer";
+    private const string Columns = "id, type, at AS time, body, state, attempts, attempted_at, answer";
     private const string FromPendingSql = "FROM webhook_delivery WHERE hook = @hook AND state = 0";
 
     /// <summary>
@@ -34,15 +33,14 @@ public sealed class WebhookQueue(Tables tables)
         int limit,
         CancellationToken cancellationToken
     ) =>
-        tables.ListAsync(
+        tables.ListAsync<WebhookDelivery>(
             $"SELECT {Columns} {FromPendingSql} ORDER BY at, place LIMIT @limit",
             new { hook, limit },
-            Read,
             cancellationToken
         );
 
     public ValueTask<long> CountWaitingAsync(string hook, CancellationToken cancellationToken) =>
-        tables.FindAsync($"SELECT count(*) {FromPendingSql}", new { hook }, row => row.GetInt64(0), cancellationToken);
+        tables.FindAsync<long>($"SELECT count(*) {FromPendingSql}", new { hook }, cancellationToken);
 
     /// <summary>Returns a page of a webhook's deliveries, newest first.</summary>
     public Task<ListPage<WebhookDelivery>> ListAsync(
@@ -50,7 +48,7 @@ public sealed class WebhookQueue(Tables tables)
         ListQuery query,
         CancellationToken cancellationToken
     ) =>
-        tables.PageAsync(
+        tables.PageAsync<WebhookDelivery>(
             new(Columns, "webhook_delivery", "at DESC, place DESC")
             {
                 Where = "hook = @hook",
@@ -59,7 +57,6 @@ public sealed class WebhookQueue(Tables tables)
             },
             query,
             new { hook },
-            Read,
             cancellationToken
         );
 
@@ -117,17 +114,5 @@ public sealed class WebhookQueue(Tables tables)
             """,
             new { before, limit },
             cancellationToken
-        );
-
-    private static WebhookDelivery Read(DbDataReader row) =>
-        new(
-            row.GetString(0),
-            row.GetString(1),
-            row.GetTime(2),
-            row.GetString(3),
-            (WebhookDeliveryState)row.GetInt32(4),
-            row.GetInt32(5),
-            row.GetTimeOrNull(6),
-            row.GetStringOrNull(7)
         );
 }

@@ -1,5 +1,3 @@
-using System.Data.Common;
-
 namespace Actors.Webhooks;
 
 /// <summary>Stores the registered webhooks. Update methods return false if the webhook does not exist.</summary>
@@ -26,10 +24,10 @@ public sealed class WebhookStore(Tables tables)
         """;
 
     public ValueTask<ImmutableArray<Webhook>> ListAsync(CancellationToken cancellationToken) =>
-        tables.ListAsync($"{Select} ORDER BY name, id", parameters: null, Read, cancellationToken);
+        tables.ListAsync<Webhook>($"{Select} ORDER BY name, id", parameters: null, cancellationToken);
 
     public ValueTask<Webhook?> FindAsync(string id, CancellationToken cancellationToken) =>
-        tables.FindAsync($"{Select} WHERE id = @id", new { id = ColumnText.Truncate(id) }, Read, cancellationToken);
+        tables.FindAsync<Webhook>($"{Select} WHERE id = @id", new { id = ColumnText.Truncate(id) }, cancellationToken);
 
     /// <summary>Adds a webhook, which receives only future events.</summary>
     /// <returns>False if the name is taken or the maximum number of webhooks is reached.</returns>
@@ -125,20 +123,4 @@ public sealed class WebhookStore(Tables tables)
             parameters,
             cancellationToken
         ) > 0;
-
-    private static Webhook Read(DbDataReader row) =>
-        new(
-            row.GetString(0),
-            row.GetString(1),
-            row.GetString(2),
-            row.GetString(3),
-            row.GetString(4),
-            row.GetString(5),
-            row.GetString(6),
-            row.GetInt64(7),
-            row.GetBoolean(8),
-            row.GetInt32(9),
-            row.GetInt32(10),
-            row.GetTimeOrNull(11)
-        );
 }

@@ -8,7 +8,6 @@ public sealed class JobRunStore(Tables tables)
         tables.FindAsync<DateTimeOffset?>(
             "SELECT started_at FROM job_run WHERE job = @job",
             new { job },
-            row => row.GetTime(row.GetOrdinal("started_at")),
             cancellationToken
         );
 

@@ -1,5 +1,3 @@
-using System.Data.Common;
-
 namespace Actors.Mail;
 
 /// <summary>Stores the rows of the mail outbox. The row id makes enqueueing idempotent.</summary>
@@ -41,10 +39,9 @@ public class MailStore(Tables tables)
     )
     {
         const string Due = "state = 1 AND next_attempt_at <= @now";
-        var ids = await tables.ListAsync(
+        var ids = await tables.ListAsync<string>(
             $"SELECT id FROM mail WHERE {Due} ORDER BY next_attempt_at, id LIMIT @limit",
             new { now, limit },
-            row => row.GetString(0),
             cancellationToken
         );
         if (ids.IsEmpty)
@@ -52,7 +49,7 @@ public class MailStore(Tables tables)
             return [];
         }
 
-        var claimed = await tables.WriteAsync(
+        var claimed = await tables.WriteAsync<QueuedMail>(
             $"""
             UPDATE mail SET tries = tries + 1, next_attempt_at = @until
             WHERE id IN {tables.JsonValuesSql("@ids")} AND {Due} RETURNING {Columns}
@@ -63,7 +60,6 @@ public class MailStore(Tables tables)
                 until,
                 ids = JsonSerializer.Serialize(ids),
             },
-            Read,
             cancellationToken
         );
         return [.. claimed.OrderBy(mail => ids.IndexOf(mail.Id))];
@@ -102,14 +98,13 @@ public class MailStore(Tables tables)
         );
 
     public ValueTask<QueuedMail?> ReadAsync(string id, CancellationToken cancellationToken) =>
-        tables.FindAsync($"SELECT {Columns} FROM mail WHERE id = @id", new { id }, Read, cancellationToken);
+        tables.FindAsync<QueuedMail>($"SELECT {Columns} FROM mail WHERE id = @id", new { id }, cancellationToken);
 
     /// <summary>Returns when the next email is due, or null if the queue is empty.</summary>
     public ValueTask<DateTimeOffset?> GetNextDueAsync(CancellationToken cancellationToken) =>
-        tables.FindAsync(
+        tables.FindAsync<DateTimeOffset?>(
             "SELECT min(next_attempt_at) FROM mail WHERE state = 1",
             parameters: null,
-            row => row.GetTimeOrNull(0),
             cancellationToken
         );
 
@@ -126,15 +121,5 @@ public class MailStore(Tables tables)
             """,
             new { before, limit },
             cancellationToken
-        );
-
-    private static QueuedMail Read(DbDataReader row) =>
-        new(
-            row.GetString(0),
-            row.GetByteArray(1),
-            row.GetInt32(2),
-            row.GetTime(3),
-            (MailState)row.GetInt32(4),
-            row.GetStringOrNull(5)
         );
 }

@@ -31,7 +31,7 @@ public sealed class ProcessStore(Tables tables)
         await tables.ListAsync(
             "SELECT info FROM cluster_process ORDER BY seen_at DESC LIMIT 200",
             parameters: null,
-            row => row.Json<ProcessInfo>(0),
+            (string info) => ColumnTypes.FromJson<ProcessInfo>(info),
             cancellationToken
         );
 
@@ -39,7 +39,7 @@ public sealed class ProcessStore(Tables tables)
         tables.FindAsync(
             "SELECT settings FROM cluster_process WHERE name = @name",
             new { name = ColumnText.Truncate(name) },
-            row => row.Json<SettingInfo[]>(0),
+            (string settings) => ColumnTypes.FromJson<SettingInfo[]>(settings),
             cancellationToken
         );
 
@@ -48,7 +48,7 @@ public sealed class ProcessStore(Tables tables)
         tables.FindAsync(
             "SELECT clock_timestamp()",
             parameters: null,
-            row => row.GetFieldValue<DateTimeOffset>(0),
+            (DateTime utcNow) => new DateTimeOffset(utcNow, TimeSpan.Zero),
             cancellationToken
         );
 

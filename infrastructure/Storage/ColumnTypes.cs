@@ -43,6 +43,30 @@ public static class ColumnTypes
     /// <summary>Serializes a value to JSON with snake_case property names, which match column names.</summary>
     public static string Json<T>(T value) => JsonSerializer.Serialize(value, s_json);
 
+    /// <summary>Deserializes a column that was written with <see cref="Json{T}(T)"/>.</summary>
+    public static T FromJson<T>(string json) => JsonSerializer.Deserialize<T>(json, s_json)!;
+
+    public static T? FromJsonOrNull<T>(string? json)
+        where T : class => json is null ? null : FromJson<T>(json);
+
+    private sealed class TimeHandler : SqlMapper.TypeHandler<DateTimeOffset>
+    {
+        public override void SetValue(IDbDataParameter parameter, DateTimeOffset value) =>
+            parameter.Value = ToTicks(value);
+
+        public override DateTimeOffset Parse(object value) => DateTimeOffset.UnixEpoch.AddTicks((long)value);
+    }
+
+    private sealed class UuidHandler : SqlMapper.TypeHandler<Guid>
+    {
+        public override void SetValue(IDbDataParameter parameter, Guid value) =>
+            parameter.Value = parameter is SqliteParameter ? value.ToByteArray(bigEndian: true) : value;
+
+        public override Guid Parse(object value) =>
+            value is byte[] bytes ? new Guid(bytes, bigEndian: true) : (Guid)value;
+    }
+
+    // Reads by ordinal. Only AttendanceIndex and AttendanceStore still use them.
     public static T Json<T>(this DbDataReader row, int column) =>
         JsonSerializer.Deserialize<T>(row.GetString(column), s_json)!;
 
@@ -72,21 +96,4 @@ public static class ColumnTypes
 
     public static Guid? GetUuidOrNull(this DbDataReader row, int column) =>
         row.IsDBNull(column) ? null : row.GetUuid(column);
-
-    private sealed class TimeHandler : SqlMapper.TypeHandler<DateTimeOffset>
-    {
-        public override void SetValue(IDbDataParameter parameter, DateTimeOffset value) =>
-            parameter.Value = ToTicks(value);
-
-        public override DateTimeOffset Parse(object value) => DateTimeOffset.UnixEpoch.AddTicks((long)value);
-    }
-
-    private sealed class UuidHandler : SqlMapper.TypeHandler<Guid>
-    {
-        public override void SetValue(IDbDataParameter parameter, Guid value) =>
-            parameter.Value = parameter is SqliteParameter ? value.ToByteArray(bigEndian: true) : value;
-
-        public override Guid Parse(object value) =>
-            value is byte[] bytes ? new Guid(bytes, bigEndian: true) : (Guid)value;
-    }
 }

@@ -1,6 +1,5 @@
 using System.Data.Common;
 using Actors.Jobs;
-using Dapper;
 
 namespace Actors.Storage;
 
@@ -29,11 +28,11 @@ public sealed class GrainStateReader(OrleansDatabase database, SkippedItems skip
     )
     {
         var rows = await ReadBatchAsync(stateName, after: "", cancellationToken);
-        while (rows.Count > 0)
+        while (rows.Length > 0)
         {
             try
             {
-                await copy(rows.ConvertAll(row => Parse<TState>(row)));
+                await copy([.. rows.Select(Parse<TState>)]);
             }
             catch (Exception exception) when (Failures.IsBadItem(exception))
             {
@@ -48,14 +47,14 @@ public sealed class GrainStateReader(OrleansDatabase database, SkippedItems skip
         }
     }
 
-    private static StoredGrainState<TState> Parse<TState>((string Key, string Payload, long Version) row)
+    private static StoredGrainState<TState> Parse<TState>(StateRow row)
     {
         var id = row.Key[(row.Key.IndexOf(':', StringComparison.Ordinal) + 1)..];
         var state = s_serializer.Deserialize<TState>(BinaryData.FromString(row.Payload));
         return new StoredGrainState<TState>(id, state, row.Version);
     }
 
-    private async Task<List<(string Key, string Payload, long Version)>> ReadBatchAsync(
+    private async Task<ImmutableArray<StateRow>> ReadBatchAsync(
         string stateName,
         string after,
         CancellationToken cancellationToken
@@ -67,23 +66,22 @@ public sealed class GrainStateReader(OrleansDatabase database, SkippedItems skip
 
             // key_0 and key_1 are always 0 for grains with string keys. Filtering on them lets the query use the
             // primary key index.
-            var rows = await connection.QueryAsync<(string Key, string Payload, long Version)>(
-                new CommandDefinition(
-                    $"""
-                    SELECT key, payload, CAST(version AS bigint) FROM grain_state
-                    WHERE service = '{OrleansDatabase.ServiceId}' AND grain_type = @stateName
-                      AND key_0 = 0 AND key_1 = 0 AND key > @after
-                    ORDER BY key LIMIT {BatchSize}
-                    """,
-                    new { stateName, after },
-                    cancellationToken: cancellationToken
-                )
+            return await connection.QueryRowsAsync<StateRow>(
+                $"""
+                SELECT key, payload, CAST(version AS bigint) AS version FROM grain_state
+                WHERE service = '{OrleansDatabase.ServiceId}' AND grain_type = @stateName
+                  AND key_0 = 0 AND key_1 = 0 AND key > @after
+                ORDER BY key LIMIT {BatchSize}
+                """,
+                new { stateName, after },
+                cancellationToken
             );
-            return [.. rows];
         }
         catch (DbException exception)
         {
             throw PostgresFailure.ToIOException(exception);
         }
     }
+
+    private sealed record StateRow(string Key, string Payload, long Version);
 }

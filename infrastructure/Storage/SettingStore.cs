@@ -6,7 +6,7 @@ public sealed class SettingStore(Tables tables)
     private const string SelectSql = "SELECT value FROM setting WHERE name = @name";
 
     public ValueTask<byte[]?> ReadAsync(string name, CancellationToken cancellationToken) =>
-        tables.FindAsync(SelectSql, new { name }, row => row.GetByteArray(0), cancellationToken);
+        tables.FindAsync<byte[]>(SelectSql, new { name }, cancellationToken);
 
     /// <summary>
     /// Returns the stored value, or stores the result of <paramref name="create"/> if there is none. Concurrent callers
@@ -23,10 +23,9 @@ public sealed class SettingStore(Tables tables)
             return existing;
         }
 
-        var stored = await tables.WriteAsync(
+        var stored = await tables.WriteAsync<byte[]>(
             $"INSERT INTO setting (name, value) VALUES (@name, @value) ON CONFLICT (name) DO NOTHING; {SelectSql}",
             new { name, value = create() },
-            row => row.GetByteArray(0),
             cancellationToken
         );
         return stored[0];

@@ -1,4 +1,3 @@
-using System.Data;
 using System.Data.Common;
 using Dapper;
 
@@ -13,6 +12,12 @@ namespace Actors.Storage;
 /// A write whose data the database rejects throws <see cref="RowRefusedException"/>. Other database errors throw
 /// <see cref="DependencyUnavailableException"/>. A failed write is rolled back. However, if the connection was lost,
 /// the write may have been committed.
+/// <para>
+/// Queries map their rows by column name. A row type has one settable property for each column, named in PascalCase,
+/// and the property is nullable if the column can be NULL. Give computed columns a snake_case alias. A query with one
+/// column can instead be read as a number, enum, boolean, string, byte array, UUID or time. If the columns do not match
+/// the type, the query throws <see cref="InvalidOperationException"/>.
+/// </para>
 /// </remarks>
 public abstract class Tables(StorageHealth health)
 {
@@ -84,23 +89,38 @@ public abstract class Tables(StorageHealth health)
     public virtual void ThrowDatabaseReplaced(string reason) =>
         throw new DependencyUnavailableException($"The database was replaced: {reason}.");
 
+    /// <summary>Returns the rows of a query.</summary>
     public ValueTask<ImmutableArray<T>> ListAsync<T>(
         string sql,
         object? parameters,
-        Func<DbDataReader, T> read,
         CancellationToken cancellationToken
     ) =>
         this.TraceAsync("SQL read", sql, () =>
-            ReadAsync(connection => QueryRowsAsync(connection, sql, parameters, read), cancellationToken)
+            ReadAsync(
+                connection => connection.QueryRowsAsync<T>(sql, parameters, CancellationToken.None),
+                cancellationToken
+            )
         );
 
-    /// <summary>Returns the first row of a query, or the default value if there are no rows.</summary>
-    public async ValueTask<T?> FindAsync<T>(
+    /// <summary>Returns the rows of a query, each converted from its row type.</summary>
+    public async ValueTask<ImmutableArray<T>> ListAsync<TRow, T>(
         string sql,
         object? parameters,
-        Func<DbDataReader, T> read,
+        Func<TRow, T> convert,
         CancellationToken cancellationToken
-    ) => (await ListAsync(sql, parameters, read, cancellationToken)).FirstOrDefault();
+    ) => ImmutableArray.CreateRange(await ListAsync<TRow>(sql, parameters, cancellationToken), convert);
+
+    /// <summary>Returns the first row of a query, or the default value if there are no rows.</summary>
+    public async ValueTask<T?> FindAsync<T>(string sql, object? parameters, CancellationToken cancellationToken) =>
+        (await ListAsync<T>(sql, parameters, cancellationToken)).FirstOrDefault();
+
+    /// <summary>Returns the converted first row of a query, or the default value if there are no rows.</summary>
+    public async ValueTask<T?> FindAsync<TRow, T>(
+        string sql,
+        object? parameters,
+        Func<TRow, T> convert,
+        CancellationToken cancellationToken
+    ) => (await ListAsync(sql, parameters, convert, cancellationToken)).FirstOrDefault();
 
     /// <summary>Executes one or more statements in a single transaction, which is durable on return.</summary>
     /// <returns>The number of affected rows.</returns>
@@ -113,11 +133,13 @@ public abstract class Tables(StorageHealth health)
     public ValueTask<ImmutableArray<T>> WriteAsync<T>(
         string sql,
         object? parameters,
-        Func<DbDataReader, T> read,
         CancellationToken cancellationToken
     ) =>
         this.TraceAsync("SQL write", sql, () =>
-            WriteAsync(connection => QueryRowsAsync(connection, sql, parameters, read), cancellationToken)
+            WriteAsync(
+                connection => connection.QueryRowsAsync<T>(sql, parameters, CancellationToken.None),
+                cancellationToken
+            )
         );
 
     /// <summary>Appends a batch of rows in a single transaction and assigns each row a log position.</summary>
@@ -148,6 +170,25 @@ public abstract class Tables(StorageHealth health)
         Func<DbConnection, Task<T>> write,
         CancellationToken cancellationToken
     );
+
+    // Reads by ordinal. Only AttendanceIndex and AttendanceStore still use them.
+    public ValueTask<ImmutableArray<T>> ListAsync<T>(
+        string sql,
+        object? parameters,
+        Func<DbDataReader, T> read,
+        CancellationToken cancellationToken
+    ) =>
+        this.TraceAsync("SQL read", sql, () =>
+            ReadAsync(connection => QueryRowsAsync(connection, sql, parameters, read), cancellationToken)
+        );
+
+    /// <summary>Returns the first row of a query, or the default value if there are no rows.</summary>
+    public async ValueTask<T?> FindAsync<T>(
+        string sql,
+        object? parameters,
+        Func<DbDataReader, T> read,
+        CancellationToken cancellationToken
+    ) => (await ListAsync(sql, parameters, read, cancellationToken)).FirstOrDefault();
 
     protected static async Task<ImmutableArray<T>> QueryRowsAsync<T>(
         DbConnection connection,

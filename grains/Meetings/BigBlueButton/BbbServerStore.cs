@@ -7,7 +7,8 @@ public sealed class BbbServerStore(Tables tables)
         tables.ListAsync(
             "SELECT name, pool, settings FROM bbb_server ORDER BY name",
             parameters: null,
-            row => new AddedBbbServer(row.GetString(0), row.GetStringOrNull(1), row.Json<BbbServerOptions>(2)),
+            (ServerRow row) =>
+                new AddedBbbServer(row.Name, row.Pool, ColumnTypes.FromJson<BbbServerOptions>(row.Settings)),
             cancellationToken
         );
 
@@ -47,4 +48,6 @@ public sealed class BbbServerStore(Tables tables)
             },
             cancellationToken
         ) == 1;
+
+    private sealed record ServerRow(string Name, string? Pool, string Settings);
 }

@@ -1,4 +1,3 @@
-using System.Data.Common;
 using Actors.Outbox;
 using Actors.Webhooks;
 
@@ -13,7 +12,7 @@ internal sealed class MeetingEvents(Tables tables)
     private const string SelectSql = "SELECT meeting, server, data FROM webhook_conference";
 
     public ValueTask<ImmutableArray<StartedConference>> ListAsync(CancellationToken cancellationToken) =>
-        tables.ListAsync(SelectSql, parameters: null, Read, cancellationToken);
+        tables.ListAsync(SelectSql, parameters: null, (ConferenceRow row) => row.ToConference(), cancellationToken);
 
     /// <summary>
     /// Records the status that a BigBlueButton server reports for a meeting. Writes only when the conference starts,
@@ -24,7 +23,7 @@ internal sealed class MeetingEvents(Tables tables)
         var known = await tables.FindAsync(
             $"{SelectSql} WHERE meeting = @meeting",
             new { meeting },
-            Read,
+            (ConferenceRow row) => row.ToConference(),
             CancellationToken.None
         );
         if (presence.Running && known?.Server != server)
@@ -76,8 +75,10 @@ internal sealed class MeetingEvents(Tables tables)
         }
     }
 
-    private static StartedConference Read(DbDataReader row) =>
-        new(row.GetUuid(0), row.GetString(1), row.Json<ConferenceData>(2));
+    private sealed record ConferenceRow(Guid Meeting, string Server, string Data)
+    {
+        public StartedConference ToConference() => new(Meeting, Server, ColumnTypes.FromJson<ConferenceData>(Data));
+    }
 }
 
 /// <summary>A conference that has started and has no <c>meeting.ended</c> event yet.</summary>

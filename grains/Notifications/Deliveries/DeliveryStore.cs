@@ -1,4 +1,3 @@
-using System.Data.Common;
 using Actors.Outbox;
 
 namespace Actors.Notifications;
@@ -46,7 +45,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
                         now,
                         limit = limit - due.Length,
                     },
-                    ReadDueDelivery,
+                    (DueRow row) => row.ToDelivery(),
                     cancellationToken
                 )
             );
@@ -56,14 +55,13 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
     }
 
     internal ValueTask<DateTimeOffset?> GetNextDueAsync(PushQueueKey queue, CancellationToken cancellationToken) =>
-        tables.FindAsync(
+        tables.FindAsync<DateTimeOffset?>(
             $"""
             SELECT min(due) FROM (
               SELECT min(d.due) AS due FROM push_delivery d WHERE {InQueueSql} 0
               UNION ALL SELECT min(d.due) FROM push_delivery d WHERE {InQueueSql} 1) AS priority
             """,
             new { origin = queue.Origin, part = queue.Part },
-            row => row.GetTimeOrNull(0),
             cancellationToken
         );
 
@@ -76,7 +74,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         int limit,
         CancellationToken cancellationToken
     ) =>
-        tables.ListAsync(
+        tables.ListAsync<PushQueueKey>(
             $"""
             WITH RECURSIVE queue (origin, part) AS (
               SELECT origin, part FROM (
@@ -96,7 +94,6 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
             LIMIT @limit
             """,
             new { now, limit },
-            row => new PushQueueKey(row.GetString(0), row.GetInt32(1)),
             cancellationToken
         );
 
@@ -157,20 +154,8 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
             WHERE notification = @notification AND kind = 0 ORDER BY device LIMIT @limit
             """,
             new { notification, limit },
-            ReadInfo,
+            (DeliveryInfoRow row) => row.ToInfo(),
             cancellationToken
-        );
-
-    internal static DeliveryInfo ReadInfo(DbDataReader row) =>
-        new(
-            row.GetString(0),
-            row.GetString(1),
-            row.GetString(2),
-            (DeliveryState)row.GetInt32(3),
-            row.GetInt32(4),
-            (int?)row.GetInt64OrNull(5),
-            row.GetTimeOrNull(6),
-            row.GetTimeOrNull(7)
         );
 
     /// <summary>
@@ -178,13 +163,12 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
     /// are omitted.
     /// </summary>
     internal ValueTask<ImmutableArray<DeliveryCount>> CountAsync(string message, CancellationToken cancellationToken) =>
-        tables.ListAsync(
+        tables.ListAsync<DeliveryCount>(
             """
-            SELECT state, count(*) FROM push_delivery
+            SELECT state, count(*) AS count FROM push_delivery
             WHERE message = @message AND kind = 0 GROUP BY state ORDER BY state
             """,
             new { message },
-            row => new DeliveryCount((DeliveryState)row.GetInt32(0), row.GetInt64(1)),
             cancellationToken
         );
 
@@ -192,13 +176,12 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         string user,
         CancellationToken cancellationToken
     ) =>
-        tables.ListAsync(
+        tables.ListAsync<DeviceSuccess>(
             """
-            SELECT device, max(last_attempt) FROM push_delivery
+            SELECT device, max(last_attempt) AS at FROM push_delivery
             WHERE user_id = @user AND state = 2 GROUP BY device ORDER BY device
             """,
             new { user },
-            row => new DeviceSuccess(row.GetString(0), row.GetTime(1)),
             cancellationToken
         );
 
@@ -254,10 +237,9 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
 
     /// <summary>Returns the user who most recently registered a push endpoint URL, or null.</summary>
     public ValueTask<string?> FindOwnerAsync(string endpoint, CancellationToken cancellationToken) =>
-        tables.FindAsync(
+        tables.FindAsync<string>(
             "SELECT user_id FROM push_subscriber WHERE endpoint = @endpoint ORDER BY place DESC LIMIT 1",
             new { endpoint },
-            row => row.GetStringOrNull(0),
             cancellationToken
         );
 
@@ -270,11 +252,11 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
     ) =>
         tables.ListAsync(
             """
-            SELECT user_id, device FROM push_subscriber
+            SELECT user_id, device, endpoint FROM push_subscriber
             WHERE endpoint = @endpoint ORDER BY place DESC LIMIT 100 OFFSET 1
             """,
             new { endpoint },
-            row => (row.GetString(0), row.GetString(1)),
+            (SubscriberRow row) => (row.UserId, row.Device),
             cancellationToken
         );
 
@@ -293,7 +275,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
             ORDER BY place DESC LIMIT 1000
             """,
             parameters: null,
-            row => (row.GetString(0), row.GetString(1), row.GetString(2)),
+            (SubscriberRow row) => (row.UserId, row.Device, row.Endpoint),
             cancellationToken
         );
 
@@ -306,9 +288,9 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
             .. await tables.ListAsync(
                 $"SELECT notification FROM push_delivery WHERE {Unsent} AND kind = 0",
                 new { user, device },
-                row =>
+                (string notification) =>
                     DeliveryWebhookEvents.FromDelivery(
-                        row.GetString(0),
+                        notification,
                         user,
                         device,
                         DeliveryState.Gone,
@@ -360,14 +342,14 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         int limit,
         CancellationToken cancellationToken
     ) =>
-        tables.ListAsync(
+        tables.ListAsync<QueueLength>(
             $"""
-            SELECT origin, count(*), min(CASE WHEN state = 0 AND due > queued THEN due ELSE queued END)
+            SELECT origin, count(*) AS waiting,
+              min(CASE WHEN state = 0 AND due > queued THEN due ELSE queued END) AS oldest
             FROM push_delivery
             WHERE {IsWaitingSql} AND (state = 1 OR due <= @now) GROUP BY origin ORDER BY origin LIMIT @limit
             """,
             new { now, limit },
-            row => new QueueLength(row.GetString(0), row.GetInt64(1), row.GetTime(2)),
             cancellationToken
         );
 
@@ -389,28 +371,45 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    private static DueDelivery ReadDueDelivery(DbDataReader row) =>
-        new(
-            new NewDelivery(
-                row.GetString(0),
-                row.GetString(1),
-                row.GetString(2),
-                (DeliveryKind)row.GetInt32(3),
-                row.GetString(4),
-                (DeliveryPriority)row.GetInt32(5),
-                new PushTarget(
-                    new PushQueueKey(row.GetString(6), row.GetInt32(7)),
-                    row.GetString(8),
-                    row.GetByteArray(9),
-                    row.GetByteArray(10)
-                ),
-                row.GetTime(11),
-                row.GetTime(12),
-                row.GetTime(13)
-            ),
-            row.GetByteArray(14),
-            row.GetInt32(15)
-        );
+    private sealed record SubscriberRow(string UserId, string Device, string Endpoint);
+
+    private sealed record DueRow(
+        string Notification,
+        string UserId,
+        string Device,
+        DeliveryKind Kind,
+        string Message,
+        DeliveryPriority Priority,
+        string Origin,
+        int Part,
+        string Endpoint,
+        byte[] P256dh,
+        byte[] Auth,
+        DateTimeOffset Queued,
+        DateTimeOffset Due,
+        DateTimeOffset Expires,
+        byte[] Content,
+        int Attempts
+    )
+    {
+        public DueDelivery ToDelivery()
+        {
+            var target = new PushTarget(new PushQueueKey(Origin, Part), Endpoint, P256dh, Auth);
+            var delivery = new NewDelivery(
+                Notification,
+                UserId,
+                Device,
+                Kind,
+                Message,
+                Priority,
+                target,
+                Queued,
+                Due,
+                Expires
+            );
+            return new DueDelivery(delivery, Content, Attempts);
+        }
+    }
 }
 
 /// <summary>The time of the last successful delivery to a device.</summary>

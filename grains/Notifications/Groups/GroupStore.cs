@@ -68,7 +68,7 @@ internal sealed class GroupStore(Tables tables)
         int limit,
         CancellationToken cancellationToken
     ) =>
-        tables.ListAsync(
+        tables.ListAsync<string>(
             """
             SELECT user_id FROM push_group_member
             WHERE group_id = @group AND user_id > @after AND added <= @until ORDER BY user_id LIMIT @limit
@@ -80,15 +80,13 @@ internal sealed class GroupStore(Tables tables)
                 until = until ?? DateTimeOffset.MaxValue,
                 limit,
             },
-            row => row.GetString(0),
             cancellationToken
         );
 
     public ValueTask<int> CountAsync(string group, CancellationToken cancellationToken) =>
-        tables.FindAsync(
+        tables.FindAsync<int>(
             "SELECT count(*) FROM push_group_member WHERE group_id = @group",
             new { group },
-            row => (int)row.GetInt64(0),
             cancellationToken
         );
 }

@@ -1,5 +1,3 @@
-using System.Data.Common;
-
 namespace Actors.Notifications;
 
 /// <summary>
@@ -28,7 +26,13 @@ public sealed class PushHistory(Tables tables)
             SearchText = "coalesce(m.user_id, m.group_id, '')",
             Sorts = { ["created"] = "m.created", ["summary"] = "m.search_key" },
         };
-        return await tables.PageAsync(list, query, parameters: null, ReadMessage, cancellationToken);
+        return await tables.PageAsync(
+            list,
+            query,
+            parameters: null,
+            (MessageRow row) => row.ToMessage(),
+            cancellationToken
+        );
     }
 
     public async Task<MessageReport?> FindAsync(string reference, CancellationToken cancellationToken)
@@ -37,11 +41,11 @@ public sealed class PushHistory(Tables tables)
         const string Count = "SELECT count(*) FROM push_delivery d WHERE d.message = m.id AND d.kind = 0 AND d.state";
         return await tables.FindAsync(
             $"""
-            SELECT {MessageColumns}, ({Count} = 2), ({Count} < 2), ({Count} > 2)
+            SELECT {MessageColumns}, ({Count} = 2) AS sent, ({Count} < 2) AS waiting, ({Count} > 2) AS undelivered
             FROM push_message m WHERE m.reference = @reference
             """,
             new { reference },
-            row => new MessageReport(ReadMessage(row), row.GetInt64(9), row.GetInt64(10), row.GetInt64(11)),
+            (ReportRow row) => new MessageReport(row.ToMessage(), row.Sent, row.Waiting, row.Undelivered),
             cancellationToken
         );
     }
@@ -100,7 +104,7 @@ public sealed class PushHistory(Tables tables)
             ORDER BY m.due LIMIT 20
             """,
             new { user, now },
-            ReadMessage,
+            (MessageRow row) => row.ToMessage(),
             cancellationToken
         );
 
@@ -110,7 +114,7 @@ public sealed class PushHistory(Tables tables)
             CreateCountQuery("push_subscriber", "user_id"),
             query,
             parameters: null,
-            row => new ListedUser(row.GetString(0), row.GetInt64(1)),
+            (CountRow row) => new ListedUser(row.Id, row.Amount),
             cancellationToken
         );
 
@@ -119,7 +123,7 @@ public sealed class PushHistory(Tables tables)
             CreateCountQuery("push_group_member", "group_id"),
             query,
             parameters: null,
-            row => new ListedGroup(row.GetString(0), row.GetInt64(1)),
+            (CountRow row) => new ListedGroup(row.Id, row.Amount),
             cancellationToken
         );
 
@@ -135,7 +139,7 @@ public sealed class PushHistory(Tables tables)
             SearchText = "user_id",
             Sorts = { ["user"] = "user_id", ["added"] = "added" },
         };
-        return tables.PageAsync(list, query, new { group }, ReadMember, cancellationToken);
+        return tables.PageAsync(list, query, new { group }, (MemberRow row) => row.ToMembership(), cancellationToken);
     }
 
     public ValueTask<ImmutableArray<GroupMembership>> ListUserGroupsAsync(
@@ -145,7 +149,7 @@ public sealed class PushHistory(Tables tables)
         tables.ListAsync(
             $"SELECT {MemberColumns} FROM push_group_member WHERE user_id = @user ORDER BY group_id LIMIT 100",
             new { user },
-            ReadMember,
+            (MemberRow row) => row.ToMembership(),
             cancellationToken
         );
 
@@ -161,7 +165,7 @@ public sealed class PushHistory(Tables tables)
 
     private static ListSql CreateReceiptQuery(string order) =>
         new(
-            $"{MessageColumns}, n.id, n.user_id, n.marked_at, n.devices",
+            $"{MessageColumns}, n.id AS notification, n.user_id AS recipient, n.marked_at, n.devices",
             "notification n JOIN push_message m ON m.id = n.message",
             order
         );
@@ -174,35 +178,26 @@ public sealed class PushHistory(Tables tables)
     )
     {
         await BackfillAsync(cancellationToken);
-        var page = await tables.PageAsync(
-            list,
-            query,
-            parameters,
-            row =>
-                (
-                    Message: ReadMessage(row),
-                    Id: row.GetString(9),
-                    User: row.GetString(10),
-                    Read: row.GetTimeOrNull(11),
-                    Devices: row.GetJsonOrNull<NotifiedDevice[]>(12)
-                ),
-            cancellationToken
-        );
+        var page = await tables.PageAsync<ReceiptRow>(list, query, parameters, cancellationToken);
         var deliveries = await tables.ListAsync(
             $"""
             SELECT {DeliveryStore.InfoColumns}, origin, due, expires FROM push_delivery
             WHERE notification IN {tables.JsonValuesSql("@ids")} AND kind = 0
             """,
-            new { ids = ColumnTypes.Json(page.Items.Select(row => row.Id)) },
-            row => new DeliveryDetails(DeliveryStore.ReadInfo(row), row.GetString(8), row.GetTime(9), row.GetTime(10)),
+            new { ids = ColumnTypes.Json(page.Items.Select(row => row.Notification)) },
+            (DeliveryRow row) => new DeliveryDetails(row.ToInfo(), row.Origin, row.Due, row.Expires),
             cancellationToken
         );
         var byNotification = deliveries.ToLookup(delivery => delivery.Info.Notification);
         return page.Select(row => new PushReceipt(
-            row.User,
-            row.Message,
-            row.Read,
-            DeliveryOutcomes.GetDeviceOutcomes(row.Devices, byNotification[row.Id], row.Read)
+            row.Recipient,
+            row.ToMessage(),
+            row.MarkedAt,
+            DeliveryOutcomes.GetDeviceOutcomes(
+                ColumnTypes.FromJsonOrNull<NotifiedDevice[]>(row.Devices),
+                byNotification[row.Notification],
+                row.MarkedAt
+            )
         ));
     }
 
@@ -217,12 +212,13 @@ public sealed class PushHistory(Tables tables)
             var rows = await tables.ListAsync(
                 "SELECT id, content FROM push_message WHERE reference IS NULL LIMIT 500",
                 parameters: null,
-                row => new
-                {
-                    message = row.GetString(0),
-                    hash = GetReference(row.GetString(0)),
-                    words = GetSearchKey(ContentCodec.Decode(row.GetByteArray(1))),
-                },
+                (ContentRow row) =>
+                    new
+                    {
+                        message = row.Id,
+                        hash = GetReference(row.Id),
+                        words = GetSearchKey(ContentCodec.Decode(row.Content)),
+                    },
                 cancellationToken
             );
             if (rows.IsEmpty)
@@ -244,27 +240,83 @@ public sealed class PushHistory(Tables tables)
         }
     }
 
-    private static GroupMembership ReadMember(DbDataReader row) =>
-        new(row.GetString(0), row.GetString(1), row.GetTime(2));
+    private sealed record ContentRow(string Id, byte[] Content);
 
-    private static ListedMessage ReadMessage(DbDataReader row)
+    private sealed record CountRow(string Id, long Amount);
+
+    private sealed record MemberRow(string GroupId, string UserId, DateTimeOffset Added)
     {
-        var content = ContentCodec.Decode(row.GetByteArray(1));
-        // Hide the body of a message that delivers a print PIN. Anyone who sees the PIN could print the file.
-        var body = PrivateUsers.IsPrivate(row.GetStringOrNull(4)) ? "" : content.Body;
-        return new(
-            GetReference(row.GetString(0)),
-            content.Origin,
-            content.Summary,
-            body,
-            content.Urgency is Urgency.High,
-            row.GetTime(2),
-            row.GetTime(3),
-            row.GetStringOrNull(4),
-            row.GetStringOrNull(5),
-            row.GetInt32(6),
-            row.GetInt32(7),
-            row.GetBoolean(8)
-        );
+        public GroupMembership ToMembership() => new(GroupId, UserId, Added);
+    }
+
+    private record MessageRow
+    {
+        public required string Id { get; init; }
+
+        public required byte[] Content { get; init; }
+
+        public required DateTimeOffset Created { get; init; }
+
+        public required DateTimeOffset Due { get; init; }
+
+        public required string? UserId { get; init; }
+
+        public required string? GroupId { get; init; }
+
+        public required int Total { get; init; }
+
+        public required int Told { get; init; }
+
+        public required bool Done { get; init; }
+
+        public ListedMessage ToMessage()
+        {
+            var content = ContentCodec.Decode(Content);
+            // Hide the body of a message that delivers a print PIN. Anyone who sees the PIN could print the file.
+            var body = PrivateUsers.IsPrivate(UserId) ? "" : content.Body;
+            return new(
+                GetReference(Id),
+                content.Origin,
+                content.Summary,
+                body,
+                content.Urgency is Urgency.High,
+                Created,
+                Due,
+                UserId,
+                GroupId,
+                Total,
+                Told,
+                Done
+            );
+        }
+    }
+
+    private sealed record ReportRow : MessageRow
+    {
+        public required long Sent { get; init; }
+
+        public required long Waiting { get; init; }
+
+        public required long Undelivered { get; init; }
+    }
+
+    private sealed record ReceiptRow : MessageRow
+    {
+        public required string Notification { get; init; }
+
+        public required string Recipient { get; init; }
+
+        public required DateTimeOffset? MarkedAt { get; init; }
+
+        public required string? Devices { get; init; }
+    }
+
+    private sealed record DeliveryRow : DeliveryInfoRow
+    {
+        public required string Origin { get; init; }
+
+        public required DateTimeOffset Due { get; init; }
+
+        public required DateTimeOffset Expires { get; init; }
     }
 }

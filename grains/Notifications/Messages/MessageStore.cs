@@ -1,4 +1,3 @@
-using System.Data.Common;
 using System.Runtime.InteropServices;
 
 namespace Actors.Notifications;
@@ -26,7 +25,7 @@ internal sealed class MessageStore(Tables tables)
             .Chunk(ChunkSize)
             .Select((chunk, number) => new { chunk = number, users = JsonSerializer.Serialize(chunk) });
         var chunkRows = tables.JsonRowsSql("@chunks", "chunk integer, users text");
-        var stored = await tables.WriteAsync(
+        var stored = await tables.WriteAsync<MessageRow>(
             $"""
             INSERT INTO push_message ({Columns}, reference, search_key)
               VALUES (@Id, @fingerprint, @content, @Created, @Due, @Group, @User, @Total, @Notified, @Last, @IsDone,
@@ -55,14 +54,18 @@ internal sealed class MessageStore(Tables tables)
                 reference = PushHistory.GetReference(message.Id),
                 chunks = JsonSerializer.Serialize(chunks),
             },
-            Read,
             cancellationToken
         );
-        return stored[0];
+        return stored[0].ToMessage();
     }
 
     public ValueTask<StoredMessage?> ReadAsync(string id, CancellationToken cancellationToken) =>
-        tables.FindAsync($"SELECT {Columns} FROM push_message WHERE id = @id", new { id }, Read, cancellationToken);
+        tables.FindAsync(
+            $"SELECT {Columns} FROM push_message WHERE id = @id",
+            new { id },
+            (MessageRow row) => row.ToMessage(),
+            cancellationToken
+        );
 
     /// <summary>Returns a batch of a message's recipients.</summary>
     /// <param name="from">The zero-based index of the first recipient.</param>
@@ -86,7 +89,7 @@ internal sealed class MessageStore(Tables tables)
                 first,
                 last = (from + limit - 1) / ChunkSize,
             },
-            row => JsonSerializer.Deserialize<string[]>(row.GetString(0))!,
+            (string users) => JsonSerializer.Deserialize<string[]>(users)!,
             cancellationToken
         );
         return [.. chunks.SelectMany(chunk => chunk).Skip(from - (first * ChunkSize)).Take(limit)];
@@ -118,10 +121,9 @@ internal sealed class MessageStore(Tables tables)
         int limit,
         CancellationToken cancellationToken
     ) =>
-        tables.ListAsync(
+        tables.ListAsync<string>(
             "SELECT id FROM push_message WHERE NOT done AND due <= @now ORDER BY due LIMIT @limit",
             new { now, limit },
-            row => row.GetString(0),
             cancellationToken
         );
 
@@ -132,10 +134,9 @@ internal sealed class MessageStore(Tables tables)
     /// <returns>The number of messages deleted.</returns>
     public async ValueTask<int> DeleteAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken)
     {
-        var ids = await tables.ListAsync(
+        var ids = await tables.ListAsync<string>(
             "SELECT id FROM push_message WHERE done AND created < @before ORDER BY created LIMIT @limit",
             new { before, limit },
-            row => row.GetString(0),
             cancellationToken
         );
         await tables.WriteAsync(
@@ -149,16 +150,31 @@ internal sealed class MessageStore(Tables tables)
         return ids.Length;
     }
 
-    private static StoredMessage Read(DbDataReader row) =>
-        new(
-            row.GetString(0),
-            ImmutableCollectionsMarshal.AsImmutableArray(row.GetByteArray(1)),
-            row.GetByteArray(2),
-            row.GetTime(3),
-            row.GetTime(4),
-            row.GetStringOrNull(5),
-            row.GetStringOrNull(6),
-            row.GetInt32(7),
-            new MessageProgress(row.GetInt32(8), row.GetStringOrNull(9), row.GetBoolean(10))
-        );
+    private sealed record MessageRow(
+        string Id,
+        byte[] Fingerprint,
+        byte[] Content,
+        DateTimeOffset Created,
+        DateTimeOffset Due,
+        string? GroupId,
+        string? UserId,
+        int Total,
+        int Told,
+        string? Last,
+        bool Done
+    )
+    {
+        public StoredMessage ToMessage() =>
+            new(
+                Id,
+                ImmutableCollectionsMarshal.AsImmutableArray(Fingerprint),
+                Content,
+                Created,
+                Due,
+                GroupId,
+                UserId,
+                Total,
+                new MessageProgress(Told, Last, Done)
+            );
+    }
 }

@@ -1,5 +1,3 @@
-using System.Data.Common;
-
 namespace Actors.Notifications;
 
 /// <summary>Stores the users' notification lists. The content is stored only once, with the message.</summary>
@@ -21,7 +19,7 @@ internal sealed class NotificationStore(Tables tables)
     )
     {
         var insertDeliveries = DeliveryRows.BuildInsertSql(tables, $"NOT EXISTS ({SelectMark})");
-        var inserted = await tables.WriteAsync(
+        var inserted = await tables.WriteAsync<int>(
             $"""
             {insertDeliveries};
             INSERT INTO notification (user_id, id, message, created, valid_to, devices)
@@ -37,7 +35,6 @@ internal sealed class NotificationStore(Tables tables)
                 devices = notification.Devices is null ? null : ColumnTypes.Json(notification.Devices),
                 deliveries = DeliveryRows.ToJson(deliveries),
             },
-            static _ => true,
             cancellationToken
         );
         return !inserted.IsEmpty;
@@ -71,12 +68,17 @@ internal sealed class NotificationStore(Tables tables)
                 now,
                 limit,
             },
-            Read,
+            (NotificationRow row) => row.ToNotification(),
             cancellationToken
         );
 
     public ValueTask<ListedNotification?> ReadAsync(string user, string id, CancellationToken cancellationToken) =>
-        tables.FindAsync($"{SelectByUser} AND n.id = @id", new { user, id }, Read, cancellationToken);
+        tables.FindAsync(
+            $"{SelectByUser} AND n.id = @id",
+            new { user, id },
+            (NotificationRow row) => row.ToNotification(),
+            cancellationToken
+        );
 
     /// <summary>Counts a user's unread, unexpired notifications, up to <paramref name="limit"/>.</summary>
     public ValueTask<int> CountUnreadAsync(
@@ -85,7 +87,7 @@ internal sealed class NotificationStore(Tables tables)
         int limit,
         CancellationToken cancellationToken
     ) =>
-        tables.FindAsync(
+        tables.FindAsync<int>(
             $"""
             SELECT count(*) FROM (
               SELECT 1 FROM notification WHERE user_id = @user AND mark = 0 AND {NotExpired} LIMIT @limit) AS new
@@ -96,7 +98,6 @@ internal sealed class NotificationStore(Tables tables)
                 now,
                 limit,
             },
-            row => (int)row.GetInt64(0),
             cancellationToken
         );
 
@@ -118,7 +119,7 @@ internal sealed class NotificationStore(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        var before = await tables.WriteAsync(
+        var before = await tables.WriteAsync<NotificationMark>(
             $"""
             {DeliveryRows.BuildInsertSql(tables, $"EXISTS ({SelectMark} AND mark < @mark)")};
             UPDATE push_delivery SET state = 4
@@ -136,7 +137,6 @@ internal sealed class NotificationStore(Tables tables)
                 at,
                 deliveries = DeliveryRows.ToJson(removals),
             },
-            row => (NotificationMark)row.GetInt32(0),
             cancellationToken
         );
         return before.IsEmpty ? null : before[0];
@@ -160,17 +160,18 @@ internal sealed class NotificationStore(Tables tables)
             cancellationToken
         );
 
-    private static ListedNotification Read(DbDataReader row) =>
-        new(
-            new StoredNotification(
-                row.GetString(0),
-                row.GetString(1),
-                row.GetString(2),
-                row.GetTime(3),
-                row.GetTimeOrNull(4)
-            ),
-            row.GetByteArray(5),
-            (NotificationMark)row.GetInt32(6),
-            row.GetTimeOrNull(7)
-        );
+    private sealed record NotificationRow(
+        string UserId,
+        string Id,
+        string Message,
+        DateTimeOffset Created,
+        DateTimeOffset? ValidTo,
+        byte[] Content,
+        NotificationMark Mark,
+        DateTimeOffset? MarkedAt
+    )
+    {
+        public ListedNotification ToNotification() =>
+            new(new StoredNotification(UserId, Id, Message, Created, ValidTo), Content, Mark, MarkedAt);
+    }
 }

@@ -1,5 +1,3 @@
-using System.Data.Common;
-
 namespace Actors.Permits;
 
 /// <summary>Queries alerts. <see cref="DossierStore"/> writes them.</summary>
@@ -40,7 +38,7 @@ public sealed class AlertStore(Tables tables)
                 filter.Code,
                 filter.Mail,
             },
-            row => DossierCodec.Decode<PermitAlert>(row.GetByteArray(3)),
+            (AlertRow row) => DossierCodec.Decode<PermitAlert>(row.Record),
             cancellationToken
         );
     }
@@ -82,7 +80,7 @@ public sealed class AlertStore(Tables tables)
                 search.Code,
                 now,
             },
-            Read,
+            (byte[] record) => DossierCodec.Decode<PermitAlert>(record),
             cancellationToken
         );
 
@@ -95,7 +93,12 @@ public sealed class AlertStore(Tables tables)
         const string Unfilled = "SELECT record FROM permit_alert WHERE handled IS NULL LIMIT @PageSize";
         while (true)
         {
-            var page = await tables.ListAsync(Unfilled, new { PageSize }, Read, cancellationToken);
+            var page = await tables.ListAsync(
+                Unfilled,
+                new { PageSize },
+                (byte[] record) => DossierCodec.Decode<PermitAlert>(record),
+                cancellationToken
+            );
             if (page.IsEmpty)
             {
                 return;
@@ -123,17 +126,10 @@ public sealed class AlertStore(Tables tables)
     /// <summary>Returns the number of open alerts per department id.</summary>
     internal async ValueTask<IReadOnlyDictionary<string, long>> CountOpenAsync(CancellationToken cancellationToken)
     {
-        const string Sql = "SELECT group_id, count(*) FROM permit_alert WHERE NOT closed GROUP BY group_id";
-        var counts = await tables.ListAsync(
-            Sql,
-            parameters: null,
-            row => (row.GetString(0), row.GetInt64(1)),
-            cancellationToken
-        );
-        return counts.ToDictionary();
+        const string Sql = "SELECT group_id, count(*) AS alerts FROM permit_alert WHERE NOT closed GROUP BY group_id";
+        var counts = await tables.ListAsync<CountRow>(Sql, parameters: null, cancellationToken);
+        return counts.ToDictionary(row => row.GroupId, row => row.Alerts);
     }
-
-    private static PermitAlert Read(DbDataReader row) => DossierCodec.Decode<PermitAlert>(row.GetByteArray(0));
 
     private static string BuildConditionSql(bool? expected, string condition) =>
         expected switch
@@ -142,4 +138,9 @@ public sealed class AlertStore(Tables tables)
             false => $" AND NOT {condition}",
             _ => "",
         };
+
+    /// <summary>An alert with its sort key, which the query must select in order to sort a UNION.</summary>
+    private sealed record AlertRow(DateTimeOffset OpenedAt, string Key, int Code, byte[] Record);
+
+    private sealed record CountRow(string GroupId, long Alerts);
 }

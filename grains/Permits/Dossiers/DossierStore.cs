@@ -1,4 +1,3 @@
-using System.Data.Common;
 using Actors.Outbox;
 
 namespace Actors.Permits;
@@ -38,21 +37,13 @@ public sealed class DossierStore(Tables tables)
     internal async ValueTask<StoredDossier?> ReadAsync(string key, CancellationToken cancellationToken)
     {
         // One query reads a consistent snapshot. Part 0 is the dossier, part 1 its alerts and part 2 its permit.
-        var parts = await tables.ListAsync(
+        var parts = await tables.ListAsync<PartRow>(
             """
             SELECT 0 AS part, 0 AS code, record, version, saved_at, next_look FROM permit_case WHERE key = @key
             UNION ALL SELECT 1, code, record, 0, 0, NULL FROM permit_alert WHERE key = @key
             UNION ALL SELECT 2, 0, record, 0, 0, NULL FROM permit WHERE key = @key ORDER BY part, code
             """,
             new { key },
-            row =>
-                (
-                    Part: row.GetInt32(0),
-                    Record: row.GetByteArray(2),
-                    Version: row.GetInt64(3),
-                    SavedAt: row.GetTime(4),
-                    NextLook: row.GetTimeOrNull(5)
-                ),
             cancellationToken
         );
         if (parts is not [{ Part: 0 } first, ..])
@@ -95,7 +86,7 @@ public sealed class DossierStore(Tables tables)
             snoozed_until = ColumnTypes.ToTicks(alert.SnoozedUntil),
             record = ColumnTypes.ToByteaHex(DossierCodec.Encode(alert)),
         });
-        var rows = await tables.WriteAsync(
+        var rows = await tables.WriteAsync<int>(
             $"""
             {(changed.Version == 1 ? InsertSql : UpdateSql)};
             DELETE FROM permit_alert WHERE key = @key AND {WasWrittenSql};
@@ -134,7 +125,6 @@ public sealed class DossierStore(Tables tables)
                 permitEnds = permit?.Ends?.DayNumber,
                 permit = permit is null ? null : DossierCodec.Encode(permit),
             },
-            static _ => true,
             cancellationToken
         );
         return rows.Any();
@@ -148,14 +138,13 @@ public sealed class DossierStore(Tables tables)
     {
         // Delete the dependent rows first, while the dossier row still exists for the version check.
         const string VersionMatches = "EXISTS (SELECT 1 FROM permit_case WHERE key = @key AND version = @version)";
-        var rows = await tables.WriteAsync(
+        var rows = await tables.WriteAsync<int>(
             $"""
             DELETE FROM permit_alert WHERE key = @key AND {VersionMatches};
             DELETE FROM permit WHERE key = @key AND {VersionMatches};
             DELETE FROM permit_case WHERE key = @key AND version = @version RETURNING 1
             """,
             new { key, version },
-            static _ => true,
             cancellationToken
         );
         return rows.Any();
@@ -167,10 +156,9 @@ public sealed class DossierStore(Tables tables)
         int limit,
         CancellationToken cancellationToken
     ) =>
-        tables.ListAsync(
+        tables.ListAsync<string>(
             "SELECT key FROM permit_case WHERE next_look <= @now ORDER BY next_look, key LIMIT @limit",
             new { now, limit },
-            ReadKey,
             cancellationToken
         );
 
@@ -178,10 +166,9 @@ public sealed class DossierStore(Tables tables)
     /// Returns the key of the dossier that has this Kinto record ID, or null. If several match, returns the lowest key.
     /// </summary>
     internal ValueTask<string?> FindKeyBySourceIdAsync(string sourceId, CancellationToken cancellationToken) =>
-        tables.FindAsync(
+        tables.FindAsync<string>(
             "SELECT key FROM permit_case WHERE source_id = @sourceId ORDER BY key LIMIT 1",
             new { sourceId = Truncate(sourceId) },
-            ReadKey,
             cancellationToken
         );
 
@@ -190,10 +177,9 @@ public sealed class DossierStore(Tables tables)
         int limit,
         CancellationToken cancellationToken
     ) =>
-        tables.ListAsync(
+        tables.ListAsync<string>(
             "SELECT key FROM permit_case WHERE key > @after ORDER BY key LIMIT @limit",
             new { after = after ?? "", limit },
-            ReadKey,
             cancellationToken
         );
 
@@ -224,25 +210,14 @@ public sealed class DossierStore(Tables tables)
                 from,
                 until,
             },
-            row => new ProcessedDossier(
-                row.GetString(0),
-                new DossierGroup(row.GetString(1), row.GetString(2)),
-                (DossierState)row.GetInt32(3),
-                row.GetTimeOrNull(4),
-                row.GetTimeOrNull(5),
-                row.GetTime(6),
-                row.GetDateOrNull(7),
-                row.GetDateOrNull(8),
-                row.GetStringOrNull(9)
-            ),
+            (ProcessedRow row) => row.ToDossier(),
             cancellationToken
         );
 
     internal ValueTask<DateTimeOffset?> GetFirstProcessedAtAsync(CancellationToken cancellationToken) =>
-        tables.FindAsync(
+        tables.FindAsync<DateTimeOffset?>(
             "SELECT min(processed_at) FROM permit_case WHERE processed_at IS NOT NULL",
             parameters: null,
-            row => row.GetTimeOrNull(0),
             cancellationToken
         );
 
@@ -257,7 +232,7 @@ public sealed class DossierStore(Tables tables)
             SELECT {FaultyColumns} FROM permit_case WHERE faults IS NOT NULL AND key > @after ORDER BY key LIMIT @limit
             """,
             new { after = after ?? "", limit },
-            ReadFaulty,
+            (FaultyRow row) => row.ToDossier(),
             cancellationToken
         );
 
@@ -277,7 +252,7 @@ public sealed class DossierStore(Tables tables)
             },
             query,
             parameters: null,
-            ReadFaulty,
+            (FaultyRow row) => row.ToDossier(),
             cancellationToken
         );
 
@@ -287,32 +262,75 @@ public sealed class DossierStore(Tables tables)
     public ValueTask<ImmutableArray<DossierCount>> CountAsync(CancellationToken cancellationToken) =>
         tables.ListAsync(
             """
-            SELECT c.group_id, (SELECT l.group_label FROM permit_case l WHERE l.group_id = c.group_id LIMIT 1),
-              c.state, c.cases
+            SELECT c.group_id, c.state, c.cases,
+              (SELECT l.group_label FROM permit_case l WHERE l.group_id = c.group_id LIMIT 1) AS group_label
             FROM (SELECT group_id, state, count(*) AS cases FROM permit_case GROUP BY group_id, state) AS c
             ORDER BY c.group_id, c.state
             """,
             parameters: null,
-            row => new DossierCount(
-                new DossierGroup(row.GetString(0), row.GetString(1)),
-                (DossierState)row.GetInt32(2),
-                row.GetInt64(3)
-            ),
+            (CountRow row) => new DossierCount(new DossierGroup(row.GroupId, row.GroupLabel), row.State, row.Cases),
             cancellationToken
-        );
-
-    private static string ReadKey(DbDataReader row) => row.GetString(0);
-
-    private static FaultyDossier ReadFaulty(DbDataReader row) =>
-        new(
-            row.GetString(0),
-            new DossierGroup(row.GetString(1), row.GetString(2)),
-            row.GetTime(3),
-            DossierCodec.Decode<ImmutableArray<string>>(row.GetByteArray(4))
         );
 
     private static string? Truncate(string? text) => text is null ? null : ColumnText.Truncate(text);
 
     /// <summary>The JSON stored in <c>permit_case.record</c>.</summary>
     private sealed record Document(Dossier Case, DossierCertificate? Certificate);
+
+    private sealed record PartRow(
+        int Part,
+        int Code,
+        byte[] Record,
+        long Version,
+        DateTimeOffset SavedAt,
+        DateTimeOffset? NextLook
+    );
+
+    private sealed record CountRow(string GroupId, string GroupLabel, DossierState State, long Cases);
+
+    private sealed record FaultyRow(
+        string Key,
+        string GroupId,
+        string GroupLabel,
+        DateTimeOffset SavedAt,
+        byte[] Faults
+    )
+    {
+        public FaultyDossier ToDossier() =>
+            new(
+                Key,
+                new DossierGroup(GroupId, GroupLabel),
+                SavedAt,
+                DossierCodec.Decode<ImmutableArray<string>>(Faults)
+            );
+    }
+
+    private sealed record ProcessedRow(
+        string Key,
+        string GroupId,
+        string GroupLabel,
+        DossierState State,
+        DateTimeOffset? InitiatedAt,
+        DateTimeOffset? ReceivedAt,
+        DateTimeOffset ProcessedAt,
+        int? Starts,
+        int? Ends,
+        string? Nationality
+    )
+    {
+        public ProcessedDossier ToDossier() =>
+            new(
+                Key,
+                new DossierGroup(GroupId, GroupLabel),
+                State,
+                InitiatedAt,
+                ReceivedAt,
+                ProcessedAt,
+                ToDate(Starts),
+                ToDate(Ends),
+                Nationality
+            );
+
+        private static DateOnly? ToDate(int? dayNumber) => dayNumber is { } day ? DateOnly.FromDayNumber(day) : null;
+    }
 }

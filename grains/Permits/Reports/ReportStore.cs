@@ -1,5 +1,3 @@
-using System.Data.Common;
-
 namespace Actors.Permits;
 
 /// <summary>Stores the latest revision of each monthly report.</summary>
@@ -12,7 +10,7 @@ public sealed class ReportStore(Tables tables)
         tables.FindAsync(
             $"{SelectSql} WHERE {KeyFilter}",
             new { group, month = month.DayNumber },
-            Read,
+            (ReportRow row) => row.ToReport(),
             cancellationToken
         );
 
@@ -73,15 +71,13 @@ public sealed class ReportStore(Tables tables)
         tables.ListAsync(
             $"{SelectSql} WHERE month >= @from AND month <= @until ORDER BY month, group_id",
             new { from = from.DayNumber, until = until.DayNumber },
-            Read,
+            (ReportRow row) => row.ToReport(),
             cancellationToken
         );
 
-    private static StoredReport Read(DbDataReader row) =>
-        new(
-            DossierCodec.Decode<MonthlyReport>(row.GetByteArray(0)),
-            row.GetInt32(1),
-            row.GetTime(2),
-            row.GetTimeOrNull(3)
-        );
+    private sealed record ReportRow(byte[] Report, int Revision, DateTimeOffset ComputedAt, DateTimeOffset? MailedAt)
+    {
+        public StoredReport ToReport() =>
+            new(DossierCodec.Decode<MonthlyReport>(Report), Revision, ComputedAt, MailedAt);
+    }
 }

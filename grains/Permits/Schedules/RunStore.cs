@@ -22,20 +22,12 @@ public sealed class RunStore(Tables tables)
         int limit,
         CancellationToken cancellationToken
     ) =>
-        tables.ListAsync(
+        tables.ListAsync<ScheduleRun>(
             """
             SELECT id, schedule, started, ended, done, error FROM permit_run
             WHERE schedule = @schedule ORDER BY started DESC LIMIT @limit
             """,
             new { schedule, limit },
-            row => new ScheduleRun(
-                row.GetUuid(0),
-                row.GetString(1),
-                row.GetTime(2),
-                row.GetTimeOrNull(3),
-                row.GetInt64(4),
-                row.GetStringOrNull(5)
-            ),
             cancellationToken
         );
 

@@ -54,10 +54,5 @@ internal sealed class FileExpiryStore(Tables tables, TimeProvider time)
         );
 
     private ValueTask<ImmutableArray<string>> ListPinsAsync(string sql, CancellationToken cancellationToken) =>
-        tables.ListAsync(
-            sql,
-            new { now = time.GetUtcNow() },
-            row => row.GetString(row.GetOrdinal("pin")),
-            cancellationToken
-        );
+        tables.ListAsync<string>(sql, new { now = time.GetUtcNow() }, cancellationToken);
 }

@@ -1,5 +1,3 @@
-using System.Data.Common;
-
 namespace Actors.Printing;
 
 /// <summary>The searchable table of uploaded files that the help desk reads.</summary>
@@ -81,7 +79,7 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
         await tables.WriteAsync("DELETE FROM print_file WHERE id = @id", new { id }, cancellationToken);
 
     public ValueTask<ListedFile?> FindAsync(Guid id, CancellationToken cancellationToken) =>
-        tables.FindAsync($"SELECT {Columns} FROM print_file WHERE id = @id", new { id }, Read, cancellationToken);
+        tables.FindAsync<ListedFile>($"SELECT {Columns} FROM print_file WHERE id = @id", new { id }, cancellationToken);
 
     /// <summary>Returns a page of unexpired files, newest first by default.</summary>
     /// <param name="stage"><c>waiting</c>, <c>printed</c> or <c>failed</c>, or null for all files.</param>
@@ -90,7 +88,7 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
         string? stage,
         CancellationToken cancellationToken
     ) =>
-        tables.PageAsync(
+        tables.PageAsync<ListedFile>(
             new(Columns, "print_file", "at DESC, id DESC")
             {
                 Where = "expires_at > @now" + (stage is null ? "" : " AND stage = @stage"),
@@ -104,20 +102,18 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
             },
             query,
             new { now = time.GetUtcNow(), stage },
-            Read,
             cancellationToken
         );
 
     /// <summary>Returns the number of unexpired files at each stage: waiting, printed and failed.</summary>
     public async Task<Dictionary<string, long>> CountByStageAsync(CancellationToken cancellationToken)
     {
-        var counts = await tables.ListAsync(
-            "SELECT stage, count(*) FROM print_file WHERE expires_at > @now GROUP BY stage",
+        var counts = await tables.ListAsync<CountRow>(
+            "SELECT stage, count(*) AS files FROM print_file WHERE expires_at > @now GROUP BY stage",
             new { now = time.GetUtcNow() },
-            row => (row.GetString(0), row.GetInt64(1)),
             cancellationToken
         );
-        return counts.ToDictionary();
+        return counts.ToDictionary(row => row.Stage, row => row.Files);
     }
 
     /// <summary>Returns the print log entries of these files, oldest first, and whether each was refunded.</summary>
@@ -127,23 +123,12 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
     ) =>
         tables.ListAsync(
             $"""
-            SELECT fact.id, fact.file, fact.member, fact.terminal, fact.at, fact.sheets, refund.id
+            SELECT fact.id, fact.file, fact.member, fact.terminal, fact.at, fact.sheets, refund.id AS refund
             FROM print_fact fact LEFT JOIN print_grant refund ON refund.member = fact.member AND refund.id = fact.id
             WHERE fact.file IN (SELECT id FROM {tables.JsonRowsSql("@rows", "id uuid")}) ORDER BY fact.place
             """,
             new { rows = ColumnTypes.Json(files.Select(id => new { id })) },
-            row =>
-                (
-                    new PrintLogEntry(
-                        row.GetUuid(0),
-                        row.GetUuid(1),
-                        row.GetInt64OrNull(2),
-                        row.GetString(3),
-                        row.GetTime(4),
-                        row.GetInt32(5)
-                    ),
-                    !row.IsDBNull(6)
-                ),
+            (PrintRow row) => (row.ToEntry(), row.Refund is not null),
             cancellationToken
         );
 
@@ -159,19 +144,18 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
             _ => Waiting,
         };
 
-    private static ListedFile Read(DbDataReader row) =>
-        new(
-            row.GetUuid(0),
-            row.GetString(1),
-            row.GetString(2),
-            row.GetStringOrNull(3),
-            row.GetInt32(4),
-            row.GetTime(5),
-            row.GetTime(6),
-            row.GetString(7),
-            row.IsDBNull(8) ? null : (PrintState)row.GetInt32(8),
-            row.GetStringOrNull(9),
-            row.GetStringOrNull(10),
-            row.GetUuidOrNull(11)
-        );
+    private sealed record CountRow(string Stage, long Files);
+
+    private sealed record PrintRow(
+        Guid Id,
+        Guid File,
+        long? Member,
+        string Terminal,
+        DateTimeOffset At,
+        int Sheets,
+        Guid? Refund
+    )
+    {
+        public PrintLogEntry ToEntry() => new(Id, File, Member, Terminal, At, Sheets);
+    }
 }

@@ -23,10 +23,9 @@ public sealed class StorageUsageStore(Tables tables, TimeProvider time)
 
         // Compute the totals after the insert. Otherwise concurrent uploads could miss each other and together exceed a
         // quota.
-        var totals = await tables.FindAsync(
+        var totals = await tables.FindAsync<StorageUsage>(
             $"SELECT {UsageSql("member")}, {UsageSql("address")} FROM print_kept own WHERE id = @Id",
             new { file.Id, now = time.GetUtcNow() },
-            row => new StorageUsage(row.GetInt64(0), row.GetInt64(1), row.GetInt64(2), row.GetInt64(3)),
             cancellationToken
         );
         return totals!;
@@ -78,7 +77,7 @@ public sealed class StorageUsageStore(Tables tables, TimeProvider time)
     /// retry has replaced the upload.
     /// </summary>
     public ValueTask<bool> IsCurrentAsync(StorageUsageEntry upload, CancellationToken cancellationToken) =>
-        tables.FindAsync(
+        tables.FindAsync<bool>(
             "SELECT 1 FROM print_kept WHERE id = @Id AND until = @Until AND until > @now",
             new
             {
@@ -86,14 +85,13 @@ public sealed class StorageUsageStore(Tables tables, TimeProvider time)
                 upload.Until,
                 now = time.GetUtcNow(),
             },
-            static _ => true,
             cancellationToken
         );
 
     private static string UsageSql(string owner) =>
         $"""
-            (SELECT count(DISTINCT file) FROM print_kept WHERE {owner} = own.{owner} AND until > @now),
+            (SELECT count(DISTINCT file) FROM print_kept WHERE {owner} = own.{owner} AND until > @now) AS {owner}_files,
             (SELECT CAST(coalesce(sum(bytes), 0) AS bigint) FROM print_kept
-              WHERE {owner} = own.{owner} AND until > @now)
+              WHERE {owner} = own.{owner} AND until > @now) AS {owner}_bytes
             """;
 }

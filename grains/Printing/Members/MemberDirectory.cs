@@ -1,5 +1,3 @@
-using System.Data.Common;
-
 namespace Actors.Printing;
 
 /// <summary>Stores the members who are allowed to print.</summary>
@@ -40,7 +38,7 @@ public sealed class MemberDirectory(Tables tables)
             }
         }
 
-        var ids = await tables.WriteAsync(
+        var ids = await tables.WriteAsync<long?>(
             """
             INSERT INTO print_member (surname, union_number, student_number, search_key)
             VALUES (@Surname, @UnionNumber, @StudentNumber, @key)
@@ -53,7 +51,6 @@ public sealed class MemberDirectory(Tables tables)
                 member.StudentNumber,
                 key = GetSearchKey(member),
             },
-            row => row.GetInt64OrNull(0),
             cancellationToken
         );
         return ids.FirstOrDefault();
@@ -165,10 +162,9 @@ public sealed class MemberDirectory(Tables tables)
         int limit,
         CancellationToken cancellationToken
     ) =>
-        tables.ListAsync(
+        tables.ListAsync<PrintOwner>(
             $"{SelectSql} WHERE id > @after ORDER BY id LIMIT @limit",
             new { after, limit },
-            Read,
             cancellationToken
         );
 
@@ -177,10 +173,9 @@ public sealed class MemberDirectory(Tables tables)
         IEnumerable<long> ids,
         CancellationToken cancellationToken
     ) =>
-        tables.ListAsync(
+        tables.ListAsync<PrintOwner>(
             $"{SelectSql} WHERE id IN (SELECT id FROM {tables.JsonRowsSql("@rows", "id bigint")})",
             new { rows = JsonSerializer.Serialize(ids.Select(id => new { id })) },
-            Read,
             cancellationToken
         );
 
@@ -188,7 +183,7 @@ public sealed class MemberDirectory(Tables tables)
     /// Searches members by part of a surname or number, ignoring leading zeros. Sorts by surname by default.
     /// </summary>
     public Task<ListPage<PrintOwner>> SearchAsync(ListQuery query, CancellationToken cancellationToken) =>
-        tables.PageAsync(
+        tables.PageAsync<PrintOwner>(
             new("id, surname, union_number, student_number", "print_member", "search_key, id")
             {
                 SearchKey = "search_key",
@@ -202,7 +197,6 @@ public sealed class MemberDirectory(Tables tables)
                 ),
             },
             parameters: null,
-            Read,
             cancellationToken
         );
 
@@ -213,10 +207,9 @@ public sealed class MemberDirectory(Tables tables)
     {
         while (true)
         {
-            var members = await tables.ListAsync(
+            var members = await tables.ListAsync<PrintOwner>(
                 $"{SelectSql} WHERE search_key = '' LIMIT 1000",
                 parameters: null,
-                Read,
                 cancellationToken
             );
             if (members.IsEmpty)
@@ -281,13 +274,12 @@ public sealed class MemberDirectory(Tables tables)
         string number,
         CancellationToken cancellationToken
     ) =>
-        tables.ListAsync(
+        tables.ListAsync<PrintOwner>(
             $"""
             {SelectSql} WHERE {NormalizeSql("union_number")} = @key OR {NormalizeSql("student_number")} = @key
               OR union_number = @number OR student_number = @number
             """,
             new { number, key = NormalizeNumber(number) },
-            Read,
             cancellationToken
         );
 
@@ -296,7 +288,7 @@ public sealed class MemberDirectory(Tables tables)
         string[] numbers,
         CancellationToken cancellationToken
     ) =>
-        tables.ListAsync(
+        tables.ListAsync<PrintOwner>(
             $"""
             {SelectSql} WHERE {NormalizeSql("union_number")} IN {tables.JsonValuesSql("@keys")}
               OR {NormalizeSql("student_number")} IN {tables.JsonValuesSql("@keys")} OR {ExactNumberMatchSql}
@@ -306,7 +298,6 @@ public sealed class MemberDirectory(Tables tables)
                 numbers = JsonSerializer.Serialize(numbers),
                 keys = JsonSerializer.Serialize(numbers.Select(NormalizeNumber)),
             },
-            Read,
             cancellationToken
         );
 
@@ -338,7 +329,4 @@ public sealed class MemberDirectory(Tables tables)
     /// indexes on <c>print_member</c>, or the database does not use them.
     /// </summary>
     private static string NormalizeSql(string column) => $"ltrim(replace(replace({column}, ' ', ''), '-', ''), '0')";
-
-    private static PrintOwner Read(DbDataReader row) =>
-        new(row.GetInt64(0), row.GetString(1), row.GetStringOrNull(2), row.GetStringOrNull(3));
 }

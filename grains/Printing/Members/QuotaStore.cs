@@ -15,10 +15,10 @@ public sealed class QuotaStore(Tables tables, TimeProvider time)
     {
         var today = zone.ToLocalTime(time.GetUtcNow()).Date;
         var first = today.AddDays(1 - today.Day);
-        return tables.ListAsync(
+        return tables.ListAsync<MemberMonthlyUsage>(
             $"""
-            SELECT item.id, (SELECT sheets FROM print_limit WHERE member = item.id),
-              {SumSql("print_grant")}, {SumSql("print_fact")}
+            SELECT item.id AS member, (SELECT sheets FROM print_limit WHERE member = item.id) AS own_limit,
+              {SumSql("print_grant")} AS granted, {SumSql("print_fact")} AS printed
             FROM {tables.JsonRowsSql("@rows", "id bigint")}
             """,
             new
@@ -27,12 +27,6 @@ public sealed class QuotaStore(Tables tables, TimeProvider time)
                 since = zone.ToInstant(first),
                 until = zone.ToInstant(first.AddMonths(1)),
             },
-            row => new MemberMonthlyUsage(
-                row.GetInt64(0),
-                row.IsDBNull(1) ? null : row.GetInt32(1),
-                row.GetInt64(2),
-                row.GetInt64(3)
-            ),
             cancellationToken
         );
 
@@ -73,10 +67,9 @@ public sealed class QuotaStore(Tables tables, TimeProvider time)
         );
 
     internal ValueTask<bool> HasGrantAsync(Guid id, long member, CancellationToken cancellationToken) =>
-        tables.FindAsync(
+        tables.FindAsync<bool>(
             "SELECT 1 FROM print_grant WHERE member = @member AND id = @id",
             new { id, member },
-            _ => true,
             cancellationToken
         );
 }

@@ -37,7 +37,7 @@ public sealed class MailCodeStore(Tables tables, TimeProvider time)
     {
         var now = time.GetUtcNow();
         var recipient = RemovePlusTag(address);
-        var added = await tables.WriteAsync(
+        var added = await tables.WriteAsync<int>(
             $"""
             {tables.AdvisoryLockSql(LockId)}
             INSERT INTO print_mail_code (printer, member, address, recipient, caller, code, attempts, created_at)
@@ -58,7 +58,6 @@ public sealed class MailCodeStore(Tables tables, TimeProvider time)
                 now,
                 since = now - RateLimitWindow,
             },
-            static _ => true,
             cancellationToken
         );
         return !added.IsEmpty;
@@ -69,7 +68,7 @@ public sealed class MailCodeStore(Tables tables, TimeProvider time)
 
     /// <summary>Returns the email address that is awaiting confirmation for a printer, or null.</summary>
     public ValueTask<string?> FindPendingAsync(string printer, CancellationToken cancellationToken) =>
-        tables.FindAsync(
+        tables.FindAsync<string>(
             $"SELECT address FROM print_mail_code WHERE {ValidCodeSql}",
             new
             {
@@ -77,7 +76,6 @@ public sealed class MailCodeStore(Tables tables, TimeProvider time)
                 MaxAttempts,
                 since = time.GetUtcNow() - Lifetime,
             },
-            row => row.GetString(0),
             cancellationToken
         );
 
@@ -85,7 +83,7 @@ public sealed class MailCodeStore(Tables tables, TimeProvider time)
     /// <returns>The email address that the code confirms, or null if the code is wrong or no longer valid.</returns>
     public async Task<string?> RedeemAsync(string printer, string code, CancellationToken cancellationToken)
     {
-        var addresses = await tables.WriteAsync(
+        var addresses = await tables.WriteAsync<string?>(
             $"""
             UPDATE print_mail_code SET attempts = CASE WHEN code = @code THEN @MaxAttempts ELSE attempts + 1 END
             WHERE {ValidCodeSql} RETURNING CASE WHEN code = @code THEN address END
@@ -97,7 +95,6 @@ public sealed class MailCodeStore(Tables tables, TimeProvider time)
                 MaxAttempts,
                 since = time.GetUtcNow() - Lifetime,
             },
-            row => row.GetStringOrNull(0),
             cancellationToken
         );
         return addresses.FirstOrDefault();

@@ -1,5 +1,3 @@
-using System.Data.Common;
-
 namespace Actors.Printing;
 
 /// <summary>Stores personal printers and their jobs. Every job query is scoped to one printer.</summary>
@@ -32,7 +30,7 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
     /// </remarks>
     public async Task<bool> AddAsync(PersonalPrinter printer, CancellationToken cancellationToken)
     {
-        var added = await tables.WriteAsync(
+        var added = await tables.WriteAsync<int>(
             $"""
             {tables.AdvisoryLockSql(AddLockId)}
             INSERT INTO print_printer (id, member, surname, language, mail_code, created_at)
@@ -48,17 +46,16 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
                 printer.Language,
                 now = time.GetUtcNow(),
             },
-            static _ => true,
             cancellationToken
         );
         return !added.IsEmpty;
     }
 
     public ValueTask<PersonalPrinter?> FindAsync(string id, CancellationToken cancellationToken) =>
-        tables.FindAsync($"{SelectPrintersSql} WHERE id = @id", new { id }, Read, cancellationToken);
+        tables.FindAsync<PersonalPrinter>($"{SelectPrintersSql} WHERE id = @id", new { id }, cancellationToken);
 
     public ValueTask<PersonalPrinter?> FindByMailAsync(string mail, CancellationToken cancellationToken) =>
-        tables.FindAsync($"{SelectPrintersSql} WHERE mail = @mail", new { mail }, Read, cancellationToken);
+        tables.FindAsync<PersonalPrinter>($"{SelectPrintersSql} WHERE mail = @mail", new { mail }, cancellationToken);
 
     /// <summary>Assigns an email address to a printer and removes it from any other printer.</summary>
     public async Task SetMailAsync(string id, string mail, CancellationToken cancellationToken) =>
@@ -127,7 +124,7 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
                 file,
                 now = time.GetUtcNow(),
             },
-            ReadJob,
+            (JobRow row) => ToJob(row),
             cancellationToken
         );
         return job
@@ -143,7 +140,7 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
                 id,
                 now = time.GetUtcNow(),
             },
-            ReadJob,
+            (JobRow row) => ToJob(row),
             cancellationToken
         );
 
@@ -152,7 +149,7 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
         tables.ListAsync(
             $"{SelectJobsSql} ORDER BY j.id DESC LIMIT {MaxJobsPerPrinter}",
             new { printer, now = time.GetUtcNow() },
-            ReadJob,
+            (JobRow row) => ToJob(row),
             cancellationToken
         );
 
@@ -211,22 +208,19 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
         );
     }
 
-    private static PersonalPrinter Read(DbDataReader row) =>
-        new(row.GetString(0), row.GetInt64(1), row.GetString(2), row.GetString(3), row.GetStringOrNull(4));
-
-    private PrinterJob ReadJob(DbDataReader row)
+    private PrinterJob ToJob(JobRow row)
     {
         var job = new PrinterJob(
-            (int)row.GetInt64(0),
-            row.GetUuid(1),
-            row.GetString(2),
-            row.GetString(3),
-            row.Json<PrintTicket>(4),
-            (PrinterJobState)row.GetInt32(5),
-            row.GetStringOrNull(6),
-            row.GetTime(7),
-            row.GetTimeOrNull(8),
-            row.GetStringOrNull(9)
+            row.Id,
+            row.File,
+            row.Name,
+            row.UserName,
+            ColumnTypes.FromJson<PrintTicket>(row.Ticket),
+            row.State,
+            row.Problem,
+            row.CreatedAt,
+            row.EndedAt,
+            row.Pin
         );
         var deadline = job.CreatedAt + JobTimeout;
         if (job.HasEnded || deadline > time.GetUtcNow())
@@ -240,4 +234,17 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
             EndedAt = deadline,
         };
     }
+
+    private sealed record JobRow(
+        int Id,
+        Guid File,
+        string Name,
+        string UserName,
+        string Ticket,
+        PrinterJobState State,
+        string? Problem,
+        DateTimeOffset CreatedAt,
+        DateTimeOffset? EndedAt,
+        string? Pin
+    );
 }

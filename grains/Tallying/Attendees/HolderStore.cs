@@ -1,36 +1,21 @@
-using System.Data.Common;
-
 namespace Actors.Tallying;
 
 /// <summary>Reads a campaign's certificates from the database, without activating their grains.</summary>
 public sealed class HolderStore(Tables tables)
 {
     /// <summary>
-    /// The SQL column list that <see cref="Read"/> expects. The query must alias <c>tally_certificate</c> as <c>c</c>.
+    /// The SQL column list of a <see cref="HolderRow"/>. The query must alias <c>tally_certificate</c> as <c>c</c>.
     /// </summary>
     public const string Columns =
         "c.certificate, c.data, c.metadata, c.validity_start, c.validity_end, c.revoked, c.code, c.qr_text, c.change";
 
     private const int RowsPerRead = 2_000;
 
-    internal static Holder Read(DbDataReader row) =>
-        new(
-            row.GetUuid(0),
-            row.Json<ImmutableArray<TextPair>>(1),
-            row.Json<ImmutableArray<TextPair>>(2),
-            row.GetTimeOrNull(3),
-            row.GetTimeOrNull(4),
-            row.GetBoolean(5),
-            ShortCode.Format(row.GetString(6)),
-            row.GetString(7),
-            row.GetInt64(8)
-        );
-
     public ValueTask<Holder?> FindAsync(string campaign, Guid certificate, CancellationToken cancellationToken) =>
         tables.FindAsync(
             $"SELECT {Columns} FROM tally_certificate c WHERE campaign = @campaign AND certificate = @certificate",
             new { campaign, certificate },
-            Read,
+            (HolderRow row) => row.ToHolder(),
             cancellationToken
         );
 
@@ -55,7 +40,7 @@ public sealed class HolderStore(Tables tables)
                 WHERE campaign = @campaign AND change > @after ORDER BY change LIMIT {RowsPerRead}
                 """,
                 new { campaign, after },
-                Read,
+                (HolderRow row) => row.ToHolder(),
                 cancellationToken
             );
             foreach (var holder in page)
@@ -73,10 +58,9 @@ public sealed class HolderStore(Tables tables)
 
     /// <summary>Counts the unrevoked certificates, optionally only those created or changed since a time.</summary>
     public ValueTask<int> CountAsync(string campaign, DateTimeOffset? since, CancellationToken cancellationToken) =>
-        tables.FindAsync(
+        tables.FindAsync<int>(
             "SELECT count(*) FROM tally_certificate WHERE campaign = @campaign AND change > @after AND NOT revoked",
             new { campaign, after = ToPosition(since) },
-            row => (int)row.GetInt64(0),
             cancellationToken
         );
 

@@ -12,15 +12,9 @@ public sealed class CampaignStore(Tables tables)
 
     /// <summary>Returns all campaigns, newest first.</summary>
     public async Task<IEnumerable<CampaignLine>> ListAsync(CancellationToken cancellationToken) =>
-        await tables.ListAsync(
+        await tables.ListAsync<CampaignLine>(
             "SELECT slug, name, capacity, created_at FROM tally_campaign_list ORDER BY created_at DESC, slug",
             parameters: null,
-            row => new CampaignLine(
-                row.GetString(row.GetOrdinal("slug")),
-                row.GetString(row.GetOrdinal("name")),
-                (int?)row.GetInt64OrNull(row.GetOrdinal("capacity")),
-                row.GetTime(row.GetOrdinal("created_at"))
-            ),
             cancellationToken
         );
 
@@ -29,14 +23,7 @@ public sealed class CampaignStore(Tables tables)
         var readers = await tables.ListAsync(
             "SELECT reader, settings FROM tally_reader_list WHERE campaign = @campaign",
             new { campaign },
-            row =>
-            {
-                var settings = BinaryData.FromString(row.GetString(row.GetOrdinal("settings")));
-                return s_serializer.Deserialize<ReaderInfo>(settings) with
-                {
-                    Id = row.GetUuid(row.GetOrdinal("reader")),
-                };
-            },
+            (ReaderRow row) => row.ToReader(),
             cancellationToken
         );
         return await UpgradeReadersAsync(campaign, [.. readers], cancellationToken);
@@ -53,10 +40,9 @@ public sealed class CampaignStore(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        var isCurrent = await tables.FindAsync(
+        var isCurrent = await tables.FindAsync<bool>(
             "SELECT 1 FROM tally_campaign_list WHERE slug = @slug AND version >= @version",
             new { slug, version },
-            _ => true,
             cancellationToken
         );
         if (isCurrent)
@@ -91,10 +77,9 @@ public sealed class CampaignStore(Tables tables)
     /// <param name="version">The version of the grain state, which is its ETag.</param>
     internal async Task PutReaderAsync(ReaderInfo reader, long version, CancellationToken cancellationToken)
     {
-        var isCurrent = await tables.FindAsync(
+        var isCurrent = await tables.FindAsync<bool>(
             "SELECT 1 FROM tally_reader_list WHERE reader = @id AND version >= @version",
             new { id = reader.Id, version },
-            _ => true,
             cancellationToken
         );
         if (isCurrent)
@@ -137,10 +122,9 @@ public sealed class CampaignStore(Tables tables)
             return readers;
         }
 
-        var withExits = await tables.ListAsync(
+        var withExits = await tables.ListAsync<Guid>(
             "SELECT reader FROM tally_exit_reader WHERE campaign = @campaign",
             new { campaign },
-            row => row.GetUuid(0),
             cancellationToken
         );
         return readers.ConvertAll(reader =>
@@ -185,7 +169,18 @@ public sealed class CampaignStore(Tables tables)
         tables.ListAsync(
             "SELECT reader, seen_at, unsent FROM tally_contact WHERE campaign = @campaign",
             new { campaign },
-            row => new ReaderContact(row.GetUuid(0), "", row.GetTime(1), (int?)row.GetInt64OrNull(2)),
+            (ContactRow row) => new ReaderContact(row.Reader, "", row.SeenAt, row.Unsent),
             cancellationToken
         );
+
+    private sealed record ContactRow(Guid Reader, DateTimeOffset SeenAt, int? Unsent);
+
+    private sealed record ReaderRow(Guid Reader, string Settings)
+    {
+        public ReaderInfo ToReader() =>
+            s_serializer.Deserialize<ReaderInfo>(BinaryData.FromString(Settings)) with
+            {
+                Id = Reader,
+            };
+    }
 }

@@ -46,7 +46,7 @@ public class CertificateStore : IDisposable
         CancellationToken cancellationToken
     )
     {
-        var rows = await _tables.ListAsync(
+        var rows = await _tables.ListAsync<ChangeRow>(
             """
             SELECT change, certificate, version, revoked, validity_start, validity_end, data FROM tally_certificate
             WHERE campaign = @campaign AND change > @after ORDER BY change LIMIT @limit
@@ -57,18 +57,6 @@ public class CertificateStore : IDisposable
                 after,
                 limit = limit + 1,
             },
-            row =>
-                (
-                    Change: row.GetInt64(0),
-                    Certificate: new CertificateChange(
-                        row.GetUuid(1),
-                        row.GetInt64(2),
-                        row.GetBoolean(3),
-                        row.GetTimeOrNull(4),
-                        row.GetTimeOrNull(5),
-                        row.Json<ImmutableArray<TextPair>>(6)
-                    )
-                ),
             cancellationToken
         );
         var more = rows.Length > limit;
@@ -76,7 +64,7 @@ public class CertificateStore : IDisposable
         return new CertificateChanges(
             rows is [.., var last] ? last.Change : after,
             more,
-            [.. rows.Select(row => row.Certificate)]
+            [.. rows.Select(row => row.ToChange())]
         );
     }
 
@@ -89,13 +77,12 @@ public class CertificateStore : IDisposable
         string code,
         CancellationToken cancellationToken
     ) =>
-        await _tables.ListAsync(
+        await _tables.ListAsync<Guid>(
             """
             SELECT certificate FROM tally_certificate
             WHERE campaign = @campaign AND code = @code ORDER BY certificate LIMIT 10
             """,
             new { campaign, code },
-            row => row.GetUuid(0),
             cancellationToken
         );
 
@@ -110,7 +97,7 @@ public class CertificateStore : IDisposable
     private async Task<StoredCertificate[]> ReadAsync(List<Guid> certificates)
     {
         var found = await _tables
-            .ListAsync(
+            .ListAsync<LookupRow>(
                 $"""
                 SELECT item.certificate, c.campaign, c.version, c.revoked, c.validity_start, c.validity_end, c.data,
                   c.metadata, c.qr_text, newest.number, newest.visit
@@ -120,20 +107,11 @@ public class CertificateStore : IDisposable
                   AND newest.number = (SELECT max(number) FROM tally_event e WHERE e.certificate = item.certificate)
                 """,
                 new { certificates = ColumnTypes.Json(certificates.Select(certificate => new { certificate })) },
-                row =>
-                    KeyValuePair.Create(
-                        row.GetUuid(0),
-                        new StoredCertificate(
-                            row.IsDBNull(1) ? null : Read(row),
-                            (int?)row.GetInt64OrNull(9) ?? 0,
-                            row.GetJsonOrNull<VisitState>(10) ?? new VisitState()
-                        )
-                    ),
                 CancellationToken.None
             )
             .AsTask()
             .WaitAsync(s_readTimeout, TimeProvider.System);
-        var byId = found.DistinctBy(pair => pair.Key).ToDictionary();
+        var byId = found.DistinctBy(row => row.Certificate).ToDictionary(row => row.Certificate, row => row.ToStored());
         return [.. certificates.Select(certificate => byId[certificate])];
     }
 
@@ -171,6 +149,67 @@ public class CertificateStore : IDisposable
             certificate.Metadata,
             certificate.QrText,
         ];
+
+    private sealed record ChangeRow(
+        long Change,
+        Guid Certificate,
+        long Version,
+        bool Revoked,
+        DateTimeOffset? ValidityStart,
+        DateTimeOffset? ValidityEnd,
+        string Data
+    )
+    {
+        public CertificateChange ToChange() =>
+            new(
+                Certificate,
+                Version,
+                Revoked,
+                ValidityStart,
+                ValidityEnd,
+                ColumnTypes.FromJson<ImmutableArray<TextPair>>(Data)
+            );
+    }
+
+    /// <summary>
+    /// A requested certificate with its newest scan. The columns of either are NULL if it does not exist.
+    /// </summary>
+    private sealed record LookupRow(
+        Guid Certificate,
+        string? Campaign,
+        long? Version,
+        bool? Revoked,
+        DateTimeOffset? ValidityStart,
+        DateTimeOffset? ValidityEnd,
+        string? Data,
+        string? Metadata,
+        string? QrText,
+        int? Number,
+        string? Visit
+    )
+    {
+        public StoredCertificate ToStored() =>
+            new(
+                ToCertificateRow()?.ToCertificate(),
+                Number ?? 0,
+                ColumnTypes.FromJsonOrNull<VisitState>(Visit) ?? new VisitState()
+            );
+
+        private CertificateRow? ToCertificateRow() =>
+            Campaign is null
+                ? null
+                : new(
+                    Certificate,
+                    Campaign,
+                    Version!.Value,
+                    Revoked!.Value,
+                    ValidityStart,
+                    ValidityEnd,
+                    Data!,
+                    Metadata!,
+                    QrText!
+                );
+    }
 
     internal static CertificateInfo Read(DbDataReader row) =>
         new(

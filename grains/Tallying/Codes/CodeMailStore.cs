@@ -25,7 +25,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
     public const string RequestedCondition =
         "m.state = 0 AND NOT c.revoked AND replace(c.metadata, m.entry, '') <> c.metadata";
 
-    private readonly ConcurrentDictionary<string, (string? Version, CodeMailCounts Counts)> _countsCache = new();
+    private readonly ConcurrentDictionary<string, (VersionRow? Version, CodeMailCounts Counts)> _countsCache = new();
 
     public async Task SaveTemplateAsync(CodeMailTemplate template, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
@@ -38,10 +38,9 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
         );
 
     public ValueTask<CodeMailTemplate?> FindTemplateAsync(string campaign, CancellationToken cancellationToken) =>
-        tables.FindAsync(
-            "SELECT subject, body, site FROM tally_letter WHERE campaign = @campaign",
+        tables.FindAsync<CodeMailTemplate>(
+            "SELECT campaign, subject, body AS text, site FROM tally_letter WHERE campaign = @campaign",
             new { campaign },
-            row => new CodeMailTemplate(campaign, row.GetString(0), row.GetString(1), row.GetString(2)),
             cancellationToken
         );
 
@@ -67,7 +66,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
         var count = 0;
         foreach (var batch in people.Where(holder => !holder.Revoked && holder.Email.Length > 0).Chunk(RowsPerWrite))
         {
-            var requested = await tables.WriteAsync(
+            var requested = await tables.WriteAsync<int>(
                 $"""
                 {tables.AdvisoryLockSql(AdvisoryLockId)} {IncrementRevisionSql} = @campaign;
                 DELETE FROM mail WHERE id IN (SELECT m.mail FROM (SELECT certificate, entry FROM {rowSource}) r
@@ -85,7 +84,6 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
                     now = time.GetUtcNow(),
                     rows = ColumnTypes.Json(batch.Select(ToRow)),
                 },
-                _ => true,
                 cancellationToken
             );
             count += requested.Length;
@@ -104,14 +102,14 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
             WHERE campaign = @campaign AND state IN (0, 1) ORDER BY state DESC
             """,
             new { campaign },
-            row => new { Certificate = row.GetUuid(0) },
+            (Guid certificate) => new { certificate },
             cancellationToken
         );
         var batchFilter = $"certificate IN (SELECT certificate FROM {tables.JsonRowsSql("@rows", "certificate uuid")})";
         var count = 0;
         foreach (var batch in waiting.Chunk(RowsPerWrite))
         {
-            var stopped = await tables.WriteAsync(
+            var stopped = await tables.WriteAsync<int>(
                 $"""
                 {tables.AdvisoryLockSql(AdvisoryLockId)} {IncrementRevisionSql} = @campaign;
                 DELETE FROM mail WHERE id IN (SELECT m.mail FROM tally_code_mail m WHERE {batchFilter})
@@ -125,7 +123,6 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
                     now = time.GetUtcNow(),
                     rows = ColumnTypes.Json(batch),
                 },
-                _ => true,
                 cancellationToken
             );
             count += stopped.Length;
@@ -147,10 +144,9 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
         CancellationToken cancellationToken
     )
     {
-        var untried = await tables.FindAsync(
+        var untried = await tables.FindAsync<long>(
             "SELECT count(*) FROM tally_code_mail m JOIN mail q ON q.id = m.mail WHERE m.state = 1 AND q.tries = 0",
             parameters: null,
-            row => row.GetInt64(0),
             cancellationToken
         );
         return await tables.ListAsync(
@@ -160,12 +156,13 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
             WHERE {RequestedCondition} LIMIT @limit
             """,
             new { limit = Math.Max(0, maxUnattempted - untried) },
-            row => new RequestedMail(
-                HolderStore.Read(row),
-                row.GetString(9),
-                row.GetString(10),
-                new(row.GetString(11), row.GetString(12), row.GetString(13), row.GetString(14))
-            ),
+            (RequestedRow row) =>
+                new RequestedMail(
+                    row.ToHolder(),
+                    row.Mail,
+                    row.Address,
+                    new(row.Campaign, row.Subject, row.Body, row.Site)
+                ),
             cancellationToken
         );
     }
@@ -196,13 +193,12 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
     /// <param name="added">The certificates whose emails were just enqueued.</param>
     public async Task SyncWithQueueAsync(IEnumerable<Guid> added, CancellationToken cancellationToken)
     {
-        var changed = await tables.ListAsync(
+        var changed = await tables.ListAsync<Guid>(
             """
             SELECT m.certificate FROM tally_code_mail m JOIN mail q ON q.id = m.mail
             WHERE m.state = 1 AND (q.state <> 1 OR q.last_error <> coalesce(m.error, ''))
             """,
             parameters: null,
-            row => row.GetUuid(0),
             cancellationToken
         );
         var batchFilter =
@@ -229,13 +225,12 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
     /// </summary>
     public async Task<CodeMailCounts> CountAsync(string campaign, CancellationToken cancellationToken)
     {
-        var version = await tables.FindAsync(
+        var version = await tables.FindAsync<VersionRow>(
             """
-            SELECT (SELECT max(change) FROM tally_certificate WHERE campaign = @campaign),
-              (SELECT revision FROM tally_letter WHERE campaign = @campaign)
+            SELECT (SELECT max(change) FROM tally_certificate WHERE campaign = @campaign) AS change,
+              (SELECT revision FROM tally_letter WHERE campaign = @campaign) AS revision
             """,
             new { campaign },
-            row => $"{row.GetInt64OrNull(0)} {row.GetInt64OrNull(1)}",
             cancellationToken
         );
         if (_countsCache.TryGetValue(campaign, out var known) && known.Version == version)
@@ -246,11 +241,11 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
         const int NoAddress = -2;
 
         // Use replace() to test for a substring. It is the only exact test that works in both SQLite and PostgreSQL.
-        var counts = await tables.ListAsync(
+        var counts = await tables.ListAsync<CountRow>(
             $"""
             SELECT CASE WHEN replace(c.metadata, m.entry, '') <> c.metadata THEN m.state
               WHEN replace(c.metadata, @any, '') <> c.metadata AND replace(c.metadata, @empty, '') = c.metadata
-              THEN {Stopped} ELSE {NoAddress} END, count(*)
+              THEN {Stopped} ELSE {NoAddress} END AS state, count(*) AS count
             FROM tally_certificate c LEFT JOIN tally_code_mail m ON m.certificate = c.certificate
             WHERE c.campaign = @campaign AND NOT c.revoked GROUP BY 1
             """,
@@ -260,7 +255,6 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
                 any = SerializeEmailField("")[..^2],
                 empty = SerializeEmailField(""),
             },
-            row => (State: row.GetInt32(0), Count: (int)row.GetInt64(1)),
             cancellationToken
         );
         var result = new CodeMailCounts(
@@ -273,7 +267,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
         _countsCache[campaign] = (version, result);
         return result;
 
-        int CountIn(int state) => counts.FirstOrDefault(count => count.State == state).Count;
+        int CountIn(int state) => counts.FirstOrDefault(count => count.State == state)?.Count ?? 0;
     }
 
     /// <summary>Returns a page of a campaign's QR code emails.</summary>
@@ -302,13 +296,14 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
             },
             query,
             new { campaign },
-            row => new CodeMail(
-                row.GetUuid(0),
-                HolderStore.Read(row).Name,
-                row.GetString(9),
-                (MailState)Math.Max((int)MailState.Queued, row.GetInt32(10)),
-                row.GetStringOrNull(11)
-            ),
+            (MailRow row) =>
+                new CodeMail(
+                    row.Certificate,
+                    row.ToHolder().Name,
+                    row.Address,
+                    (MailState)Math.Max((int)MailState.Queued, row.State),
+                    row.Error
+                ),
             cancellationToken
         );
 
@@ -328,5 +323,33 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
             State = address is null ? (int)MailState.Failed : Requested,
             Error = address is null ? "No valid mail address." : null,
         };
+    }
+
+    private sealed record VersionRow(long? Change, long? Revision);
+
+    private sealed record CountRow(int State, int Count);
+
+    private sealed record RequestedRow : HolderRow
+    {
+        public required string Mail { get; init; }
+
+        public required string Address { get; init; }
+
+        public required string Campaign { get; init; }
+
+        public required string Subject { get; init; }
+
+        public required string Body { get; init; }
+
+        public required string Site { get; init; }
+    }
+
+    private sealed record MailRow : HolderRow
+    {
+        public required string Address { get; init; }
+
+        public required int State { get; init; }
+
+        public required string? Error { get; init; }
     }
 }

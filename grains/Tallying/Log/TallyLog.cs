@@ -48,7 +48,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         await _tables.FindAsync(
             $"SELECT {Columns}, id FROM tally_event WHERE event_id = @eventId",
             new { eventId },
-            Read,
+            (TallyEventRow row) => row.ToTallyRow(),
             CancellationToken.None
         );
 
@@ -64,10 +64,9 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         );
 
     public async Task<DateTimeOffset?> FindLastSyncAsync(Guid reader) =>
-        await _tables.FindAsync(
+        await _tables.FindAsync<DateTimeOffset?>(
             "SELECT synced_at FROM tally_reader WHERE reader = @reader",
             new { reader },
-            row => row.GetTimeOrNull(0),
             CancellationToken.None
         );
 
@@ -91,7 +90,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
                 after,
                 limit = limit + 1,
             },
-            Read,
+            (TallyEventRow row) => row.ToTallyRow(),
             cancellationToken
         );
         var more = rows.Length > limit;
@@ -137,7 +136,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
                 late = lateAfter.Ticks,
                 limit = limit + 1,
             },
-            Read,
+            (TallyEventRow row) => row.ToTallyRow(),
             CancellationToken.None
         );
         var byRelated = rows.ToLookup(row => row.Scan.RelatedEventId);
@@ -150,7 +149,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     }
 
     public async Task<long> FindCursorBeforeNewestAsync(string campaign, long after, int newest) =>
-        await _tables.FindAsync(
+        await _tables.FindAsync<long?>(
             """
             SELECT id FROM tally_event
             WHERE campaign = @campaign AND id > @after ORDER BY id DESC LIMIT 1 OFFSET @newest
@@ -161,19 +160,13 @@ internal sealed class TallyLog : ITallyLog, IDisposable
                 after,
                 newest,
             },
-            row => row.GetInt64OrNull(0),
             CancellationToken.None
         ) ?? after;
 
     public async Task<long> GetLastPositionAsync(CancellationToken cancellationToken) =>
         !_tables.IsShared && _tail.IsInitialized
             ? _tail.End
-            : await _tables.FindAsync(
-                LogHead.Log.SelectSql,
-                parameters: null,
-                row => row.GetInt64(0),
-                cancellationToken
-            );
+            : await _tables.FindAsync<long>(LogHead.Log.SelectSql, parameters: null, cancellationToken);
 
     public async Task<long> DeleteBeforeAsync(DateTimeOffset before, CancellationToken cancellationToken)
     {
@@ -221,12 +214,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         }
 
         var startedAt = _time.GetTimestamp();
-        var end = await _tables.FindAsync(
-            LogHead.Log.SelectSql,
-            parameters: null,
-            row => row.GetInt64(0),
-            cancellationToken
-        );
+        var end = await _tables.FindAsync<long>(LogHead.Log.SelectSql, parameters: null, cancellationToken);
         _tail.Initialize(end);
         SetTailCurrent(end <= _tail.End, startedAt);
         return _isTailCurrent;
@@ -300,6 +288,44 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         static string? Json<T>(T? value) => value is null ? null : ColumnTypes.Json(value);
     }
 
+    /// <summary>
+    /// Lists the campaigns that appear in the log. The query emulates an index skip scan, because there are few
+    /// campaigns but many rows.
+    /// </summary>
+    private ValueTask<ImmutableArray<string>> ListCampaignsAsync(CancellationToken cancellationToken) =>
+        _tables.ListAsync<string>(
+            """
+            WITH RECURSIVE found (campaign) AS (
+              SELECT min(campaign) FROM tally_event
+              UNION ALL SELECT (SELECT min(campaign) FROM tally_event WHERE tally_event.campaign > found.campaign)
+              FROM found WHERE found.campaign IS NOT NULL)
+            SELECT campaign FROM found WHERE campaign IS NOT NULL
+            """,
+            parameters: null,
+            cancellationToken
+        );
+
+    private ValueTask<long?> FindDeleteBatchEndAsync(
+        string campaign,
+        long from,
+        long before,
+        CancellationToken cancellationToken
+    ) =>
+        _tables.FindAsync<long?>(
+            $"""
+            SELECT max(id) FROM (
+              SELECT id FROM tally_event WHERE campaign = @campaign AND id > @from AND id < @before
+              ORDER BY id LIMIT {DeleteBatchSize}) AS step
+            """,
+            new
+            {
+                campaign,
+                from,
+                before,
+            },
+            cancellationToken
+        );
+
     public static TallyRow Read(DbDataReader row) =>
         new(
             row.GetUuid(0),
@@ -326,45 +352,5 @@ internal sealed class TallyLog : ITallyLog, IDisposable
             ),
             row.GetJsonOrNull<VisitState>(18),
             row.GetInt64(19)
-        );
-
-    /// <summary>
-    /// Lists the campaigns that appear in the log. The query emulates an index skip scan, because there are few
-    /// campaigns but many rows.
-    /// </summary>
-    private ValueTask<ImmutableArray<string>> ListCampaignsAsync(CancellationToken cancellationToken) =>
-        _tables.ListAsync(
-            """
-            WITH RECURSIVE found (campaign) AS (
-              SELECT min(campaign) FROM tally_event
-              UNION ALL SELECT (SELECT min(campaign) FROM tally_event WHERE tally_event.campaign > found.campaign)
-              FROM found WHERE found.campaign IS NOT NULL)
-            SELECT campaign FROM found WHERE campaign IS NOT NULL
-            """,
-            parameters: null,
-            row => row.GetString(0),
-            cancellationToken
-        );
-
-    private ValueTask<long?> FindDeleteBatchEndAsync(
-        string campaign,
-        long from,
-        long before,
-        CancellationToken cancellationToken
-    ) =>
-        _tables.FindAsync(
-            $"""
-            SELECT max(id) FROM (
-              SELECT id FROM tally_event WHERE campaign = @campaign AND id > @from AND id < @before
-              ORDER BY id LIMIT {DeleteBatchSize}) AS step
-            """,
-            new
-            {
-                campaign,
-                from,
-                before,
-            },
-            row => row.GetInt64OrNull(0),
-            cancellationToken
         );
 }

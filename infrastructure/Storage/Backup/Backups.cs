@@ -473,11 +473,13 @@ public sealed class Backups(
         return await tables.ListAsync(
             "SELECT name, saved_at FROM print_content",
             parameters: null,
-            row => (Name: row.GetString(0), SavedAt: row.GetTime(1)),
+            (UploadRow row) => (row.Name, row.SavedAt),
             cancellationToken
         );
 
         DateTimeOffset GetLastWriteTime(string name) =>
             new(File.GetLastWriteTimeUtc(Path.Combine(WorkUploadFolder, name)));
     }
+
+    private sealed record UploadRow(string Name, DateTimeOffset SavedAt);
 }

@@ -30,17 +30,18 @@ internal sealed class TableCopy(SqliteConnection sqlite, NpgsqlConnection postgr
     private readonly List<Table> _tables =
     [
         .. postgres
-            .Query<(string Table, string Name, string Type, bool IsIdentity)>(
-                "SELECT table_name, column_name, data_type, is_identity = 'YES' FROM information_schema.columns "
+            .Query<ColumnRow>(
+                "SELECT table_name AS TableName, column_name AS Name, data_type AS Type, "
+                    + "is_identity = 'YES' AS IsIdentity FROM information_schema.columns "
                     + "WHERE table_schema = current_schema() AND table_name = ANY(@names) "
                     + "ORDER BY table_name, ordinal_position",
                 new { names = GetTableNames(sqlite) }
             )
-            .GroupBy(column => column.Table)
+            .GroupBy(column => column.TableName)
             .Select(table => new Table(
                 table.Key,
                 [.. table.Select(column => (column.Name, column.Type))],
-                table.FirstOrDefault(column => column.IsIdentity).Name
+                table.FirstOrDefault(column => column.IsIdentity)?.Name
             )),
     ];
 
@@ -200,6 +201,8 @@ internal sealed class TableCopy(SqliteConnection sqlite, NpgsqlConnection postgr
         }
     }
 
+    private sealed record ColumnRow(string TableName, string Name, string Type, bool IsIdentity);
+
     /// <summary>The structure of a table to copy.</summary>
     /// <param name="Columns">The column names and their PostgreSQL types.</param>
     /// <param name="Identity">The name of the identity column, or null if there is none.</param>
@@ -217,6 +220,7 @@ internal sealed class TableCopy(SqliteConnection sqlite, NpgsqlConnection postgr
                 cancellationToken.ThrowIfCancellationRequested();
                 for (var i = 0; i < values.Length; i++)
                 {
+#pragma warning disable RS0030 // The copy handles any table, and selects the columns in the order of this loop.
                     if (rows.IsDBNull(i))
                     {
                         values[i] = null;
@@ -224,6 +228,7 @@ internal sealed class TableCopy(SqliteConnection sqlite, NpgsqlConnection postgr
                     }
 
                     var value = rows.GetValue(i);
+#pragma warning restore RS0030
                     values[i] = connection is SqliteConnection ? Convert(value, Columns[i].Type) : value;
                 }
 

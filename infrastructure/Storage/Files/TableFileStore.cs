@@ -80,9 +80,8 @@ internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvide
             ? await tables.FindAsync(
                 "SELECT length, chunks FROM print_content WHERE name = @name",
                 new { name },
-                row => new ChunkStream(row.GetInt64(0), row.GetInt32(1), (ordinal, cancel) =>
-                    ReadAsync(name, ordinal, cancel)
-                ),
+                (ContentRow row) =>
+                    new ChunkStream(row.Length, row.Chunks, (ordinal, cancel) => ReadAsync(name, ordinal, cancel)),
                 cancellationToken
             )
             : null;
@@ -114,12 +113,13 @@ internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvide
     }
 
     private async ValueTask<byte[]> ReadAsync(string name, int ordinal, CancellationToken cancellationToken) =>
-        await tables.FindAsync(
+        await tables.FindAsync<byte[]>(
             "SELECT content FROM print_chunk WHERE name = @name AND ordinal = @ordinal",
             new { name, ordinal },
-            row => row.GetByteArray(0),
             cancellationToken
         ) ?? throw new IOException("The file was deleted while it was being read.");
+
+    private sealed record ContentRow(long Length, int Chunks);
 
     /// <summary>Streams a stored file, keeping one chunk in memory at a time.</summary>
     private sealed class ChunkStream(long length, int chunks, Func<int, CancellationToken, ValueTask<byte[]>> read)

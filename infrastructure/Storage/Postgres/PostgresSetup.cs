@@ -128,10 +128,11 @@ internal static partial class PostgresSetup
     private static string? FindConfigurationProblem(NpgsqlConnection connection)
     {
         const string Query = """
-            SELECT current_setting('synchronous_commit'), current_setting('server_encoding'), current_setting('fsync'),
-                current_setting('full_page_writes'), pg_is_in_recovery()
+            SELECT current_setting('synchronous_commit') AS SynchronousCommit,
+                current_setting('server_encoding') AS Encoding, current_setting('fsync') AS Fsync,
+                current_setting('full_page_writes') AS FullPageWrites, pg_is_in_recovery() AS IsStandby
             """;
-        var settings = connection.QuerySingle<(string, string, string, string, bool)>(Query);
+        var settings = connection.QuerySingle<ServerSettings>(Query);
         var (synchronousCommit, encoding, fsync, fullPageWrites, isStandby) = settings;
         if (connection.PostgreSqlVersion.Major < MinMajorVersion)
         {
@@ -165,4 +166,12 @@ internal static partial class PostgresSetup
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Problem} Startup is waiting for the database.")]
     private static partial void LogWaiting(ILogger logger, string problem);
+
+    private sealed record ServerSettings(
+        string SynchronousCommit,
+        string Encoding,
+        string Fsync,
+        string FullPageWrites,
+        bool IsStandby
+    );
 }

@@ -72,16 +72,15 @@ internal sealed class PostgresTables : Tables, IDisposable
         }
 
         var arrayList = string.Join(", ", arrays);
-        var results = await WriteAsync(
+        var results = await WriteAsync<LogPositionRow>(
             $"""
             {rows.Head.AdvanceSql};
             INSERT INTO {rows.Table} ({rows.ColumnNames}) SELECT {names}, ({rows.Head.SelectSql}) - @count + ordinal
             FROM unnest({arrayList}) WITH ORDINALITY AS item ({names}, ordinal)
-            {rows.OnConflict} RETURNING {rows.PositionColumn}, NULL::bigint;
+            {rows.OnConflict} RETURNING {rows.PositionColumn} AS place, NULL::bigint AS previous;
             {rows.Head.SelectRangeSql}
             """,
             parameters,
-            row => (Position: row.GetInt64(0), Previous: row.GetInt64OrNull(1)),
             CancellationToken.None
         );
 
@@ -196,4 +195,6 @@ internal sealed class PostgresTables : Tables, IDisposable
             _connectionSlots.Release();
         }
     }
+
+    private sealed record LogPositionRow(long Place, long? Previous);
 }

@@ -1,5 +1,3 @@
-using System.Data.Common;
-
 namespace Actors.Storage;
 
 /// <summary>Stores the audit log of successful and attempted actions. It never contains secrets.</summary>
@@ -32,7 +30,7 @@ public sealed class AuditLog : IDisposable
         _tables.ListAsync(
             $"SELECT id, {s_columns} FROM audit_event WHERE id > @after ORDER BY id LIMIT @limit",
             new { after, limit },
-            Read,
+            (EventRow row) => row.ToEntry(),
             cancellationToken
         );
 
@@ -58,7 +56,7 @@ public sealed class AuditLog : IDisposable
                 from = LogHead.PositionAt(from ?? DateTimeOffset.UnixEpoch),
                 before = LogHead.PositionAt(before ?? DateTimeOffset.MaxValue),
             },
-            Read,
+            (EventRow row) => row.ToEntry(),
             cancellationToken
         );
 
@@ -70,12 +68,6 @@ public sealed class AuditLog : IDisposable
         );
 
     public void Dispose() => _events.Dispose();
-
-    private static (long Position, AuditEvent Event) Read(DbDataReader row) =>
-        (
-            row.GetInt64(0),
-            new AuditEvent(row.GetString(1), row.GetString(2), row.GetString(3), row.GetString(4), row.GetString(5))
-        );
 
     private async Task<bool[]> WriteAsync(List<AuditEvent> events)
     {
@@ -94,5 +86,10 @@ public sealed class AuditLog : IDisposable
         );
         var result = await _tables.InsertAsync(batch);
         return result.Stored;
+    }
+
+    private sealed record EventRow(long Id, string Who, string Address, string What, string About, string Outcome)
+    {
+        public (long Position, AuditEvent Event) ToEntry() => (Id, new AuditEvent(Who, Address, What, About, Outcome));
     }
 }

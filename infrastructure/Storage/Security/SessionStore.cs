@@ -1,5 +1,3 @@
-using System.Data.Common;
-
 namespace Actors.Storage;
 
 /// <summary>
@@ -53,7 +51,7 @@ public sealed class SessionStore(Tables tables, TimeProvider time)
     public async Task<bool> TryUseLoginAsync(string subject, long authTime, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
-        var inserted = await tables.WriteAsync(
+        var inserted = await tables.WriteAsync<int>(
             """
             DELETE FROM used_login WHERE expires_at <= @now;
             INSERT INTO used_login (subject, auth_time, expires_at) VALUES (@subject, @authTime, @expiresAt)
@@ -66,7 +64,6 @@ public sealed class SessionStore(Tables tables, TimeProvider time)
                 expiresAt = now.AddDays(1),
                 now,
             },
-            static _ => true,
             cancellationToken
         );
         return !inserted.IsEmpty;
@@ -89,7 +86,7 @@ public sealed class SessionStore(Tables tables, TimeProvider time)
         tables.FindAsync(
             $"SELECT {Columns} FROM console_session WHERE hash = @hash AND {IsValidSql}",
             new { hash, now = time.GetUtcNow() },
-            Read,
+            (SessionRow row) => row.ToSession(),
             cancellationToken
         );
 
@@ -97,10 +94,9 @@ public sealed class SessionStore(Tables tables, TimeProvider time)
         IReadOnlyCollection<string> ids,
         CancellationToken cancellationToken
     ) =>
-        tables.ListAsync(
+        tables.ListAsync<string>(
             $"SELECT id FROM console_session WHERE id IN {tables.JsonValuesSql("@ids")} AND {IsValidSql}",
             new { ids = JsonSerializer.Serialize(ids), now = time.GetUtcNow() },
-            row => row.GetString(0),
             cancellationToken
         );
 
@@ -109,7 +105,7 @@ public sealed class SessionStore(Tables tables, TimeProvider time)
             new(Columns, "console_session", "expires_at DESC, id") { Where = IsValidSql, SearchText = "name" },
             query,
             new { now = time.GetUtcNow() },
-            Read,
+            (SessionRow row) => row.ToSession(),
             cancellationToken
         );
 
@@ -123,10 +119,9 @@ public sealed class SessionStore(Tables tables, TimeProvider time)
     /// <summary>Deletes a session and returns its OpenID Connect ID token, or null if it has none.</summary>
     public async Task<string?> DeleteAndGetIdTokenAsync(string id, CancellationToken cancellationToken)
     {
-        var tokens = await tables.WriteAsync(
+        var tokens = await tables.WriteAsync<string?>(
             "DELETE FROM console_session WHERE id = @id RETURNING id_token",
             new { id },
-            row => row.GetStringOrNull(0),
             cancellationToken
         );
         return tokens.FirstOrDefault();
@@ -141,13 +136,14 @@ public sealed class SessionStore(Tables tables, TimeProvider time)
     /// <param name="subject">The user who logged out, or empty if the provider did not say.</param>
     /// <param name="sid">The provider's session id, or empty.</param>
     /// <param name="logoutTime">When the user logged out, in Unix seconds on the provider's clock.</param>
-    public ValueTask<ImmutableArray<StaffSession>> DeleteByProviderLogoutAsync(
+    public async ValueTask<ImmutableArray<StaffSession>> DeleteByProviderLogoutAsync(
         string subject,
         string sid,
         long logoutTime,
         CancellationToken cancellationToken
-    ) =>
-        tables.WriteAsync(
+    )
+    {
+        var deleted = await tables.WriteAsync<SessionRow>(
             $"""
             DELETE FROM console_session
             WHERE (provider_sid = @sid AND (@subject = '' OR subject = @subject))
@@ -160,17 +156,20 @@ public sealed class SessionStore(Tables tables, TimeProvider time)
                 sid,
                 logoutTime,
             },
-            Read,
             cancellationToken
         );
+        return [.. deleted.Select(row => row.ToSession())];
+    }
 
-    private static StaffSession Read(DbDataReader row) =>
-        new(
-            row.GetString(0),
-            row.GetString(1),
-            row.GetString(2),
-            row.GetString(3).Split(' '),
-            row.GetTime(4),
-            row.GetTimeOrNull(5)
-        );
+    private sealed record SessionRow(
+        string Id,
+        string Subject,
+        string Name,
+        string Scopes,
+        DateTimeOffset ExpiresAt,
+        DateTimeOffset? IdleExpiresAt
+    )
+    {
+        public StaffSession ToSession() => new(Id, Subject, Name, Scopes.Split(' '), ExpiresAt, IdleExpiresAt);
+    }
 }

@@ -1,4 +1,3 @@
-using System.Data.Common;
 using System.Runtime.InteropServices;
 
 namespace Actors.Storage;
@@ -31,11 +30,10 @@ public sealed class TokenStore(Tables tables, TimeProvider time)
         CancellationToken cancellationToken
     )
     {
-        var inserted = await tables.WriteAsync(
+        var inserted = await tables.WriteAsync<int>(
             $"{tables.AdvisoryLockSql(FirstTokenLockId)} INSERT INTO api_token ({Columns}) SELECT {ValueParameters} "
                 + $"WHERE NOT EXISTS (SELECT 1 FROM api_token WHERE {ActiveWithScopeSql}) ON CONFLICT DO NOTHING RETURNING 1",
             ToParameters(token, scope),
-            static _ => true,
             cancellationToken
         );
         return !inserted.IsEmpty;
@@ -45,7 +43,7 @@ public sealed class TokenStore(Tables tables, TimeProvider time)
         tables.FindAsync(
             $"SELECT {Columns}, used_at, used_for FROM api_token WHERE hash = @hash",
             new { hash = hash.ToArray() },
-            Read,
+            (TokenRow row) => row.ToToken(),
             cancellationToken
         );
 
@@ -53,7 +51,7 @@ public sealed class TokenStore(Tables tables, TimeProvider time)
         tables.ListAsync(
             $"SELECT {Columns}, used_at, used_for FROM api_token ORDER BY created_at, id",
             parameters: null,
-            Read,
+            (TokenRow row) => row.ToToken(),
             cancellationToken
         );
 
@@ -71,10 +69,9 @@ public sealed class TokenStore(Tables tables, TimeProvider time)
 
     /// <summary>Returns when a token expires, or null if it never expires or does not exist.</summary>
     public ValueTask<DateTimeOffset?> FindExpiryAsync(string id, CancellationToken cancellationToken) =>
-        tables.FindAsync(
+        tables.FindAsync<DateTimeOffset?>(
             "SELECT expires_at FROM api_token WHERE id = @id",
             new { id },
-            row => row.GetTimeOrNull(0),
             cancellationToken
         );
 
@@ -83,11 +80,10 @@ public sealed class TokenStore(Tables tables, TimeProvider time)
         IReadOnlyCollection<string> ids,
         CancellationToken cancellationToken
     ) =>
-        tables.ListAsync(
+        tables.ListAsync<string>(
             $"SELECT id FROM api_token WHERE (revoked_at IS NOT NULL OR expires_at <= @now) "
                 + $"AND id IN {tables.JsonValuesSql("@ids")}",
             new { ids = JsonSerializer.Serialize(ids), now = time.GetUtcNow() },
-            row => row.GetString(0),
             cancellationToken
         );
 
@@ -113,10 +109,9 @@ public sealed class TokenStore(Tables tables, TimeProvider time)
         );
 
     public ValueTask<int> CountActiveAsync(string scope, CancellationToken cancellationToken) =>
-        tables.FindAsync(
+        tables.FindAsync<int>(
             $"SELECT count(*) FROM api_token WHERE {ActiveWithScopeSql}",
             new { scope, now = time.GetUtcNow() },
-            row => (int)row.GetInt64(0),
             cancellationToken
         );
 
@@ -135,17 +130,31 @@ public sealed class TokenStore(Tables tables, TimeProvider time)
             now = time.GetUtcNow(),
         };
 
-    private static ApiToken Read(DbDataReader row) =>
-        new(
-            row.GetString(0),
-            row.GetString(1),
-            [.. row.GetString(2).Split(' ', StringSplitOptions.RemoveEmptyEntries)],
-            ImmutableCollectionsMarshal.AsImmutableArray(row.GetByteArray(3)),
-            row.GetTime(4),
-            row.GetTimeOrNull(5),
-            ExpiresAt: row.GetTimeOrNull(6),
-            CreatedBy: row.GetStringOrNull(7),
-            UsedAt: row.GetTimeOrNull(8),
-            UsedFor: row.GetStringOrNull(9)
-        );
+    private sealed record TokenRow(
+        string Id,
+        string Name,
+        string Scopes,
+        byte[] Hash,
+        DateTimeOffset CreatedAt,
+        DateTimeOffset? RevokedAt,
+        DateTimeOffset? ExpiresAt,
+        string? CreatedBy,
+        DateTimeOffset? UsedAt,
+        string? UsedFor
+    )
+    {
+        public ApiToken ToToken() =>
+            new(
+                Id,
+                Name,
+                [.. Scopes.Split(' ', StringSplitOptions.RemoveEmptyEntries)],
+                ImmutableCollectionsMarshal.AsImmutableArray(Hash),
+                CreatedAt,
+                RevokedAt,
+                ExpiresAt,
+                CreatedBy,
+                UsedAt,
+                UsedFor
+            );
+    }
 }

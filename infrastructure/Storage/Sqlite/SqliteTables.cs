@@ -78,7 +78,12 @@ internal sealed class SqliteTables : Tables, IDisposable
                 rows.Head.AdvanceSql,
                 new { now = rows.Now, count = (long)rows.Values.Count }
             );
-            var (end, previous) = await connection.QuerySingleAsync<(long, long)>(rows.Head.SelectRangeSql);
+            var ranges = await connection.QueryRowsAsync<LogRangeRow>(
+                rows.Head.SelectRangeSql,
+                parameters: null,
+                CancellationToken.None
+            );
+            var (end, previous) = ranges.Single();
             var insert = GetOrPrepareInsert(rows);
             var firstPosition = end - rows.Values.Count + 1;
             bool[] stored = [.. rows.Values.Select((row, index) => insert.Execute(row, firstPosition + index))];
@@ -197,4 +202,6 @@ internal sealed class SqliteTables : Tables, IDisposable
             ),
             _ => new DependencyUnavailableException($"Database error: {exception.Message}", exception),
         };
+
+    private sealed record LogRangeRow(long Place, long Previous);
 }

@@ -1,3 +1,4 @@
+using System.Data;
 using System.Data.Common;
 using Actors.Silo.Tests.Storage.Permits;
 using Actors.Silo.Tests.Tallying;
@@ -81,7 +82,7 @@ internal static class BackupSample
         await using (var reminder = await orleans.ExecuteReaderAsync("SELECT StartTime FROM reminder"))
         {
             Assert.True(await reminder.ReadAsync(Cancel));
-            Assert.Equal(s_now.UtcDateTime.AddMicroseconds(123_456), reminder.GetDateTime(0));
+            Assert.Equal(s_now.UtcDateTime.AddMicroseconds(123_456), reminder.GetDateTime("StartTime"));
         }
 
         Assert.Equal(1, (await restored.GetRequiredService<MailStore>().ReadAsync("mail", Cancel))!.Tries);

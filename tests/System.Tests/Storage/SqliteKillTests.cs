@@ -62,7 +62,7 @@ public sealed class SqliteKillTests
             ["ok"],
             await storage
                 .GetRequiredService<Tables>()
-                .ListAsync("PRAGMA integrity_check", parameters: null, row => row.GetString(0), Cancel)
+                .ListAsync<string>("PRAGMA integrity_check", parameters: null, Cancel)
         );
         var log = storage.GetRequiredService<ITallyLog>();
         var settings = storage.GetRequiredService<SettingStore>();

@@ -1,3 +1,4 @@
+using Actors.Storage;
 using Actors.Tallying;
 using Npgsql;
 
@@ -14,19 +15,14 @@ public static class StoredLog
     )
     {
         await using var source = NpgsqlDataSource.Create(connectionString);
-        await using var command = source.CreateCommand(
-            "SELECT certificate, event_id, outcome FROM tally_event WHERE campaign = $1"
+        await using var connection = await source.OpenConnectionAsync(cancellationToken);
+        var rows = await connection.QueryRowsAsync<ScanRow>(
+            "SELECT certificate, event_id, outcome FROM tally_event WHERE campaign = @campaign",
+            new { campaign },
+            cancellationToken
         );
-        command.Parameters.Add(new() { Value = campaign });
-        await using var rows = await command.ExecuteReaderAsync(cancellationToken);
-        var scans = new List<(Guid Certificate, Guid Event, string Outcome)>();
-        while (await rows.ReadAsync(cancellationToken))
-        {
-            scans.Add(
-                (rows.GetGuid(0), rows.GetGuid(1), ((ScanOutcome)rows.GetInt16(2)).ToString().ToLowerInvariant())
-            );
-        }
-
-        return scans;
+        return [.. rows.Select(row => (row.Certificate, row.EventId, row.Outcome.ToString().ToLowerInvariant()))];
     }
+
+    private sealed record ScanRow(Guid Certificate, Guid EventId, ScanOutcome Outcome);
 }

@@ -1,3 +1,4 @@
+using Actors.Storage;
 using Npgsql;
 
 namespace Actors.SystemKit;
@@ -74,26 +75,15 @@ public sealed class ProcessCluster : IAsyncDisposable
     {
         await using var connection = new NpgsqlConnection(DatabaseConnectionString + ";Pooling=false");
         await connection.OpenAsync(cancellationToken);
-        await using var command = new NpgsqlCommand(
-            "SELECT Address || ':' || Port, Generation, Status, IAmAliveTime > now() - interval '15 seconds' "
-                + "FROM silo WHERE Status <> 6 ORDER BY 1",
-            connection
+        return await connection.QueryRowsAsync<ClusterMemberRow>(
+            """
+            SELECT Address || ':' || Port AS id, Generation, Status,
+              IAmAliveTime > now() - interval '15 seconds' AS has_recent_heartbeat
+            FROM silo WHERE Status <> 6 ORDER BY 1
+            """,
+            parameters: null,
+            cancellationToken
         );
-        await using var rows = await command.ExecuteReaderAsync(cancellationToken);
-        var members = ImmutableArray.CreateBuilder<ClusterMemberRow>();
-        while (await rows.ReadAsync(cancellationToken))
-        {
-            members.Add(
-                new ClusterMemberRow(
-                    rows.GetString(0),
-                    rows.GetInt32(1),
-                    (SiloStatus)rows.GetInt32(2),
-                    rows.GetBoolean(3)
-                )
-            );
-        }
-
-        return members.DrainToImmutable();
     }
 
     /// <summary>Waits until the membership table satisfies a condition.</summary>

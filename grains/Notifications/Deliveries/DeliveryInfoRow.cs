@@ -1,0 +1,24 @@
+namespace Actors.Notifications;
+
+/// <summary>The columns in <see cref="DeliveryStore.InfoColumns"/>.</summary>
+internal record DeliveryInfoRow
+{
+    public required string Notification { get; init; }
+
+    public required string UserId { get; init; }
+
+    public required string Device { get; init; }
+
+    public required DeliveryState State { get; init; }
+
+    public required int Attempts { get; init; }
+
+    public required int? LastStatus { get; init; }
+
+    public required DateTimeOffset? LastAttempt { get; init; }
+
+    public required DateTimeOffset? ShownAt { get; init; }
+
+    public DeliveryInfo ToInfo() =>
+        new(Notification, UserId, Device, State, Attempts, LastStatus, LastAttempt, ShownAt);
+}

@@ -1,0 +1,28 @@
+namespace Actors.Tallying;
+
+/// <summary>The columns of <c>tally_certificate</c> that make up a <see cref="CertificateInfo"/>.</summary>
+internal sealed record CertificateRow(
+    Guid Certificate,
+    string Campaign,
+    long Version,
+    bool Revoked,
+    DateTimeOffset? ValidityStart,
+    DateTimeOffset? ValidityEnd,
+    string Data,
+    string Metadata,
+    string QrText
+)
+{
+    public CertificateInfo ToCertificate() =>
+        new(
+            Certificate,
+            Campaign,
+            ColumnTypes.FromJson<ImmutableArray<TextPair>>(Data),
+            ColumnTypes.FromJson<ImmutableArray<TextPair>>(Metadata),
+            ValidityStart,
+            ValidityEnd,
+            Version,
+            Revoked,
+            QrText
+        );
+}
